@@ -26,9 +26,8 @@ inline constexpr std::array<std::pair<std::string_view, std::string_view>, 1> kO
     {{"indices", "Names or patterns"}}};
 inline constexpr std::array<std::pair<std::string_view, std::string_view>, 3> kIndexSettings{
     {{"indices", "Names or patterns"},
-     {"refresh_interval", "How soon what is written can be found: 30s, or -1 for never"},
-     {"routing",
-      "Nodes that may have their shards: require.ATTRIBUTE=VALUE, also include. and exclude.; KEY= takes one away"}}};
+     {"refresh_interval", "Time until writes become searchable: 30s, or -1 for never"},
+     {"routing", "Shard allocation filter: require.ATTRIBUTE=VALUE, also include. and exclude.; KEY= removes one"}}};
 
 inline constexpr std::array kPlainChanges{
     PlainChange{http::Verb::kPost, "/v1/clusters/{cluster}/indices/open",
@@ -36,10 +35,10 @@ inline constexpr std::array kPlainChanges{
                 "open", "Open indices", kOnlyIndices},
     PlainChange{http::Verb::kPost, "/v1/clusters/{cluster}/indices/close",
                 [](model::Request& request) -> google::protobuf::Message* { return request.mutable_close_indices(); },
-                "close", "Close indices: they answer nobody, and keep their data", kOnlyIndices},
+                "close", "Close indices: they keep their data but cannot be read or written", kOnlyIndices},
     PlainChange{http::Verb::kPut, "/v1/clusters/{cluster}/indices/settings",
                 [](model::Request& request) -> google::protobuf::Message* { return request.mutable_index_settings(); },
-                "settings", "Set how soon indices show what is written, and which nodes have them", kIndexSettings},
+                "settings", "Set the refresh interval and allocation filters of indices", kIndexSettings},
 };
 
 }  // namespace esaas::api

@@ -49,7 +49,7 @@ class TokenFile {
 
   [[nodiscard]] Result<void> check() const {
     if (descriptor_ >= 0) return {};
-    return fail(ErrorCode::kInvalidArgument, "cannot make " + path_ + " (it must not be there)", "out");
+    return fail(ErrorCode::kInvalidArgument, "cannot create " + path_ + " (it must not exist yet)", "out");
   }
   Result<void> write(const std::string& token) {
     const auto line = token + "\n";
@@ -100,7 +100,8 @@ int issue(const Session& session, const AdminOptions& options) {
 void add_delete_tenant(CLI::App& tenant, Session& session, Action& action) {
   const auto name = std::make_shared<std::string>();
   const auto reason = std::make_shared<ChangeOptions>();
-  auto* command = tenant.add_subcommand("delete", "Delete a tenant that has no clusters; its tokens are void at once");
+  auto* command =
+      tenant.add_subcommand("delete", "Delete a tenant that has no clusters; its tokens are revoked immediately");
   command->add_option("name", *name, "The tenant")->required();
   command->add_option("--reason", reason->reason, "Reason for the change, kept in the audit log");
   command->callback([name, reason, &session, &action] {

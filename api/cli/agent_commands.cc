@@ -37,7 +37,7 @@ std::string nodes_of(const json::object& agent) {
     text += fmt::format("  {}/{} {}{}\n", text_of(node, "cluster"), text_of(node, "node"), text_of(node, "task"),
                         node.at("leaves").as_bool() ? ", leaves" : "");
   }
-  return text.empty() ? "  nothing is on it\n" : text;
+  return text.empty() ? "  no nodes\n" : text;
 }
 
 std::string evacuations_of(const json::object& agent) {
@@ -46,7 +46,7 @@ std::string evacuations_of(const json::object& agent) {
     const json::object& one = each.as_object();
     const std::string begins = text_of(one, "begins_at");
     const std::string reason = text_of(one, "reason");
-    text += fmt::format("  is to be left: {}{}{}\n", text_of(one, "cause"), begins.empty() ? "" : " from " + begins,
+    text += fmt::format("  being evacuated: {}{}{}\n", text_of(one, "cause"), begins.empty() ? "" : " from " + begins,
                         reason.empty() ? "" : ", " + reason);
   }
   return text;
@@ -72,7 +72,7 @@ int print_agents(const Session& session, const std::string& only) {
   }
   if (is_known) return kSuccess;
   return print_error(
-      {.code = ErrorCode::kNotFound, .detail = "no node has its place on an agent " + only, .field = {}, .rule = {}});
+      {.code = ErrorCode::kNotFound, .detail = "no node is placed on agent " + only, .field = {}, .rule = {}});
 }
 
 int change(const Session& session, const AgentOptions& options, const std::string& target, const std::string& done) {
@@ -97,14 +97,14 @@ Result<void> check_change(const Session& session, const AgentOptions& options, c
 int declare_lost(const Session& session, const AgentOptions& options) {
   const std::string target = path_of(options, "lost");
   if (options.confirm) {
-    return change(session, options, target, "agent " + options.agent + " is lost: its nodes start anew elsewhere");
+    return change(session, options, target,
+                  "agent " + options.agent + " is lost: its nodes will be recreated on other agents");
   }
   if (const auto taken = check_change(session, options, target); !taken) return print_error(taken.error());
   const int shown = print_agents(session, options.agent);
   if (shown != kSuccess) return shown;
-  std::cerr
-      << "Nothing was changed. With --confirm these nodes start anew elsewhere, each with an empty volume: what no "
-         "other node has a copy of is gone, also if the machine comes back.\n";
+  std::cerr << "Nothing was changed. With --confirm these nodes are recreated on other agents with empty volumes. Data "
+               "without a copy on another node is lost, even if the machine comes back.\n";
   return kSuccess;
 }
 
@@ -115,10 +115,10 @@ int declare_node_lost(const Session& session, const AgentOptions& options) {
   if (!options.confirm) {
     if (const auto taken = check_change(session, options, target); !taken) return print_error(taken.error());
     std::cerr << "Nothing was changed. With --confirm node " << name
-              << " starts anew elsewhere, with an empty volume: what no other node has a copy of is gone.\n";
+              << " is recreated on another agent with an empty volume. Data without a copy on another node is lost.\n";
     return kSuccess;
   }
-  return change(session, options, target, "node " + name + " is lost: it starts anew elsewhere");
+  return change(session, options, target, "node " + name + " is lost: it will be recreated on another agent");
 }
 
 Options add(CLI::App& parent, const std::string& name, const std::string& what, Session& session, Action& action,
@@ -144,11 +144,11 @@ void add_agent_commands(CLI::App& app, Session& session, Action& action) {
   });
   add(*agent, "evacuate", "Move all nodes to other agents and place no new ones there", session, action,
       [](const Session& of, const AgentOptions& options) {
-        return change(of, options, path_of(options, "evacuate"), "agent " + options.agent + " is being left");
+        return change(of, options, path_of(options, "evacuate"), "agent " + options.agent + " is being evacuated");
       });
   add(*agent, "return", "Use an agent again after an evacuation", session, action,
       [](const Session& of, const AgentOptions& options) {
-        return change(of, options, path_of(options, "return"), "agent " + options.agent + " is used again");
+        return change(of, options, path_of(options, "return"), "agent " + options.agent + " is back in use");
       });
   add(*agent, "lost", "Give up a machine that never comes back; without --confirm, only list its nodes", session,
       action, &declare_lost);

@@ -41,7 +41,7 @@ Result<json::array> clusters_in(const std::string& path) {
   }
   if (file.is_object()) file = json::array{std::move(file)};
   if (file.is_array()) return std::move(file.get_array());
-  return fail(ErrorCode::kInvalidArgument, path + " holds no clusters", "clusters", "array");
+  return fail(ErrorCode::kInvalidArgument, path + " contains no clusters", "clusters", "array");
 }
 
 /// The operations for one cluster, each with what it comes to.
@@ -115,13 +115,14 @@ int apply(const Session& session, const ApplyOptions& options) {
   }
   if (!session.json) print_plan(*operations);
   if (operations->empty()) {
-    std::cerr << "Nothing differs.\n";
+    std::cerr << "No differences.\n";
     return kSuccess;
   }
   if (is_only_shown) return kSuccess;
   if (!options.is_confirmed && ::isatty(STDIN_FILENO) == 0) {
-    return print_error({ErrorCode::kInvalidArgument, "nobody is there to agree: add --yes, or look with --dry-run",
-                        "yes", "confirmed"});
+    return print_error({ErrorCode::kInvalidArgument,
+                        "cannot ask for confirmation without a terminal: add --yes, or preview with --dry-run", "yes",
+                        "confirmed"});
   }
   if (!options.is_confirmed && !is_agreed(operations->size())) {
     std::cerr << "Nothing was changed.\n";

@@ -117,7 +117,7 @@ int take_backup(const Session& session, const BackupOptions& options) {
 /// One that is being taken, and the newest that came to nothing, below the list.
 void print_news(const json::object& answer) {
   if (const json::value* under_way = answer.if_contains("under_way")) {
-    std::cout << "backup " << cell(under_way->as_object(), "name") << " is being taken since "
+    std::cout << "backup " << cell(under_way->as_object(), "name") << " has been in progress since "
               << cell(under_way->as_object(), "since") << "\n";
   }
   if (const json::value* failed = answer.if_contains("failed")) {
@@ -146,7 +146,7 @@ int list_backups(const Session& session) {
 /// What is none is left alone.
 Result<store::Backups> open_folder(const std::string& folder) {
   if (fs::is_directory(fs::path(folder) / "log" / "meta")) return store::Backups::open(folder);
-  return fail(ErrorCode::kInvalidArgument, folder + " is no folder of backups", "backups", "directory");
+  return fail(ErrorCode::kInvalidArgument, folder + " is not a backup directory", "backups", "directory");
 }
 
 /// The newest when none is named, and all are of one log.
@@ -163,7 +163,7 @@ Result<store::Backup> find_backup(const store::Backups& backups, const std::stri
     for (const auto& [log, backup] : newest) names += (names.empty() ? "" : ", ") + backup;
     return fail(ErrorCode::kConflict,
                 "that folder has backups of " + std::to_string(newest.size()) +
-                    " installations; name one, the newest of each are " + names,
+                    " installations; specify a backup. The newest of each: " + names,
                 "name", "one_log");
   }
   return all.back();
@@ -195,7 +195,8 @@ Result<void> check_unused(const std::string& data_dir) {
     std::error_code error;
     if (!fs::exists(made_of_a_log, error) || fs::is_empty(made_of_a_log, error)) continue;
     return fail(ErrorCode::kConflict,
-                made_of_a_log.string() + " is of another log: remove it, or name another data directory", "data-dir");
+                made_of_a_log.string() + " belongs to another log: remove it, or use another data directory",
+                "data-dir");
   }
   return {};
 }
@@ -209,7 +210,7 @@ Result<store::RestoreLimit> limit_of(const std::string& until) {
   }
   const auto time = parse_rfc3339(until);
   if (!time) {
-    return fail(ErrorCode::kInvalidArgument, "--until: is neither a seq nor an RFC 3339 time", "until", "moment");
+    return fail(ErrorCode::kInvalidArgument, "--until: must be an event number or an RFC 3339 time", "until", "moment");
   }
   limit.time = *time;
   return limit;
@@ -220,8 +221,9 @@ int print_restored(const Session& session, const Result<store::Restored>& restor
   if (session.json) {
     std::cout << json::serialize(json::object{{"through_seq", restored->through_seq}, {"seq", restored->seq}}) << "\n";
   } else {
-    std::cout << data_dir << " has all events up to " << restored->through_seq << ". A server on it adopts the tasks "
-              << "that run and are not in this log, and kills none.\n";
+    std::cout << data_dir << " has all events up to " << restored->through_seq
+              << ". A server started on it adopts running tasks "
+              << "that are not in this log, and kills none.\n";
   }
   return kSuccess;
 }
@@ -324,7 +326,7 @@ void add_log_file_commands(CLI::App& log, const Session& session, Action& action
   auto* out = log.add_subcommand("export", "Export events to a file, byte for byte; the server may run");
   add_data_dir(*out, options);
   out->add_option("--output", options->output, "The file")->required();
-  out->add_option("--from", options->from_seq, "The first seq")->capture_default_str();
+  out->add_option("--from", options->from_seq, "The first event number")->capture_default_str();
   out->add_option("--to", options->to_seq, "The last event number; default: the newest");
   out->callback(
       [options, &session, &action] { action = [options, &session] { return export_log(session, *options); }; });

@@ -41,7 +41,8 @@ int submit_file(const Session& session, const BatchOptions& options) {
   }
   if (file->is_object()) *file = json::array{std::move(*file)};
   if (!file->is_array()) {
-    return print_error({ErrorCode::kInvalidArgument, options.file + " holds no list of operations", "file", "array"});
+    return print_error(
+        {ErrorCode::kInvalidArgument, options.file + " does not contain a list of operations", "file", "array"});
   }
   return run_batch(session, options.change, file->get_array());
 }

@@ -68,7 +68,7 @@ Result<BillCheck> verify(const store::EventLog& log, const VerifyOptions& option
   store::BillClaim claim;
   claim.id = options.invoice.empty() && copy ? copy->id() : options.invoice;
   if (claim.id.empty())
-    return fail(ErrorCode::kInvalidArgument, "invoice: name one, or a copy of one", "invoice", "required");
+    return fail(ErrorCode::kInvalidArgument, "invoice: specify an invoice id or --copy", "invoice", "required");
   if (copy) claim.copy = &*copy;
   ESAAS_TRY(claim.public_key, store::bytes_of_hex(options.public_key, "public_key"));
   ESAAS_CHECK(wait_for_index(log));
@@ -122,17 +122,18 @@ std::string figures_of(const std::optional<model::InvoiceLine>& line, std::uint3
 void print_digest(const BillCheck& check, bool is_key_kept) {
   const model::Invoice& invoice = check.invoice;
   if (invoice.digest_seq() == 0) {
-    std::cout << "it names no digest: who wrote the log could have written another one\n";
+    std::cout << "the invoice refers to no digest, so a rewritten log cannot be ruled out\n";
     return;
   }
-  std::cout << "the digest that it names, event " << invoice.digest_seq() << ", is over "
-            << (check.is_under_digest ? "all that it comes from"
-                                      : "a part of what it comes from only: `esaas log verify` checks the later ones")
+  std::cout << "the invoice's digest, event " << invoice.digest_seq() << ", covers "
+            << (check.is_under_digest
+                    ? "all events that the invoice is based on"
+                    : "only some events that the invoice is based on: `esaas log verify` checks the later ones")
             << "\n";
   if (check.signing_key_id.empty()) return;
   std::cout << "that digest is signed by key " << check.signing_key_id
-            << (is_key_kept ? ", which is the one that was kept elsewhere"
-                            : ", which only the log itself vouches for: --public-key names the right one")
+            << (is_key_kept ? ", which matches --public-key"
+                            : ", which is known only from the log itself: pass the trusted key with --public-key")
             << "\n";
 }
 
@@ -141,10 +142,10 @@ void print(const BillCheck& check, bool is_key_kept) {
   const auto decimal = [&](std::int64_t minor) { return billing::to_decimal(minor, invoice.minor_digits()); };
   std::cout << invoice.id() << " of " << invoice.tenant() << ", " << invoice.month();
   if (check.is_right()) {
-    std::cout << ", is what events 1 to " << invoice.last_seq() << " come to: " << decimal(check.derived_minor) << " "
-              << invoice.currency() << " in " << check.lines_checked << " lines\n";
+    std::cout << ", matches events 1 to " << invoice.last_seq() << ", which total " << decimal(check.derived_minor)
+              << " " << invoice.currency() << " in " << check.lines_checked << " lines\n";
   } else {
-    std::cout << ", is NOT what the log comes to: billed are " << decimal(check.billed_minor) << ", derived "
+    std::cout << ", does NOT match the log: billed " << decimal(check.billed_minor) << ", derived "
               << decimal(check.derived_minor) << " " << invoice.currency() << "\n";
   }
   for (const LineCheck& line : check.lines) {
@@ -175,18 +176,18 @@ void add_bill_verify(CLI::App& bill, const Session& session, Action& action) {
   auto options = std::make_shared<VerifyOptions>();
   auto* command = bill.add_subcommand(
       "verify", "Derive an invoice again from the log alone, and compare it line by line; exit code 1: it differs");
-  command->add_option("invoice,--invoice", options->invoice, "Such as inv-1234; with --copy its own id when absent");
+  command->add_option("invoice,--invoice", options->invoice,
+                      "Invoice id, such as inv-1234; default with --copy: the id in the copy");
   auto* source = command->add_option_group("log", "Where the log is");
   source->add_option("--data-dir", options->data_dir, "The data directory, or a copy of it; no server may run on it");
-  source->add_option(
-      "--log-export", options->exports,
-      "Files of `esaas log export` instead, from event 1 to the invoice's, which follow each other; they "
-      "are unpacked below TMPDIR");
+  source->add_option("--log-export", options->exports,
+                     "Use consecutive files from `esaas log export` instead, from event 1 to the invoice; they are "
+                     "unpacked in TMPDIR");
   source->require_option(1);
   command->add_option("--copy", options->copy,
-                      "The invoice as somebody has it, a file of JSON as GET /v1/invoices/{invoice} answers it");
+                      "A copy of the invoice to check: a JSON file from GET /v1/invoices/{invoice}");
   command->add_option("--public-key", options->public_key,
-                      "Kept elsewhere, in hexadecimal: the digest that the invoice names has to be signed by it");
+                      "Trusted public key in hexadecimal; the invoice's digest must be signed with it");
   command->callback(
       [options, &session, &action] { action = [options, &session] { return run(*options, session.json); }; });
 }

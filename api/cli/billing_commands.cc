@@ -44,7 +44,7 @@ int print(const Session& session, const Result<json::object>& answer, const std:
 }
 
 std::string done_or_not(const ChangeOptions& change, const std::string& what) {
-  return change.dry_run ? what + " would be taken; nothing is changed" : what + " is in the log";
+  return change.dry_run ? what + " would be accepted; nothing is changed" : what + " is in the log";
 }
 
 int publish(const Session& session, const BillingOptions& options) {
@@ -58,7 +58,7 @@ int end_own_prices(const Session& session, const BillingOptions& options) {
   json::object body{{"tenant", options.tenant}, {"general", true}};
   if (!options.from.empty()) body["effective_at"] = options.from;
   return print(session, send_change(session, options.change, "POST", "/v1/price-lists", body),
-               done_or_not(options.change, "that the prices of all tenants apply to " + options.tenant));
+               done_or_not(options.change, "the return to general prices for " + options.tenant));
 }
 
 /// Of the invoice, or of the one that a dry run shows.
@@ -77,7 +77,7 @@ std::string total_of(const json::object& answer) {
 int close(const Session& session, const BillingOptions& options, const json::object& body) {
   const auto answer = send_change(session, options.change, "POST", "/v1/invoices", body);
   return print(session, answer,
-               done_or_not(options.change, "an invoice over " + (answer ? total_of(*answer) : std::string())));
+               done_or_not(options.change, "an invoice for " + (answer ? total_of(*answer) : std::string())));
 }
 
 int set_budget(const Session& session, const BillingOptions& options) {
@@ -90,7 +90,7 @@ int set_budget(const Session& session, const BillingOptions& options) {
     const auto read = std::from_chars(text.data(), text.data() + text.size(), minor);
     if (read.ec != std::errc() || read.ptr != text.data() + text.size()) {
       return print_error({ErrorCode::kInvalidArgument,
-                          "monthly: with --minor-digits it is a whole number of the currency's smallest unit",
+                          "monthly: with --minor-digits it must be a whole number of the currency's smallest unit",
                           "monthly", "amount"});
     }
     body["minor_digits"] = *options.minor_digits;
@@ -275,7 +275,7 @@ void add_tenant_budget(CLI::App& tenant, Session& session, Action& action) {
   remove->callback([removed, &session, &action] {
     action = [removed, &session] {
       return print(session, send_change(session, removed->change, "DELETE", tenant_budget(removed->tenant), {}),
-                   done_or_not(removed->change, "that there is no budget"));
+                   done_or_not(removed->change, "the removal of the budget"));
     };
   });
 }

@@ -61,10 +61,10 @@ void print_preview(const json::object& preview) {
       if (item.is_string()) std::cout << "  " << std::string_view(item.get_string()) << "\n";
     }
   };
-  show("changes", "would be taken back:", "");
-  show("consequences", "it comes to this:", "");
+  show("changes", "would be undone:", "");
+  show("consequences", "consequences:", "");
   show("events", "would be logged:", "kind");
-  show("next", "then at once:", "kind");
+  show("next", "first actions:", "kind");
   show("holds", "held back:", "why");
 }
 
@@ -119,8 +119,8 @@ int wait_for_operation(const Session& session, const std::string& operation, std
       return print_error(now.error());
     }
     if (time - begin > std::chrono::seconds(timeout_s)) {
-      std::cerr << "esaas: " << operation << " is not over after " << timeout_s
-                << " s; it goes on: esaas operation wait " << operation << "\n";
+      std::cerr << "esaas: " << operation << " has not finished after " << timeout_s
+                << " s and continues; to keep waiting: esaas operation wait " << operation << "\n";
       return kWaitEnded;
     }
     std::this_thread::sleep_for(kLookInterval);
@@ -130,7 +130,7 @@ int wait_for_operation(const Session& session, const std::string& operation, std
 Result<json::object> send_change(const Session& session, const ChangeOptions& options, std::string_view method,
                                  std::string target, const json::object& body) {
   if (!session.at.empty()) {
-    return fail(ErrorCode::kInvalidArgument, "--at: the past is read and not changed", "at", "only_read");
+    return fail(ErrorCode::kInvalidArgument, "--at: past states are read-only", "at", "only_read");
   }
   Query query{.method = method, .target = std::move(target), .body = body.empty() ? "" : json::serialize(body)};
   if (options.dry_run) query.target += query.target.find('?') == std::string::npos ? "?dry_run=true" : "&dry_run=true";

@@ -34,12 +34,12 @@ std::string_view describe(http_client::Step step) {
   switch (step) {
     case http_client::Step::kResolve: return "cannot find";
     case http_client::Step::kConnect: return "cannot connect to";
-    case http_client::Step::kHandshake: return "no trusted TLS with";
+    case http_client::Step::kHandshake: return "TLS handshake failed with";
     case http_client::Step::kSend: return "cannot send to";
     case http_client::Step::kHead: return "no answer from";
     case http_client::Step::kBody: break;
   }
-  return "no whole answer from";
+  return "incomplete answer from";
 }
 
 }  // namespace

@@ -139,9 +139,9 @@ void add_create(CLI::App& parent, Session& session, Action& action) {
       ->needs(coordinating);
   add_resource_options(command, options);
   command->add_option("--label", options->labels, "KEY=VALUE; may be repeated");
-  command->add_option(
-      "--constraint", options->constraints,
-      "Where all its nodes go: \"ATTRIBUTE OPERATOR [VALUE]\", as \"@zone group_by 3\"; may be repeated");
+  command->add_option("--constraint", options->constraints,
+                      "Placement constraint for all nodes: \"ATTRIBUTE OPERATOR [VALUE]\", such as \"@zone group_by "
+                      "3\"; may be repeated");
   command->add_option("--disk-type", options->disk_type, "Disk type of the data nodes: path, mount or a profile");
   command->add_option("--file,-f", options->file,
                       "Cluster definition as YAML or JSON, in the format of POST /v1/clusters");
@@ -213,7 +213,7 @@ void add_reads(CLI::App& parent, Session& session, Action& action) {
                                                                  {"revision", "revision"},
                                                                  {"created", "created_at"},
                                                                  {"operation", "active_operation"},
-                                                                 {"beside it", "side_operations"},
+                                                                 {"side operations", "side_operations"},
                                                                  {"queued", "queued_operations"},
                                                                  {"labels", "labels"},
                                                                  {"groups", "spec.node_groups"},
@@ -295,7 +295,7 @@ void add_changes(CLI::App& parent, Session& session, Action& action) {
 
   // The switch has two names: the platform's users open and close a cluster.
   for (const auto& [name, alias, what] :
-       {std::tuple{"suspend", "close", "Stop the tasks, keep places and data (also: close)"},
+       {std::tuple{"suspend", "close", "Stop the tasks, keep reservations and data (also: close)"},
         std::tuple{"resume", "open", "Start the tasks of a suspended cluster again (also: open)"}}) {
     auto options = std::make_shared<ClusterOptions>();
     auto* command = add(parent, options, name, what, true);

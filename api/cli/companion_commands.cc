@@ -94,8 +94,8 @@ void add_proxies(CLI::App& parent, Session& session, Action& action) {
   command->add_option("--count", options->count, "Number of proxies; 0 removes them")->capture_default_str();
   add_resources(command, options);
   command->add_option("--user", options->users,
-                      "NAME:FILE, with the password in the file (-: standard input); NAME keeps his; may be repeated. "
-                      "Who is not named any more may not come in");
+                      "NAME:FILE, with the password in the file (-: standard input); NAME alone keeps the password; "
+                      "may be repeated. Users that are not listed lose access");
   command->add_option("--allow", options->networks, "Only from this network, as 10.0.0.0/8; may be repeated");
   command->add_flag("--open", options->open, "Allow access without password from any network");
   command->callback([options, &session, &action] {
@@ -112,7 +112,8 @@ void add_kibana(CLI::App& parent, Session& session, Action& action) {
   kibana->require_subcommand(1);
   auto installed = std::make_shared<CompanionOptions>();
   auto* install = add_change(*kibana, installed, "install", "Install Kibana");
-  install->add_option("--version", installed->version, "Of Kibana; else the configuration's for the cluster's version");
+  install->add_option("--version", installed->version,
+                      "Kibana version; default: the one configured for the cluster's version");
   add_resources(install, installed);
   install->add_flag("--preemptible", installed->preemptible, "Run on revocable resources");
   install->callback([installed, &session, &action] {

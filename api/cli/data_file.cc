@@ -39,7 +39,8 @@ Result<boost::json::value> read_data_file(const std::string& path, std::string_v
 Result<boost::json::object> read_data_object(const std::string& path, std::string_view field) {
   ESAAS_TRY(auto value, read_data_file(path, field));
   if (value.is_object()) return std::move(value.get_object());
-  return fail(ErrorCode::kInvalidArgument, path + " holds no object of names and values", std::string(field), "object");
+  return fail(ErrorCode::kInvalidArgument, path + " must contain an object of names and values", std::string(field),
+              "object");
 }
 
 }  // namespace esaas::api::cli

@@ -55,10 +55,10 @@ class Comparison {
   Result<std::vector<DesiredChange>> changes() {
     if (!wanted_.tenant().empty() && wanted_.tenant() != now_.tenant()) {
       return std::unexpected(
-          unchangeable("tenant", "the cluster belongs to tenant " + now_.tenant() + " and stays there"));
+          unchangeable("tenant", "the cluster belongs to tenant " + now_.tenant() + " and cannot be moved"));
     }
     if (has("access")) {
-      return std::unexpected(unchangeable("spec.access", "passwords are given to: esaas cluster proxies"));
+      return std::unexpected(unchangeable("spec.access", "set passwords with: esaas cluster proxies"));
     }
     compare_version();
     if (has("node_groups")) ESAAS_CHECK(compare_groups());
@@ -85,15 +85,17 @@ class Comparison {
       const auto found = std::ranges::find(now_.spec().node_groups(), groups[at].name(), &model::NodeGroup::name);
       const std::string path = "spec.node_groups[" + std::to_string(at) + "]";
       if (found == now_.spec().node_groups().end()) {
-        return std::unexpected(unchangeable(path, "a running cluster gets no further group: " + groups[at].name()));
+        return std::unexpected(
+            unchangeable(path, "a group cannot be added to an existing cluster: " + groups[at].name()));
       }
       ESAAS_CHECK(compare_group(spec_->at("node_groups").as_array()[static_cast<std::size_t>(at)].as_object(),
                                 groups[at], *found, path));
     }
     for (const model::NodeGroup& group : now_.spec().node_groups()) {
       if (is_companion(group) || has_named(groups, group.name())) continue;
-      return std::unexpected(unchangeable(
-          "spec.node_groups", "the file lacks group " + group.name() + ", which a running cluster cannot lose"));
+      return std::unexpected(
+          unchangeable("spec.node_groups",
+                       "the file lacks group " + group.name() + ", which cannot be removed from an existing cluster"));
     }
     return {};
   }
@@ -109,8 +111,8 @@ class Comparison {
     model::NodeGroup sorted = now;
     std::ranges::sort(*sorted.mutable_roles());
     if (!MessageDifferencer::Equals(fixed, sorted)) {
-      return std::unexpected(unchangeable(
-          path, "roles, constraints, disk_type and preemptible of group " + now.name() + " stay as they were created"));
+      return std::unexpected(unchangeable(path, "roles, constraints, disk_type and preemptible of group " + now.name() +
+                                                    " cannot be changed after creation"));
     }
     compare_size(wanted, now);
     if (file.contains("settings")) compare_settings(wanted, now);
@@ -186,7 +188,7 @@ class Comparison {
 
   void compare_policies() {
     if (MessageDifferencer::Equals(wanted_.spec().policies(), now_.spec().policies())) return;
-    *add("other policies").mutable_policies()->mutable_policies() = wanted_.spec().policies();
+    *add("policies are changed").mutable_policies()->mutable_policies() = wanted_.spec().policies();
   }
 
   void compare_labels() {

@@ -29,7 +29,7 @@ int sign_now(const Session& session) {
   ChangeOptions none;
   const auto answer = send_change(session, none, "POST", "/v1/digests", {});
   if (!answer || session.json) return print_json(answer);
-  std::cout << "digest " << cell(*answer, "seq") << " is over events " << cell(*answer, "first_seq") << " to "
+  std::cout << "digest " << cell(*answer, "seq") << " covers events " << cell(*answer, "first_seq") << " to "
             << cell(*answer, "through_seq") << "; keep it elsewhere: esaas digest show " << cell(*answer, "seq")
             << "\n";
   return kSuccess;

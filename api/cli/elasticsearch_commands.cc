@@ -203,7 +203,7 @@ void add_snapshots(CLI::App& cluster, Session& session, Action& action) {
       return run_change(session, removed->change, "DELETE", snapshot_path(*removed), {});
     };
   });
-  const auto [restore, restored] = add_one("restore", "Restore indices that are closed or not there", true);
+  const auto [restore, restored] = add_one("restore", "Restore indices that are closed or do not exist", true);
   restore->callback([restored, &session, &action] {
     action = [restored, &session] {
       return run_change(session, restored->change, "POST", snapshot_path(*restored, "/restore"),

@@ -83,7 +83,7 @@ Result<Begun> load(const std::string& output) {
     return member == nullptr || !member->is_string() ? std::string() : std::string(member->get_string());
   };
   Begun begun{text_of("target"), text_of("cursor")};
-  if (begun.target.empty() || begun.cursor.empty()) return cannot("go on from", state_path(output));
+  if (begun.target.empty() || begun.cursor.empty()) return cannot("resume from", state_path(output));
   return begun;
 }
 
@@ -182,14 +182,14 @@ Result<void> go_on(const Session& session, const ExportOptions& options) {
   const std::string asked = target_of(options);
   if (asked != target_of({}) && asked != begun.target) {
     return fail(ErrorCode::kInvalidArgument,
-                "resume: " + options.output + " was begun as " + begun.target + ", and this is " + asked, "resume",
-                "same_export");
+                "resume: " + options.output + " was started as " + begun.target + ", but this export is " + asked,
+                "resume", "same_export");
   }
   ESAAS_TRY(const Whole whole, measure(options.output, begun.target));
   std::error_code error;
   if (fs::exists(options.output, error)) fs::resize_file(options.output, whole.bytes, error);
   if (error) return cannot("cut", options.output);
-  std::cerr << "goes on after " << whole.records << " records\n";
+  std::cerr << "resuming after " << whole.records << " records\n";
   return download(session, begun.target + "&cursor=" + begun.cursor + "&skip=" + std::to_string(whole.records),
                   options.output, std::ios::app, nullptr);
 }
@@ -220,7 +220,7 @@ Result<void> compare(const Session& session, const ExportOptions& options) {
   const std::string& output = options.output;
   if (options.to.empty()) {
     return fail(ErrorCode::kInvalidArgument,
-                "resume: there is no " + state_path(output).string() + ": name --from and --to, to hold " + output +
+                "resume: there is no " + state_path(output).string() + ": specify --from and --to to check " + output +
                     " against that export",
                 "resume", "known_export");
   }
@@ -237,14 +237,15 @@ Result<void> compare(const Session& session, const ExportOptions& options) {
   comparison.file.close();
   const bool is_answered = reply && reply->status == 200;
   if (comparison.differs || (is_answered && comparison.same < comparison.size)) {
-    return fail(ErrorCode::kInvalidArgument,
-                "resume: " + output + " is no part of this export: it is of another range or kind, or was changed",
-                "resume", "same_export");
+    return fail(
+        ErrorCode::kInvalidArgument,
+        "resume: " + output + " does not belong to this export: it has another range or format, or was modified",
+        "resume", "same_export");
   }
   if (!comparison.file) return cannot("write", output);
   if (!reply) return std::unexpected(std::move(reply).error());
   ESAAS_CHECK(expect_success(std::move(*reply)));
-  std::cerr << output << " is whole\n";
+  std::cerr << output << " is complete\n";
   return {};
 }
 
@@ -252,7 +253,8 @@ Result<void> compare(const Session& session, const ExportOptions& options) {
 Result<void> write_workbook(const Session& session, ExportOptions options) {
   if (options.output.empty() || options.resumes || options.is_compressed) {
     return fail(ErrorCode::kInvalidArgument,
-                "format: an xlsx goes to a file (-o), as a whole: without --resume and --zstd", "format", "whole_file");
+                "format: xlsx needs an output file (-o) and does not support --resume or --zstd", "format",
+                "whole_file");
   }
   ESAAS_TRY(const auto client, session.connect());
   const fs::path written = options.output + ".new";
@@ -295,7 +297,7 @@ int run(const Session& session, const ExportOptions& options) {
   if (done) return kSuccess;
   const int code = print_error(done.error());
   if (fs::exists(state_path(options.output))) {
-    std::cerr << options.output << " is not whole: the same with --resume goes on where it ends\n";
+    std::cerr << options.output << " is incomplete: repeat the command with --resume to continue\n";
   }
   return code;
 }

@@ -27,7 +27,7 @@ Result<ExportedLog> ExportedLog::open(const std::vector<fs::path>& files) {
   std::error_code failed;
   std::string pattern = (fs::temp_directory_path(failed) / "esaas-log-XXXXXX").string();
   if (failed || ::mkdtemp(pattern.data()) == nullptr) {
-    return fail(ErrorCode::kInternal, "cannot make a folder like " + pattern);
+    return fail(ErrorCode::kInternal, "cannot create the temporary directory " + pattern);
   }
   ExportedLog exported;
   exported.folder_ = std::make_shared<const Folder>(pattern);

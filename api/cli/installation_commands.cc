@@ -29,15 +29,14 @@ int take_over(const Session& session, const TakeOverOptions& options) {
                                           {"HOST", "hostname"},
                                           {"MEM", "theirs.mem_mib"},
                                           {"DISK", "theirs.disk_mib"}});
-    std::cerr
-        << "Nothing was changed. With --confirm these are this installation's: a node of the same cluster, name and "
-           "size has its volume again when you create the cluster, and no other node gets it.\n";
+    std::cerr << "Nothing was changed. With --confirm this installation takes over these volumes. When you create the "
+                 "cluster, each volume goes only to the node with the same cluster, name and size.\n";
     return kSuccess;
   }
   const auto answer = send_change(session, options.change, "POST", "/v1/installation/take-over",
                                   {{"installation", options.installation}});
   if (!answer) return print_error(answer.error());
-  std::cout << "what installation " << options.installation << " has left is this one's\n";
+  std::cout << "the resources of installation " << options.installation << " now belong to this installation\n";
   return kSuccess;
 }
 
@@ -68,7 +67,7 @@ void add_installation_commands(CLI::App& app, Session& session, Action& action) 
   const auto options = std::make_shared<TakeOverOptions>();
   auto* command = installation->add_subcommand(
       "take-over", "Take over the volumes of an installation whose log is lost; without --confirm, only list them");
-  command->add_option("name", options->installation, "As `esaas ledger --status foreign` tells it; or \"unnamed\"")
+  command->add_option("name", options->installation, "As `esaas ledger --status foreign` shows it; or \"unnamed\"")
       ->required();
   command->add_flag("--confirm", options->confirm, "Confirm that the other installation's controller never runs again");
   command->add_option("--reason", options->change.reason, "Reason for the change, kept in the audit log");

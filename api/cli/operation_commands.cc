@@ -54,7 +54,8 @@ void add_list(CLI::App& parent, Session& session, Action& action) {
   command->add_option("--cluster", options->cluster, "Only this cluster");
   command->add_option("--status", options->status, "open, queued, running, succeeded, failed or cancelled");
   add_limit(*command, options->limit);
-  command->get_option("--limit")->description("Finished ones at most, behind all the open ones; 0: all");
+  command->get_option("--limit")->description(
+      "Maximum number of finished operations, listed after the open ones; 0: all");
   command->callback([options, &session, &action] {
     action = [options, &session] {
       const auto target = with_query(
@@ -141,9 +142,9 @@ void add_operation_commands(CLI::App& app, Session& session, Action& action) {
   });
 
   for (const auto& [name, what] :
-       {std::pair{"cancel", "End an operation and take back what it changed, as far as the data allows"},
+       {std::pair{"cancel", "Cancel an operation and revert its changes, as far as the data allows"},
         std::pair{"pause", "Hold a running operation before its next step"},
-        std::pair{"continue", "Let a paused operation go on"}}) {
+        std::pair{"continue", "Continue a paused operation"}}) {
     auto options = std::make_shared<OperationOptions>();
     auto* command = add(*operation, options, name, what);
     add_control_options(*command, options->change);
@@ -153,7 +154,7 @@ void add_operation_commands(CLI::App& app, Session& session, Action& action) {
   }
 
   auto overridden = std::make_shared<OperationOptions>();
-  auto* one = add(*operation, overridden, "override", "Put a rule that holds now out of force for this operation");
+  auto* one = add(*operation, overridden, "override", "Override a rule that currently blocks this operation");
   one->add_option("rule", overridden->rule, "The rule's name, as `esaas why operation` shows it")->required();
   add_override_options(*one, *overridden);
   one->callback([overridden, &session, &action] {
@@ -163,7 +164,8 @@ void add_operation_commands(CLI::App& app, Session& session, Action& action) {
     };
   });
   auto forced = std::make_shared<OperationOptions>();
-  auto* force = add(*operation, forced, "force", "Put every rule out of force that holds it now, or holds one node");
+  auto* force =
+      add(*operation, forced, "force", "Override all rules that currently block the operation, or one of its nodes");
   add_override_options(*force, *forced);
   force->callback([forced, &session, &action] {
     action = [forced, &session] {

@@ -59,12 +59,12 @@ void print_quota(const Session& session, const json::object& quota) {
                                       {"USED", "used"},
                                       {"LEFT", "left"}});
   if (const auto* intended = quota.if_contains("intended")) {
-    std::cout << "not in force yet, on its way to the master: " << json::serialize(*intended) << "\n";
+    std::cout << "pending, not yet applied by the master: " << json::serialize(*intended) << "\n";
   }
   if (const auto* found = quota.if_contains("found")) {
-    std::cout << "the master held another one, which somebody else set: " << json::serialize(*found) << "\n";
+    std::cout << "the master had a different quota, set outside esaas: " << json::serialize(*found) << "\n";
   }
-  if (quota.contains("refused")) std::cout << "the master refused the last one: " << cell(quota, "refused") << "\n";
+  if (quota.contains("refused")) std::cout << "the master refused the last quota: " << cell(quota, "refused") << "\n";
 }
 
 int show(const Session& session, const std::string& tenant) {
@@ -90,7 +90,7 @@ int wait_for_quota(const Session& session, const QuotaOptions& options) {
     }
     if (std::chrono::steady_clock::now() > end) {
       std::cerr << "esaas: the master has not answered within " << options.timeout_s
-                << " s; it is asked again until it does: esaas tenant quota get " << options.tenant << "\n";
+                << " s; the request is retried until it does: esaas tenant quota get " << options.tenant << "\n";
       return kWaitEnded;
     }
     std::this_thread::sleep_for(kLookInterval);
@@ -112,7 +112,7 @@ Result<json::object> send(const Session& session, const QuotaOptions& options) {
 int set(const Session& session, const QuotaOptions& options) {
   const bool names_any = !to_json(options.guarantee).empty() || !to_json(options.limit).empty();
   if (names_any == options.none) {
-    return print_error({ErrorCode::kInvalidArgument, "name amounts of the new quota, or --none to take it all away",
+    return print_error({ErrorCode::kInvalidArgument, "specify the amounts of the new quota, or --none to remove it",
                         "limit", "required"});
   }
   const auto answer = send(session, options);
@@ -123,7 +123,7 @@ int set(const Session& session, const QuotaOptions& options) {
   } else if (options.dry_run) {
     std::cout << "the quota of tenant " << options.tenant << " would be sent to the master\n";
   } else {
-    std::cout << "accepted, and on its way to the master; look: esaas tenant quota get " << options.tenant << "\n";
+    std::cout << "accepted and being sent to the master; check with: esaas tenant quota get " << options.tenant << "\n";
   }
   return kSuccess;
 }
@@ -148,10 +148,10 @@ void add_quota_commands(CLI::App& tenant, Session& session, Action& action) {
   auto options = std::make_shared<QuotaOptions>();
   auto* change = quota->add_subcommand("set", "Replace the quota; amounts that are not given are unlimited");
   change->add_option("tenant", options->tenant, "The tenant")->required();
-  add_amounts(*change, "guarantee", "Kept free for the tenant, whoever else asks", options->guarantee);
+  add_amounts(*change, "guarantee", "Amount guaranteed to the tenant", options->guarantee);
   add_amounts(*change, "limit", "The most that the tenant may have", options->limit);
   change->add_flag("--none", options->none, "Remove guarantee and limit");
-  change->add_option("--reason", options->reason, "Why, for the audit");
+  change->add_option("--reason", options->reason, "Reason for the change, kept in the audit log");
   change->add_option("--idempotency-key", options->idempotency_key,
                      "A repeated request with the same key returns the first answer");
   change->add_flag("--dry-run", options->dry_run, "Show the consequences without changing anything");

@@ -129,7 +129,8 @@ Result<void> replay_log(const ReplayOptions& options, bool as_json) {
   if (end == 0) return fail(ErrorCode::kNotFound, "the log has no event");
   ESAAS_TRY(const std::uint64_t first, seq_of_moment(*offline.log, options.from, "from", 1));
   ESAAS_TRY(const std::uint64_t last, seq_of_moment(*offline.log, options.until, "until", end));
-  if (first > last) return fail(ErrorCode::kInvalidArgument, "from: is after until", "from", "from_before_until");
+  if (first > last)
+    return fail(ErrorCode::kInvalidArgument, "from: must not be after until", "from", "from_before_until");
   Replay replay(*offline.log, *offline.states, options.cluster);
   const bool is_person = options.interactive || (::isatty(STDIN_FILENO) == 1 && ::isatty(STDOUT_FILENO) == 1);
   if (is_person && !as_json) return step_through(replay, first, last, options.cluster);
@@ -146,7 +147,7 @@ void add_replay_command(CLI::App& app, const Session& session, Action& action) {
   command->add_option("--from", options->from, "The seq of an event, or an RFC 3339 time");
   command->add_option("--until", options->until, "The same");
   command->add_flag("--interactive", options->interactive,
-                    "Take keys from standard input even if it is no terminal; else every event is printed then");
+                    "Read keys from standard input even if it is not a terminal, instead of printing all events");
   command->callback([options, &session, &action] {
     action = [options, &session] {
       const auto done = replay_log(*options, session.json);

@@ -134,8 +134,8 @@ void add_rollout_commands(CLI::App& cluster, Session& session, Action& action) {
   auto* install = add(*plugin, installed, "install", "Install a plugin on every node, or another build of it");
   install->add_option("plugin", installed->plugin, "Its name, as _cat/plugins shows it")->required();
   install->add_option("--uri", installed->uri,
-                      "Of its archive; else the catalogue's for the version, or Elasticsearch's own");
-  install->add_option("--sha256", installed->sha256, "Of the archive at --uri, 64 hexadecimal digits; it is checked");
+                      "URI of the archive; default: the catalogue's for the version, or the official plugin");
+  install->add_option("--sha256", installed->sha256, "Checksum of the archive at --uri, 64 hexadecimal digits");
   add_rehearsal_options(*install, installed);
   install->callback([installed, &session, &action] {
     action = [installed, &session] {

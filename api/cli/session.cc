@@ -27,7 +27,7 @@ Result<std::string> read_token(const std::string& file) {
   ESAAS_TRY(const std::string line, config::read_secret(file, "token-file"));
   std::string token = config::trimmed(line);
   if (token.find_first_of(" \t\r\n") != std::string::npos) {
-    return fail(ErrorCode::kInvalidArgument, file + " holds no token", "token-file");
+    return fail(ErrorCode::kInvalidArgument, file + " contains no token", "token-file");
   }
   return token;
 }
@@ -42,7 +42,7 @@ Result<std::unique_ptr<Client>> Session::connect() const {
 
 Result<json::object> to_object(const Reply& reply) {
   auto value = parse_json(reply.body);
-  if (!value || !value->is_object()) return fail(ErrorCode::kInternal, "the server's answer is no JSON object");
+  if (!value || !value->is_object()) return fail(ErrorCode::kInternal, "the server's answer is not a JSON object");
   return std::move(value->get_object());
 }
 

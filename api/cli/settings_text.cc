@@ -39,7 +39,8 @@ void add_settings(const std::string& prefix, const json::value& value, json::arr
 
 Result<json::array> settings_of(const json::value& file) {
   if (file.is_array()) return file.get_array();
-  if (!file.is_object()) return fail(ErrorCode::kInvalidArgument, "settings are names with values", "settings");
+  if (!file.is_object())
+    return fail(ErrorCode::kInvalidArgument, "settings must be a mapping of names to values", "settings");
   json::array settings;
   add_settings("", file, settings);
   return settings;

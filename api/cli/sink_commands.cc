@@ -87,7 +87,7 @@ Result<json::object> body_of(const SinkOptions& options) {
 int print_change(const Session& session, const SinkOptions& options, const Result<json::object>& answer,
                  const std::string& done) {
   if (!answer) return print_error(answer.error());
-  const std::string told = options.change.dry_run ? "it would be taken; nothing is changed" : done;
+  const std::string told = options.change.dry_run ? "it would be accepted; nothing is changed" : done;
   std::cout << (session.json ? json::serialize(*answer) : told) << "\n";
   if (const json::value* warnings = answer->if_contains("warnings"); warnings != nullptr && warnings->is_array()) {
     for (const json::value& warning : warnings->get_array()) {
@@ -110,13 +110,13 @@ void add_security(CLI::App& command, CLI::Option& brokers, SinkOptions& options)
       ->needs(&brokers);
   command
       .add_option("--ca-certificates", options.ca_file,
-                  "PEM of who signs the brokers' certificates; else those that the server's machine trusts")
+                  "CA certificates of the brokers (PEM); default: the server's system certificates")
       ->needs(&brokers);
   command.add_option("--sasl-mechanism", options.mechanism, "PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512")->needs(&brokers);
-  command.add_option("--sasl-username", options.user, "Who the brokers know it as")->needs(&brokers);
+  command.add_option("--sasl-username", options.user, "SASL user name")->needs(&brokers);
   command
       .add_option("--sasl-password-file", options.password_file,
-                  "The password is the first line of this file; else what was set stays")
+                  "File with the password as its first line; default: keep the current password")
       ->needs(&brokers);
 }
 
@@ -129,12 +129,13 @@ void add_set(CLI::App& sink, Session& session, Action& action) {
                                      "Sign each body with the first line of this file (HMAC-SHA-256)");
   command->add_flag("--bearer", options->is_bearer, "Send that secret as the token of the header Authorization instead")
       ->needs(webhook);
-  auto* none = command->add_flag("--no-secret", options->no_secret, "Sign no more; else what was set stays");
+  auto* none = command->add_flag("--no-secret", options->no_secret, "Stop signing; default: keep the current secret");
   command
-      ->add_option("--format", options->format,
-                   "Of a body: cloudevents-batch (an array), cloudevents (one event each); else an envelope of our own")
+      ->add_option(
+          "--format", options->format,
+          "Body format: cloudevents-batch (an array) or cloudevents (one event each); default: the esaas envelope")
       ->needs(webhook);
-  auto* brokers = command->add_option("--kafka", options->brokers, "HOST:PORT of brokers, with commas between");
+  auto* brokers = command->add_option("--kafka", options->brokers, "Comma-separated HOST:PORT of the brokers");
   auto* topic = command->add_option("--topic", options->topic, "The topic that they are sent to");
   secret->needs(webhook);
   none->needs(webhook)->excludes(secret);
@@ -143,10 +144,9 @@ void add_set(CLI::App& sink, Session& session, Action& action) {
   add_security(*command, *brokers, *options);
   command->add_option("--tenant", options->tenant, "Only events of this tenant");
   command->add_option("--cluster", options->cluster, "Only events of this cluster");
-  command->add_option(
-      "--from-seq", options->from_seq,
-      "The first event; 1 for all. Else a new sink begins with what happens next, and one that is there "
-      "goes on where it is");
+  command->add_option("--from-seq", options->from_seq,
+                      "First event number, 1 for all; default: a new sink starts with the next event, an existing one "
+                      "keeps its position");
   add_sink_change_options(*command, options->change);
   command->callback([options, &session, &action] { action = [options, &session] { return set(session, *options); }; });
 }

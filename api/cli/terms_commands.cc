@@ -52,8 +52,9 @@ int book(const Session& session, const TermsOptions& options, bool is_credit) {
   const bool is_negative = options.amount.starts_with('-');
   const std::string size = is_negative ? options.amount.substr(1) : options.amount;
   if (is_negative && !is_credit) {
-    return print_error({ErrorCode::kInvalidArgument, "amount: a charge is above zero; take it off with bill credit",
-                        "amount", "range"});
+    return print_error({ErrorCode::kInvalidArgument,
+                        "amount: a charge must be greater than zero; use bill credit to deduct an amount", "amount",
+                        "range"});
   }
   const json::object body{{"tenant", options.tenant},
                           {"currency", options.currency},
@@ -66,12 +67,12 @@ int book(const Session& session, const TermsOptions& options, bool is_credit) {
 void add_booking(CLI::App& bill, Session& session, Action& action, bool is_credit) {
   auto options = std::make_shared<TermsOptions>();
   auto* command = bill.add_subcommand(is_credit ? "credit" : "charge",
-                                      is_credit ? "Take an amount off what a tenant owes for the month that lasts"
-                                                : "Add an amount to what a tenant owes for the month that lasts");
+                                      is_credit ? "Credit an amount to a tenant for the current month"
+                                                : "Charge an amount to a tenant for the current month");
   command->add_option("tenant", options->tenant, "The tenant")->required();
   command->add_option("amount", options->amount, "In the currency's own unit, like 12.50")->required();
-  command->add_option("--currency", options->currency, "That of the tenant's prices, as ISO 4217 names it")->required();
-  command->add_option("--text", options->text, "As the invoice says it")->required();
+  command->add_option("--currency", options->currency, "ISO 4217 code; must match the tenant's prices")->required();
+  command->add_option("--text", options->text, "Text shown on the invoice")->required();
   add_reasoned_change_options(*command, options->change);
   command->callback([options, &session, &action, is_credit] {
     action = [options, &session, is_credit] { return book(session, *options, is_credit); };
@@ -93,7 +94,7 @@ void add_terms(CLI::App& bill, Session& session, Action& action) {
     };
   });
   auto options = std::make_shared<TermsOptions>();
-  auto* set = terms->add_subcommand("set", "Replace them, for the month that lasts and those after it");
+  auto* set = terms->add_subcommand("set", "Replace the terms, from the current month on");
   set->add_option("tenant", options->tenant, "The tenant")->required();
   set->add_option("file", options->file, "The terms as JSON, as PUT /v1/tenants/TENANT/billing-terms takes them")
       ->required();
@@ -112,7 +113,7 @@ void add_seller(CLI::App& bill, Session& session, Action& action) {
       ->required();
   add_reasoned_change_options(*command, options->change);
   command->callback([options, &session, &action] {
-    action = [options, &session] { return put_file(session, *options, "/v1/seller", "who bills"); };
+    action = [options, &session] { return put_file(session, *options, "/v1/seller", "the seller"); };
   });
 }
 

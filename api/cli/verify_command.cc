@@ -77,15 +77,14 @@ void print_text(const store::Verification& found, double seconds) {
     if (found.findings.size() > kFindingsShown) std::cout << "  and " << found.findings.size() - shown + 1 << " more\n";
     return;
   }
-  std::cout << found.last_seq << " events, every hash of the chain is right";
+  std::cout << found.last_seq << " events, the hash chain is intact";
   if (found.first_seq > 1) std::cout << " (read from event " << found.first_seq << " on)";
-  std::cout << "; " << found.digests << " digests fit\n";
+  std::cout << "; " << found.digests << " digests match\n";
   if (found.proven_through != 0) {
-    std::cout << "up to event " << found.proven_through
-              << " it is what was signed by the key that was kept elsewhere\n";
+    std::cout << "up to event " << found.proven_through << " the log is signed with the trusted key\n";
   } else if (found.signed_through != 0) {
     std::cout << "up to event " << found.signed_through
-              << " it is signed, by a key that only the log itself vouches for: keep a digest elsewhere\n";
+              << " the log is signed, but with a key known only from the log itself: keep a digest elsewhere\n";
   }
   const double gigabytes = static_cast<double>(found.bytes) / 1e9;
   std::cout << found.bytes << " bytes in " << seconds << " s, " << gigabytes / seconds << " GB/s\n";
@@ -115,11 +114,10 @@ void add_verify_command(CLI::App& log, const Session& session, Action& action) {
   auto wish = std::make_shared<VerifyWish>();
   auto* verify = log.add_subcommand("verify", "Check the log's hash chain and digests");
   verify->add_option("--data-dir", wish->data_dir, "data_dir of the configuration; it is only read")->required();
-  verify->add_option("--digests", wish->digests,
-                     "Files with digests that were kept elsewhere: of `digest show` or `list`");
-  verify->add_option("--public-key", wish->public_key, "Kept elsewhere, in hexadecimal: no other key is trusted");
+  verify->add_option("--digests", wish->digests, "Files with your own copies of digests, from `digest show` or `list`");
+  verify->add_option("--public-key", wish->public_key, "Trusted public key in hexadecimal; no other key is accepted");
   verify->add_option("--checkpoint", wish->checkpoint,
-                     "Go on from where this file says, and write there how far it is right; keep it elsewhere");
+                     "Resume from this checkpoint file and update it; store it apart from the log");
   verify->callback(
       [wish, &session, &action] { action = [wish, &session] { return run_verify(*wish, session.json); }; });
 }

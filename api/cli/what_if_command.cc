@@ -64,7 +64,7 @@ Result<bool> ask_reconcilers(const store::EventLog& log, Range range, json::obje
       findings.push_back(to_json(finding));
     } else {
       std::cout << "event " << finding.seq << ", cluster " << finding.cluster << ": "
-                << (finding.is_besides ? "would be decided besides: " : "would not be decided: ")
+                << (finding.is_besides ? "would also be decided: " : "would not be decided: ")
                 << store::sentence(finding.decision) << "\n";
     }
   });
@@ -83,7 +83,7 @@ Result<bool> ask_reconcilers(const store::EventLog& log, Range range, json::obje
   std::cout << what_if.decisions() << " decisions: " << what_if.same() << " the same, " << what_if.different()
             << " different\n";
   for (const auto& [what, count] : what_if.not_judged()) {
-    std::cout << count << " not judged: they depend on " << what << ", as they were then, which is not in the log\n";
+    std::cout << count << " not judged: they depend on " << what << " at that time, which the log does not record\n";
   }
   return what_if.different() == 0;
 }
@@ -94,7 +94,7 @@ Result<bool> ask_reconcilers(const store::EventLog& log, Range range, json::obje
 Result<std::map<std::string, model::Policies>> read_policies(const std::string& file) {
   ESAAS_TRY(const json::value value, read_data_file(file));
   std::map<std::string, model::Policies> policies;
-  if (!value.is_object()) return fail(ErrorCode::kInvalidArgument, file + ": is no object");
+  if (!value.is_object()) return fail(ErrorCode::kInvalidArgument, file + ": is not an object");
   for (const auto& member : value.as_object()) {
     if (member.key() == "policies") {
       ESAAS_CHECK(from_json(member.value(), policies[""]));
@@ -103,7 +103,8 @@ Result<std::map<std::string, model::Policies>> read_policies(const std::string& 
         ESAAS_CHECK(from_json(tenant.value(), policies[std::string(tenant.key())]));
       }
     } else {
-      return fail(ErrorCode::kInvalidArgument, file + ": knows \"policies\" and \"tenants\" (an object by name)");
+      return fail(ErrorCode::kInvalidArgument,
+                  file + ": only \"policies\" and \"tenants\" (an object by name) are allowed");
     }
   }
   return policies;
@@ -130,12 +131,12 @@ void print(const reconcile::WhatIfPolicies& what_if) {
   }
   for (const auto& [cluster, snapshots] : what_if.snapshots()) {
     std::cout << cluster << ": " << snapshots.due << " snapshots would be due, " << snapshots.taken
-              << " were begun by the policies in force\n";
+              << " were started by the actual policies\n";
   }
   std::cout << what_if.breaches().size() << " breaches\n";
   if (what_if.not_judged() > 0) {
     std::cout << what_if.not_judged()
-              << " moments not judged: how many replicas the indices had then is not in the log\n";
+              << " moments not judged: the log does not record the replica counts at that time\n";
   }
 }
 
@@ -247,7 +248,7 @@ Result<bool> what_if(const WhatIfOptions& options, bool as_json) {
   ESAAS_TRY(range.since, seq_of_moment(log, options.from, "from", 1));
   ESAAS_TRY(range.until, seq_of_moment(log, options.until, "until", log.last_seq()));
   if (range.since > range.until) {
-    return fail(ErrorCode::kInvalidArgument, "from: is after until", "from", "from_before_until");
+    return fail(ErrorCode::kInvalidArgument, "from: must not be after until", "from", "from_before_until");
   }
   json::object object{{"from_seq", range.since}, {"until_seq", range.until}};
   json::object* out = as_json ? &object : nullptr;

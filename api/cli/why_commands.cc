@@ -40,19 +40,19 @@ void add_why_commands(CLI::App& app, Session& session, Action& action) {
   auto* why = app.add_subcommand("why", "Explain what a cluster, operation or node is waiting for");
   why->require_subcommand(1);
   auto cluster = std::make_shared<WhyOptions>();
-  auto* of_cluster = why->add_subcommand("cluster", "Of a cluster");
+  auto* of_cluster = why->add_subcommand("cluster", "Explain a cluster");
   of_cluster->add_option("cluster", cluster->name, "The cluster's name")->required();
   of_cluster->callback([cluster, &session, &action] {
     action = [cluster, &session] { return print_why(session, cluster_path(cluster->name, "/why")); };
   });
   auto operation = std::make_shared<WhyOptions>();
-  auto* of_operation = why->add_subcommand("operation", "Of an operation, open or over");
+  auto* of_operation = why->add_subcommand("operation", "Explain an open or finished operation");
   of_operation->add_option("operation", operation->name, "The operation's id, such as op-17")->required();
   of_operation->callback([operation, &session, &action] {
     action = [operation, &session] { return print_why(session, operation_path(operation->name, "/why")); };
   });
   auto node = std::make_shared<WhyOptions>();
-  auto* of_node = why->add_subcommand("node", "Of a node of a cluster");
+  auto* of_node = why->add_subcommand("node", "Explain a node of a cluster");
   of_node->add_option("cluster", node->name, "The cluster's name")->required();
   of_node->add_option("node", node->node, "The node's name, such as data-0")->required();
   of_node->callback([node, &session, &action] {

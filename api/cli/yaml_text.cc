@@ -54,7 +54,7 @@ class Converter {
  public:
   Result<json::value> convert(const YAML::Node& node, std::size_t depth = 0) {
     if (depth > kDepthMax) return std::unexpected(mistake(node.Mark(), "is nested deeper than 32 levels"));
-    if (++values_ > kValuesMax) return std::unexpected(mistake(node.Mark(), "stands for more than 1,000,000 values"));
+    if (++values_ > kValuesMax) return std::unexpected(mistake(node.Mark(), "expands to more than 1,000,000 values"));
     switch (node.Type()) {
       case YAML::NodeType::Undefined:
       case YAML::NodeType::Null: return json::value(nullptr);
@@ -78,11 +78,11 @@ class Converter {
   Result<json::value> map(const YAML::Node& node, std::size_t depth) {
     json::object object;
     for (const auto& member : node) {
-      if (!member.first.IsScalar()) return std::unexpected(mistake(member.first.Mark(), "a name has to be text"));
+      if (!member.first.IsScalar()) return std::unexpected(mistake(member.first.Mark(), "a key must be a string"));
       const std::string& name = member.first.Scalar();
       ESAAS_TRY(auto value, convert(member.second, depth + 1));
       if (!object.emplace(name, std::move(value)).second) {
-        return std::unexpected(mistake(member.first.Mark(), "\"" + name + "\" is there twice"));
+        return std::unexpected(mistake(member.first.Mark(), "\"" + name + "\" is given twice"));
       }
     }
     return json::value(std::move(object));
@@ -94,7 +94,7 @@ class Converter {
 }  // namespace
 
 Result<json::value> parse_yaml(const std::string& text) {
-  if (!is_valid_utf8(text)) return std::unexpected(mistake(YAML::Mark::null_mark(), "is not text in UTF-8"));
+  if (!is_valid_utf8(text)) return std::unexpected(mistake(YAML::Mark::null_mark(), "is not valid UTF-8"));
   try {
     const std::vector<YAML::Node> documents = YAML::LoadAll(text);
     Converter converter;

@@ -33,14 +33,14 @@ void read_listen(TableReader& reader, HttpConfig& http) {
   const bool digits =
       !port_text.empty() && port_text.size() <= 5 && port_text.find_first_not_of("0123456789") == std::string::npos;
   const auto port = digits ? std::stoul(port_text) : 65'536;
-  if (port > 65'535) return reader.mistake("listen", "is not ADDRESS:PORT, such as 127.0.0.1:9080");
+  if (port > 65'535) return reader.mistake("listen", "must be ADDRESS:PORT, such as 127.0.0.1:9080");
   http.address = listen.substr(0, colon);
   if (http.address.starts_with('[') && http.address.ends_with(']')) {
     http.address = http.address.substr(1, http.address.size() - 2);
   }
   http.port = static_cast<std::uint16_t>(port);
   if (!http::parse_listen_address(http.address)) {
-    reader.mistake("listen", "begins with \"" + http.address + "\", which is no IP address");
+    reader.mistake("listen", "begins with \"" + http.address + "\", which is not an IP address");
   }
 }
 
@@ -76,7 +76,7 @@ void read_limits(const toml::table* table, http::Limits& limits, Reading& readin
   limits.shutdown_grace = wait("shutdown_grace_ms", limits.shutdown_grace);
   reader.done();
   if (limits.batch_body_bytes_max < limits.body_bytes_max) {
-    reader.mistake("batch_body_kib_max", "is below body_kib_max");
+    reader.mistake("batch_body_kib_max", "must be at least body_kib_max");
   }
 }
 
@@ -117,22 +117,22 @@ void read_embedded(const toml::table* table, EmbeddedMesosConfig& embedded, Read
   embedded.racks = number("racks", embedded.racks, 1, 100);
   embedded.zones = number("zones", embedded.zones, 0, 100);
   reader.done();
-  if (embedded.first_port + embedded.ports > 65'536) reader.mistake("ports", "go beyond port 65535");
+  if (embedded.first_port + embedded.ports > 65'536) reader.mistake("ports", "must not go beyond port 65535");
   if (!embedded.first_agent_address.starts_with("127.")) {
-    reader.mistake("first_agent_address", "is not in 127.0.0.0/8");
+    reader.mistake("first_agent_address", "must be in 127.0.0.0/8");
   }
 }
 
 /// Where the masters are, and whether what goes with it does.
 void check_masters(TableReader& reader, MesosConfig& mesos, const Environment& environment) {
   auto parsed = mesos::parse_master_address(mesos.master);
-  if (!parsed) return reader.mistake("master", "is wrong: " + parsed.error().detail);
+  if (!parsed) return reader.mistake("master", "is invalid: " + parsed.error().detail);
   mesos.masters = std::move(*parsed);
   const mesos::ZookeeperGroup& group = mesos.masters.zookeeper;
   const bool password_given = !mesos.zookeeper_password_file.path.empty() || environment.zookeeper_password;
   if (!group.password.empty()) {
     return reader.mistake("master",
-                          "holds a password: write zk://USER@HOST:PORT/PATH, and give the password by "
+                          "must not contain a password: write zk://USER@HOST:PORT/PATH, and give the password by "
                           "zookeeper_password_file or in ESAAS_ZOOKEEPER_PASSWORD");
   }
   if (!group.user.empty() && !password_given) {
@@ -144,7 +144,7 @@ void check_masters(TableReader& reader, MesosConfig& mesos, const Environment& e
     reader.mistake("zookeeper_password_file", "is given, but master names no user, as in zk://USER@HOST:PORT/PATH");
   }
   if (mesos.tls && !mesos.masters.in_zookeeper) {
-    reader.mistake("tls", "is for masters that are found through ZooKeeper; a list says https://");
+    reader.mistake("tls", "applies only to masters found through ZooKeeper; in a list of masters, use https://");
   }
   mesos.tls = mesos.tls || mesos.masters.tls;
 }
@@ -155,14 +155,14 @@ void check_secrets(TableReader& reader, const MesosConfig& mesos, const Environm
   const bool principal = environment.mesos_principal.has_value();
   const bool secret = environment.mesos_secret.has_value();
   if (!mesos.credentials_file.path.empty() && (principal || secret)) {
-    reader.mistake("credentials_file", std::string("is given, and so is ") +
+    reader.mistake("credentials_file", std::string("conflicts with ") +
                                            (principal ? "ESAAS_MESOS_PRINCIPAL" : "ESAAS_MESOS_SECRET") +
-                                           " in the environment: only one of them may be");
+                                           " in the environment: set only one of them");
   } else if (principal != secret) {
-    reader.mistake("credentials_file", principal ? "is not given, and ESAAS_MESOS_PRINCIPAL is without "
-                                                   "ESAAS_MESOS_SECRET in the environment"
-                                                 : "is not given, and ESAAS_MESOS_SECRET is without "
-                                                   "ESAAS_MESOS_PRINCIPAL in the environment");
+    reader.mistake(
+        "credentials_file",
+        principal ? "is not given, and ESAAS_MESOS_PRINCIPAL is set without ESAAS_MESOS_SECRET in the environment"
+                  : "is not given, and ESAAS_MESOS_SECRET is set without ESAAS_MESOS_PRINCIPAL in the environment");
   }
   if (principal && environment.mesos_principal->find(':') != std::string::npos) {
     reader.mistake("credentials_file",
@@ -171,7 +171,7 @@ void check_secrets(TableReader& reader, const MesosConfig& mesos, const Environm
   }
   if (!mesos.zookeeper_password_file.path.empty() && environment.zookeeper_password) {
     reader.mistake("zookeeper_password_file",
-                   "is given, and so is ESAAS_ZOOKEEPER_PASSWORD in the environment: only one of them may be");
+                   "conflicts with ESAAS_ZOOKEEPER_PASSWORD in the environment: set only one of them");
   }
 }
 
@@ -182,14 +182,14 @@ void read_policies(TableReader& reader, MesosConfig& mesos) {
   if (const auto policy = reconcile::orphan_policy_of(orphans)) {
     mesos.orphans = *policy;
   } else {
-    reader.mistake("orphans", "is none of adopt, release and keep");
+    reader.mistake("orphans", "must be adopt, release or keep");
   }
   std::string unknown_tasks(reconcile::name_of(mesos.unknown_tasks));
   reader.text("unknown_tasks", unknown_tasks);
   if (const auto policy = reconcile::unknown_task_policy_of(unknown_tasks)) {
     mesos.unknown_tasks = *policy;
   } else {
-    reader.mistake("unknown_tasks", "is none of adopt, report and kill");
+    reader.mistake("unknown_tasks", "must be adopt, report or kill");
   }
 }
 
@@ -215,19 +215,19 @@ void read_mesos(const toml::table* table, MesosConfig& mesos, Reading& reading) 
       reader.number("failover_timeout_s", static_cast<std::uint64_t>(mesos.failover_timeout.count()), 60, 31'536'000));
   read_embedded(reader.table("embedded_mesos"), mesos.embedded_mesos, reading);
   reader.done();
-  if (mesos.embedded && !mesos.master.empty()) reader.mistake("master", "is given although embedded = true");
+  if (mesos.embedded && !mesos.master.empty()) reader.mistake("master", "must not be set when embedded = true");
   if (!mesos.embedded && mesos.master.empty() && !reader.has_mistake("embedded")) {
     reader.mistake("master", "is missing: name the masters, or set embedded = true for a single machine");
   }
   if (!mesos.embedded && !mesos.master.empty()) check_masters(reader, mesos, reading.environment);
   check_secrets(reader, mesos, reading.environment);
-  if (mesos.task_user == "root") reader.mistake("task_user", "is root: tasks run as another user");
+  if (mesos.task_user == "root") reader.mistake("task_user", "must not be root: tasks run as another user");
 }
 
 void check_sha256(TableReader& reader, const std::string& sha256) {
   const bool hex = sha256.find_first_not_of("0123456789abcdef") == std::string::npos;
   if (!sha256.empty() && (sha256.size() != 64 || !hex)) {
-    reader.mistake("sha256", "is not 64 lower-case hexadecimal digits");
+    reader.mistake("sha256", "must be 64 lower-case hexadecimal digits");
   }
 }
 
@@ -241,11 +241,11 @@ void read_plugins(const toml::array* array, ArtifactConfig& artifact, Reading& r
     reader.text("uri", plugin.uri);
     reader.text("sha256", plugin.sha256);
     reader.done();
-    if (plugin.name.empty()) reader.mistake("name", "is missing: as the archive's own description has it");
-    if (plugin.uri.empty()) reader.mistake("uri", "is missing: where agents fetch the archive from");
+    if (plugin.name.empty()) reader.mistake("name", "is missing: use the name in the plugin's descriptor");
+    if (plugin.uri.empty()) reader.mistake("uri", "is missing: set the URI from which agents fetch the archive");
     check_sha256(reader, plugin.sha256);
     if (!plugin.name.empty() && !names.insert(plugin.name).second) {
-      reader.mistake("name", "is among the plugins of this version twice");
+      reader.mistake("name", "is listed twice in the plugins of this version");
     }
     artifact.plugins.push_back(std::move(plugin));
   }
@@ -269,15 +269,15 @@ void read_artifacts(const toml::array* array, Config& config, Reading& reading) 
     read_plugins(reader.tables("plugins"), artifact, reading);
     reader.done();
     if (artifact.allow_root && !artifact.version.starts_with("2.")) {
-      reader.mistake("allow_root", "is for 2.x: later versions never run as root");
+      reader.mistake("allow_root", "applies only to 2.x: later versions never run as root");
     }
     if (!artifact.repository_root.empty() && !artifact.repository_root.starts_with('/')) {
-      reader.mistake("repository_root", "is not an absolute path");
+      reader.mistake("repository_root", "must be an absolute path");
     }
     artifact.small = profile == "small";
-    if (profile != "small" && profile != "production") reader.mistake("profile", "is neither production nor small");
-    if (artifact.version.empty()) reader.mistake("version", "is missing, such as \"2.3.3\"");
-    if (artifact.uri.empty()) reader.mistake("uri", "is missing: where agents fetch the archive from");
+    if (profile != "small" && profile != "production") reader.mistake("profile", "must be production or small");
+    if (artifact.version.empty()) reader.mistake("version", "is missing: set a version such as \"2.3.3\"");
+    if (artifact.uri.empty()) reader.mistake("uri", "is missing: set the URI from which agents fetch the archive");
     check_sha256(reader, artifact.sha256);
     if (!artifact.version.empty() && !versions.insert(artifact.version).second) {
       reader.mistake("version", "is in the catalogue twice");
@@ -300,18 +300,18 @@ void read_kibanas(const toml::array* array, Config& config, Reading& reading) {
     reader.text("node", kibana.node);
     reader.text("elasticsearch", kibana.elasticsearch);
     reader.done();
-    if (kibana.version.empty()) reader.mistake("version", "is missing, such as \"5.1.1\"");
-    if (kibana.uri.empty()) reader.mistake("uri", "is missing: where agents fetch the archive from");
+    if (kibana.version.empty()) reader.mistake("version", "is missing: set a version such as \"5.1.1\"");
+    if (kibana.uri.empty()) reader.mistake("uri", "is missing: set the URI from which agents fetch the archive");
     check_sha256(reader, kibana.sha256);
     if (!kibana.version.empty() && !versions.insert(kibana.version).second) {
-      reader.mistake("version", "is there twice");
+      reader.mistake("version", "is listed twice");
     }
     if (!kibana.elasticsearch.empty() && !model::kibana_works_with(kibana.version, kibana.elasticsearch)) {
       reader.mistake("elasticsearch",
                      "is " + kibana.elasticsearch + ", which Kibana " + kibana.version + " does not work with");
     }
     if (!kibana.elasticsearch.empty() && !defaults.insert(kibana.elasticsearch).second) {
-      reader.mistake("elasticsearch", "has another Kibana already");
+      reader.mistake("elasticsearch", "already has another Kibana");
     }
     config.kibanas.push_back(std::move(kibana));
   }
@@ -327,10 +327,10 @@ void read_log(const toml::table* table, LogConfig& log, Reading& reading) {
   if (const auto parsed = log::parse_level(level)) {
     log.level = *parsed;
   } else {
-    reader.mistake("level", "is none of debug, info, warning, error");
+    reader.mistake("level", "must be debug, info, warning or error");
   }
   log.format = format == "json" ? log::Format::kJson : log::Format::kText;
-  if (format != "json" && format != "text") reader.mistake("format", "is neither text nor json");
+  if (format != "json" && format != "text") reader.mistake("format", "must be text or json");
 }
 
 void read_backup(const toml::table* table, BackupConfig& backup, Reading& reading) {
@@ -341,7 +341,7 @@ void read_backup(const toml::table* table, BackupConfig& backup, Reading& readin
   reader.flag("with_secrets", backup.with_secrets);
   backup.kib_per_second_max = reader.number("kib_per_s_max", backup.kib_per_second_max, 0, 1'073'741'824);
   if (backup.folder.empty() && backup.period.count() != 0) {
-    reader.mistake("period_s", "is given, and no backup.directory");
+    reader.mistake("period_s", "needs backup.directory");
   }
   reader.done();
 }
@@ -350,13 +350,14 @@ Config read_all(const toml::table& table, Reading& reading) {
   Config config;
   TableReader reader(&table, "", reading.mistakes);
   reader.path("data_dir", config.data_dir, reading.directory);
-  if (config.data_dir.empty()) reader.mistake("data_dir", "is missing: where the event log is kept");
+  if (config.data_dir.empty()) reader.mistake("data_dir", "is missing: set the directory for the event log");
   read_http(reader.table("http"), config.http, reading);
   read_mesos(reader.table("mesos"), config.mesos, reading);
   read_artifacts(reader.tables("elasticsearch"), config, reading);
   TableReader haproxy(reader.table("haproxy"), "haproxy.", reading.mistakes);
   haproxy.text("program", config.haproxy_program);
-  if (config.haproxy_program.empty()) haproxy.mistake("program", "is empty: a name on the agents' PATH, or a path");
+  if (config.haproxy_program.empty())
+    haproxy.mistake("program", "is empty: set a command on the agents' PATH, or a path");
   haproxy.done();
   read_kibanas(reader.tables("kibana"), config, reading);
   read_log(reader.table("log"), config.log, reading);
@@ -373,7 +374,8 @@ Config read_all(const toml::table& table, Reading& reading) {
   const auto batch_max = config.http.limits.batch_operations_max;
   if (config.queued_commands_max < batch_max) {
     controller.mistake("queued_commands_max", "is below http.limits.batch_operations_max (" +
-                                                  std::to_string(batch_max) + "): a full batch could never be taken");
+                                                  std::to_string(batch_max) +
+                                                  "): a full batch could never be accepted");
   }
   controller.done();
   read_backup(reader.table("backup"), config.backup, reading);
@@ -433,7 +435,7 @@ std::expected<Config, std::vector<Mistake>> load(const std::filesystem::path& fi
   // `read` notes a failure in the stream, where an iterator over it would throw.
   while (stream.read(piece.data(), piece.size()) || stream.gcount() > 0) {
     text.append(piece.data(), static_cast<std::size_t>(stream.gcount()));
-    if (text.size() > kFileBytesMax) return refuse("is longer than a configuration can be");
+    if (text.size() > kFileBytesMax) return refuse("is too large for a configuration file");
   }
   if (!stream.is_open() || stream.bad()) return refuse("cannot be read");
   return parse(text, std::filesystem::absolute(file).parent_path(), environment);

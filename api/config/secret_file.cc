@@ -19,11 +19,11 @@ Result<std::string> read_secret(std::istream& stream, const std::string& name, s
   stream.get(line.data(), static_cast<std::streamsize>(line.size()), '\n');
   line.resize(static_cast<std::size_t>(stream.gcount()));
   if (stream.bad()) return refuse("cannot be read");
-  if (line.size() == kLineBytesMax) return refuse("begins with more than any secret has");
+  if (line.size() == kLineBytesMax) return refuse("has a first line that is too long for a secret");
   if (is_utf16(line)) return refuse("is UTF-16 text: save it as UTF-8");
   if (line.starts_with(kByteOrderMark)) line.erase(0, kByteOrderMark.size());
   if (line.ends_with('\r')) line.pop_back();
-  if (line.empty()) return refuse("begins with no text");
+  if (line.empty()) return refuse("has an empty first line");
   return line;
 }
 

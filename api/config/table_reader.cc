@@ -27,7 +27,7 @@ void TableReader::text(std::string_view key, std::string& value) {
   if (const auto* string = node->as_string()) {
     value = unmask(string->get());
   } else {
-    mistake(key, "is not a string");
+    mistake(key, "must be a string");
   }
 }
 
@@ -43,7 +43,7 @@ void TableReader::flag(std::string_view key, bool& value) {
   if (const auto* boolean = node->as_boolean()) {
     value = boolean->get();
   } else {
-    mistake(key, "is neither true nor false");
+    mistake(key, "must be true or false");
   }
 }
 
@@ -54,7 +54,7 @@ std::uint64_t TableReader::number(std::string_view key, std::uint64_t otherwise,
   const auto* integer = node->as_integer();
   if (integer == nullptr || integer->get() < 0 || static_cast<std::uint64_t>(integer->get()) < least ||
       static_cast<std::uint64_t>(integer->get()) > most) {
-    mistake(key, "is not a whole number between " + std::to_string(least) + " and " + std::to_string(most));
+    mistake(key, "must be a whole number between " + std::to_string(least) + " and " + std::to_string(most));
     return otherwise;
   }
   return static_cast<std::uint64_t>(integer->get());
@@ -63,7 +63,7 @@ std::uint64_t TableReader::number(std::string_view key, std::uint64_t otherwise,
 const toml::table* TableReader::table(std::string_view key) {
   const auto* node = find(key);
   if (node == nullptr) return nullptr;
-  if (!node->is_table()) mistake(key, "is not a table: write [" + prefix_ + std::string(key) + "]");
+  if (!node->is_table()) mistake(key, "must be a table: write [" + prefix_ + std::string(key) + "]");
   return node->as_table();
 }
 
@@ -72,7 +72,7 @@ const toml::array* TableReader::tables(std::string_view key) {
   if (node == nullptr) return nullptr;
   const auto* array = node->as_array();
   const bool fits = array != nullptr && (array->empty() || array->is_homogeneous(toml::node_type::table));
-  if (!fits) mistake(key, "is not a list of tables: write [[" + prefix_ + std::string(key) + "]]");
+  if (!fits) mistake(key, "must be a list of tables: write [[" + prefix_ + std::string(key) + "]]");
   return fits ? array : nullptr;
 }
 
@@ -82,7 +82,7 @@ void TableReader::done() {
     if (known_.contains(key.str())) continue;
     const std::vector<std::string> names(known_.begin(), known_.end());
     const std::string name = unmask(key.str());
-    mistake(key.str(), "is not known here" + suggestion(name, names));
+    mistake(key.str(), "is not a known key" + suggestion(name, names));
   }
 }
 

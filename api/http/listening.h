@@ -20,7 +20,7 @@ inline bool shows_tokens(const boost::asio::ip::address& address, bool tls, bool
   return !address.is_loopback() && !tls && !allow_plain_remote;
 }
 inline constexpr std::string_view kShowsTokens =
-    "is beyond loopback without TLS, which shows every token to the network; configure [http.tls], or set "
+    "is not a loopback address and has no TLS, which exposes every token to the network; configure [http.tls], or set "
     "allow_plain_remote = true if TLS ends before this process";
 
 /// Binds and listens. kUnavailable with the reason when the port is taken or the address is not of this machine.

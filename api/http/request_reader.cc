@@ -106,7 +106,7 @@ void RequestReader::check_headers() {
     if (old) {
       refuse(400, "HTTP/1.0 has no Transfer-Encoding", "transfer_coding");
     } else if (!is_only_chunked(message)) {
-      refuse(501, "the only Transfer-Encoding that is understood is chunked", "transfer_coding");
+      refuse(501, "only Transfer-Encoding: chunked is supported", "transfer_coding");
     }
   }
   const auto origin = origin_of(target());

@@ -88,7 +88,7 @@ Result<void> Server::Impl::start() {
   ESAAS_TRY(acceptor_, listen_on(shards_.front()->context(), address, settings_.port));
   port_ = acceptor_->local_endpoint().port();
   auto on_end = [this](const std::exception_ptr& error) {
-    if (error && settings_.on_exception) settings_.on_exception("accepting connections ended");
+    if (error && settings_.on_exception) settings_.on_exception("stopped accepting connections");
   };
   asio::co_spawn(shards_.front()->context(), accept_connections(), std::move(on_end));
   for (auto& shard : shards_) threads_.emplace_back([&shard] { shard->run(); });

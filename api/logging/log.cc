@@ -72,7 +72,7 @@ Result<Level> parse_level(std::string_view name) {
   if (name == "warning") return Level::kWarning;
   if (name == "error") return Level::kError;
   return fail(ErrorCode::kInvalidArgument,
-              "\"" + std::string(name) + "\" is no log level: debug, info, warning or error");
+              "\"" + std::string(name) + "\" is not a log level: use debug, info, warning or error");
 }
 
 }  // namespace esaas::api::log

@@ -88,7 +88,7 @@ class AuditStream final : public http::BodyStream {
                                             std::move(zone))) {}
 
   asio::awaitable<Result<bool>> next(std::string& piece) override {
-    if (exchange_->stopping()) co_return fail(ErrorCode::kUnavailable, "the server stops");
+    if (exchange_->stopping()) co_return fail(ErrorCode::kUnavailable, "the server is stopping");
     std::function<Result<std::string>()> read = [pages = pages_] { return pages->next(); };
     ESAAS_CO_TRY(piece, co_await reads_.run<std::string>(exchange_, std::move(read)));
     co_return !piece.empty();

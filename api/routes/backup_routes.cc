@@ -63,7 +63,7 @@ Result<bool> take_secrets(json::object& object) {
   const json::value* given = object.if_contains("secrets");
   if (given == nullptr) return false;
   if (!given->is_bool()) {
-    return fail(ErrorCode::kInvalidArgument, "secrets: has to be true or false", "secrets", "boolean");
+    return fail(ErrorCode::kInvalidArgument, "secrets: must be true or false", "secrets", "boolean");
   }
   const bool with = given->get_bool();
   object.erase("secrets");

@@ -105,7 +105,7 @@ Answer publish_price_list(Call& call) {
   publish.url = call.request().target;
   ESAAS_CO_TRY(publish.reason, take_reason(call.request(), object));
   if (object.contains("id")) {
-    co_return fail(ErrorCode::kInvalidArgument, "id: is given by the server", "id", "unknown_field");
+    co_return fail(ErrorCode::kInvalidArgument, "id: is assigned by the server", "id", "unknown_field");
   }
   ESAAS_CO_TRY(publish.list, billing::read_price_list(std::move(object)));
   auto answer = co_await answer_change(call, publish, options, {});
@@ -287,7 +287,7 @@ Result<Closing> take_closing(json::object& object) {
   const bool names_month = !closing.tenant.empty() || !closing.month.empty();
   if (names_month == closing.corrects.empty() && (closing.tenant.empty() == closing.month.empty())) return closing;
   return fail(ErrorCode::kInvalidArgument,
-              "month: name a tenant and a month to close it, or with corrects the invoice to be corrected", "month",
+              "month: specify tenant and month to close a month, or corrects to correct an invoice", "month",
               "required");
 }
 
@@ -315,8 +315,8 @@ Result<void> check_use_is_known(const Call& call, const model::Invoice& invoice)
   const Time end = invoice.ends_at_us() == 0 ? month.end() : from_us(invoice.ends_at_us());
   if (end <= *known) return {};
   return fail(ErrorCode::kUnavailable,
-              "Mesos is still being asked which tasks ended while no controller ran, since " + to_rfc3339(*known) +
-                  ": try again when it is connected",
+              "still waiting for Mesos to report which tasks ended while no controller ran, since " +
+                  to_rfc3339(*known) + ": try again when it is connected",
               "month", "use_is_known");
 }
 
@@ -324,7 +324,7 @@ Result<void> check_use_is_known(const Call& call, const model::Invoice& invoice)
 Result<model::Invoice> logged_invoice(const store::EventLog& log, std::uint64_t seq) {
   ESAAS_TRY(const event::Event event, log.read_one(seq));
   if (event.has_invoice_closed()) return event.invoice_closed().invoice();
-  return fail(ErrorCode::kInternal, "event " + std::to_string(seq) + " closes no month");
+  return fail(ErrorCode::kInternal, "event " + std::to_string(seq) + " does not close a month");
 }
 
 Answer close_invoice(Call& call) {

@@ -15,7 +15,7 @@ Result<json::object> read_object(const http::Request& request) {
   if (request.body.empty()) {
     // What it does not name would be taken away.
     if (request.method != "PUT") return json::object{};
-    return fail(ErrorCode::kInvalidArgument, "the body is empty: a PUT says what is to be there", "body", "required");
+    return fail(ErrorCode::kInvalidArgument, "the body is empty: a PUT needs the new content", "body", "required");
   }
   std::string_view type = request.content_type;
   type = type.substr(0, type.find(';'));
@@ -39,7 +39,7 @@ Result<std::string> take_text(json::object& object, std::string_view name, std::
   if (found == object.end()) return std::string();
   const auto* text = found->value().if_string();
   if (text == nullptr) {
-    return fail(ErrorCode::kInvalidArgument, std::string(name) + ": is not a string", std::string(name), "type");
+    return fail(ErrorCode::kInvalidArgument, std::string(name) + ": must be a string", std::string(name), "type");
   }
   if (text->size() > length_max) {
     return fail(ErrorCode::kInvalidArgument,
@@ -58,7 +58,7 @@ Result<std::optional<std::uint64_t>> take_number(json::object& object, std::stri
   const bool whole = found->value().is_int64() || found->value().is_uint64();
   const auto number = whole ? found->value().to_number<std::uint64_t>(ec) : 0;
   if (!whole || ec) {
-    return fail(ErrorCode::kInvalidArgument, std::string(name) + ": is not a whole number of 0 or more",
+    return fail(ErrorCode::kInvalidArgument, std::string(name) + ": must be a whole number of 0 or more",
                 std::string(name), "type");
   }
   object.erase(found);
@@ -69,7 +69,7 @@ Result<void> refuse_rest(const json::object& object, std::string_view known) {
   if (object.empty()) return {};
   const std::string name(object.begin()->key());
   return fail(ErrorCode::kInvalidArgument,
-              "there is no field \"" + name.substr(0, 64) + "\" here; known are " + std::string(known),
+              "there is no field \"" + name.substr(0, 64) + "\" here; valid fields: " + std::string(known),
               name.substr(0, 64), "known_field");
 }
 
@@ -84,7 +84,7 @@ Result<std::string> take_reason(const http::Request& request, json::object& obje
     return fail(ErrorCode::kInvalidArgument, "X-Reason is not UTF-8 text", "X-Reason", "utf8");
   }
   if (!reason.empty() && reason != request.reason) {
-    return fail(ErrorCode::kInvalidArgument, "reason: the body and X-Reason give two reasons", "reason", "one_reason");
+    return fail(ErrorCode::kInvalidArgument, "reason: the body and X-Reason differ", "reason", "one_reason");
   }
   return request.reason;
 }
@@ -93,7 +93,7 @@ Result<void> check_idempotency_key(std::string_view key, std::string_view field)
   const bool printable = std::ranges::all_of(key, [](char c) { return c >= 0x21 && c <= 0x7e; });
   if (key.empty() || key.size() > 255 || !printable) {
     return fail(ErrorCode::kInvalidArgument,
-                std::string(field) + ": 1 to 255 printable ASCII characters without a space", std::string(field),
+                std::string(field) + ": must be 1 to 255 printable ASCII characters without spaces", std::string(field),
                 "idempotency_key");
   }
   return {};
@@ -114,7 +114,7 @@ Result<std::optional<std::uint64_t>> if_match_of(const http::Request& request) {
   const auto* end = digits.data() + digits.size();
   const auto parsed = std::from_chars(digits.data(), end, revision);
   if (!quoted || parsed.ec != std::errc{} || parsed.ptr != end) {
-    return fail(ErrorCode::kInvalidArgument, "If-Match is not an ETag of a cluster, such as \"42\" in quotes",
+    return fail(ErrorCode::kInvalidArgument, "If-Match must be the ETag of a cluster, such as \"42\" in quotes",
                 "If-Match", "etag");
   }
   return std::optional<std::uint64_t>(revision);

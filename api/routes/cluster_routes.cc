@@ -160,7 +160,7 @@ Answer delete_cluster(Call& call) {
   ESAAS_CO_CHECK(from_json(object, *operation.request.mutable_delete_()));
   auto& request = *operation.request.mutable_delete_();
   if (!confirm.empty() && !request.confirm().empty() && confirm != request.confirm()) {
-    co_return fail(ErrorCode::kInvalidArgument, "confirm: the body and the URL confirm two names", "confirm",
+    co_return fail(ErrorCode::kInvalidArgument, "confirm: the names in the body and the URL differ", "confirm",
                    "one_confirmation");
   }
   if (!confirm.empty()) request.set_confirm(confirm);

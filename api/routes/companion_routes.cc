@@ -35,8 +35,7 @@ Answer put_proxies(Call& call) {
   operation.cluster = call.parameters[0];
   ESAAS_CO_TRY(operation.reason, take_reason(call.request(), object));
   if (!object.contains("count")) {
-    co_return fail(ErrorCode::kInvalidArgument, "count: say how many there are to be; 0 takes them away", "count",
-                   "required");
+    co_return fail(ErrorCode::kInvalidArgument, "count: is required; 0 removes the proxies", "count", "required");
   }
   ESAAS_CO_TRY(const auto cluster, find_cluster(call, operation.cluster));
   // Whoever changes that password in between has made what is kept of it now an old one, which is erased.

@@ -77,8 +77,8 @@ Answer sign_digest(Call& call) {
   };
   auto answered = co_await call.exchange->ask<Signed>(std::move(start), call.foundation.limits.answer_timeout);
   if (!answered) {
-    co_return fail(ErrorCode::kDeadlineExceeded, "signing takes longer; the digest is listed when it is done", "",
-                   "answer_timeout");
+    co_return fail(ErrorCode::kDeadlineExceeded, "signing is still in progress; the digest is listed when it is done",
+                   "", "answer_timeout");
   }
   ESAAS_CO_TRY(const std::uint64_t seq, std::move(*answered));
   ESAAS_CO_TRY(const auto record, co_await read_digest(call, seq));

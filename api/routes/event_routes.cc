@@ -26,7 +26,7 @@ Result<std::uint64_t> read_position(const Call& call, Query& query) {
     const auto* end = id.data() + id.size();
     const auto parsed = std::from_chars(id.data(), end, seq);
     if (parsed.ec != std::errc{} || parsed.ptr != end) {
-      return fail(ErrorCode::kInvalidArgument, "Last-Event-ID is not a seq", "Last-Event-ID", "seq");
+      return fail(ErrorCode::kInvalidArgument, "Last-Event-ID must be an event number", "Last-Event-ID", "seq");
     }
   }
   if (seq > last) {
@@ -47,13 +47,14 @@ Result<http::Response> stream_events(Call& call) {
   const bool snapshot = query.flag("snapshot");
   const auto is_from = [](const auto& parameter) { return parameter.first == "from"; };
   if (snapshot && std::ranges::any_of(call.target.query, is_from)) {
-    return fail(ErrorCode::kInvalidArgument, "from: the snapshot says where the events begin", "from", "snapshot");
+    return fail(ErrorCode::kInvalidArgument, "from: cannot be combined with snapshot, which determines the first event",
+                "from", "snapshot");
   }
   const auto after_seq = read_position(call, query);
   ESAAS_CHECK(query.done());
   if (!after_seq) return std::unexpected(after_seq.error());
   if (!filter.kind.empty() && !event::is_kind(filter.kind)) {
-    return fail(ErrorCode::kInvalidArgument, "kind: there is no event " + filter.kind, "kind", "known_kind");
+    return fail(ErrorCode::kInvalidArgument, "kind: unknown event kind " + filter.kind, "kind", "known_kind");
   }
   http::Response response;
   if (is_of_the_past(call) && !call.request().last_event_id.empty() && *after_seq == call.foundation.log.last_seq()) {

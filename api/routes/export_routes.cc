@@ -55,7 +55,7 @@ Result<void> place_by_cursor(const std::string& cursor, std::optional<Time> from
   const bool is_same = from.value_or(place.from) == place.from && to.value_or(place.to) == place.to &&
                        (until_seq == 0 || until_seq == place.as_of_seq);
   if (is_same) return {};
-  return fail(ErrorCode::kInvalidArgument, "cursor: is of another range or until_seq", "cursor",
+  return fail(ErrorCode::kInvalidArgument, "cursor: belongs to another range or until_seq", "cursor",
               "cursor_of_this_export");
 }
 
@@ -92,15 +92,15 @@ Result<ExportRequest> read_request(const Call& call, bool& is_allowed) {
     const Time known = known_until(call);
     if (request.is_new && to && *to > known) {
       return fail(ErrorCode::kInvalidArgument,
-                  "to: what is used until " + to_rfc3339(*to) + " is not known yet; without it the file goes until now",
-                  "to", "not_in_the_future");
+                  "to: usage until " + to_rfc3339(*to) + " is not known yet; omit it to export up to now", "to",
+                  "not_in_the_future");
     }
     place.as_of_seq = until_seq;
     place.to = to.value_or(known);
     place.from = from.value_or(place.to - std::chrono::days{30});
   }
   if (place.record > UINT64_MAX - skip) {
-    return fail(ErrorCode::kInvalidArgument, "skip: is behind the end", "skip", "range");
+    return fail(ErrorCode::kInvalidArgument, "skip: is past the end", "skip", "range");
   }
   place.record += skip;
   return request;
@@ -120,7 +120,7 @@ constexpr std::chrono::milliseconds kTurn{250};
 asio::awaitable<Result<bool>> read_for_a_turn(const Reads& reads, std::shared_ptr<http::Exchange> exchange,
                                               std::shared_ptr<Reading> reading,
                                               std::function<Result<bool>(Reading&)> step) {
-  if (exchange->stopping()) co_return fail(ErrorCode::kUnavailable, "the server stops");
+  if (exchange->stopping()) co_return fail(ErrorCode::kUnavailable, "the server is stopping");
   const auto time = std::min(kTurn, exchange->limits.answer_timeout / 4);
   std::function<Result<bool>()> turn = [reading, time, step = std::move(step)] {
     reading->pace.begin(time);
@@ -137,9 +137,10 @@ Result<Turn> begin_long_read(const Call& call) {
   for (int i = 0; i < kLongReadsMax; ++i) {
     if (Turn turn = take_turn(call.foundation.log, "exports/" + std::to_string(i))) return turn;
   }
-  return fail(ErrorCode::kResourceExhausted,
-              std::to_string(kLongReadsMax) + " exports look for where they begin, or for a page: ask again", "",
-              "exports_at_once_max");
+  return fail(
+      ErrorCode::kResourceExhausted,
+      std::to_string(kLongReadsMax) + " exports are already seeking their start or reading a page: try again later", "",
+      "exports_at_once_max");
 }
 
 /// Takes turns until the step says that all is done, however long that is.

@@ -54,10 +54,9 @@ Samples tenant_resources(const loop::Front& front) {
 }  // namespace
 
 void add_fleet_gauges(Metrics& metrics, const loop::Front& front) {
-  metrics.add_gauges("esaas_ledger_lines", "Reservations by what the newest look at the master's books says of them",
+  metrics.add_gauges("esaas_ledger_lines", "Reservations by status in the latest comparison with the Mesos master",
                      [&front] { return ledger_lines(front); });
-  metrics.add_gauges("esaas_tenant_resources",
-                     "What tenants are promised (guarantee), may have (limit), want, have reserved and use",
+  metrics.add_gauges("esaas_tenant_resources", "Resources of tenants: guarantee, limit, wanted, reserved and used",
                      [&front] { return tenant_resources(front); });
 }
 

@@ -13,7 +13,7 @@ boost::asio::awaitable<Result<reconcile::Observation>> look_at(const Call& call,
     front.observe(std::move(cluster), std::move(questions), std::move(answer));
   };
   auto answer = co_await call.exchange->ask<Answer>(std::move(start), call.foundation.limits.answer_timeout);
-  if (!answer) co_return fail(ErrorCode::kDeadlineExceeded, "nobody answered in time", "", "answer_timeout");
+  if (!answer) co_return fail(ErrorCode::kDeadlineExceeded, "the request timed out", "", "answer_timeout");
   co_return std::move(*answer);
 }
 

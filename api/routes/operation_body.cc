@@ -12,7 +12,8 @@ Result<command::SubmitOperation> read_operation(boost::json::object& object, con
   ESAAS_TRY(operation.cluster, take_text(object, "cluster"));
   const auto request = object.find("request");
   if (request == object.end()) {
-    return fail(ErrorCode::kInvalidArgument, "request: name one of " + model::kind_names(), "request", "required");
+    return fail(ErrorCode::kInvalidArgument, "request: must contain one of " + model::kind_names(), "request",
+                "required");
   }
   auto read = from_json(request->value(), operation.request);
   if (!read) {
@@ -22,7 +23,7 @@ Result<command::SubmitOperation> read_operation(boost::json::object& object, con
   }
   if (!operation.request.undoes().empty()) {
     return fail(ErrorCode::kInvalidArgument,
-                "request.undoes: is said by the server alone: POST /v1/operations/" + operation.request.undoes() +
+                "request.undoes: can only be set by the server: POST /v1/operations/" + operation.request.undoes() +
                     "/undo makes such a request",
                 "request.undoes", "set_by_the_server");
   }

@@ -69,7 +69,8 @@ Result<ListQuery> read_list_query(const Call& call) {
   if (!is_given(call, "cursor")) return list;
   list.cursor = OperationCursor::parse(cursor);
   if (!list.cursor || std::max(list.cursor->began, list.cursor->seen) > call.foundation.log.last_seq()) {
-    return fail(ErrorCode::kInvalidArgument, "cursor: it is the next_cursor of no page", "cursor", "next_cursor");
+    return fail(ErrorCode::kInvalidArgument, "cursor: must be the next_cursor of a previous page", "cursor",
+                "next_cursor");
   }
   return list;
 }

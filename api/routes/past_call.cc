@@ -13,7 +13,7 @@ namespace {
 namespace asio = boost::asio;
 
 std::unexpected<Error> only_now() {
-  return fail(ErrorCode::kUnavailable, "nobody can be asked in the past", "at", "only_now");
+  return fail(ErrorCode::kUnavailable, "live data is not available for a past state", "at", "only_now");
 }
 
 /// A moment, with the log and the state of it. Shared by all that answers one call.

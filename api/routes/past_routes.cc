@@ -49,7 +49,7 @@ Result<DiffRequest> read_diff_request(const Call& call) {
   request.format = query.choice("format", "json|text");
   ESAAS_CHECK(query.done());
   if (request.from.empty()) {
-    return fail(ErrorCode::kInvalidArgument, "from: name a seq or a time", "from", "required");
+    return fail(ErrorCode::kInvalidArgument, "from: specify an event number or a time", "from", "required");
   }
   return request;
 }
@@ -96,8 +96,8 @@ std::string to_text(const DiffAnswer& answer) {
     heading = subject;
     text += "  " + store::to_text(difference) + "\n";
   }
-  if (answer.diff.differences.empty()) text += "nothing differs\n";
-  if (answer.diff.truncated) text += "... there is more: ask for one cluster or one tenant\n";
+  if (answer.diff.differences.empty()) text += "no differences\n";
+  if (answer.diff.truncated) text += "... truncated: filter by cluster or tenant\n";
   return text;
 }
 
@@ -105,7 +105,7 @@ Answer get_diff(Call& call) {
   ESAAS_CO_TRY(auto request, read_diff_request(call));
   const Foundation& foundation = call.foundation;
   if (foundation.past_states == nullptr) {
-    co_return fail(ErrorCode::kUnavailable, "states of the past cannot be asked for here", "", "only_now");
+    co_return fail(ErrorCode::kUnavailable, "past states are not available here", "", "only_now");
   }
   const bool is_allowed = bind_tenant(call, request.query.tenant);
   std::function<Result<DiffAnswer>()> read = [&log = foundation.log, states = foundation.past_states, request,

@@ -31,7 +31,7 @@ std::unexpected<Error> no_certificates(const std::string& field, const std::stri
 
 Result<std::string> certificates_of(std::string_view text, const std::string& field) {
   // Before they are read: a key in a request was a mistake that its owner wants to hear of.
-  if (text.contains("PRIVATE KEY")) return no_certificates(field, "holds a private key, which has no place here");
+  if (text.contains("PRIVATE KEY")) return no_certificates(field, "must not contain a private key");
   const Bio in(BIO_new_mem_buf(text.data(), static_cast<int>(text.size())));
   const Bio out(BIO_new(BIO_s_mem()));
   int count = 0;
@@ -39,13 +39,13 @@ Result<std::string> certificates_of(std::string_view text, const std::string& fi
   while (true) {
     const Certificate certificate(PEM_read_bio_X509(in.get(), nullptr, &no_password, nullptr));
     if (certificate == nullptr) break;
-    if (PEM_write_bio_X509(out.get(), certificate.get()) != 1) return no_certificates(field, "can not be written");
+    if (PEM_write_bio_X509(out.get(), certificate.get()) != 1) return no_certificates(field, "cannot be written");
     ++count;
   }
   const bool is_end = ERR_GET_REASON(ERR_peek_last_error()) == PEM_R_NO_START_LINE;
   ERR_clear_error();
-  if (!is_end) return no_certificates(field, "certificate " + std::to_string(count + 1) + " can not be read");
-  if (count == 0) return no_certificates(field, "there is no certificate in PEM");
+  if (!is_end) return no_certificates(field, "certificate " + std::to_string(count + 1) + " cannot be read");
+  if (count == 0) return no_certificates(field, "contains no PEM certificate");
   char* data = nullptr;
   const long length = BIO_get_mem_data(out.get(), &data);
   return std::string(data, static_cast<std::size_t>(length));

@@ -36,14 +36,14 @@ Result<void> keep_one(json::object& user, std::size_t index, const std::string& 
   const std::string_view user_name = name->get_string();
   for (const char* ours : {"secret_id", "secret_version"}) {
     if (!user.contains(ours)) continue;
-    return fail(ErrorCode::kInvalidArgument, field_of(index, ours) + ": is not for clients to say: give a password",
+    return fail(ErrorCode::kInvalidArgument, field_of(index, ours) + ": cannot be set by clients: give a password",
                 field_of(index, ours), "unknown");
   }
   const json::value* password = user.if_contains("password");
   if (password == nullptr) {
     const auto known = std::ranges::find(before.users(), user_name, &model::ProxyUser::name);
     if (known == before.users().end()) {
-      return fail(ErrorCode::kInvalidArgument, field_of(index, "password") + ": is missing: the user is a new one",
+      return fail(ErrorCode::kInvalidArgument, field_of(index, "password") + ": is required for a new user",
                   field_of(index, "password"), "required");
     }
     user["secret_id"] = known->secret_id();
@@ -52,7 +52,7 @@ Result<void> keep_one(json::object& user, std::size_t index, const std::string& 
   }
   if (!password->is_string() || !is_password(password->get_string())) {
     return fail(ErrorCode::kInvalidArgument,
-                field_of(index, "password") + ": has to be of 8 to 128 printable ASCII characters",
+                field_of(index, "password") + ": must be 8 to 128 printable ASCII characters",
                 field_of(index, "password"), "password");
   }
   const std::string id = secret_id_of(cluster, user_name);
@@ -74,7 +74,7 @@ Result<void> keep_passwords(json::object& body, const std::string& cluster, cons
   json::value* access = body.if_contains("access");
   json::value* users = access != nullptr && access->is_object() ? access->get_object().if_contains("users") : nullptr;
   if (users == nullptr || !users->is_array()) return {};
-  if (secrets == nullptr) return fail(ErrorCode::kUnavailable, "there is no place for secrets");
+  if (secrets == nullptr) return fail(ErrorCode::kUnavailable, "no secret store is available");
   std::size_t index = 0;
   for (json::value& user : users->get_array()) {
     if (user.is_object()) {

@@ -36,7 +36,7 @@ std::uint64_t Query::number(std::string_view name, std::uint64_t least, std::uin
   const auto* end = value->data() + value->size();
   const auto parsed = std::from_chars(value->data(), end, number);
   if (value->empty() || parsed.ec != std::errc{} || parsed.ptr != end || number < least || number > most) {
-    refuse(name, "is not a whole number between " + std::to_string(least) + " and " + std::to_string(most), "range");
+    refuse(name, "must be a whole number between " + std::to_string(least) + " and " + std::to_string(most), "range");
     return otherwise;
   }
   return number;
@@ -48,7 +48,7 @@ bool Query::flag(std::string_view name) {
   std::string word = *value;  // Python writes True
   std::ranges::transform(word, word.begin(),
                          [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
-  if (word != "true" && word != "false") refuse(name, "is neither true nor false", "boolean");
+  if (word != "true" && word != "false") refuse(name, "must be true or false", "boolean");
   return word == "true";
 }
 
@@ -79,7 +79,7 @@ std::string Query::optional_choice(std::string_view name, std::string_view allow
     list += (list.empty() ? "" : ", ") + std::string(word);
     begin = end + 1;
   }
-  refuse(name, "is none of " + list, "choice");
+  refuse(name, "must be one of " + list, "choice");
   return {};
 }
 
@@ -90,7 +90,7 @@ Result<void> Query::done() const {
     for (const auto& name : known_) list += (list.empty() ? "" : ", ") + name;
     return fail(ErrorCode::kInvalidArgument,
                 "there is no query parameter \"" + key + "\" here" +
-                    (list.empty() ? std::string(": this resource takes none") : "; known are " + list),
+                    (list.empty() ? std::string(": this resource takes none") : "; valid parameters: " + list),
                 key, "known_parameter");
   }
   if (error_) return std::unexpected(*error_);

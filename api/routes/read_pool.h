@@ -40,7 +40,7 @@ class ReadPool {
   boost::asio::awaitable<Result<T>> run(std::shared_ptr<http::Exchange> exchange, std::function<Result<T>()> read) {
     if (waiting_.fetch_add(1) >= waiting_max_) {
       waiting_.fetch_sub(1);
-      co_return fail(ErrorCode::kResourceExhausted, "too many reads wait", "", "reads_waiting_max");
+      co_return fail(ErrorCode::kResourceExhausted, "too many pending reads", "", "reads_waiting_max");
     }
     std::function<void(std::function<void(Result<T>)>)> start = [this, read = std::move(read)](
                                                                     std::function<void(Result<T>)> answer) {

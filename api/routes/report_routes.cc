@@ -41,7 +41,7 @@ const std::string& audit_actions() {
 }
 
 std::unexpected<Error> from_is_not_before_to() {
-  return fail(ErrorCode::kInvalidArgument, "from: is not before to", "from", "from_before_to");
+  return fail(ErrorCode::kInvalidArgument, "from: must be before to", "from", "from_before_to");
 }
 
 struct AuditRequest {
@@ -71,8 +71,8 @@ Result<AuditRequest> read_audit_request(const Call& call) {
   if (is_csv) {
     ESAAS_TRY(request.csv_in, TimeZone::find(zone.empty() ? "UTC" : zone));
   } else if (!zone.empty()) {
-    return fail(ErrorCode::kInvalidArgument, "time_zone: only CSV has times of a zone; JSON has them in UTC",
-                "time_zone", "csv_only");
+    return fail(ErrorCode::kInvalidArgument, "time_zone: applies only to CSV; JSON always uses UTC", "time_zone",
+                "csv_only");
   }
   return request;
 }
@@ -181,7 +181,8 @@ Result<UsageRequest> read_usage_request(const Call& call) {
     return from_is_not_before_to();
   }
   if (usage.group == "interval" && usage.format == "json") {
-    return fail(ErrorCode::kInvalidArgument, "format: intervals come as csv or jsonl", "format", "intervals_by_line");
+    return fail(ErrorCode::kInvalidArgument, "format: must be csv or jsonl for intervals", "format",
+                "intervals_by_line");
   }
   return usage;
 }

@@ -30,7 +30,7 @@ boost::asio::awaitable<Result<http::Response>> get_settings(Call& call) {
   ESAAS_CO_TRY(const auto cluster, find_cluster(call, call.parameters[0]));
   ESAAS_CO_TRY(const auto seen, co_await look_at(call, cluster->name(), reconcile::Questions()));
   if (!seen.persistent_settings || !seen.transient_settings) {
-    co_return fail(ErrorCode::kUnavailable, "Elasticsearch does not tell its settings now");
+    co_return fail(ErrorCode::kUnavailable, "the settings cannot be read from Elasticsearch right now");
   }
   co_return http::json_response(json::object{{"persistent", list_of(*seen.persistent_settings)},
                                              {"transient", list_of(*seen.transient_settings)}});

@@ -74,8 +74,7 @@ Result<http::Response> get_sink(Call& call) {
 json::array warnings_of(const model::Sink& sink) {
   json::array warnings;
   if (sink.kafka().security_protocol() == "sasl_plaintext" && sink.kafka().sasl_mechanism() == "PLAIN") {
-    warnings.emplace_back(
-        "kafka: the password goes to the brokers as it is, and whoever is on the way can read it: use sasl_ssl");
+    warnings.emplace_back("kafka: the password is sent to the brokers unencrypted: use sasl_ssl");
   }
   return warnings;
 }
@@ -84,7 +83,7 @@ json::array warnings_of(const model::Sink& sink) {
 /// secret, or let it go another way than it was given for.
 Result<Turn> take_sink_turn(const Call& call, const std::string& name) {
   if (Turn turn = take_turn(call.foundation.log, "sinks/" + name)) return turn;
-  return fail(ErrorCode::kConflict, "another change of sink " + name + " is on its way: ask again", "",
+  return fail(ErrorCode::kConflict, "another change of sink " + name + " is in progress: try again", "",
               "changed_meanwhile");
 }
 
@@ -111,7 +110,7 @@ Answer put_sink(Call& call) {
   const std::string name = call.parameters[0];
   ESAAS_CO_TRY(const auto named, take_text(object, "name"));
   if (!named.empty() && named != name) {
-    co_return fail(ErrorCode::kInvalidArgument, "name: the path names " + name, "name", "same_name");
+    co_return fail(ErrorCode::kInvalidArgument, "name: differs from the path, which says " + name, "name", "same_name");
   }
   ESAAS_CO_TRY(const auto secret, take_sink_secret(object));
   model::Sink& sink = configure.sink;
@@ -123,7 +122,7 @@ Answer put_sink(Call& call) {
   }
   std::string tenant = sink.tenant();
   if (bind_tenant(call, tenant)) sink.set_tenant(tenant);
-  if (call.foundation.secrets == nullptr) co_return fail(ErrorCode::kUnavailable, "there is no place for secrets");
+  if (call.foundation.secrets == nullptr) co_return fail(ErrorCode::kUnavailable, "no secret store is available");
   ESAAS_CO_TRY(Turn turn, take_sink_turn(call, name));
   const auto head = call.foundation.front.head();
   const state::SinkState* before = find_sink(call, *head, name);

@@ -26,7 +26,7 @@ Result<void> check_secret(const json::value& secret, const Place& place) {
   if (secret.is_string() && (secret.get_string().empty() || is_good(secret.get_string()))) return {};
   const std::string field = std::string(place.kind) + "." + place.member;
   return fail(ErrorCode::kInvalidArgument,
-              field + ": has to be of " + std::to_string(place.length_min) + " to " + std::to_string(kLengthMax) +
+              field + ": must be " + std::to_string(place.length_min) + " to " + std::to_string(kLengthMax) +
                   " printable ASCII characters, or empty for none",
               field, "secret");
 }
@@ -35,7 +35,7 @@ Result<std::optional<std::string>> take_from(json::object& members, const Place&
   for (const char* ours : {"secret_id", "secret_version"}) {
     if (!members.contains(ours)) continue;
     const std::string field = std::string(place.kind) + "." + ours;
-    return fail(ErrorCode::kInvalidArgument, field + ": is not for clients to say: give a " + place.member, field,
+    return fail(ErrorCode::kInvalidArgument, field + ": cannot be set by clients: give a " + place.member, field,
                 "unknown");
   }
   const json::value* secret = members.if_contains(place.member);

@@ -58,7 +58,7 @@ void add_sink_gauges(Metrics& metrics, const loop::Front& front, const store::Ev
     return samples;
   };
   metrics.add_gauges(
-      "esaas_sink_lag_events", "Events of the log that the sink has not come past", [samples_of, &log, progress] {
+      "esaas_sink_lag_events", "Events of the log that the sink has not processed yet", [samples_of, &log, progress] {
         return samples_of(
             [&](const state::SinkState& sink) { return lag_of(sink, progress(sink.sink().name()), log.last_seq()); });
       });

@@ -151,7 +151,7 @@ Answer list_snapshots(Call& call) {
     if (std::ranges::none_of(seen.asked.snapshots, answered)) unread.push_back(json::value(repository));
   }
   if (!named.empty() && !unread.empty()) {
-    co_return fail(ErrorCode::kUnavailable, "Elasticsearch can not read repository " + named + " now");
+    co_return fail(ErrorCode::kUnavailable, "Elasticsearch cannot read repository " + named + " now");
   }
   sort_newest_first(seen.snapshots);
   std::set<std::string> subjects;

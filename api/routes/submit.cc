@@ -22,7 +22,7 @@ namespace json = boost::json;
 std::unexpected<Error> no_answer() {
   return fail(ErrorCode::kDeadlineExceeded,
               "the controller did not answer in time; the change may still be made: repeat it with the same "
-              "Idempotency-Key to learn",
+              "Idempotency-Key to get the result",
               "", "answer_timeout");
 }
 

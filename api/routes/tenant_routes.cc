@@ -64,9 +64,10 @@ Result<http::Response> get_quota(Call& call) {
 /// A body that names neither would take all limits away by accident.
 Result<model::Quota> read_quota(const json::object& object) {
   if (!object.contains("guarantee") && !object.contains("limit")) {
-    return fail(ErrorCode::kInvalidArgument,
-                "limit: name a guarantee, a limit, or both; what is not named is taken away, \"limit\": {} takes all",
-                "limit", "required");
+    return fail(
+        ErrorCode::kInvalidArgument,
+        "limit: specify a guarantee, a limit, or both; omitted amounts are removed, and \"limit\": {} removes all",
+        "limit", "required");
   }
   model::Quota quota;
   ESAAS_CHECK(from_json(object, quota));
@@ -109,7 +110,7 @@ Answer set_policies(Call& call) {
   set.url = call.request().target;
   ESAAS_CO_TRY(set.reason, take_reason(call.request(), object));
   if (!object.contains("policies")) {
-    co_return fail(ErrorCode::kInvalidArgument, "policies: name them; \"policies\": {} takes all of them away",
+    co_return fail(ErrorCode::kInvalidArgument, "policies: is required; \"policies\": {} removes all policies",
                    "policies", "required");
   }
   model::SetPolicies body;

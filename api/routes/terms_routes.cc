@@ -76,7 +76,7 @@ Answer make_booking(Call& call) {
   ESAAS_CO_TRY(auto object, read_object(call.request()));
   ESAAS_CO_TRY(auto make, begin_change<command::MakeBooking>(call, object));
   if (object.contains("id")) {
-    co_return fail(ErrorCode::kInvalidArgument, "id: is given by the server", "id", "unknown_field");
+    co_return fail(ErrorCode::kInvalidArgument, "id: is assigned by the server", "id", "unknown_field");
   }
   ESAAS_CO_TRY(make.booking, billing::read_booking(std::move(object)));
   json::object answer{{"tenant", make.booking.tenant()},

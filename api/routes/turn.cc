@@ -48,7 +48,7 @@ boost::asio::awaitable<Result<loop::Accepted>> submit_in_turn(const Call& call, 
   if (answers && answers->size() == 1) co_return answers->front();
   co_return fail(ErrorCode::kDeadlineExceeded,
                  "the controller did not answer in time; the change may still be made: repeat it with the same "
-                 "Idempotency-Key to learn",
+                 "Idempotency-Key to get the result",
                  "", "answer_timeout");
 }
 

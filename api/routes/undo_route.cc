@@ -80,7 +80,7 @@ Answer submit_one_by_one(const Call& call, ChangeOptions options, const state::C
     auto submission = make_submission(call, std::move(operation), options);
     auto accepted = co_await submit(call, std::move(submission));
     if (!accepted && !operations.empty()) {
-      accepted.error().detail += "; accepted before that: " + json::serialize(operations) + "; undo it once more";
+      accepted.error().detail += "; accepted before that: " + json::serialize(operations) + "; repeat the undo";
     }
     ESAAS_CO_TRY(last, std::move(accepted));
     operations.push_back(json::value(last.operation_id));

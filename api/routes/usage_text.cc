@@ -90,7 +90,7 @@ class IntervalStream final : public http::BodyStream {
         pages_(std::make_shared<Pages>(call.foundation.log, query, format)) {}
 
   asio::awaitable<Result<bool>> next(std::string& piece) override {
-    if (exchange_->stopping()) co_return fail(ErrorCode::kUnavailable, "the server stops");
+    if (exchange_->stopping()) co_return fail(ErrorCode::kUnavailable, "the server is stopping");
     std::function<Result<std::string>()> read = [pages = pages_] { return pages->next(); };
     ESAAS_CO_TRY(piece, co_await reads_.run<std::string>(exchange_, std::move(read)));
     co_return !piece.empty();

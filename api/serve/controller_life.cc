@@ -44,7 +44,8 @@ Result<void> ControllerLife::start() {
   std::error_code failed;
   std::filesystem::create_directories(config_.data_dir, failed);
   if (failed) {
-    return fail(ErrorCode::kInternal, "cannot make " + config_.data_dir.string() + ": " + failed.message(), "data_dir");
+    return fail(ErrorCode::kInternal, "cannot create " + config_.data_dir.string() + ": " + failed.message(),
+                "data_dir");
   }
   ESAAS_TRY(log_, store::open_rocksdb_log(
                       {.directory = config::log_directory(config_.data_dir), .on_index_failure = [](const Error& why) {
@@ -85,8 +86,8 @@ Result<void> ControllerLife::check_framework(const state::FleetState& fleet) con
   const std::string& named = config_.mesos.framework_id;
   if (named.empty() || known.empty() || named == known) return {};
   return fail(ErrorCode::kInvalidArgument,
-              "mesos.framework_id is " + named + ", and the log in " + config_.data_dir.string() + " is of framework " +
-                  known + ": leave it out, or name another data_dir",
+              "mesos.framework_id is " + named + ", but the log in " + config_.data_dir.string() +
+                  " belongs to framework " + known + ": remove the setting, or use another data_dir",
               "mesos.framework_id");
 }
 
@@ -96,9 +97,9 @@ Result<void> ControllerLife::check_task_user(const state::FleetState& fleet) con
   const std::string& wanted = config_.mesos.task_user;
   if (fleet.head.framework_id().empty() || !fleet.head.has_task_user() || fleet.head.task_user() == wanted) return {};
   return fail(ErrorCode::kInvalidArgument,
-              "mesos.task_user is \"" + wanted + "\", and the tasks and volumes of the log in " +
-                  config_.data_dir.string() + " are of user \"" + fleet.head.task_user() +
-                  "\", which Mesos does not change: set it back, or begin anew with another data_dir",
+              "mesos.task_user is \"" + wanted + "\", but the tasks and volumes of the log in " +
+                  config_.data_dir.string() + " belong to user \"" + fleet.head.task_user() +
+                  "\", which Mesos cannot change: restore the setting, or start over with another data_dir",
               "mesos.task_user");
 }
 

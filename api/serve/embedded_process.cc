@@ -138,7 +138,7 @@ std::string end_of(const fs::path& output) {
 Result<std::uint16_t> find_or_start_embedded_mesos(const config::MesosConfig& config, const fs::path& work_dir) {
   std::error_code failed;
   fs::create_directories(work_dir, failed);
-  if (failed) return fail(ErrorCode::kInternal, "cannot make " + work_dir.string() + ": " + failed.message());
+  if (failed) return fail(ErrorCode::kInternal, "cannot create " + work_dir.string() + ": " + failed.message());
   const fs::path output = work_dir / "output";
   pid_t child = 0;
   if (!is_held(work_dir)) {
@@ -151,7 +151,7 @@ Result<std::uint16_t> find_or_start_embedded_mesos(const config::MesosConfig& co
     }
     int status = 0;
     if (child != 0 && ::waitpid(child, &status, WNOHANG) == child) {
-      return fail(ErrorCode::kUnavailable, "the embedded Mesos ended at once: " + end_of(output));
+      return fail(ErrorCode::kUnavailable, "the embedded Mesos exited at startup: " + end_of(output));
     }
     std::this_thread::sleep_for(kProbeInterval);
   }

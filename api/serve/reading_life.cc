@@ -16,7 +16,7 @@ namespace {
 
 Error disk_full() {
   return {ErrorCode::kUnavailable,
-          "the disk that the log is on is full: nothing is accepted until there is room",
+          "the log's disk is full: changes are refused until space is freed",
           {},
           std::string(store::kDiskFull)};
 }

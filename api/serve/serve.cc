@@ -72,17 +72,17 @@ class Service {
       while (!life.clock().is_over(read_clocks())) {
         if (const auto received = wait_for_signal(signals_, kLookEvery)) return end_by(*received);
       }
-      log::info("begins_anew", {{"why", "the machine's clock was set"}});
+      log::info("begins_anew", {{"why", "the system clock was changed"}});
     }
   }
 
   std::optional<int> read() {
     ReadingLife life(config_, version_);
     if (const auto started = life.start(); !started) {
-      log::error("start_failed", {{"why", "the disk is full, and: " + started.error().detail}});
+      log::error("start_failed", {{"why", "the disk is full: " + started.error().detail}});
       return kStartFailed;
     }
-    log::error("disk_full", {{"why", "changes are refused until there is room in " + config_.data_dir.string()}});
+    log::error("disk_full", {{"why", "changes are refused until space is freed in " + config_.data_dir.string()}});
     do {
       if (const auto received = wait_for_signal(signals_, pause_)) return end_by(*received);
     } while (!has_room_again());
@@ -138,7 +138,7 @@ int serve(const std::string& config_file, bool check_only, const std::string& ve
     return kWrongConfig;
   }
   if (check_only) {
-    std::cout << config_file << " is right\n";
+    std::cout << config_file << " is valid\n";
     return 0;
   }
   log::start(config->log.level, config->log.format);

@@ -42,7 +42,7 @@ Result<std::unique_ptr<sinks::Destination>> make_destination(const model::Sink& 
     case model::Sink::kKafka: return kafka_of(sink.kafka(), secrets);
     case model::Sink::KIND_NOT_SET: break;
   }
-  return fail(ErrorCode::kInvalidArgument, "sink " + sink.name() + " is of no kind that this program knows");
+  return fail(ErrorCode::kInvalidArgument, "sink " + sink.name() + " has a type that this version does not support");
 }
 
 Result<std::string> render_for(const model::Sink& sink, const event::Event& event, const store::EventLog& log) {

@@ -253,7 +253,7 @@ class Reader {
     if (field.type() == FieldDescriptor::TYPE_BYTES) return refuse(path, "cannot be set", "read_only");
     const json::string& given = value.get_string();
     std::string copy(given.data(), given.size());
-    if (copy.find('\0') != std::string::npos) return refuse(path, "holds a NUL byte", "text");
+    if (copy.find('\0') != std::string::npos) return refuse(path, "must not contain a NUL byte", "text");
     const Reflection& reflection = *message.GetReflection();
     field.is_repeated() ? reflection.AddString(&message, &field, std::move(copy))
                         : reflection.SetString(&message, &field, std::move(copy));
@@ -277,7 +277,7 @@ class Reader {
     }
     std::string choices;
     for (const std::string& name : names) choices += (choices.empty() ? "" : ", ") + name;
-    return refuse(path, "\"" + shortened(given) + "\" is none of " + choices + suggestion(given, names),
+    return refuse(path, "\"" + shortened(given) + "\" is not one of " + choices + suggestion(given, names),
                   "known_values");
   }
 
@@ -294,7 +294,7 @@ class Reader {
 
   static Result<void> moment(const json::value& value, Message& message, const FieldDescriptor& field,
                              const std::string& path) {
-    if (!value.is_string()) return wrong_type(path, "a moment as RFC 3339 text", value);
+    if (!value.is_string()) return wrong_type(path, "an RFC 3339 timestamp", value);
     const auto time = parse_rfc3339({value.get_string().data(), value.get_string().size()});
     if (!time) return refuse(path, time.error().detail, "rfc3339");
     message.GetReflection()->SetInt64(&message, &field, to_us(*time));
@@ -491,8 +491,8 @@ std::string_view habit_at(std::string_view text, std::size_t offset) {
   if (rest.starts_with("//") || rest.starts_with("/*") || rest.starts_with('#')) return " (JSON has no comments)";
   const auto before = text.substr(0, offset).find_last_not_of(" \t\r\n");
   const bool is_end = rest.starts_with('}') || rest.starts_with(']');
-  if (is_end && before != std::string_view::npos && text[before] == ',') return " (no comma goes before the end)";
-  return rest.starts_with('\'') ? " (texts are in double quotes)" : std::string_view{};
+  if (is_end && before != std::string_view::npos && text[before] == ',') return " (trailing commas are not allowed)";
+  return rest.starts_with('\'') ? " (strings need double quotes)" : std::string_view{};
 }
 
 }  // namespace

@@ -100,8 +100,9 @@ std::string to_rfc3339(Time time) {
 
 Result<Time> parse_rfc3339(std::string_view text) {
   if (const auto time = parse(text)) return *time;
-  return fail(ErrorCode::kInvalidArgument, "\"" + std::string(text.substr(0, 64)) +
-                                               "\" is not a moment: write it as 2016-10-09T12:28:00Z or 2016-10-09");
+  return fail(ErrorCode::kInvalidArgument,
+              "\"" + std::string(text.substr(0, 64)) +
+                  "\" is not a valid time: write it as 2016-10-09T12:28:00Z or 2016-10-09");
 }
 
 std::string to_text(Duration duration) {

@@ -18,7 +18,7 @@ TimeZone::TimeZone(std::string name, std::shared_ptr<const Rules> rules)
 Result<TimeZone> TimeZone::find(std::string_view name) {
   const auto refuse = [&] {
     return fail(ErrorCode::kInvalidArgument,
-                "there is no time zone " + std::string(name) + ": name one such as Europe/Berlin or UTC", "time_zone",
+                "unknown time zone " + std::string(name) + ": use a name such as Europe/Berlin or UTC", "time_zone",
                 "known_time_zone");
   };
   const auto wanted =

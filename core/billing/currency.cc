@@ -46,14 +46,14 @@ Result<std::int64_t> parse_amount(std::string_view text, std::uint32_t minor_dig
   std::string digits = std::string(text.substr(0, point)) + std::string(fraction);
   const bool is_number = point != 0 && !digits.empty() && (point == std::string_view::npos || !fraction.empty()) &&
                          std::ranges::all_of(digits, [](char c) { return c >= '0' && c <= '9'; });
-  if (!is_number) return refuse("is no amount like 1999 or 19.99");
+  if (!is_number) return refuse("must be an amount such as 1999 or 19.99");
   if (fraction.size() > minor_digits) {
-    return refuse("has more digits behind the point than the currency's " + std::to_string(minor_digits));
+    return refuse("has more decimal places than the currency's " + std::to_string(minor_digits));
   }
   digits.append(minor_digits - fraction.size(), '0');
   std::int64_t amount = 0;
   const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), amount);
-  if (read.ec != std::errc()) return refuse("is more than can be billed");
+  if (read.ec != std::errc()) return refuse("is too large to bill");
   return amount;
 }
 

@@ -37,7 +37,7 @@ Result<std::int64_t> amount_minor(const Charge& charge) {
   const Wide divisor = Wide(charge.per_unit) * kUsPerHour * 1'000 * power_of_ten(9 - charge.minor_digits);
   const Wide amount = divide_rounded(nanos, divisor);
   if (amount > std::numeric_limits<std::int64_t>::max()) {
-    return fail(ErrorCode::kResourceExhausted, "an amount of " + amount.str() + " is more than can be billed");
+    return fail(ErrorCode::kResourceExhausted, "an amount of " + amount.str() + " is too large to bill");
   }
   return amount.convert_to<std::int64_t>();
 }
@@ -53,7 +53,7 @@ Result<std::int64_t> sum_of(std::span<const Charge> charges, std::uint32_t digit
   }
   const Wide amount = divide_rounded(sum, Wide(kCommonUnits) * kUsPerHour * 1'000 * power_of_ten(9 - digits));
   if (amount > std::numeric_limits<std::int64_t>::max()) {
-    return fail(ErrorCode::kResourceExhausted, "an amount of " + amount.str() + " is more than can be billed");
+    return fail(ErrorCode::kResourceExhausted, "an amount of " + amount.str() + " is too large to bill");
   }
   return amount.convert_to<std::int64_t>();
 }
@@ -97,7 +97,7 @@ Result<Quantity> parse_quantity(std::string_view text) {
     if (is_number) quantity = quantity * 10 + digit;
   }
   if (is_number) return quantity;
-  return fail(ErrorCode::kInvalidArgument, "\"" + std::string(text) + "\" is no quantity");
+  return fail(ErrorCode::kInvalidArgument, "\"" + std::string(text) + "\" is not a quantity");
 }
 
 }  // namespace esaas::billing

@@ -15,8 +15,8 @@ Result<Month> Month::parse(std::string_view text) {
   const int year =
       has_form ? (text[0] - '0') * 1000 + (text[1] - '0') * 100 + (text[2] - '0') * 10 + (text[3] - '0') : 0;
   if (month < 1 || month > 12 || year < 1970) {
-    return fail(ErrorCode::kInvalidArgument, "month: \"" + std::string(text) + "\" is no month like 2026-11", "month",
-                "month");
+    return fail(ErrorCode::kInvalidArgument, "month: \"" + std::string(text) + "\" must be a month such as 2026-11",
+                "month", "month");
   }
   return Month(year * 12 + month - 1);
 }

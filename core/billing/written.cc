@@ -44,8 +44,8 @@ Result<void> convert_amount(json::object& object, const std::string& name) {
       currency == nullptr || !currency->is_string() ? std::nullopt : minor_digits_of(currency->get_string());
   if (!digits || object.contains(minor_name)) {
     return fail(ErrorCode::kInvalidArgument,
-                digits ? name + ": is given with " + minor_name + ", and one of them is enough"
-                       : "currency: name the one that " + name + " is in as ISO 4217 does, like CNY",
+                digits ? name + ": conflicts with " + minor_name + "; set only one of them"
+                       : "currency: is required for " + name + " as an ISO 4217 code, such as CNY",
                 digits ? name : "currency", digits ? "one_amount" : "currency");
   }
   std::string text = number_text(*amount);

@@ -20,7 +20,7 @@ struct Agent {
 
 Result<void> check_administrator(const Context& context) {
   if (context.caller.tenant.empty()) return {};
-  return fail(ErrorCode::kPermissionDenied, "agents are shared: only an administrator of all tenants says this of one");
+  return fail(ErrorCode::kPermissionDenied, "agents are shared: only an administrator of all tenants can manage them");
 }
 
 Result<void> check_reason(const std::string& reason) {
@@ -46,8 +46,8 @@ Result<Agent> find_agent(const state::FleetState& state, const std::string& name
   }
   for (const state::Evacuation& one : state.head.evacuations()) look_at(one.agent_id(), one.hostname());
   if (ids.size() == 1) return Agent{*ids.begin(), hostname};
-  if (ids.empty()) return fail(ErrorCode::kNotFound, "no node has its place on an agent " + name, "agent");
-  return refuse("agent", "is the host name of several agents, name one by its id: " + joined(ids), "one_agent");
+  if (ids.empty()) return fail(ErrorCode::kNotFound, "no node is placed on agent " + name, "agent");
+  return refuse("agent", "matches the host name of several agents; use one of these ids: " + joined(ids), "one_agent");
 }
 
 const state::Evacuation* find_evacuation(const state::FleetState& state, const std::string& agent_id,
@@ -85,8 +85,8 @@ event::Event declared_lost(const state::Cluster& cluster, const Node& node, cons
 
 std::unexpected<Error> refuse_seen(const state::Cluster& cluster, const Node& node) {
   return fail(ErrorCode::kConflict,
-              "Mesos sees node " + node.name() + " of cluster " + cluster.name() + " run on " +
-                  node.place().hostname() + ": it is not lost. To have it elsewhere, evacuate its agent",
+              "Mesos reports node " + node.name() + " of cluster " + cluster.name() + " running on " +
+                  node.place().hostname() + ": it is not lost. To move it, evacuate its agent",
               "agent", "task_is_seen");
 }
 
@@ -100,7 +100,8 @@ Result<Events> declare_node_lost(const state::FleetState& state, const DeclareLo
     return fail(ErrorCode::kNotFound, "cluster " + command.cluster + " has no node " + command.node, "node");
   }
   if (!has_place(*node)) {
-    return fail(ErrorCode::kConflict, "node " + command.node + " has no place that could be lost", "node", "has_place");
+    return fail(ErrorCode::kConflict, "node " + command.node + " has no reservation, so it cannot be declared lost",
+                "node", "has_place");
   }
   if (is_seen(*node)) return refuse_seen(*cluster, *node);
   return Events{declared_lost(*cluster, *node, command, context)};
@@ -113,7 +114,7 @@ Result<Events> decide(const state::FleetState& state, const EvacuateAgent& comma
   ESAAS_CHECK(check_reason(command.reason));
   ESAAS_TRY(const Agent agent, find_agent(state, command.agent));
   if (find_evacuation(state, agent.id, model::EVACUATION_CAUSE_REQUESTED) != nullptr) {
-    return fail(ErrorCode::kConflict, "agent " + agent.id + " is being left already", "agent", "asked_once");
+    return fail(ErrorCode::kConflict, "agent " + agent.id + " is already being evacuated", "agent", "asked_once");
   }
   event::Event event;
   event::EvacuationBegan& payload = *event.mutable_evacuation_began();
@@ -131,8 +132,8 @@ Result<Events> decide(const state::FleetState& state, const ReturnAgent& command
   ESAAS_TRY(const Agent agent, find_agent(state, command.agent));
   if (find_evacuation(state, agent.id, model::EVACUATION_CAUSE_REQUESTED) == nullptr) {
     return fail(ErrorCode::kConflict,
-                "nobody has asked for agent " + agent.id + " to be left; a maintenance or a drain ends in Mesos",
-                "agent", "is_left");
+                "no evacuation of agent " + agent.id + " was requested; end a maintenance or drain in Mesos", "agent",
+                "is_left");
   }
   event::Event event;
   event::EvacuationEnded& payload = *event.mutable_evacuation_ended();
@@ -156,8 +157,7 @@ Result<Events> decide(const state::FleetState& state, const DeclareLost& command
       events.push_back(declared_lost(cluster, node, command, context));
     }
   }
-  if (events.empty())
-    return fail(ErrorCode::kConflict, "nothing of ours is on agent " + agent.id, "agent", "has_nodes");
+  if (events.empty()) return fail(ErrorCode::kConflict, "no node is placed on agent " + agent.id, "agent", "has_nodes");
   return events;
 }
 

@@ -9,7 +9,7 @@ namespace esaas::command {
 
 Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::SuspendCluster&) {
   if (cluster.phase() == state::CLUSTER_PHASE_SUSPENDED) {
-    return fail(ErrorCode::kConflict, "cluster " + cluster.name() + " is suspended already", "", "changes_something");
+    return fail(ErrorCode::kConflict, "cluster " + cluster.name() + " is already suspended", "", "changes_something");
   }
   event::Event event;
   event.mutable_cluster_suspended();

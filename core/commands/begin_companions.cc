@@ -35,7 +35,8 @@ bool equal(const model::ProxyAccess& left, const model::ProxyAccess& right) {
 Result<const model::NodeGroup*> find_companion(const state::Cluster& cluster, std::string_view name) {
   const model::NodeGroup* group = state::find_group(cluster.spec(), name);
   if (group == nullptr || state::is_companion(*group)) return group;
-  return fail(ErrorCode::kConflict, "group " + std::string(name) + " has nodes of Elasticsearch", "", "companion_name");
+  return fail(ErrorCode::kConflict, "group " + std::string(name) + " contains Elasticsearch nodes", "",
+              "companion_name");
 }
 
 /// A group that has no nodes is made anew: nothing of what it was before holds any more.
@@ -90,7 +91,7 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
     events.push_back(added(after));
   } else if (before != nullptr) {
     if (!request.constraints().empty()) {
-      return refuse("constraints", "the proxies have their places: take them away first, with a count of 0",
+      return refuse("constraints", "the proxies are already placed: remove them first with a count of 0",
                     "places_are_kept");
     }
     if (!same(before->resources(), after.resources())) {
@@ -109,14 +110,14 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
     }
   }
   if (events.size() > 1) return events;
-  return refuse("count", "cluster " + cluster.name() + " has these proxies already", "changes_something");
+  return refuse("count", "cluster " + cluster.name() + " already has these proxies", "changes_something");
 }
 
 Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::InstallKibana& request) {
   ESAAS_CHECK(must_run(cluster));
   ESAAS_TRY(const model::NodeGroup* before, find_companion(cluster, kKibanaGroup));
   if (before != nullptr && before->count() != 0) {
-    return fail(ErrorCode::kConflict, "cluster " + cluster.name() + " has Kibana already: remove it first", "",
+    return fail(ErrorCode::kConflict, "cluster " + cluster.name() + " already has Kibana: remove it first", "",
                 "changes_something");
   }
   if (before == nullptr) ESAAS_CHECK(check_groups(cluster));

@@ -57,14 +57,14 @@ std::string obstacle_to_go_back(const state::Cluster& cluster, const std::string
     return model::upgrade_path(cluster.spec().version(), version).why;
   }
   if (version != joined && model::upgrade_path(joined, version).kind != model::UpgradeKind::kRolling) {
-    return "the data is of " + joined + ": only to that the version can go back";
+    return "the data was written by " + joined + ": a rollback is possible only to that version";
   }
   for (const state::Node& node : cluster.nodes()) {
     if (!node.has_task() || !is_of_elasticsearch(cluster, node)) continue;
     const std::string& runs = node.task().inputs().version();
     if (!model::is_older(version, runs) || has_left_its_data_alone(node)) continue;
     return node.name() + " was started with " + runs + " and may have changed its data: " + version +
-           " could not read it; change what keeps the node from starting instead";
+           " could not read it; fix what keeps the node from starting instead";
   }
   return {};
 }
@@ -93,7 +93,7 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
   const model::Resources after = with(group->resources(), request.resources());
   const std::uint32_t count = request.count() == 0 ? group->count() : request.count();
   if (same(after, group->resources()) && count == group->count()) {
-    return refuse("resources", "group " + group->name() + " has these already", "changes_something");
+    return refuse("resources", "group " + group->name() + " already has these values", "changes_something");
   }
   Events events{started(id)};
   if (!same(after, group->resources())) events.push_back(resized(request.group(), group->resources(), after));
@@ -108,7 +108,8 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
 Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::RestartCluster& request) {
   ESAAS_CHECK(must_run(cluster));
   if (request.full()) {
-    ESAAS_CHECK(validate_confirm(request.confirm(), cluster.name(), "a full restart answers nobody meanwhile"));
+    ESAAS_CHECK(
+        validate_confirm(request.confirm(), cluster.name(), "the cluster is unavailable during a full restart"));
   }
   event::Event event;
   auto& payload = *event.mutable_restart_requested();
@@ -121,7 +122,7 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
     payload.add_groups(group->name());
   }
   Events events{started(id), std::move(event)};
-  if (request.full()) events.push_back(full_restart_began("A full restart was asked for."));
+  if (request.full()) events.push_back(full_restart_began("A full restart was requested."));
   return events;
 }
 
@@ -144,7 +145,7 @@ Result<Events> go_back_to(const state::Cluster& cluster, const std::string& vers
   payload.set_after(version);
   // Where none was told to stop yet, all run with the older version still.
   if (cluster.has_full_restart() && !is_stopping_all(cluster)) {
-    events.emplace_back().mutable_full_restart_ended()->set_why("Version " + version + " is wanted again.");
+    events.emplace_back().mutable_full_restart_ended()->set_why("Version " + version + " is the target version again.");
   }
   return events;
 }
@@ -167,9 +168,9 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
   }
   if (path.kind == model::UpgradeKind::kRefused) return refuse("version", path.why, path.rule);
   if (path.kind == model::UpgradeKind::kFullRestart) {
-    ESAAS_CHECK(validate_confirm(request.confirm(), cluster.name(),
-                                 path.why + ", so all of them stop and nobody is answered meanwhile; there is no way "
-                                            "back"));
+    ESAAS_CHECK(validate_confirm(
+        request.confirm(), cluster.name(),
+        path.why + ", so all nodes stop and the cluster is unavailable meanwhile; this cannot be undone"));
   }
   return Events{started(id)};
 }
@@ -185,7 +186,7 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
     return left.key() == right.key() && left.value() == right.value();
   };
   if (std::ranges::equal(group->settings(), after, equal)) {
-    return refuse("settings", "group " + group->name() + " has these already", "changes_something");
+    return refuse("settings", "group " + group->name() + " already has these values", "changes_something");
   }
   event::Event event;
   auto& payload = *event.mutable_node_group_configured();
@@ -202,7 +203,7 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
   if (found == after.end()) {
     *after.Add() = request.plugin();
   } else if (equal(*found, request.plugin())) {
-    return refuse("plugin", request.plugin().name() + " is installed already", "changes_something");
+    return refuse("plugin", request.plugin().name() + " is already installed", "changes_something");
   } else {
     *found = request.plugin();
   }

@@ -23,7 +23,7 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
   const model::Policies& before = cluster.spec().policies();
   if (cluster.spec().has_policies() == request.has_policies() &&
       before.SerializeAsString() == request.policies().SerializeAsString()) {
-    return refuse("policies", "cluster " + cluster.name() + " has these already", "changes_something");
+    return refuse("policies", "cluster " + cluster.name() + " already has these values", "changes_something");
   }
   event::Event event;
   auto& payload = *event.mutable_policies_changed();

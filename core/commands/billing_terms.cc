@@ -25,9 +25,9 @@ constexpr std::int64_t kAmountMinorMax = 1'000'000'000'000'000;
 /// What changes a bill has a person and a reason.
 Result<void> check_asked(const Context& context, const std::string& reason) {
   if (!context.caller.tenant.empty()) {
-    return fail(ErrorCode::kPermissionDenied, "only an administrator of all tenants changes what is owed");
+    return fail(ErrorCode::kPermissionDenied, "only an administrator of all tenants can change billing");
   }
-  if (reason.empty()) return refuse("reason", "say why: it is kept in the audit", "required");
+  if (reason.empty()) return refuse("reason", "is required for the audit log", "required");
   if (reason.size() <= kReasonLengthMax) return {};
   return refuse("reason", "has more than " + std::to_string(kReasonLengthMax) + " characters", "length");
 }
@@ -49,7 +49,7 @@ Result<void> check_free_use(const model::BillingTerms& terms) {
   std::set<std::string> kinds;
   for (const model::FreeUse& free : terms.free_use()) {
     if (!billing::bill_kind(free.kind())) {
-      return refuse("free_use.kind", "is cpu, memory, storage, ssd or cluster", "choice");
+      return refuse("free_use.kind", "must be cpu, memory, storage, ssd or cluster", "choice");
     }
     if (!kinds.insert(free.kind()).second) return refuse("free_use", "names " + free.kind() + " twice", "unique");
     ESAAS_CHECK(in_range(free.hours(), 1, kFreeHoursMax, "free_use.hours"));
@@ -58,7 +58,7 @@ Result<void> check_free_use(const model::BillingTerms& terms) {
 }
 
 Result<void> check_taxes(const model::BillingTerms& terms) {
-  if (terms.taxes_size() > kTaxesMax) return refuse("taxes", "are more than 10", "length");
+  if (terms.taxes_size() > kTaxesMax) return refuse("taxes", "must not have more than 10 entries", "length");
   std::set<std::string> names;
   for (const model::Tax& tax : terms.taxes()) {
     if (tax.name().empty()) return refuse("taxes.name", "is missing", "required");
@@ -73,10 +73,10 @@ Result<void> check_terms(const model::BillingTerms& terms) {
   ESAAS_CHECK(check_party(terms.customer(), "customer"));
   ESAAS_CHECK(in_range(terms.discount_ppm(), 0, kAllPpm, "discount_ppm"));
   if (terms.minimum_minor() < 0 || terms.minimum_minor() > kAmountMinorMax) {
-    return refuse("minimum_minor", "is below zero, or more than can be billed", "range");
+    return refuse("minimum_minor", "is negative or too large to bill", "range");
   }
   if (terms.minimum_minor() > 0 && billing::minor_digits_of(terms.currency()) != terms.minor_digits()) {
-    return refuse("currency", "name the one of the minimum as ISO 4217 does, like CNY", "currency");
+    return refuse("currency", "must be the ISO 4217 code of the minimum, such as CNY", "currency");
   }
   if (!terms.time_zone().empty()) ESAAS_CHECK(TimeZone::find(terms.time_zone()));
   ESAAS_CHECK(check_free_use(terms));
@@ -91,17 +91,18 @@ Result<const state::Tenant*> find_tenant(const state::FleetState& state, const s
 
 /// A month has one currency: that of the tenant's prices.
 Result<void> check_booking(const state::FleetState& state, const model::Booking& booking, Time now) {
-  if (booking.text().empty()) return refuse("text", "say what it is for: the invoice shows it", "required");
+  if (booking.text().empty()) return refuse("text", "is required: it is shown on the invoice", "required");
   ESAAS_CHECK(check_text(booking.text(), "text"));
   const std::int64_t amount = booking.amount_minor();
   if (amount == 0 || amount > kAmountMinorMax || amount < -kAmountMinorMax) {
-    return refuse("amount", "is zero, or more than can be billed", "range");
+    return refuse("amount", "is zero or too large to bill", "range");
   }
   const billing::PriceBook book({state.head.price_lists().begin(), state.head.price_lists().end()});
   const model::PriceList* list = book.in_force(booking.tenant(), to_us(now));
   if (list == nullptr) {
-    return fail(ErrorCode::kConflict, "tenant " + booking.tenant() + " has no prices yet, and so no invoice to be on",
-                "tenant", "has_prices");
+    return fail(ErrorCode::kConflict,
+                "tenant " + booking.tenant() + " has no prices yet, so there is no invoice to add this to", "tenant",
+                "has_prices");
   }
   if (booking.currency() == list->currency() && booking.minor_digits() == list->minor_digits()) return {};
   return refuse("currency", "tenant " + booking.tenant() + " is billed in " + list->currency(),

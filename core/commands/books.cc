@@ -53,9 +53,10 @@ Result<std::string> closed_month_of(const state::FleetState& state, const std::s
 
 Result<void> check_currency(const std::string& currency, std::uint32_t minor_digits) {
   const auto digits = billing::minor_digits_of(currency);
-  if (!digits) return refuse("currency", "name one as ISO 4217 does, like CNY", "currency");
+  if (!digits) return refuse("currency", "must be an ISO 4217 code, such as CNY", "currency");
   if (minor_digits == *digits) return {};
-  return refuse("minor_digits", currency + " has " + std::to_string(*digits) + " by ISO 4217", "currency_digits");
+  return refuse("minor_digits", currency + " has " + std::to_string(*digits) + " according to ISO 4217",
+                "currency_digits");
 }
 
 Result<void> check_prices(const model::Prices& prices) {
@@ -72,14 +73,14 @@ billing::PriceBook book_of(const state::FleetState& state) {
 
 /// One that ends a tenant's own prices has none.
 Result<void> check_general(const state::FleetState& state, const model::PriceList& list) {
-  if (list.tenant().empty()) return refuse("tenant", "name the one whose own prices end", "required");
+  if (list.tenant().empty()) return refuse("tenant", "is required to end a tenant's own prices", "required");
   if (!list.currency().empty() || list.has_prices()) {
-    return refuse("general", "the prices of all tenants apply again: name no others", "no_prices");
+    return refuse("general", "cannot be combined with prices: the general price list applies again", "no_prices");
   }
   const billing::PriceBook book = book_of(state);
   const model::PriceList* before = book.in_force(list.tenant(), list.effective_at_us());
   if (before != nullptr && before->tenant() == list.tenant()) return {};
-  return fail(ErrorCode::kConflict, "tenant " + list.tenant() + " has no prices of its own then", "general",
+  return fail(ErrorCode::kConflict, "tenant " + list.tenant() + " has no prices of its own at that time", "general",
               "changes_something");
 }
 
@@ -93,7 +94,8 @@ Result<void> check_list(const model::PriceList& list) {
   for (const auto& one : list.high_availability()) {
     ESAAS_CHECK(in_range(one.factor_permille(), 1, kFactorPermilleMax, "high_availability.factor_permille"));
   }
-  if (list.ssd_disk_types_size() > kDiskTypesMax) return refuse("ssd_disk_types", "are more than 20", "length");
+  if (list.ssd_disk_types_size() > kDiskTypesMax)
+    return refuse("ssd_disk_types", "must not have more than 20 entries", "length");
   for (const std::string& type : list.ssd_disk_types()) ESAAS_CHECK(validate_word(type, "ssd_disk_types", "-_."));
   ESAAS_CHECK(in_range(list.revocable_permille(), 0, 1'000, "revocable_permille"));
   if (list.note().size() > kReasonLengthMax) return refuse("note", "has more than 1000 characters", "length");
@@ -131,7 +133,7 @@ Result<void> check_months(const state::FleetState& state, const model::PriceList
         return refuse("currency",
                       (tenant.empty() ? "a tenant" : "tenant " + tenant) + " would have prices in " +
                           before->currency() + " and " + now->currency() + " within " + month.text() +
-                          ": let it begin with a month, as " + month.next().text() + " does at " +
+                          ": change the currency at the start of a month; " + month.next().text() + " starts at " +
                           to_rfc3339(calendar.end_of(month)),
                       "one_currency_a_month");
       }
@@ -155,15 +157,16 @@ Result<void> check_budget_currency(const state::FleetState& state, const SetBudg
     known = list->currency();
   }
   if (known.empty()) return {};
-  return refuse("currency",
-                "the prices of tenant " + command.tenant + " are in " + known + ": no alert would ever come",
-                "currency_of_the_prices");
+  return refuse(
+      "currency",
+      "the prices of tenant " + command.tenant + " are in " + known + ": the budget would never trigger an alert",
+      "currency_of_the_prices");
 }
 
 }  // namespace
 
 Result<Events> decide(const state::FleetState& state, const PublishPriceList& command, const Context& context) {
-  ESAAS_CHECK(check_administrator(context, "publishes prices"));
+  ESAAS_CHECK(check_administrator(context, "can publish prices"));
   ESAAS_CHECK(check_reason(command.reason));
   model::PriceList list = command.list;
   if (!list.tenant().empty() && state.find_tenant(list.tenant()) == nullptr) {
@@ -173,7 +176,7 @@ Result<Events> decide(const state::FleetState& state, const PublishPriceList& co
   ESAAS_CHECK(list.general() ? check_general(state, list) : check_list(list));
   if (list.effective_at_us() < to_us(context.now)) {
     return refuse("effective_at",
-                  to_rfc3339(from_us(list.effective_at_us())) + " is past: what was used then has its price already",
+                  to_rfc3339(from_us(list.effective_at_us())) + " is in the past: past usage cannot be repriced",
                   "not_in_the_past");
   }
   if (state.head.price_lists_size() >= kPriceListsMax) {
@@ -194,39 +197,39 @@ Result<Events> decide(const state::FleetState& state, const PublishPriceList& co
 }
 
 Result<Events> decide(const state::FleetState& state, const CloseInvoice& command, const Context& context) {
-  ESAAS_CHECK(check_administrator(context, "closes months"));
+  ESAAS_CHECK(check_administrator(context, "can close months"));
   const model::Invoice& invoice = command.invoice;
   ESAAS_TRY(const std::string closed_month, closed_month_of(state, invoice.tenant()));
   ESAAS_TRY(const Month month, Month::parse(invoice.month()));
   const bool is_closed = !closed_month.empty() && invoice.month() <= closed_month;
   if (invoice.corrects().empty()) {
     if (is_closed) {
-      return fail(
-          ErrorCode::kConflict,
-          "month: " + invoice.month() + " is closed for tenant " + invoice.tenant() + " and never changes: correct it",
-          "month", "closed_once");
+      return fail(ErrorCode::kConflict,
+                  "month: " + invoice.month() + " is closed for tenant " + invoice.tenant() +
+                      " and cannot be changed: issue a correction",
+                  "month", "closed_once");
     }
     if (!closed_month.empty()) {
       ESAAS_TRY(const Month closed, Month::parse(closed_month));
       if (closed.next() != month) {
-        return fail(ErrorCode::kConflict, "month: " + closed.next().text() + " has to be closed first", "month",
+        return fail(ErrorCode::kConflict, "month: " + closed.next().text() + " must be closed first", "month",
                     "closed_in_order");
       }
     }
     const Time end = invoice.ends_at_us() == 0 ? month.end() : from_us(invoice.ends_at_us());
     if (from_us(state.head.time_at_us()) < end) {
       return fail(ErrorCode::kConflict,
-                  "month: " + invoice.month() + " is not over in the log, whose newest event is of " +
+                  "month: " + invoice.month() + " has not ended in the log, whose newest event is from " +
                       to_rfc3339(from_us(state.head.time_at_us())),
                   "month", "over");
     }
   } else {
     if (!is_closed)
       return fail(ErrorCode::kConflict, "month: " + invoice.month() + " is not closed", "month", "closed");
-    if (invoice.reason().empty()) return refuse("reason", "say why it is corrected", "required");
+    if (invoice.reason().empty()) return refuse("reason", "is required for a correction", "required");
     ESAAS_CHECK(check_reason(invoice.reason()));
     if (invoice.lines().empty()) {
-      return fail(ErrorCode::kConflict, "there is nothing to correct: the invoice is what the log says", "",
+      return fail(ErrorCode::kConflict, "there is nothing to correct: the invoice matches the log", "",
                   "changes_something");
     }
   }
@@ -241,21 +244,22 @@ Result<Events> decide(const state::FleetState& state, const CloseInvoice& comman
 }
 
 Result<Events> decide(const state::FleetState& state, const SetBudget& command, const Context& context) {
-  ESAAS_CHECK(check_administrator(context, "sets budgets"));
+  ESAAS_CHECK(check_administrator(context, "can set budgets"));
   ESAAS_TRY(const state::Tenant* tenant, find_tenant(state, command.tenant));
   ESAAS_CHECK(check_reason(command.reason));
   if (command.budget) {
     const model::Budget& budget = *command.budget;
     ESAAS_CHECK(check_currency(budget.currency(), budget.minor_digits()));
     ESAAS_CHECK(check_budget_currency(state, command, context.now));
-    if (budget.monthly_minor() <= 0) return refuse("monthly_minor", "is not above zero", "range");
+    if (budget.monthly_minor() <= 0) return refuse("monthly_minor", "must be greater than zero", "range");
     const auto& alerts = budget.alert_percents();
     if (alerts.empty() || alerts.size() > kAlertsMax) {
-      return refuse("alert_percents", "name 1 to 10 of them", "length");
+      return refuse("alert_percents", "must have 1 to 10 entries", "length");
     }
     for (int i = 0; i < alerts.size(); ++i) {
       ESAAS_CHECK(in_range(alerts[i], 1, kAlertPercentMax, "alert_percents"));
-      if (i > 0 && alerts[i] <= alerts[i - 1]) return refuse("alert_percents", "do not ascend", "ascending");
+      if (i > 0 && alerts[i] <= alerts[i - 1])
+        return refuse("alert_percents", "must be in ascending order", "ascending");
     }
   } else if (!tenant->has_budget()) {
     return fail(ErrorCode::kConflict, "tenant " + command.tenant + " has no budget", "", "changes_something");
@@ -284,7 +288,7 @@ Result<Events> decide(const state::FleetState& state, const BeginBackup& command
   if (context.caller.token_id.empty()) {
     event.mutable_actor()->set_kind(event::ACTOR_KIND_CONTROLLER);
   } else {
-    ESAAS_CHECK(check_administrator(context, "takes backups"));
+    ESAAS_CHECK(check_administrator(context, "can take backups"));
     attribute_with_request(event, context);
   }
   return Events{std::move(event)};
@@ -292,7 +296,7 @@ Result<Events> decide(const state::FleetState& state, const BeginBackup& command
 
 Result<Events> decide(const state::FleetState& state, const NoteBackup& command, const Context&) {
   if (!state.head.has_backup() || state.head.backup().name() != command.name) {
-    return fail(ErrorCode::kConflict, "backup " + command.name + " was not begun", "", "begun");
+    return fail(ErrorCode::kConflict, "backup " + command.name + " was not started", "", "begun");
   }
   event::Event event;
   event.mutable_actor()->set_kind(event::ACTOR_KIND_CONTROLLER);
@@ -312,18 +316,19 @@ Result<Events> decide(const state::FleetState& state, const NoteBackup& command,
 }
 
 Result<Events> decide(const state::FleetState& state, const TakeOverInstallation& command, const Context& context) {
-  ESAAS_CHECK(check_administrator(context, "takes over what another installation has left"));
+  ESAAS_CHECK(check_administrator(context, "can take over the resources of another installation"));
   ESAAS_CHECK(check_reason(command.reason));
   const auto is_digit = [](char c) { return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f'); };
   const bool is_name = command.installation.size() == 8 && std::ranges::all_of(command.installation, is_digit);
   if (!is_name && command.installation != model::kUnnamedInstallation) {
-    return refuse("installation", "is a name of 8 hexadecimal digits, as the ledger tells it, or \"unnamed\"", "name");
+    return refuse("installation", "must be 8 hexadecimal digits, as shown in the ledger, or \"unnamed\"", "name");
   }
   const auto& known = state.head.taken_over();
   const bool is_this_one =
       command.installation == state.head.installation() || (!is_name && state.head.has_unnamed_ids());
   if (is_this_one || std::ranges::find(known, command.installation) != known.end()) {
-    return fail(ErrorCode::kConflict, "what installation " + command.installation + " made is this one's already",
+    return fail(ErrorCode::kConflict,
+                "the resources of installation " + command.installation + " already belong to this installation",
                 "installation", "another_installation");
   }
   event::Event event;
@@ -340,8 +345,8 @@ Result<Events> decide(const state::FleetState& state, const AlertBudget& command
   const bool is_news =
       command.projected ? level.is_over && tenant->projected_month() != command.month : level.percent > told;
   if (!tenant->has_budget() || !is_news) {
-    return fail(ErrorCode::kConflict, "tenant " + command.tenant + " was told so much of " + command.month + " already",
-                "", "told_once");
+    return fail(ErrorCode::kConflict,
+                "tenant " + command.tenant + " received this alert for " + command.month + " already", "", "told_once");
   }
   event::Event event;
   auto& payload = *event.mutable_budget_alerted();

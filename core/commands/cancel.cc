@@ -58,8 +58,8 @@ std::string restarted_so_far(const state::Cluster& cluster, const state::Operati
     }
   }
   std::string told = std::to_string(done) + " of " + std::to_string(asked) + " nodes were restarted";
-  if (!in_step.empty()) told += ", " + in_step + " is brought to the end of its restart";
-  return told + (done == asked ? "." : ", the others run on as they are.");
+  if (!in_step.empty()) told += ", " + in_step + " will finish its restart";
+  return told + (done == asked ? "." : ", the others keep running unchanged.");
 }
 
 Result<Events> cancel_restart(const state::Operation& operation, const state::Cluster& cluster,
@@ -69,7 +69,7 @@ Result<Events> cancel_restart(const state::Operation& operation, const state::Cl
   }
   if (is_stopping_all(cluster)) {
     return fail(ErrorCode::kConflict,
-                operation.id() + " has told the nodes to stop: all of them stop, and start again by themselves", "",
+                operation.id() + " is already stopping all nodes; they will start again automatically", "",
                 "stop_of_all_has_begun");
   }
   Events events(1);
@@ -110,7 +110,7 @@ Asked asked_of_elasticsearch(const state::Cluster& cluster, const state::Operati
                                         : " was refused");
   }
   if (count > kToldMax) asked.told += "; and " + std::to_string(count - kToldMax) + " more";
-  if (count == 0) asked.told = "nothing was asked of Elasticsearch";
+  if (count == 0) asked.told = "no request was sent to Elasticsearch";
   asked.told += ".";
   return asked;
 }
@@ -125,7 +125,7 @@ Result<Events> cancel_beside(const state::Operation& operation, const state::Clu
   if (asked.unanswered != nullptr && !is_held(cluster, operation)) {
     return fail(ErrorCode::kConflict,
                 operation.id() + " has sent " + line_of(*asked.unanswered) +
-                    ", which is about to be answered: cancel it when it is, or when the answer is waited for",
+                    " and expects the answer shortly: try to cancel it again in a moment",
                 "", "answer_is_awaited");
   }
   return cancelled(operation, context, asked.told);
@@ -208,8 +208,8 @@ std::string told(const event::Event& event) {
     case event::Event::kPoliciesChanged: return "The policies are as they were before.";
     case event::Event::kClusterVersionChanged:
       return "The version is " + event.cluster_version_changed().after() + " again.";
-    case event::Event::kClusterResumed: return "The cluster is no longer suspended: what was stopped starts again.";
-    case event::Event::kClusterSuspended: return "The cluster is suspended again: what was started stops.";
+    case event::Event::kClusterResumed: return "The cluster is no longer suspended: stopped nodes start again.";
+    case event::Event::kClusterSuspended: return "The cluster is suspended again: started nodes stop.";
     default: return {};
   }
 }
@@ -228,7 +228,7 @@ std::string what_remains(const state::Cluster& cluster) {
   std::string told;
   for (const model::NodeGroup& group : cluster.spec().node_groups()) {
     const std::uint32_t members = members_of(cluster, group);
-    if (members > group.count()) told += " Nodes that leave again: " + std::to_string(members - group.count()) + ".";
+    if (members > group.count()) told += " Nodes to be removed again: " + std::to_string(members - group.count()) + ".";
     for (const Node& node : cluster.nodes()) {
       if (node.group() != group.name()) continue;
       if (node.removing()) {
@@ -240,8 +240,8 @@ std::string what_remains(const state::Cluster& cluster) {
       }
     }
   }
-  if (!leaving.empty()) told += " Leaving already, and replaced by new nodes: " + joined(leaving) + ".";
-  if (!resized.empty()) told += " Changed back to the size before: " + joined(resized) + ".";
+  if (!leaving.empty()) told += " Already leaving, to be replaced by new nodes: " + joined(leaving) + ".";
+  if (!resized.empty()) told += " Reverted to the previous size: " + joined(resized) + ".";
   if (!restarting.empty()) told += " Restarted once more: " + joined(restarting) + ".";
   return told;
 }
@@ -284,8 +284,8 @@ Result<Events> cancel_upgrade(const state::FleetState& state, const state::Opera
   auto back = go_back_to(cluster, operation.spec_before().version());
   if (back) return taken_back(state, operation, cluster, context, std::move(*back));
   return fail(ErrorCode::kConflict,
-              operation.id() + " has changed the version, and there is no way back (" + back.error().detail +
-                  "): " + running_versions(cluster) + "; it can only go on, or be paused",
+              operation.id() + " has changed the version, which cannot be undone (" + back.error().detail +
+                  "): " + running_versions(cluster) + "; it can only continue or be paused",
               "", "no_way_back");
 }
 
@@ -295,14 +295,14 @@ Result<void> check_no_master_joins(const state::Operation& operation, const stat
   const Node* joining = joining_master(cluster);
   if (joining == nullptr || !why_stuck(cluster, operation, now).empty()) return {};
   return fail(ErrorCode::kConflict,
-              joining->name() + " is joining and can be elected: cancel " + operation.id() + " when it has joined", "",
-              "joining_master_is_waited_for");
+              joining->name() + " is joining and is master-eligible: cancel " + operation.id() + " when it has joined",
+              "", "joining_master_is_waited_for");
 }
 
 /// Nothing leads back from these.
 std::string_view why_not_cancelled(const model::Request& request) {
-  if (request.has_delete_()) return "what is deleted is gone";
-  return "to remove the cluster, delete it; another size, number or setting takes the place of what does not start";
+  if (request.has_delete_()) return "deleted data cannot be recovered";
+  return "to remove the cluster, delete it; if nodes do not start, change their size, count or settings";
 }
 
 }  // namespace

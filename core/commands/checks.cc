@@ -27,7 +27,7 @@ Result<void> validate_word(std::string_view value, const std::string& field, std
     return is_lower(c) || is_upper(c) || is_digit(c) || also.find(c) != std::string_view::npos;
   };
   if (std::ranges::all_of(value, is_good)) return {};
-  return refuse(field, "may hold letters, digits and \"" + std::string(also) + "\" only", "characters");
+  return refuse(field, "may contain letters, digits and \"" + std::string(also) + "\" only", "characters");
 }
 
 Result<void> validate_confirm(const std::string& confirm, const std::string& cluster, const std::string& what) {

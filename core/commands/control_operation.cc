@@ -20,16 +20,15 @@ using Holds = std::vector<const state::Hold*>;
 Result<void> check_overrider(const state::Operation& operation, const ControlOperation& command,
                              const Context& context) {
   if (context.caller.role != model::TOKEN_ROLE_ADMIN) {
-    return fail(ErrorCode::kPermissionDenied, "only an administrator puts a rule out of force", "",
+    return fail(ErrorCode::kPermissionDenied, "only an administrator can override a rule", "",
                 "administrator_overrides");
   }
-  if (command.why.empty())
-    return refuse("why", "is missing: the log keeps why a rule was put out of force", "required");
+  if (command.why.empty()) return refuse("why", "is missing: the log records why a rule was overridden", "required");
   if (command.why.size() > kReasonLengthMax) {
     return refuse("why", "has more than " + std::to_string(kReasonLengthMax) + " characters", "length");
   }
   if (operation.status() == model::OPERATION_STATUS_RUNNING) return {};
-  return fail(ErrorCode::kConflict, operation.id() + " has not begun: no rule holds it", "", "operation_running");
+  return fail(ErrorCode::kConflict, operation.id() + " has not started, so no rule blocks it", "", "operation_running");
 }
 
 bool is_overridden(const state::Operation& operation, const std::string& rule, const std::string& node) {
@@ -74,7 +73,7 @@ Result<Events> override_rule(const state::Operation& operation, const state::Clu
   ESAAS_CHECK(validate_word(command.rule, "rule", "_", 100));
   const std::string rule(model::rule_named(command.rule));
   if (is_overridden(operation, rule, command.node)) {
-    return refuse("rule", command.rule + " is out of force for " + operation.id() + " already", "changes_something");
+    return refuse("rule", command.rule + " is overridden for " + operation.id() + " already", "changes_something");
   }
   const Holds all = holds_on(operation, cluster, "");
   const bool holds = std::ranges::any_of(all, [&](const state::Hold* hold) {
@@ -82,12 +81,12 @@ Result<Events> override_rule(const state::Operation& operation, const state::Clu
   });
   const std::string_view never = why_never_overridden(rule);
   if (holds && !never.empty()) {
-    return refuse("rule", command.rule + " binds everybody: " + std::string(never), "rule_can_be_overridden");
+    return refuse("rule", command.rule + " cannot be overridden: " + std::string(never), "rule_can_be_overridden");
   }
   if (holds) return Events{overridden(command, rule, command.node)};
   return refuse("rule",
-                command.rule + (command.node.empty() ? "" : " on " + command.node) + " does not hold " +
-                    operation.id() + " now; what holds it is " + told(all),
+                command.rule + (command.node.empty() ? "" : " on " + command.node) + " does not block " +
+                    operation.id() + " now; it is blocked by " + told(all),
                 "rule_holds_now");
 }
 
@@ -109,12 +108,12 @@ Result<Events> force(const state::Operation& operation, const state::Cluster& cl
   if (!events.empty()) return events;
   if (!binding.empty()) {
     return fail(ErrorCode::kConflict,
-                "what holds " + operation.id() + " binds everybody: " + told(binding) + "; " +
+                "what blocks " + operation.id() + " cannot be overridden: " + told(binding) + "; " +
                     std::string(why_never_overridden(binding.front()->rule())),
                 "", "rule_can_be_overridden");
   }
   return fail(ErrorCode::kConflict,
-              "no rule holds " + operation.id() + (command.node.empty() ? "" : " on node " + command.node) +
+              "no rule blocks " + operation.id() + (command.node.empty() ? "" : " on node " + command.node) +
                   " now: there is nothing to force",
               "", "something_is_held");
 }
@@ -126,7 +125,7 @@ Result<Events> control(const state::FleetState& state, const state::Operation& o
     case OperationVerb::kCancel: return cancel(state, operation, context);
     case OperationVerb::kPause:
       if (operation.paused()) {
-        return fail(ErrorCode::kConflict, operation.id() + " is paused already", "", "changes_something");
+        return fail(ErrorCode::kConflict, operation.id() + " is already paused", "", "changes_something");
       }
       event.mutable_operation_paused()->set_id(operation.id());
       break;

@@ -85,9 +85,9 @@ std::string what_stays(const state::Cluster& cluster, const state::Operation& ac
   Things stays = model::things_of(asked);
   const Things changes = in_both(asked, request);
   std::erase_if(stays, [&](const std::string& thing) { return std::ranges::find(changes, thing) != changes.end(); });
-  if (asked.has_restart()) stays.emplace_back("the restart of every node that was asked for");
-  if (asked.has_create()) stays.emplace_back("the cluster as it was asked for");
-  return stays.empty() ? "Nothing else of it is wanted." : "Still wanted of it: " + joined(stays) + ".";
+  if (asked.has_restart()) stays.emplace_back("the requested restart of every node");
+  if (asked.has_create()) stays.emplace_back("the cluster as requested");
+  return stays.empty() ? "None of its other changes remain." : "These changes still apply: " + joined(stays) + ".";
 }
 
 }  // namespace
@@ -95,7 +95,7 @@ std::string what_stays(const state::Cluster& cluster, const state::Operation& ac
 std::string why_corrects(const state::Operation& active, const model::Request& request) {
   if (model::runs_alongside(request)) return {};
   const Things both = in_both(active.request(), request);
-  return both.empty() ? std::string{} : "which changes the same: " + joined(both);
+  return both.empty() ? std::string{} : "which also changes: " + joined(both);
 }
 
 const state::Node* joining_master(const state::Cluster& cluster) {
@@ -117,7 +117,7 @@ std::string why_stuck(const state::Cluster& cluster, const state::Operation& act
     if (!holds_operation(hold, active, cluster)) continue;
     if (!has_waited(hold.since_at_us(), active, ordinary_wait(cluster, hold.rule()), now)) continue;
     return "because " + std::string(model::block_name(hold.rule())) +
-           (hold.node().empty() ? "" : " on " + hold.node()) + " held it for too long";
+           (hold.node().empty() ? "" : " on " + hold.node()) + " blocked it for too long";
   }
   return {};
 }

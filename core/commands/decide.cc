@@ -31,7 +31,7 @@ void attribute(event::Event& event, const std::string& tenant, const Context& co
 Result<Events> decide(const state::FleetState& state, const CreateTenant& command, const Context& context) {
   ESAAS_CHECK(validate_name(command.name, "name", 30));
   if (!context.caller.tenant.empty()) {
-    return fail(ErrorCode::kPermissionDenied, "only an administrator of all tenants makes tenants");
+    return fail(ErrorCode::kPermissionDenied, "only an administrator of all tenants can create tenants");
   }
   if (state.find_tenant(command.name) != nullptr) {
     return fail(ErrorCode::kAlreadyExists, "name: tenant " + command.name + " exists", "name", "unique");
@@ -48,7 +48,7 @@ Result<Events> decide(const state::FleetState& state, const CreateTenant& comman
 
 Result<void> check_issue(const state::FleetState& state, const IssueToken& command, const Context& context) {
   if (command.role == model::TOKEN_ROLE_UNSPECIFIED) {
-    return fail(ErrorCode::kInvalidArgument, "role: name viewer, operator, billing or admin", "role", "required");
+    return fail(ErrorCode::kInvalidArgument, "role: must be viewer, operator, billing or admin", "role", "required");
   }
   if (command.expires_at <= context.now) {
     return fail(ErrorCode::kInvalidArgument, "expires_at: is in the past", "expires_at", "in_the_future");

@@ -24,7 +24,7 @@ Result<void> check_version(const std::string& version, const std::string& field,
 
 Result<void> validate_request(const model::Request& request, const Context& context) {
   const auto kind = find_kind(request);
-  if (!kind) return refuse("request", "name one of " + model::kind_names(), "required");
+  if (!kind) return refuse("request", "must contain one of " + model::kind_names(), "required");
   if (kind->validate != nullptr) ESAAS_CHECK(kind->validate(request));
   if (request.has_create()) return check_version(request.create().spec().version(), "spec.version", context);
   if (request.has_upgrade()) return check_version(request.upgrade().version(), "version", context);
@@ -36,7 +36,7 @@ Result<void> check_secrets(const model::ProxyAccess& access, const std::string& 
   const std::string own = "proxy/" + cluster + "/";
   for (int i = 0; i < access.users_size(); ++i) {
     if (access.users(i).secret_id().starts_with(own)) continue;
-    return refuse(field + ".users[" + std::to_string(i) + "].secret_id", "is no secret of cluster " + cluster,
+    return refuse(field + ".users[" + std::to_string(i) + "].secret_id", "is not a secret of cluster " + cluster,
                   "secret_of_the_cluster");
   }
   return {};
@@ -103,9 +103,10 @@ Result<void> check_existing(const state::Cluster& cluster, const SubmitOperation
   }
   const bool may_queue = !is_fulfilled_at_once(command.request) && !command.request.has_delete_();
   if (may_queue && cluster.queued_operations_size() >= static_cast<int>(kQueuedOperationsMax)) {
-    return fail(ErrorCode::kResourceExhausted,
-                std::to_string(kQueuedOperationsMax) + " operations wait on cluster " + cluster.name() + " already", "",
-                "queued_operations_max");
+    return fail(
+        ErrorCode::kResourceExhausted,
+        std::to_string(kQueuedOperationsMax) + " operations are queued on cluster " + cluster.name() + " already", "",
+        "queued_operations_max");
   }
   return {};
 }

@@ -40,13 +40,13 @@ Result<void> check_brokers(std::string_view brokers) {
   for (std::string_view rest = brokers;; ++count) {
     const auto comma = rest.find(',');
     if (!is_broker(rest.substr(0, comma))) {
-      return refuse("kafka.brokers", "name them as HOST:PORT, with commas between", "brokers");
+      return refuse("kafka.brokers", "must be a comma-separated list of HOST:PORT", "brokers");
     }
     if (comma == std::string_view::npos) break;
     rest.remove_prefix(comma + 1);
   }
   if (count < kSinkBrokersMax) return {};
-  return refuse("kafka.brokers", "are more than " + std::to_string(kSinkBrokersMax), "length");
+  return refuse("kafka.brokers", "has too many entries; the maximum is " + std::to_string(kSinkBrokersMax), "length");
 }
 
 /// Whether they parse is for whoever can parse them to see, before it comes here.
@@ -54,7 +54,7 @@ Result<void> check_certificates(const model::KafkaSink& kafka) {
   const std::string& text = kafka.ca_certificates();
   if (text.empty()) return {};
   if (!kafka.security_protocol().ends_with("ssl")) {
-    return refuse("kafka.ca_certificates", "are only for the security_protocol ssl or sasl_ssl", "security_protocol");
+    return refuse("kafka.ca_certificates", "need security_protocol ssl or sasl_ssl", "security_protocol");
   }
   if (text.size() > kSinkCertificatesBytesMax) {
     return refuse("kafka.ca_certificates", "have more than " + std::to_string(kSinkCertificatesBytesMax) + " bytes",
@@ -65,7 +65,7 @@ Result<void> check_certificates(const model::KafkaSink& kafka) {
 
 Result<void> check_no_sasl(const model::KafkaSink& kafka) {
   const auto unused = [](const char* field) {
-    return refuse(std::string("kafka.") + field, "is only for the security_protocol sasl_plaintext or sasl_ssl",
+    return refuse(std::string("kafka.") + field, "needs security_protocol sasl_plaintext or sasl_ssl",
                   "security_protocol");
   };
   if (!kafka.sasl_mechanism().empty()) return unused("sasl_mechanism");
@@ -76,14 +76,13 @@ Result<void> check_no_sasl(const model::KafkaSink& kafka) {
 
 Result<void> check_sasl(const model::KafkaSink& kafka, const model::KafkaSink& before) {
   if (!is_one_of(kMechanisms, kafka.sasl_mechanism())) {
-    return refuse("kafka.sasl_mechanism", "has to be one of " + joined(kMechanisms), "known_mechanism");
+    return refuse("kafka.sasl_mechanism", "must be one of " + joined(kMechanisms), "known_mechanism");
   }
   const std::string& user = kafka.sasl_username();
   const bool is_printable = std::ranges::all_of(user, [](char c) { return c >= ' ' && c <= '~'; });
   if (user.empty() || user.size() > kSinkUserLengthMax || !is_printable) {
     return refuse("kafka.sasl_username",
-                  "has to be of 1 to " + std::to_string(kSinkUserLengthMax) + " printable ASCII characters",
-                  "characters");
+                  "must be 1 to " + std::to_string(kSinkUserLengthMax) + " printable ASCII characters", "characters");
   }
   if (kafka.secret_id().empty()) return refuse("kafka.sasl_password", "is missing", "required");
   const bool is_the_old_one =
@@ -92,8 +91,7 @@ Result<void> check_sasl(const model::KafkaSink& kafka, const model::KafkaSink& b
                                  kafka.security_protocol() == before.security_protocol() &&
                                  kafka.sasl_mechanism() == before.sasl_mechanism();
   if (!is_the_old_one || goes_the_same_way) return {};
-  return refuse("kafka.sasl_password",
-                "has to be given again when brokers, security_protocol or sasl_mechanism become other ones",
+  return refuse("kafka.sasl_password", "must be given again when brokers, security_protocol or sasl_mechanism change",
                 "password_again");
 }
 
@@ -102,9 +100,10 @@ Result<void> check_sasl(const model::KafkaSink& kafka, const model::KafkaSink& b
 Result<void> check_kafka(const model::KafkaSink& kafka, const model::KafkaSink& before) {
   ESAAS_CHECK(check_brokers(kafka.brokers()));
   ESAAS_CHECK(validate_word(kafka.topic(), "kafka.topic", "._-", 249));
-  if (kafka.topic() == "." || kafka.topic() == "..") return refuse("kafka.topic", "is no topic", "characters");
+  if (kafka.topic() == "." || kafka.topic() == "..")
+    return refuse("kafka.topic", "is not a valid topic name", "characters");
   if (!kafka.security_protocol().empty() && !is_one_of(kProtocols, kafka.security_protocol())) {
-    return refuse("kafka.security_protocol", "has to be one of " + joined(kProtocols), "known_protocol");
+    return refuse("kafka.security_protocol", "must be one of " + joined(kProtocols), "known_protocol");
   }
   ESAAS_CHECK(check_certificates(kafka));
   return kafka.security_protocol().starts_with("sasl_") ? check_sasl(kafka, before) : check_no_sasl(kafka);

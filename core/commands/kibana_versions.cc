@@ -45,13 +45,15 @@ Result<void> check_install(const std::string& named, const std::string& elastics
   const std::string kibana = chosen(named, elasticsearch, kibanas);
   if (kibana.empty()) {
     return refuse("version",
-                  named.empty() ? "the configuration names no Kibana for Elasticsearch " + elasticsearch
-                                : "the configuration names no Kibana " + named,
+                  named.empty() ? "the configuration has no Kibana for Elasticsearch " + elasticsearch
+                                : "the configuration has no Kibana " + named,
                   "version_in_catalogue");
   }
   if (model::kibana_works_with(kibana, elasticsearch)) return {};
   return refuse("version",
-                both(kibana, elasticsearch) + ": it wants the same major version, and no older minor version", kRule);
+                both(kibana, elasticsearch) +
+                    ": Elasticsearch must have the same major version and the same or a newer minor version",
+                kRule);
 }
 
 }  // namespace
@@ -67,7 +69,7 @@ Result<void> check_kibana(const state::FleetState& state, const state::Cluster& 
   // What runs is not started anew by an upgrade.
   const std::string kibana = chosen(group->version(), cluster.spec().version(), *context.kibanas);
   if (!kibana.empty() && model::kibana_works_with(kibana, request.upgrade().version())) return {};
-  const std::string why = kibana.empty() ? "which version of Kibana the cluster has, the configuration does not say"
+  const std::string why = kibana.empty() ? "the cluster's Kibana version cannot be determined from the configuration"
                                          : both(kibana, request.upgrade().version());
   return fail(ErrorCode::kConflict, why + ": remove it first, and install another afterwards", "version", kRule);
 }

@@ -15,7 +15,7 @@ namespace {
 
 using model::Request;
 
-constexpr std::string_view kGone = "what is deleted is gone";
+constexpr std::string_view kGone = "deleted data cannot be recovered";
 
 // ---- What a row is made of ----
 
@@ -54,7 +54,7 @@ Result<void> valid_index_settings(const Request& request) {
   const model::SetIndexSettings& wanted = request.index_settings();
   ESAAS_CHECK(validate_index_names(wanted.indices()));
   if (wanted.refresh_interval().empty() && wanted.routing().empty()) {
-    return refuse("refresh_interval", "is missing, and so is routing: nothing would change", "changes_something");
+    return refuse("refresh_interval", "is required unless routing is given", "changes_something");
   }
   if (!wanted.refresh_interval().empty() && !is_interval(wanted.refresh_interval())) {
     return refuse("refresh_interval", "must be a time such as 30s or 500ms, or -1 for never", "interval");
@@ -64,7 +64,7 @@ Result<void> valid_index_settings(const Request& request) {
     const std::string field = "routing[" + std::to_string(i) + "].";
     const std::string& key = wanted.routing(i).key();
     if (!is_filter(key) || key.ends_with('.')) {
-      return refuse(field + "key", "must be include., exclude. or require. and an attribute of nodes",
+      return refuse(field + "key", "must be include., exclude. or require. followed by a node attribute",
                     "allocation_filter");
     }
     ESAAS_CHECK(validate_word(key, field + "key", "._-"));
@@ -84,7 +84,7 @@ IndexRequest index_settings(const Request& request) {
           .method = "PUT",
           .action = "_settings",
           .body = serialize(body),
-          .done = "The indices have these settings."};
+          .done = "The index settings are applied."};
 }
 
 IndexRequest open(const Request& request) {
@@ -98,7 +98,7 @@ IndexRequest close(const Request& request) {
   return {.indices = &request.close_indices().indices(),
           .method = "POST",
           .action = "_close",
-          .done = "The indices are closed: their data stays where it is, and nobody reads or writes it."};
+          .done = "The indices are closed: their data is kept but cannot be read or written."};
 }
 
 }  // namespace
@@ -113,7 +113,7 @@ std::optional<Kind> find_kind(const Request& request) {
     case Request::kResume: return Kind{nullptr, begun<&Request::resume>};
     case Request::kLabel: return Kind{valid<&Request::label>};
     case Request::kRestart:
-      return Kind{valid<&Request::restart>, begun<&Request::restart>, "a restart leaves nothing to take back"};
+      return Kind{valid<&Request::restart>, begun<&Request::restart>, "a restart leaves nothing to undo"};
     case Request::kUpgrade: return Kind{valid<&Request::upgrade>, begun<&Request::upgrade>};
     case Request::kConfigure: return Kind{valid<&Request::configure>, begun<&Request::configure>};
     case Request::kInstallPlugin: return Kind{valid<&Request::install_plugin>, begun<&Request::install_plugin>};
@@ -125,7 +125,7 @@ std::optional<Kind> find_kind(const Request& request) {
     case Request::kSettings: return Kind{valid<&Request::settings>, asking};
     case Request::kReplicas: return Kind{valid<&Request::replicas>, begun<&Request::replicas>};
     case Request::kIndexSettings:
-      return Kind{valid_index_settings, asking, "set the values of before once more", index_settings};
+      return Kind{valid_index_settings, asking, "set the previous values instead", index_settings};
     case Request::kOpenIndices: return Kind{valid<&Request::open_indices>, asking, "close the indices instead", open};
     case Request::kCloseIndices: return Kind{valid<&Request::close_indices>, asking, "open the indices instead", close};
     case Request::kRegisterRepository:

@@ -29,7 +29,7 @@ bool takes_place_of(const state::Cluster& cluster, const state::Operation& activ
 event::Event end_of(const state::Cluster& cluster, const state::Operation& active, const std::string& operation_id,
                     const model::Request& request, const std::string& why_stuck) {
   if (request.undoes() == active.id()) {
-    return finished(active.id(), model::OPERATION_STATUS_CANCELLED, "taken back by " + operation_id);
+    return finished(active.id(), model::OPERATION_STATUS_CANCELLED, "undone by " + operation_id);
   }
   const std::string why = why_corrects(active, request);
   return replaced(cluster, active, operation_id, request, why.empty() ? why_stuck : why);
@@ -39,7 +39,7 @@ Result<Events> begin_kind(const state::Cluster& cluster, const std::string& oper
                           const model::Request& request) {
   const auto kind = find_kind(request);
   if (kind && kind->begin != nullptr) return kind->begin(cluster, operation_id, request);
-  return fail(ErrorCode::kInvalidArgument, "the request names no kind", "request", "required");
+  return fail(ErrorCode::kInvalidArgument, "the request does not specify an operation kind", "request", "required");
 }
 
 /// Of a rehearsal only what refuses it counts. A confirmation is for what cannot be taken back.
@@ -96,7 +96,7 @@ std::string why_waits(const state::FleetState& state, const state::Cluster& clus
     const state::Operation* active = active_of(state, cluster);
     if (active != nullptr && takes_place_of(cluster, *active, request)) return {};
     const std::string kind = active == nullptr ? "" : " (" + std::string(model::kind_of(active->request())) + ")";
-    return cluster.active_operation() + kind + " is under way: this begins when that is over, or is stuck";
+    return cluster.active_operation() + kind + " is in progress: this one starts when it ends or gets stuck";
   }
   const auto is_of_the_kind = [&](const std::string& id) {
     const state::Operation* other = state.find_operation(id);

@@ -14,17 +14,17 @@ struct Binding {
 // An override may accept a loss: the last copy of a shard, the quorum for a while, even what nobody can tell because
 // the cluster is silent (design law 10; without it a cluster that a wrong setting made silent could never be mended).
 // It can not make Mesos give what it has not given, or let two masters be elected, which corrupts without a word.
-constexpr std::string_view kMesos =
-    "it waits for something that only Mesos can give: without it there is nothing to do";
-constexpr std::string_view kCatalogue = "what the catalogue does not have can not be started";
-constexpr std::string_view kTwoMasters = "two masters at once would each take writes, and those of one are lost unseen";
+constexpr std::string_view kMesos = "it waits for Mesos, and the operation cannot proceed without that";
+constexpr std::string_view kCatalogue = "a version that is not in the catalogue cannot be started";
+constexpr std::string_view kTwoMasters =
+    "two elected masters would both accept writes, and those of one would be silently lost";
 constexpr std::string_view kVersions = "nodes of the two versions do not work together";
-constexpr std::string_view kPaused = "somebody paused the operation: continue it instead";
+constexpr std::string_view kPaused = "the operation is paused: continue it instead";
 constexpr std::string_view kRefused =
-    "Elasticsearch refuses it whoever asks: change what its words name, and it is taken when it is asked for again";
+    "Elasticsearch itself refuses the request: fix the cause in its error message, and the next retry will succeed";
 constexpr std::string_view kBeside =
-    "it only tells what an operation beside the others waits for: cancel the operation if that is not to be waited for";
-constexpr std::string_view kNoRule = "it only tells what is waited for: there is nothing to do before it is there";
+    "it only reports what a side operation is waiting for: cancel the operation to stop waiting";
+constexpr std::string_view kNoRule = "it only reports what the operation is waiting for, which cannot be skipped";
 
 constexpr std::array kBinding{
     Binding{"operation_paused", kPaused},

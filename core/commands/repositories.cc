@@ -109,15 +109,14 @@ Result<void> check_location(const state::Cluster& cluster, const model::Register
   const std::string folder = repositories_folder(cluster, roots);
   if (folder.empty()) {
     return refuse("location",
-                  "the nodes of cluster " + cluster.name() + " may write to no repository: Elasticsearch " +
+                  "the nodes of cluster " + cluster.name() + " cannot write to any repository: Elasticsearch " +
                       cluster.spec().version() + " has no repository_root in the configuration",
                   "below_repository_root");
   }
   if (is_within(wanted_location(cluster, request, roots), folder)) return {};
   return refuse("location",
                 "must be " + folder + " or a folder below it, where the nodes of cluster " + cluster.name() +
-                    " may write (path.repo); without one it is " + folder_of(cluster, roots) + "/" +
-                    request.repository(),
+                    " may write (path.repo); the default is " + folder_of(cluster, roots) + "/" + request.repository(),
                 "below_repository_root");
 }
 
@@ -130,8 +129,8 @@ Result<void> check_writer(const state::FleetState& state, const state::Cluster& 
   if (writer == nullptr) return {};
   return fail(ErrorCode::kConflict,
               "repository: " + name_of_writer(*writer, cluster) + " writes to " + repository->location() +
-                  ", so that repository " + name + " is only read by cluster " + cluster.name() +
-                  "; register one of its own",
+                  ", so repository " + name + " is read-only for cluster " + cluster.name() +
+                  "; register a separate repository",
               "repository", std::string(kRepositoryHasOneWriter));
 }
 

@@ -17,7 +17,7 @@ Result<Events> decide(const state::FleetState& state, const SetTenantPolicies& c
   }
   ESAAS_CHECK(validate_policies(command.policies, "policies"));
   if (tenant->policies().SerializeAsString() == command.policies.SerializeAsString()) {
-    return refuse("policies", "tenant " + command.tenant + " has these already", "changes_something");
+    return refuse("policies", "tenant " + command.tenant + " already has these values", "changes_something");
   }
   event::Event event;
   auto& payload = *event.mutable_tenant_policies_set();

@@ -51,7 +51,7 @@ Result<void> check_quota(const model::Quota& quota) {
 Result<std::vector<event::Event>> decide(const state::FleetState& state, const SetTenantQuota& command,
                                          const Context& context) {
   if (!context.caller.tenant.empty()) {
-    return fail(ErrorCode::kPermissionDenied, "only an administrator of all tenants sets quotas");
+    return fail(ErrorCode::kPermissionDenied, "only an administrator of all tenants can set quotas");
   }
   const state::Tenant* tenant = state.find_tenant(command.tenant);
   if (tenant == nullptr) return fail(ErrorCode::kNotFound, "there is no tenant " + command.tenant);
@@ -63,8 +63,8 @@ Result<std::vector<event::Event>> decide(const state::FleetState& state, const S
   const std::string excess = excess_over(command.quota.limit(), wanted_by_tenant(state, command.tenant));
   if (!excess.empty()) {
     return fail(ErrorCode::kConflict,
-                "limit: the clusters of tenant " + command.tenant + " want more than that already: " + excess, "limit",
-                "limit_covers_what_is_wanted");
+                "limit: the clusters of tenant " + command.tenant + " already request more than that: " + excess,
+                "limit", "limit_covers_what_is_wanted");
   }
   event::Event event;
   auto& payload = *event.mutable_tenant_quota_intended();

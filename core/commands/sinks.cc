@@ -37,11 +37,11 @@ Result<void> check_webhook(const model::WebhookSink& webhook) {
     return refuse("webhook.url", url.error().detail, "web_url");
   }
   if (!webhook.format().empty() && std::ranges::find(kFormats, webhook.format()) == kFormats.end()) {
-    return refuse("webhook.format", "has to be one of " + joined(kFormats) + ", or empty", "known_format");
+    return refuse("webhook.format", "must be one of " + joined(kFormats) + ", or empty", "known_format");
   }
   if (webhook.secret_use().empty()) return {};
-  if (webhook.secret_use() != "bearer") return refuse("webhook.secret_use", "has to be bearer, or empty", "choice");
-  if (webhook.secret_id().empty()) return refuse("webhook.secret", "is missing: it is the token", "required");
+  if (webhook.secret_use() != "bearer") return refuse("webhook.secret_use", "must be bearer, or empty", "choice");
+  if (webhook.secret_id().empty()) return refuse("webhook.secret", "is required as the bearer token", "required");
   return {};
 }
 
@@ -53,7 +53,7 @@ Result<void> check_kind(const model::Sink& sink, const state::SinkState* before)
       return check_kafka(sink.kafka(), before == nullptr ? model::KafkaSink() : before->sink().kafka());
     case model::Sink::KIND_NOT_SET: break;
   }
-  return refuse("webhook", "say with webhook or kafka where the events go", "required");
+  return refuse("webhook", "specify webhook or kafka as the destination", "required");
 }
 
 Result<void> check_filter(const state::FleetState& state, const model::Sink& sink, const Context& context) {
@@ -89,7 +89,8 @@ Result<Events> decide(const state::FleetState& state, const ConfigureSink& comma
   ESAAS_CHECK(validate_name(sink.name(), "name"));
   const state::SinkState* before = find_sink(state, sink.name());
   if (before != nullptr && !is_theirs(context, *before)) {
-    return fail(ErrorCode::kNotFound, "there is no sink " + sink.name() + " of yours, and the name is not to be had");
+    return fail(ErrorCode::kNotFound,
+                "there is no sink " + sink.name() + " in your tenant, and the name is not available");
   }
   ESAAS_CHECK(check_filter(state, sink, context));
   ESAAS_CHECK(check_kind(sink, before));
@@ -135,7 +136,7 @@ Result<Events> decide(const state::FleetState& state, const ReportSink& command,
   const state::SinkState* sink = find_sink(state, command.name);
   if (sink == nullptr) return fail(ErrorCode::kNotFound, "there is no sink " + command.name);
   if (sink->configured_seq() != command.configured_seq) {
-    return fail(ErrorCode::kConflict, "sink " + command.name + " is another one now", "", "same_configuration");
+    return fail(ErrorCode::kConflict, "sink " + command.name + " has been reconfigured", "", "same_configuration");
   }
   if (command.through_seq >= context.next_seq) {
     return refuse("through_seq", "the log does not reach that far", "within_the_log");
@@ -160,7 +161,8 @@ Result<Events> decide(const state::FleetState& state, const ReportSink& command,
     return Events{std::move(event)};
   }
   if (command.through_seq <= sink->through_seq() && sink->stalled().empty()) {
-    return fail(ErrorCode::kConflict, "sink " + command.name + " has come that far", "", "changes_something");
+    return fail(ErrorCode::kConflict, "sink " + command.name + " has already reached that event", "",
+                "changes_something");
   }
   event.mutable_sink_advanced()->set_name(command.name);
   event.mutable_sink_advanced()->set_through_seq(command.through_seq);

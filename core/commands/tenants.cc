@@ -22,7 +22,7 @@ bool has_amounts(const model::Quota& quota) {
 Result<std::vector<event::Event>> decide(const state::FleetState& state, const DeleteTenant& command,
                                          const Context& context) {
   if (!context.caller.tenant.empty()) {
-    return fail(ErrorCode::kPermissionDenied, "only an administrator of all tenants deletes tenants");
+    return fail(ErrorCode::kPermissionDenied, "only an administrator of all tenants can delete tenants");
   }
   const state::Tenant* tenant = state.find_tenant(command.name);
   if (tenant == nullptr) return fail(ErrorCode::kNotFound, "there is no tenant " + command.name);
@@ -35,12 +35,13 @@ Result<std::vector<event::Event>> decide(const state::FleetState& state, const D
   }
   if (!clusters.empty()) {
     return fail(ErrorCode::kConflict,
-                "tenant " + command.name + " has clusters, which are deleted first: " + joined(clusters), "name",
+                "tenant " + command.name + " still has clusters; delete them first: " + joined(clusters), "name",
                 "no_clusters");
   }
   if (has_amounts(tenant->quota()) || tenant->has_quota_intended()) {
-    return fail(ErrorCode::kConflict, "the master holds a quota for tenant " + command.name + ": take it away first",
-                "name", "no_quota");
+    return fail(ErrorCode::kConflict,
+                "the Mesos master still has a quota for tenant " + command.name + ": remove it first", "name",
+                "no_quota");
   }
   event::Event event;
   event::TenantDeleted& payload = *event.mutable_tenant_deleted();

@@ -14,7 +14,7 @@ namespace {
 
 Result<void> validate_labels(const google::protobuf::RepeatedPtrField<model::Label>& labels) {
   if (labels.size() > static_cast<int>(kLabelsMax)) {
-    return refuse("labels", "are more than " + std::to_string(kLabelsMax), "labels_max");
+    return refuse("labels", "has too many entries; the maximum is " + std::to_string(kLabelsMax), "labels_max");
   }
   std::set<std::string> seen;
   for (int i = 0; i < labels.size(); ++i) {
@@ -48,7 +48,8 @@ Result<void> validate(const model::CreateCluster& request) {
   if (spec.version().empty()) return refuse("spec.version", "is missing", "required");
   if (spec.node_groups().empty()) return refuse("spec.node_groups", "is empty", "required");
   if (spec.node_groups_size() > static_cast<int>(kNodeGroupsMax)) {
-    return refuse("spec.node_groups", "are more than " + std::to_string(kNodeGroupsMax), "node_groups_max");
+    return refuse("spec.node_groups", "has too many entries; the maximum is " + std::to_string(kNodeGroupsMax),
+                  "node_groups_max");
   }
   std::set<std::string> names;
   for (int i = 0; i < spec.node_groups_size(); ++i) {
@@ -83,7 +84,7 @@ Result<void> validate(const model::LabelCluster& request) {
 Result<void> validate(const model::RestartCluster& request) {
   if (request.group().empty()) return {};
   if (request.full()) {
-    return refuse("group", "a full restart stops all nodes of Elasticsearch: leave it empty", "full_restarts_all");
+    return refuse("group", "a full restart stops all Elasticsearch nodes: leave it empty", "full_restarts_all");
   }
   return validate_name(request.group(), "group", 20);
 }
@@ -109,7 +110,7 @@ Result<void> validate_shape(const model::ClusterSpec& spec, std::string_view fie
   if (masters == 0) return refuse(field, "no group has the role master", "needs_master_eligible_node");
   if (data == 0) return refuse(field, "no group has the role data", "needs_data_node");
   if (total > kNodesPerClusterMax) {
-    return refuse(field, std::to_string(total) + " nodes are more than " + std::to_string(kNodesPerClusterMax),
+    return refuse(field, std::to_string(total) + " nodes exceed the maximum of " + std::to_string(kNodesPerClusterMax),
                   "nodes_per_cluster_max");
   }
   // An even number of dedicated masters costs one more machine and tolerates no more losses.

@@ -45,10 +45,12 @@ Result<void> validate_user(const model::ProxyUser& user, const std::string& fiel
 
 Result<void> validate_access(const model::ProxyAccess& access, const std::string& field) {
   if (access.users_size() > kProxyUsersMax) {
-    return refuse(field + ".users", "are more than " + std::to_string(kProxyUsersMax), "users_max");
+    return refuse(field + ".users", "has too many entries; the maximum is " + std::to_string(kProxyUsersMax),
+                  "users_max");
   }
   if (access.allowed_size() > kNetworksMax) {
-    return refuse(field + ".allowed", "are more than " + std::to_string(kNetworksMax), "networks_max");
+    return refuse(field + ".allowed", "has too many entries; the maximum is " + std::to_string(kNetworksMax),
+                  "networks_max");
   }
   std::set<std::string_view> seen;
   for (int i = 0; i < access.users_size(); ++i) {
@@ -61,7 +63,7 @@ Result<void> validate_access(const model::ProxyAccess& access, const std::string
   for (int i = 0; i < access.allowed_size(); ++i) {
     if (is_network(access.allowed(i))) continue;
     return refuse(field + ".allowed[" + std::to_string(i) + "]",
-                  "\"" + access.allowed(i) + "\" is no network in CIDR notation, such as 10.0.0.0/8", "cidr");
+                  "\"" + access.allowed(i) + "\" must be a network in CIDR notation, such as 10.0.0.0/8", "cidr");
   }
   return {};
 }
@@ -75,7 +77,7 @@ Result<void> validate(const model::SetProxies& request) {
 
 Result<void> validate(const model::InstallKibana& request) {
   if (!request.version().empty() && !model::parse_version(request.version())) {
-    return refuse("version", "\"" + request.version() + "\" is no version, such as 5.1.1", "version");
+    return refuse("version", "\"" + request.version() + "\" must be a version, such as 5.1.1", "version");
   }
   return validate_resources(request.resources(), "resources", true);
 }

@@ -17,9 +17,11 @@ namespace esaas::command {
 namespace {
 
 Result<void> validate_pattern(const std::string& value, const std::string& field) {
-  if (value.empty()) return refuse(field, "is missing: a regular expression for the whole value", "required");
+  if (value.empty())
+    return refuse(field, "is missing: give a regular expression that matches the whole value", "required");
   const re2::RE2 pattern(value, re2::RE2::Quiet);
-  if (!pattern.ok()) return refuse(field, "is no regular expression: " + pattern.error(), "regular_expression");
+  if (!pattern.ok())
+    return refuse(field, "is not a valid regular expression: " + pattern.error(), "regular_expression");
   return {};
 }
 
@@ -39,7 +41,7 @@ Result<void> validate_operand(const model::Constraint& constraint, const std::st
     case model::CONSTRAINT_OPERATOR_UNLIKE: return validate_pattern(value, field + ".value");
     case model::CONSTRAINT_OPERATOR_UNIQUE:
       if (value.empty()) return {};
-      return refuse(field + ".value", "unique takes no value: it keeps all values apart", "no_value");
+      return refuse(field + ".value", "must be empty: unique takes no value", "no_value");
     case model::CONSTRAINT_OPERATOR_GROUP_BY:
       if (value.empty()) return {};
       return validate_number(value, field + ".value");
@@ -57,8 +59,7 @@ Result<void> validate_constraint(const model::Constraint& constraint, const std:
   if (constraint.value().size() > kConstraintLengthMax) return refuse(field + ".value", "is too long", "length");
   constexpr std::array kBuiltIn{"@hostname", "@zone", "@region"};
   if (attribute.front() == '@' && std::ranges::find(kBuiltIn, attribute) == kBuiltIn.end()) {
-    return refuse(field + ".attribute", "\"" + attribute + "\" is none of @hostname, @zone, @region",
-                  "known_attribute");
+    return refuse(field + ".attribute", "\"" + attribute + "\" must be @hostname, @zone or @region", "known_attribute");
   }
   return validate_operand(constraint, field);
 }
@@ -68,7 +69,7 @@ Result<void> validate_disk_type(const std::string& type, const std::string& fiel
   if (type.size() > kDiskTypeLengthMax) return refuse(field, "is too long", "length");
   if (type == "root") return refuse(field, "leave it empty for the root disk", "disk_type");
   if (type == "block" || type == "raw") {
-    return refuse(field, "\"" + type + "\" disks hold no file system: use path, mount or a profile", "disk_type");
+    return refuse(field, "\"" + type + "\" disks have no file system: use path, mount or a profile", "disk_type");
   }
   const auto is_good = [](char c) {
     return is_lower(c) || is_digit(c) || (c >= 'A' && c <= 'Z') || c == '-' || c == '_' || c == '.';
@@ -79,23 +80,22 @@ Result<void> validate_disk_type(const std::string& type, const std::string& fiel
 
 Result<void> validate_roles(const model::NodeGroup& group, const std::string& field) {
   if (group.roles().empty()) {
-    return refuse(field, "name at least one of master, data; or coordinating, proxy or kibana alone", "required");
+    return refuse(field, "must include master or data, or be exactly one of coordinating, proxy and kibana",
+                  "required");
   }
   std::set<int> seen;
   for (const int role : group.roles()) {
     if (role == model::NODE_ROLE_UNSPECIFIED || !model::NodeRole_IsValid(role)) {
-      return refuse(field, "holds a role that is none of master, data, coordinating, proxy, kibana", "known_values");
+      return refuse(field, "may contain only master, data, coordinating, proxy and kibana", "known_values");
     }
     if (!seen.insert(role).second) return refuse(field, "names a role twice", "unique");
   }
   if (seen.size() == 1) return {};
   if (seen.contains(model::NODE_ROLE_COORDINATING)) {
-    return refuse(field, "coordinating says that the nodes are neither master nor data: name it alone",
-                  "coordinating_stands_alone");
+    return refuse(field, "coordinating cannot be combined with another role", "coordinating_stands_alone");
   }
   if (seen.contains(model::NODE_ROLE_PROXY) || seen.contains(model::NODE_ROLE_KIBANA)) {
-    return refuse(field, "proxies and Kibana are no nodes of Elasticsearch: name the role alone",
-                  "companion_stands_alone");
+    return refuse(field, "proxy and kibana cannot be combined with another role", "companion_stands_alone");
   }
   return {};
 }
@@ -105,12 +105,11 @@ Result<void> validate_roles(const model::NodeGroup& group, const std::string& fi
 Result<void> validate_place(const model::NodeGroup& group, const std::string& field) {
   const bool keeps_nothing = !state::is_master_eligible(group) && !state::holds_data(group) && !state::is_proxy(group);
   if (group.preemptible() && !keeps_nothing) {
-    return refuse(field + ".preemptible", "only a coordinating group or Kibana can lose its nodes at any moment",
+    return refuse(field + ".preemptible", "only a coordinating group or Kibana can be preemptible",
                   "preemptible_keeps_nothing");
   }
   if (keeps_nothing && !group.disk_type().empty()) {
-    return refuse(field + ".disk_type", "the disk of a node that keeps nothing is its sandbox's: leave it empty",
-                  "sandbox_disk");
+    return refuse(field + ".disk_type", "must be empty: a stateless node uses the disk of its sandbox", "sandbox_disk");
   }
   return {};
 }
@@ -122,14 +121,15 @@ Result<void> validate_companion(const model::NodeGroup& group, const std::string
                                                          : std::string();
   if (expected.empty()) {
     if (group.name() == kProxyGroup || group.name() == kKibanaGroup) {
-      return refuse(field + ".name", "\"" + group.name() + "\" is kept for a companion", "companion_name");
+      return refuse(field + ".name", "\"" + group.name() + "\" is reserved for proxies or Kibana", "companion_name");
     }
     if (group.version().empty()) return {};
-    return refuse(field + ".version", "a group of Elasticsearch nodes has the cluster's version", "companion_version");
+    return refuse(field + ".version", "must be empty: Elasticsearch nodes use the cluster's version",
+                  "companion_version");
   }
   if (group.name() != expected) return refuse(field + ".name", "must be \"" + expected + "\"", "companion_name");
   if (!group.settings().empty()) {
-    return refuse(field + ".settings", "a companion has none of Elasticsearch's settings", "companion_settings");
+    return refuse(field + ".settings", "proxies and Kibana do not take Elasticsearch settings", "companion_settings");
   }
   return in_range(group.count(), 0, kCompanionsMax, field + ".count");
 }
@@ -138,7 +138,7 @@ Result<void> validate_companion(const model::NodeGroup& group, const std::string
 
 Result<void> validate_constraints(const Constraints& constraints, const std::string& field) {
   if (constraints.size() > static_cast<int>(kConstraintsMax)) {
-    return refuse(field, "are more than " + std::to_string(kConstraintsMax), "constraints_max");
+    return refuse(field, "has too many entries; the maximum is " + std::to_string(kConstraintsMax), "constraints_max");
   }
   std::set<std::pair<std::string, int>> seen;
   for (int i = 0; i < constraints.size(); ++i) {
@@ -148,7 +148,7 @@ Result<void> validate_constraints(const Constraints& constraints, const std::str
     const bool is_pattern = constraint.operator_() == model::CONSTRAINT_OPERATOR_LIKE ||
                             constraint.operator_() == model::CONSTRAINT_OPERATOR_UNLIKE;
     if (!is_pattern && !seen.emplace(constraint.attribute(), constraint.operator_()).second) {
-      return refuse(one, "says once more what is said of \"" + constraint.attribute() + "\" before", "unique");
+      return refuse(one, "repeats a constraint given for \"" + constraint.attribute() + "\" before", "unique");
     }
   }
   return {};

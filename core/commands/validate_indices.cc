@@ -18,7 +18,7 @@ Result<void> validate_index(const std::string& name, const std::string& field) {
   if (name.empty()) return refuse(field, "is empty", "required");
   if (name.size() > kIndexLengthMax) return refuse(field, "has more than 255 characters", "length");
   if (name == "." || name == ".." || name.front() == '-' || name.front() == '+') {
-    return refuse(field, "\"" + name + "\" is no name of an index", "index_name");
+    return refuse(field, "\"" + name + "\" is not a valid index name", "index_name");
   }
   constexpr std::string_view kNever = " \"\\/,|<>?#:%&{}";
   const auto is_bad = [kNever](char c) {
@@ -31,7 +31,7 @@ Result<void> validate_index(const std::string& name, const std::string& field) {
 
 Result<void> validate_indices(const Names& names) {
   if (names.size() > kIndicesMax) {
-    return refuse("indices", "are more than " + std::to_string(kIndicesMax), "indices_max");
+    return refuse("indices", "has too many entries; the maximum is " + std::to_string(kIndicesMax), "indices_max");
   }
   for (int i = 0; i < names.size(); ++i) {
     ESAAS_CHECK(validate_index(names[i], "indices[" + std::to_string(i) + "]"));
@@ -43,8 +43,8 @@ Result<void> validate_indices(const Names& names) {
 Result<void> refuse_all(const Names& names) {
   for (int i = 0; i < names.size(); ++i) {
     if (names[i] != "_all" && names[i].find_first_not_of('*') != std::string::npos) continue;
-    return refuse("indices[" + std::to_string(i) + "]", "closes every index: name them, or suspend the cluster",
-                  "closes_some_indices");
+    return refuse("indices[" + std::to_string(i) + "]",
+                  "would close every index: list the indices, or suspend the cluster", "closes_some_indices");
   }
   return {};
 }
@@ -63,11 +63,11 @@ Result<void> validate_location(const std::string& location) {
   if (location.size() > kLocationLengthMax) return refuse("location", "is too long", "length");
   if (location.front() != '/') return refuse("location", "must be an absolute path", "absolute_path");
   if ((location + "/").find("/../") != std::string::npos) {
-    return refuse("location", "must not lead upwards (..)", "absolute_path");
+    return refuse("location", "must not refer to a parent directory (..)", "absolute_path");
   }
   const auto is_control = [](char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7f; };
   if (std::ranges::none_of(location, is_control)) return {};
-  return refuse("location", "holds a control character", "characters");
+  return refuse("location", "must not contain control characters", "characters");
 }
 
 }  // namespace

@@ -30,7 +30,7 @@ Result<void> validate_uri(const std::string& uri, const std::string& field) {
     return is_lower(c) || is_upper(c) || is_digit(c) || kAllowed.find(c) != std::string_view::npos;
   };
   if (std::ranges::all_of(uri, is_good)) return {};
-  return refuse(field, "holds a character that is not taken in a URI here: encode it with %", "uri");
+  return refuse(field, "contains a character that must be percent-encoded", "uri");
 }
 
 Result<void> validate_sha256(const std::string& sha256, const std::string& field) {
@@ -86,9 +86,9 @@ std::optional<Misfit> misfit_of(const model::Plugin& plugin, const std::string& 
     }
     const auto parsed = model::parse_version(version);
     if (parsed && is_official_plugin(plugin.name(), parsed->major)) return std::nullopt;
-    return Misfit{plugin.name() + " is no official plugin of Elasticsearch " + version +
+    return Misfit{plugin.name() + " is not an official plugin of Elasticsearch " + version +
                       ", and the catalogue has none of that name for it",
-                  ": say where its archive is", "plugin_has_a_source"};
+                  ": specify the URI of its archive", "plugin_has_a_source"};
   }
   const std::string built_for = version_in(plugin);
   if (built_for.empty() || built_for == version) return std::nullopt;
@@ -100,7 +100,7 @@ std::optional<Misfit> misfit_of(const model::Plugin& plugin, const std::string& 
 
 Result<void> validate_plugins(const Plugins& plugins, const std::string& field) {
   if (plugins.size() > kPluginsMax) {
-    return refuse(field, "are more than " + std::to_string(kPluginsMax), "plugins_max");
+    return refuse(field, "has too many entries; the maximum is " + std::to_string(kPluginsMax), "plugins_max");
   }
   std::set<std::string_view> seen;
   for (int i = 0; i < plugins.size(); ++i) {

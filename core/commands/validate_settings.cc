@@ -21,51 +21,51 @@ struct Kept {
 };
 
 constexpr std::array kKeptInTheCluster{
-    Kept{"cluster.routing.allocation.enable", "it is held and given back around each restart"},
-    Kept{"discovery.zen.minimum_master_nodes", "it follows the number of masters"},
-    Kept{"cluster.blocks.",
-         "a cluster that takes no settings lets no node be drained or restarted: block indices instead"},
-    Kept{"cluster.max_voting_config_exclusions", "it is how many masters may leave one after the other"},
+    Kept{"cluster.routing.allocation.enable", "it is set and restored around each restart"},
+    Kept{"discovery.zen.minimum_master_nodes", "it is derived from the number of masters"},
+    Kept{"cluster.blocks.", "a read-only cluster prevents draining and restarting nodes: block indices instead"},
+    Kept{"cluster.max_voting_config_exclusions", "it limits how many masters can be removed in a row"},
 };
 
 constexpr std::array kKeptOnNodes{
-    Kept{"cluster.routing.allocation.exclude._name", "it is a setting of the cluster: esaas cluster settings"},
+    Kept{"cluster.routing.allocation.exclude._name", "it is a cluster setting: use esaas cluster settings"},
     Kept{"cluster.name", "it is the cluster's name"},
     Kept{"node.name", "it is the node's name"},
-    Kept{"node.master", "the roles of the group say it"},
-    Kept{"node.data", "the roles of the group say it"},
-    Kept{"node.roles", "the roles of the group say it"},
-    Kept{"node.client", "the roles of the group say it"},
-    Kept{"node.local", "a node that asks nobody else would elect itself, with the data of all"},
-    Kept{"node.mode", "a node that asks nobody else would elect itself, with the data of all"},
-    Kept{"tribe.", "the node is of its own cluster"},
-    Kept{"node.zone", "the agent's fault domain says it"},
-    Kept{"node.attr.zone", "the agent's fault domain says it"},
+    Kept{"node.master", "it is derived from the group's roles"},
+    Kept{"node.data", "it is derived from the group's roles"},
+    Kept{"node.roles", "it is derived from the group's roles"},
+    Kept{"node.client", "it is derived from the group's roles"},
+    Kept{"node.local", "a node without discovery would elect itself master and split the cluster"},
+    Kept{"node.mode", "a node without discovery would elect itself master and split the cluster"},
+    Kept{"tribe.", "a node can only belong to its own cluster"},
+    Kept{"node.zone", "it is derived from the agent's fault domain"},
+    Kept{"node.attr.zone", "it is derived from the agent's fault domain"},
     Kept{"node.max_local_storage_nodes", "a second node on a volume must not start"},
-    Kept{"network.", "the place of the node has its address"},
-    Kept{"http.port", "the place of the node has its ports"},
-    Kept{"http.host", "the place of the node has its address"},
-    Kept{"http.bind_host", "the place of the node has its address"},
-    Kept{"http.publish_host", "the place of the node has its address"},
-    Kept{"http.publish_port", "the place of the node has its ports"},
-    Kept{"http.enabled", "a node that nobody can ask is never restarted, not even to take this back"},
+    Kept{"network.", "the address is assigned when the node is placed"},
+    Kept{"http.port", "the ports are assigned when the node is placed"},
+    Kept{"http.host", "the address is assigned when the node is placed"},
+    Kept{"http.bind_host", "the address is assigned when the node is placed"},
+    Kept{"http.publish_host", "the address is assigned when the node is placed"},
+    Kept{"http.publish_port", "the ports are assigned when the node is placed"},
+    Kept{"http.enabled", "a node that cannot be queried is never restarted, not even to revert this setting"},
     Kept{"http.type", "the controller and the proxies speak plain HTTP"},
-    Kept{"xpack.security.", "the controller and the proxies speak plain HTTP and have no user: let the proxies ask"},
-    Kept{"transport.port", "the place of the node has its ports"},
-    Kept{"transport.tcp.port", "the place of the node has its ports"},
-    Kept{"transport.host", "the place of the node has its address"},
-    Kept{"transport.bind_host", "the place of the node has its address"},
-    Kept{"transport.publish_host", "the place of the node has its address"},
-    Kept{"transport.publish_port", "the place of the node has its ports"},
-    Kept{"transport.profiles.", "the place of the node has its ports"},
-    Kept{"transport.type", "all nodes of the cluster speak the same"},
-    Kept{"path.", "the volume and the sandbox say where things are"},
-    Kept{"discovery.", "nodes are told where the masters are, wherever these have moved"},
-    Kept{"cluster.initial_master_nodes", "it may be said once only, when the cluster is made"},
-    Kept{"cluster.routing.allocation.awareness.attributes", "the zones of the nodes say it"},
-    Kept{"gateway.", "how many nodes a recovery waits for follows the number of nodes"},
-    Kept{"insecure.allow.root", "the artifact catalogue says it"},
-    Kept{"security.manager.enabled", "it keeps plugins within bounds"},
+    Kept{"xpack.security.",
+         "the controller and the proxies use plain HTTP without credentials: set up authentication on the proxies"},
+    Kept{"transport.port", "the ports are assigned when the node is placed"},
+    Kept{"transport.tcp.port", "the ports are assigned when the node is placed"},
+    Kept{"transport.host", "the address is assigned when the node is placed"},
+    Kept{"transport.bind_host", "the address is assigned when the node is placed"},
+    Kept{"transport.publish_host", "the address is assigned when the node is placed"},
+    Kept{"transport.publish_port", "the ports are assigned when the node is placed"},
+    Kept{"transport.profiles.", "the ports are assigned when the node is placed"},
+    Kept{"transport.type", "all nodes of the cluster must use the same transport"},
+    Kept{"path.", "paths are determined by the volume and the sandbox"},
+    Kept{"discovery.", "nodes are given the current addresses of the masters"},
+    Kept{"cluster.initial_master_nodes", "it is set only once, when the cluster is created"},
+    Kept{"cluster.routing.allocation.awareness.attributes", "it is derived from the zones of the nodes"},
+    Kept{"gateway.", "it is derived from the number of nodes"},
+    Kept{"insecure.allow.root", "it is set in the artifact catalogue"},
+    Kept{"security.manager.enabled", "it restricts what plugins may do"},
 };
 
 template <typename Table>
@@ -85,32 +85,32 @@ Result<void> validate_setting(const model::Setting& setting, const std::string& 
   // No asterisk: a pattern would reach settings that nobody named, ours among them.
   ESAAS_CHECK(validate_word(setting.key(), field + ".key", "._-", kKeyLengthMax));
   if (!setting.unset() && is_secret(setting.key())) {
-    return refuse(field + ".key", setting.key() + " is a secret by its name, and the log would keep it", "no_secret");
+    return refuse(field + ".key", setting.key() + " looks like a secret, and would be stored in the log", "no_secret");
   }
   if (setting.unset()) {
-    if (!unset_allowed) return refuse(field + ".unset", "there is nothing to take away yet", "nothing_to_unset");
+    if (!unset_allowed) return refuse(field + ".unset", "there is no setting to remove yet", "nothing_to_unset");
     if (setting.value().empty()) return {};
-    return refuse(field + ".value", "is given, and taken away by unset", "unset_has_no_value");
+    return refuse(field + ".value", "cannot be combined with unset", "unset_has_no_value");
   }
-  if (setting.value().empty()) return refuse(field + ".value", "is missing; unset takes a setting away", "required");
+  if (setting.value().empty()) return refuse(field + ".value", "is missing; use unset to remove a setting", "required");
   if (setting.value().size() > kValueLengthMax) {
     return refuse(field + ".value", "has more than " + std::to_string(kValueLengthMax) + " bytes", "length");
   }
   const auto is_control = [](char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7f; };
   if (std::ranges::any_of(setting.value(), is_control)) {
-    return refuse(field + ".value", "holds a control character", "characters");
+    return refuse(field + ".value", "must not contain control characters", "characters");
   }
   return {};
 }
 
 Result<void> refuse_kept(const Kept* kept, const std::string& field, const std::string& key) {
   if (kept == nullptr) return {};
-  return refuse(field + ".key", key + " is kept by the controller: " + std::string(kept->why), "kept_by_controller");
+  return refuse(field + ".key", key + " is managed by the controller: " + std::string(kept->why), "kept_by_controller");
 }
 
 Result<void> validate_settings(const Settings& settings, const std::string& field, bool unset_allowed) {
   if (settings.size() > kSettingsMax) {
-    return refuse(field, "are more than " + std::to_string(kSettingsMax), "settings_max");
+    return refuse(field, "has too many entries; the maximum is " + std::to_string(kSettingsMax), "settings_max");
   }
   std::set<std::string_view> seen;
   for (int i = 0; i < settings.size(); ++i) {

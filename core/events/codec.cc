@@ -30,7 +30,7 @@ Result<Event> decode(std::string_view bytes) {
                                                     "; this program is version " + std::to_string(kReaderVersion));
   }
   if (event.payload_case() == Event::PAYLOAD_NOT_SET) {
-    return fail(ErrorCode::kUnsupportedVersion, which + " holds a payload that this program does not know");
+    return fail(ErrorCode::kUnsupportedVersion, which + " has a payload that this version does not support");
   }
   return event;
 }

@@ -86,15 +86,16 @@ UpgradePath upgrade_path(std::string_view from_text, std::string_view to_text) {
   const auto from = parse_version(from_text);
   const auto to = parse_version(to_text);
   const std::string both = std::string(from_text) + " to " + std::string(to_text);
-  if (!from || !to) return refused("versions are three numbers: no way is known from " + both, "version_is_known");
+  if (!from || !to)
+    return refused("versions must have three numbers: no known upgrade path from " + both, "version_is_known");
   if (*to == *from) return refused("the cluster runs " + std::string(from_text) + " already", "changes_something");
   if (*to < *from) {
-    return refused("an older version cannot read what a newer one has written: no way leads from " + both,
+    return refused("an older version cannot read what a newer one has written: cannot downgrade from " + both,
                    "no_downgrade");
   }
   const std::uint32_t least = first_minor_to(*from, to->major);
   if (least > from->minor) {
-    return refused("Elasticsearch supports no upgrade from " + both + "; from there one leads to " + ways_from(*from),
+    return refused("Elasticsearch supports no upgrade from " + both + "; supported targets: " + ways_from(*from),
                    "supported_upgrade");
   }
   for (const Step& step : kSteps) {
@@ -104,7 +105,7 @@ UpgradePath upgrade_path(std::string_view from_text, std::string_view to_text) {
     }
     return {.kind = step.kind, .why = "nodes of both versions work together", .rule = {}};
   }
-  return refused("no way is known from " + both, "supported_upgrade");
+  return refused("no known upgrade path from " + both, "supported_upgrade");
 }
 
 }  // namespace esaas::model

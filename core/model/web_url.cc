@@ -10,7 +10,7 @@ std::unexpected<Error> wrong(std::string detail) { return fail(ErrorCode::kInval
 
 /// "host", "host:port", "[address]:port".
 Result<void> read_authority(std::string_view authority, WebUrl& url) {
-  if (authority.contains('@')) return wrong("may hold no user and password: it is shown and logged");
+  if (authority.contains('@')) return wrong("must not contain a user or password, because it is shown and logged");
   std::string_view rest = authority;
   if (authority.starts_with('[')) {
     const auto end = authority.find(']');
@@ -23,11 +23,11 @@ Result<void> read_authority(std::string_view authority, WebUrl& url) {
   }
   if (url.host.empty()) return wrong("has no host");
   if (rest.empty()) return {};
-  if (rest.front() != ':') return wrong("has something else than a port after the host");
+  if (rest.front() != ':') return wrong("may only have a port after the host");
   rest.remove_prefix(1);
   const auto parsed = std::from_chars(rest.data(), rest.data() + rest.size(), url.port);
   if (parsed.ec != std::errc{} || parsed.ptr != rest.data() + rest.size() || url.port == 0) {
-    return wrong("has no port between 1 and 65535 after the host");
+    return wrong("must have a port between 1 and 65535");
   }
   return {};
 }
@@ -43,12 +43,12 @@ Result<WebUrl> parse_web_url(std::string_view text) {
     rest.remove_prefix(8);
     url.tls = true;
   } else {
-    return wrong("begins neither with http:// nor with https://");
+    return wrong("must begin with http:// or https://");
   }
   if (!std::ranges::all_of(text, [](char c) { return c > ' ' && c < '\x7f' && c != '"' && c != '<' && c != '>'; })) {
-    return wrong("holds a character that has to be percent-encoded");
+    return wrong("contains a character that must be percent-encoded");
   }
-  if (rest.contains('#')) return wrong("may have no fragment");
+  if (rest.contains('#')) return wrong("must not have a fragment");
   url.port = url.tls ? 443 : 80;
   const auto slash = std::min(rest.find_first_of("/?"), rest.size());
   ESAAS_CHECK(read_authority(rest.substr(0, slash), url));

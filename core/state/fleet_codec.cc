@@ -61,7 +61,7 @@ Result<FleetState> decode_fleet(std::string_view bytes) {
   constexpr std::size_t kSizeMax = std::numeric_limits<int>::max();
   if (bytes.size() > kSizeMax) {
     return fail(ErrorCode::kDataLoss,
-                "a fleet state has less than 2 GiB, not " + std::to_string(bytes.size()) + " bytes");
+                "a fleet state must be smaller than 2 GiB, but has " + std::to_string(bytes.size()) + " bytes");
   }
   FleetState state;
   CodedInputStream in(reinterpret_cast<const std::uint8_t*>(bytes.data()), static_cast<int>(bytes.size()));

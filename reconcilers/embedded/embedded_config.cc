@@ -59,23 +59,22 @@ std::vector<std::string> check(const EmbeddedConfig& config) {
     if (!good) mistakes.push_back(std::move(text));
   };
   need(!config.work_dir.empty(), "--work-dir is needed: where the state, sandboxes and volumes are kept");
-  need(config.agents >= 1 && config.agents <= kAgentsMax, "--agents: from 1 to 100");
+  need(config.agents >= 1 && config.agents <= kAgentsMax, "--agents: must be from 1 to 100");
   const auto first = loopback(config.first_agent_address);
   need(first.has_value(), "--first-agent-address: '" + config.first_agent_address + "' is not in 127.0.0.0/8");
   need(!first || (*first & 0xffU) + config.agents <= 255, "--first-agent-address: " + std::to_string(config.agents) +
-                                                              " agents do not fit behind " +
-                                                              config.first_agent_address);
+                                                              " agents do not fit after " + config.first_agent_address);
   need(config.agent_cpus_milli >= 0 && config.agent_mem_mib >= 0 && config.agent_disk_mib >= 0,
        "--agent-cpus, --agent-mem and --agent-disk must not be negative");
   need(config.agent_revocable_mem_mib >= 0, "--agent-revocable-mem must not be negative");
   need(config.first_port >= 1024 && config.ports >= 1 && config.first_port + config.ports <= 65536,
-       "--first-port and --ports: the range has to lie between 1024 and 65535");
-  need(config.racks >= 1, "--racks: at least 1");
-  need(config.zones <= kAgentsMax, "--zones: at most 100");
-  need(config.principal.empty() == config.secret.empty(), "--principal and the secret belong together");
-  need(config.principal.find(':') == std::string::npos, "--principal: a colon cannot be in it");
-  need(config.heartbeat.count() >= 10, "--heartbeat-ms: at least 10");
-  need(config.allocation_interval.count() >= 1, "--allocation-ms: at least 1");
+       "--first-port and --ports: the range must be between 1024 and 65535");
+  need(config.racks >= 1, "--racks: must be at least 1");
+  need(config.zones <= kAgentsMax, "--zones: must be at most 100");
+  need(config.principal.empty() == config.secret.empty(), "--principal and the secret must be given together");
+  need(config.principal.find(':') == std::string::npos, "--principal: must not contain a colon");
+  need(config.heartbeat.count() >= 10, "--heartbeat-ms: must be at least 10");
+  need(config.allocation_interval.count() >= 1, "--allocation-ms: must be at least 1");
   return mistakes;
 }
 
@@ -131,23 +130,20 @@ Result<EmbeddedConfig> parse_arguments(const std::vector<std::string>& arguments
   app.add_option("--agent-mem", config.agent_mem_mib, "MiB of each agent (default: its part of 3/4 of the host's)");
   app.add_option("--agent-disk", config.agent_disk_mib,
                  "MiB of each agent (default: its part of half of what is free)");
-  app.add_option("--agent-revocable-cpus", revocable_cpus,
-                 "cpus that each agent lends besides, and may take back (default 0)");
-  app.add_option("--agent-revocable-mem", config.agent_revocable_mem_mib,
-                 "MiB that each agent lends besides, and may take back (default 0)");
+  app.add_option("--agent-revocable-cpus", revocable_cpus, "revocable cpus of each agent (default 0)");
+  app.add_option("--agent-revocable-mem", config.agent_revocable_mem_mib, "revocable MiB of each agent (default 0)");
   app.add_option("--first-port", config.first_port, "first port of every agent")->capture_default_str();
   app.add_option("--ports", config.ports, "ports of every agent")->capture_default_str();
   app.add_option("--racks", config.racks, "how many racks the agents are spread over")->capture_default_str();
   app.add_option("--zones", config.zones, "how many fault domains the agents are spread over; 0: they have none")
       ->capture_default_str();
-  app.add_option("--task-user", config.task_user, "whom tasks of root, or of nobody in particular, run as")
-      ->capture_default_str();
+  app.add_option("--task-user", config.task_user, "user for tasks that specify root or no user")->capture_default_str();
   app.add_option("--roles", roles, "the only roles that frameworks may have (default: any)")->delimiter(',');
-  app.add_option("--acls", acls, "who may do what: JSON as for a real master (default: everybody everything)");
+  app.add_option("--acls", acls, "ACLs as JSON, as for a real master (default: allow everything)");
   app.add_option("--principal", config.principal, "ask for basic credentials with this user name");
   app.add_option("--secret", config.secret, "the password of --principal")->envname("ESAAS_EMBEDDED_SECRET");
-  app.add_option("--heartbeat-ms", heartbeat_ms, "between heartbeats")->capture_default_str();
-  app.add_option("--allocation-ms", allocation_ms, "from freed resources to new offers")->capture_default_str();
+  app.add_option("--heartbeat-ms", heartbeat_ms, "interval between heartbeats")->capture_default_str();
+  app.add_option("--allocation-ms", allocation_ms, "delay from freed resources to new offers")->capture_default_str();
   std::vector<std::string> reversed(arguments.rbegin(), arguments.rend());
   try {
     app.parse(reversed);
@@ -162,7 +158,7 @@ Result<EmbeddedConfig> parse_arguments(const std::vector<std::string>& arguments
   std::vector<std::string> mistakes;
   const auto take_cpus = [&](double value, const char* option, std::int64_t& milli) {
     if (!std::isfinite(value) || value < 0 || value > 100'000) {
-      mistakes.push_back(std::string(option) + ": from 0 to 100000");
+      mistakes.push_back(std::string(option) + ": must be from 0 to 100000");
     } else {
       milli = std::llround(value * 1000);
     }

@@ -143,10 +143,10 @@ class Process {
     hooks.clock = own_clock;
     hooks.due_changed = [this](std::optional<Time> due) { wake_at(due); };
     hooks.waits = [](const Error& error) {
-      complain("nothing is taken until the state can be saved: " + error.detail);
+      complain("calls are refused until the state can be saved: " + error.detail);
     };
     hooks.failed = [this](const Error& error) {
-      complain("the state cannot be saved, so this ends: " + error.detail);
+      complain("exiting because the state cannot be saved: " + error.detail);
       io_.stop();
     };
     return hooks;

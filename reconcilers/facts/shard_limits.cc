@@ -144,9 +144,9 @@ class Obstacles {
     const std::string nodes = fmt::format("{} data node{} that stay{}", nodes_.staying.size(),
                                           nodes_.staying.size() == 1 ? "" : "s", nodes_.staying.size() == 1 ? "s" : "");
     std::string why = fmt::format("There is no room for all copies of shards on the {}.", nodes);
-    add(why, replicated_, "One node holds one copy of a shard: lower the number of replicas of");
+    add(why, replicated_, "A node can hold only one copy of a shard: lower the number of replicas of");
     add(why, limited_, "Raise index.routing.allocation.total_shards_per_node of");
-    add(why, filtered_, "Change the allocation filters that allow none of them, or too few, to");
+    add(why, filtered_, "Change the allocation filters, which allow too few of these nodes, of");
     why += in_all_ + " Or keep more nodes.";
     return Refusal{std::move(why),
                    {figure("data_nodes_that_stay", nodes_.staying.size()), figure("copies_without_a_node", copies_)}};
@@ -337,7 +337,8 @@ Refusal refuse_while_moving(const View& view, const Node& node) {
     if (copies == 0 || (copies <= count && copies > count / 2)) told = count;
   }
   if (told == 0)
-    return {"The node is to be seen without shards once more before it stops.", {figure(std::string(kFigure), told)}};
+    return {"Waiting for a second check that the node has no shards before it stops.",
+            {figure(std::string(kFigure), told)}};
   return {fmt::format("Moving shards to other nodes: at most {} copies are left on this one.", told),
           {figure(std::string(kFigure), told)}};
 }
@@ -346,7 +347,7 @@ std::string settings_in_the_way(const View& view) {
   if (view.fresh() == nullptr) return {};
   std::string why;
   if (const std::string_view enable = owners_allocation(view); !enable.empty()) {
-    why = fmt::format(" Somebody has set {} to {}: until that is taken away Elasticsearch assigns {}.",
+    why = fmt::format(" {} was set to {} outside esaas: until it is removed, Elasticsearch assigns {}.",
                       kAllocationEnable, enable, enable == "none" ? "no copy" : "primaries only");
   }
   // While copies start or nodes are away, what is unassigned is so for other reasons, and changes all the time.
@@ -365,7 +366,7 @@ std::string settings_in_the_way(const View& view) {
   }
   if (named.empty()) return why;
   return why + fmt::format(
-                   " Shards stay unassigned by allocation filters of their own indices: {}. Change them, or "
+                   " Shards stay unassigned because of the allocation filters of their indices: {}. Change them, or "
                    "delete these indices.",
                    listed({named.begin(), named.end()}, kIndicesShown));
 }

@@ -45,11 +45,11 @@ Result<Accepted> Controller::accept(const Submission& submission, Time now) {
   if (auto before = keys_.find(submission)) return std::move(*before);
   if (!conditions_.writable) {
     return fail(ErrorCode::kUnavailable,
-                "the log is below its reserve of free space: nothing is accepted until there is room", "",
+                "the log is below its reserve of free space: changes are refused until space is freed", "",
                 "free_space_reserve");
   }
   if (journal_.backlog() >= kCommandBacklogMax) {
-    return fail(ErrorCode::kResourceExhausted, "too many commands wait for the disk", "", "command_backlog_max");
+    return fail(ErrorCode::kResourceExhausted, "too many commands are waiting for the disk", "", "command_backlog_max");
   }
   const std::uint64_t seq = journal_.next_seq();
   ESAAS_TRY(auto events, decide(submission, now));

@@ -222,7 +222,8 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
   /// On the thread that writes snapshots, which waits for the disk as well.
   void digest_sign(event::DigestSigned asked) override {
     asio::post(snapshot_pool_, [this, asked = std::move(asked)]() mutable {
-      Result<store::SignedDigest> outcome = fail(ErrorCode::kUnavailable, "there is no store for the key that signs");
+      Result<store::SignedDigest> outcome =
+          fail(ErrorCode::kUnavailable, "there is no secret store for the signing key");
       if (config_.secrets != nullptr) outcome = store::sign_digest(log_, *config_.secrets, std::move(asked));
       post([this, outcome = std::move(outcome)] { controller_.digests().answered(outcome, config_.now()); });
     });
@@ -304,8 +305,8 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
       case CommandInbox::Put::kFull: break;
     }
     std::vector<Result<Accepted>> refused(
-        item.submissions.size(),
-        fail(ErrorCode::kResourceExhausted, "too many commands wait for the controller", "", "queued_commands_max"));
+        item.submissions.size(), fail(ErrorCode::kResourceExhausted, "too many commands are waiting for the controller",
+                                      "", "queued_commands_max"));
     item.answers(std::move(refused));
   }
 
@@ -366,7 +367,8 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
     ClusterAddress address = address_of(*cluster);
     if (address.nodes.empty()) return answer(fail(ErrorCode::kUnavailable, "no node of cluster " + name + " runs"));
     if (observations_under_way_ >= kObservationsMax) {
-      return answer(fail(ErrorCode::kResourceExhausted, "too many ask Elasticsearch", "", "observations_max"));
+      return answer(
+          fail(ErrorCode::kResourceExhausted, "too many pending requests to Elasticsearch", "", "observations_max"));
     }
     ++observations_under_way_;
     elasticsearch_.observe(
@@ -376,7 +378,7 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
           if (observation.health.status() != model::HEALTH_STATUS_UNKNOWN) {
             return answer(std::move(observation));
           }
-          answer(fail(ErrorCode::kUnavailable, "no node of cluster " + name + " answers what Elasticsearch is asked"));
+          answer(fail(ErrorCode::kUnavailable, "no node of cluster " + name + " answered the request"));
         });
   }
 
@@ -387,7 +389,7 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
     if (node == nullptr) return answer(fail(ErrorCode::kNotFound, "there is no node " + name));
     if (!node->has_task()) return answer(fail(ErrorCode::kNotFound, "node " + name + " has not been started yet"));
     if (logs_under_way_ >= kLogsMax) {
-      return answer(fail(ErrorCode::kResourceExhausted, "too many read logs", "", "logs_max"));
+      return answer(fail(ErrorCode::kResourceExhausted, "too many pending log reads", "", "logs_max"));
     }
     ++logs_under_way_;
     const state::Task& task = node->task();

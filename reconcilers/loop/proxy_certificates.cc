@@ -21,8 +21,9 @@ Result<void> ProxyCertificates::admit(const std::string& task_id, const std::str
   const Result<std::string> before = find(task_id);
   if (!before && before.error().code != ErrorCode::kNotFound) return std::unexpected(before.error());
   if (before && *before != fingerprint) {
-    return fail(ErrorCode::kPermissionDenied,
-                "Who answers at the proxy's address shows another certificate than task " + task_id + " did at first.");
+    return fail(
+        ErrorCode::kPermissionDenied,
+        "The server at the proxy's address presents a different certificate than task " + task_id + " did at first.");
   }
   if (!before && kept_ != nullptr) {
     const auto kept = kept_->put(store::proxy_certificate_id(task_id), fingerprint);

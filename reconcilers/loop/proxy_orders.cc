@@ -8,9 +8,9 @@ namespace {
 /// Whoever names a secret in a request names one of this cluster, or none.
 Result<std::string> digest_for(const std::string& cluster, const model::ProxyUser& user,
                                const store::SecretStore* secrets) {
-  if (secrets == nullptr) return fail(ErrorCode::kUnavailable, "there are no secrets");
+  if (secrets == nullptr) return fail(ErrorCode::kUnavailable, "there is no secret store");
   if (!user.secret_id().starts_with("proxy/" + cluster + "/")) {
-    return fail(ErrorCode::kPermissionDenied, user.secret_id() + " is no secret of cluster " + cluster);
+    return fail(ErrorCode::kPermissionDenied, user.secret_id() + " is not a secret of cluster " + cluster);
   }
   return secrets->get(user.secret_id(), user.secret_version());
 }

@@ -176,10 +176,11 @@ void look_for_room(const View& view, Draft& draft, const Node& node, const model
   }
   const Duration patience = view.settings().growth_patience;
   const Duration waited = held_for(view, kWaitsForRoom, node);
-  if (waited >= patience) return refuse(draft, node, after, "Its agent does not offer what it lacks for that size.");
+  if (waited >= patience)
+    return refuse(draft, node, after, "Its agent does not offer the additional resources for that size.");
   draft.hold(kWaitsForRoom, node.name(),
-             {"The node grows where it is when its agent, " + node.place().hostname() +
-                  ", offers what it lacks; else it is replaced.",
+             {"The node is resized in place if its agent, " + node.place().hostname() +
+                  ", offers the additional resources; otherwise it is replaced.",
               figures_of(lacking)},
              view.now() + patience - waited);
 }
@@ -215,11 +216,12 @@ bool is_lost(const View& view, const Draft& draft, const Node& node) {
 
 void wait_for_addition(const View& view, Draft& draft, const Node& node, const std::string& why) {
   if (is_lost(view, draft, node)) {
-    return refuse(draft, node, node.growth().after(), why + " What was added is not on offer any more.");
+    return refuse(draft, node, node.growth().after(), why + " The added resources are no longer offered.");
   }
-  draft.hold(kNotShown, node.name(),
-             {"What was added to the place of the node on " + node.place().hostname() + " is not on offer yet.", {}},
-             view.now() + std::chrono::seconds{30});
+  draft.hold(
+      kNotShown, node.name(),
+      {"The additional reservation of the node on " + node.place().hostname() + " has not been offered yet.", {}},
+      view.now() + std::chrono::seconds{30});
 }
 
 void give_back(const View& view, Draft& draft, const Node& node, std::string why) {
@@ -247,8 +249,8 @@ void give_back_again(const View& view, Draft& draft, const Node& node) {
   const auto own = find_own_offer(view, draft, node);
   const bool is_due = held >= patience || (own && has_grown(node, *own));
   draft.hold(kReleaseRefused, node.name(),
-             {"Mesos did not take back what was added to the node's place on " + node.place().hostname() +
-                  ": it is tried again, and the node goes on in its old size.",
+             {"Mesos did not release the additional reservation of the node on " + node.place().hostname() +
+                  ": this is retried, and the node keeps its old size.",
               {figure("mesos_operation", node.growth().unreserve_operation())}},
              view.now() + (is_due ? patience : patience - held));
   if (is_due) give_back(view, draft, node, node.growth().why());
@@ -274,7 +276,7 @@ void stop(const View& view, Draft& draft, const Node& node) {
   event::TaskKillIntended& payload = *event.mutable_task_kill_intended();
   payload.set_node(node.name());
   payload.set_task_id(node.task().task_id());
-  payload.set_why("It grows where it is, from " + model::text_of(node.place().resources()) + " to " +
+  payload.set_why("It is resized in place, from " + model::text_of(node.place().resources()) + " to " +
                   model::text_of(node.growth().after()) + ".");
   draft.act("stop_node", std::move(event));
 }
@@ -300,7 +302,7 @@ void grow_volume(const View& view, Draft& draft, const Node& node) {
 void go_on(const View& view, Draft& draft, const Node& node) {
   switch (node.growth().status()) {
     case state::GROWTH_STATUS_RESERVED:
-      if (!is_wanted(view, node)) return give_back(view, draft, node, "The group shall have another size by now.");
+      if (!is_wanted(view, node)) return give_back(view, draft, node, "The group's requested size has changed again.");
       return is_stopped(node) ? grow_volume(view, draft, node) : stop(view, draft, node);
     case state::GROWTH_STATUS_REFUSED:
       if (was_release_refused(node)) return give_back_again(view, draft, node);
@@ -320,11 +322,12 @@ bool begin_growth(const View& view, Draft& draft, const Node& node, const model:
     return true;
   }
   if (lacking.disk_mib > 0 && node.place().disk_source().type() == kMountDisk) {
-    refuse(draft, node, after, "Its disk is taken whole and can not grow.");
+    refuse(draft, node, after, "It uses a whole disk, which cannot grow.");
     return true;
   }
   if (!is_joined(node)) {
-    const Obstacle obstacle{{kMustHaveJoined, {"A node grows only while it is a member.", {}}}, Passing::kMayNeverPass};
+    const Obstacle obstacle{{kMustHaveJoined, {"A node can grow only while it is a cluster member.", {}}},
+                            Passing::kMayNeverPass};
     if (auto why = wait_or_give_up(view, draft, node, obstacle)) refuse(draft, node, after, std::move(*why));
     return true;
   }

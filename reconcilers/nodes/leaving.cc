@@ -81,7 +81,7 @@ void stop(const View& view, Draft& draft, const Node& node) {
 
 void wait_for_it_to_join(Draft& draft, const Node& node) {
   draft.hold("leaving_node_must_join_to_be_drained", node.name(),
-             {"The node runs and is not a member now; only as a member can it hand over its shards.", {}});
+             {"The node is running but is not a cluster member, so its shards cannot be moved.", {}});
 }
 
 void leave(const View& view, Draft& draft, const Node& node) {
@@ -127,7 +127,7 @@ void leave_with_nothing(const View& view, Draft& draft, const Node& node) {
   }
   if (!view.is_companion(node) && is_joined(node) && !shield(view, draft, node)) return;
   draft.act("stop_node",
-            kill_intended(node, "It leaves the cluster (" + node.removal_reason() + ") and keeps nothing."));
+            kill_intended(node, "It leaves the cluster (" + node.removal_reason() + ") and stores no data."));
 }
 
 /// It stopped by itself, not drained.

@@ -47,7 +47,7 @@ void add_missing(const state::Cluster& cluster, int index, std::uint32_t missing
 void let_surplus_go(const state::Cluster& cluster, const model::NodeGroup& group, std::uint32_t surplus, Draft& draft) {
   std::vector<event::Event> events;
   for (const Node* node : first_to_leave(cluster, group, surplus)) {
-    events.push_back(removal_began(*node, "Group " + group.name() + " shall have fewer nodes."));
+    events.push_back(removal_began(*node, "Group " + group.name() + " is being scaled down."));
   }
   draft.act("remove_nodes", std::move(events));
 }
@@ -66,7 +66,8 @@ bool finish_replacements(const View& view, Draft& draft) {
     if (old == nullptr) continue;
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
     if (node.attempt() == 0 && is_stopped_by_drain(view, *old)) {
-      draft.act("remove_nodes", removal_began(node, old->name() + " has stopped and begins anew elsewhere itself."));
+      draft.act("remove_nodes",
+                removal_began(node, old->name() + " has stopped and is itself being recreated on another agent."));
       return true;
     }
     const bool may_stay = reason_to_move(view, draft, *old) == nullptr;
@@ -105,7 +106,7 @@ bool begin_move(const View& view, Draft& draft, const Node& node, int index, con
   std::vector<model::Figure> basis{figure("agent_id", node.place().agent_id())};
   tally.add_to(basis);
   draft.hold(kWaitsForAnotherAgent, node.name(),
-             {"Its agent, " + node.place().hostname() + ", is to be left, because " + why_it_is_left(evacuation) +
+             {"Its agent, " + node.place().hostname() + ", is being evacuated because " + why_it_is_left(evacuation) +
                   ", and no other agent offers what the node needs.",
               std::move(basis)},
              view.now() + std::chrono::seconds{30});

@@ -68,7 +68,7 @@ void reconcile_deletion(const View& view, Draft& draft) {
     event::OperationFinished& finished = *events.emplace_back().mutable_operation_finished();
     finished.set_id(cluster.active_operation());
     finished.set_status(model::OPERATION_STATUS_SUCCEEDED);
-    finished.set_detail("Every task is stopped, every volume destroyed, every reservation given back.");
+    finished.set_detail("Every task is stopped, every volume destroyed, every reservation released.");
   }
   draft.act("delete_cluster", std::move(events));
 }

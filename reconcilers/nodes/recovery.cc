@@ -53,9 +53,10 @@ std::optional<NamedRefusal> refuse_loss(const View& view, const Node& node) {
   auto refusal = first_refusal(kLossRules, view, node);
   const bool is_only_red = refusal && refusal->rule != kHealthKnown && !view.holds_data(node);
   if (!refusal || is_only_red) return std::nullopt;
-  refusal->refusal.why += " What node " + node.name() + " kept on " + node.place().hostname() +
-                          " may be lost. Who is sure of that has it begin anew elsewhere: esaas cluster node-lost " +
-                          view.cluster().name() + " " + node.name() + " --confirm";
+  refusal->refusal.why +=
+      " The data of node " + node.name() + " on " + node.place().hostname() +
+      " may be lost. If you are sure, recreate the node on another agent: esaas cluster node-lost " +
+      view.cluster().name() + " " + node.name() + " --confirm";
   return refusal;
 }
 
@@ -73,7 +74,8 @@ event::Event task_ended(const Node& node, model::TaskState state, std::string wh
 constexpr std::string_view kRemovedAgent = "Its agent was removed from Mesos, and the cluster does not list it.";
 
 std::string why_agent_is_lost(const Node& node) {
-  return node.task().message() == kRemovedAgent ? std::string(kRemovedAgent) : "Its agent was declared gone for good.";
+  return node.task().message() == kRemovedAgent ? std::string(kRemovedAgent)
+                                                : "Its agent was marked as permanently gone.";
 }
 
 /// True when it is dealt with. What Elasticsearch lists still runs, whatever the master has forgotten.
@@ -157,7 +159,7 @@ bool note_renewed_machine(const View& view, Draft& draft, const Node& node) {
     event::PlaceFailed& failed = *events.emplace_back().mutable_place_failed();
     failed.set_node(node.name());
     failed.set_volume_id(node.place().volume_id());
-    failed.set_why("The machine is another agent now, and nobody knows what became of the reservation.");
+    failed.set_why("The machine has registered as a new agent, and the state of the reservation is unknown.");
   }
   draft.act("note_lost_task", std::move(events));
   return true;
@@ -199,10 +201,10 @@ void hold_unreachable(const View& view, Draft& draft, const Node& node) {
   if (task.state() != model::TASK_STATE_RUNNING || task.joined() || view.is_companion(node)) return;
   if (!is_unreachable(view, node)) return;
   draft.hold("address_is_reachable", node.name(),
-             {"It binds " + node.place().address() + ", where agent " + node.place().agent_id() + " (" +
+             {"It binds " + node.place().address() + ", the address of agent " + node.place().agent_id() + " (" +
                   node.place().hostname() +
-                  ") says it is, and other machines do not reach it there: start that agent with --ip, or name an "
-                  "attribute of agents in mesos.address_attribute that has the right address.",
+                  "), which other machines cannot reach: start that agent with --ip, or set mesos.address_attribute to "
+                  "an agent attribute with the right address.",
               {}},
              view.now() + std::chrono::minutes{1});
 }
@@ -212,7 +214,7 @@ void hold_without_master(const View& view, Draft& draft, const Node& node) {
   const Time due = from_us(node.task().state_since_at_us()) + kJoinsWithin;
   if (view.now() < due) return draft.check_at(due);
   if (view.has_formed() && !view.answers_without(node)) return;
-  std::string why = "It has run for long and is no member of the cluster: its log tells why.";
+  std::string why = "The node has been running for a long time without joining the cluster: check its log.";
   if (!view.has_formed()) {
     why +=
         " The cluster has never answered. If a node that was to elect its first master was given up, the others may "
@@ -236,8 +238,8 @@ void restart_stranger(const View& view, Draft& draft, const Node& node) {
   const bool is_due = held >= patience;
   if (!is_due || is_another_stopping(view, draft, node)) {
     return draft.hold(kNoMember, node.name(),
-                      {"It runs, and the cluster does not list it: it was told of masters that have moved since. If it "
-                       "does not find the others it is started anew.",
+                      {"The node is running but has not joined: the masters have moved since it started. It is "
+                       "restarted if it does not find them.",
                        {}},
                       view.now() + (is_due ? view.settings().poll_interval : patience - held));
   }
@@ -245,7 +247,7 @@ void restart_stranger(const View& view, Draft& draft, const Node& node) {
   event::TaskKillIntended& payload = *event.mutable_task_kill_intended();
   payload.set_node(node.name());
   payload.set_task_id(task.task_id());
-  payload.set_why("It found no master: it was told of masters that have moved since.");
+  payload.set_why("It found no master: the masters have moved since it started.");
   draft.act("restart_stranger", std::move(event));
 }
 

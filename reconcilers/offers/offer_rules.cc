@@ -43,35 +43,34 @@ bool is_under_maintenance(const OfferSubject& subject) {
 }
 
 constexpr std::array kRules{
-    OfferRule{"agent_already_has_a_node_of_this_cluster", "One machine lost must be one node lost.",
+    OfferRule{"agent_already_has_a_node_of_this_cluster", "Losing one machine must not cost more than one node.",
               [](const OfferSubject& subject) { return subject.agent_in_use; }, nullptr, nullptr, ""},
-    OfferRule{"lacks_cpus", "The node gets its processors whole, and all of one kind.",
+    OfferRule{"lacks_cpus", "The node needs all its CPUs, either all revocable or all non-revocable.",
               [](const OfferSubject& subject) {
                 return cpus_offered(subject) < std::int64_t{subject.resources.cpus_milli()};
               },
               cpus_offered, [](const OfferSubject& subject) { return std::int64_t{subject.resources.cpus_milli()}; },
               "milli"},
     OfferRule{
-        "lacks_mem", "The Java heap and the file cache live in it.",
+        "lacks_mem", "The node needs memory for the Java heap and the file cache.",
         [](const OfferSubject& subject) { return mem_offered(subject) < std::int64_t{subject.resources.mem_mib()}; },
         mem_offered, [](const OfferSubject& subject) { return std::int64_t{subject.resources.mem_mib()}; }, "mib"},
-    OfferRule{"lacks_disk_type", "The group wants its volumes on a kind of disk that the agent does not have free.",
+    OfferRule{"lacks_disk_type", "The group needs a disk type that is not free on the agent.",
               [](const OfferSubject& subject) { return !largest_disk_mib(subject.offer, subject.disk_type); }, nullptr,
               nullptr, ""},
     OfferRule{
-        "lacks_disk", "The persistent volume, or the sandbox, is made of it.", lacks_disk,
+        "lacks_disk", "The node needs disk space for its persistent volume or sandbox.", lacks_disk,
         [](const OfferSubject& subject) { return largest_disk_mib(subject.offer, subject.disk_type).value_or(0); },
         [](const OfferSubject& subject) { return std::int64_t{subject.resources.disk_mib()}; }, "mib"},
     OfferRule{"lacks_ports", "HTTP and transport need a port each, for as long as the node lives.",
               [](const OfferSubject& subject) { return !has_two_ports(subject.offer); }, nullptr, nullptr, ""},
     OfferRule{"agent_in_another_region",
-              "The nodes of a cluster wait for each other at every write; only a constraint on @region leads one into "
-              "another region than the first node's, or the master's.",
+              "Every write waits for other nodes, so nodes stay in the region of the first node, or of the master, "
+              "unless a constraint on @region says otherwise.",
               is_elsewhere, nullptr, nullptr, ""},
-    OfferRule{"agent_under_maintenance",
-              "A node that was just filled would have to be emptied, or missed, within a day.", is_under_maintenance,
-              nullptr, nullptr, ""},
-    OfferRule{"agent_is_evacuated", "What runs there is to move to other agents.",
+    OfferRule{"agent_under_maintenance", "A new node would must be drained, or be unavailable, within a day.",
+              is_under_maintenance, nullptr, nullptr, ""},
+    OfferRule{"agent_is_evacuated", "The agent is being evacuated.",
               [](const OfferSubject& subject) { return subject.offer.is_evacuated; }, nullptr, nullptr, ""},
 };
 static_assert(kRules.size() <= kOfferRulesMax);

@@ -116,7 +116,7 @@ std::optional<Outcome> outcome_of(const View& view, const state::Operation& oper
     case Kind::kLabel: return succeeded("The labels are changed.");
     case Kind::kSuspend:
       if (std::ranges::any_of(view.cluster().nodes(), may_run)) return std::nullopt;
-      return succeeded("Every task is stopped; places and data are kept.");
+      return succeeded("Every task is stopped; reservations and data are kept.");
     case Kind::kCreate:
       if (is_converged(view) && is_as_green_as_can_be(view)) return succeeded("Every node has joined.");
       break;

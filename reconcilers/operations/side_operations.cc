@@ -14,11 +14,11 @@ bool waits(const View& view, SideOperation& operation) {
     return true;
   }
   if (view.cluster().phase() != state::CLUSTER_PHASE_RUNNING) {
-    operation.hold(kSideOperationWaitsForResume, "The cluster is suspended; this goes on when it is resumed.");
+    operation.hold(kSideOperationWaitsForResume, "The cluster is suspended; this continues when it is resumed.");
     return true;
   }
   if (view.fresh() != nullptr) return false;
-  operation.hold(kSideOperationWaitsForHealth, "The cluster does not answer; this goes on when it does.");
+  operation.hold(kSideOperationWaitsForHealth, "The cluster does not answer; this continues when it does.");
   return true;
 }
 

@@ -25,7 +25,7 @@ Selection select(const model::SetReplicas& wanted, const Observation& seen) {
   for (const IndexInfo& index : seen.indices) {
     if (!is_named(wanted.indices(), index)) continue;
     if (!index.open || expands_by_itself(index)) {
-      selection.left_alone.push_back(index.name + (index.open ? " (expands by itself)" : " (closed)"));
+      selection.left_alone.push_back(index.name + (index.open ? " (auto-expands)" : " (closed)"));
       continue;
     }
     ++selection.matching;
@@ -43,11 +43,11 @@ Selection select(const model::SetReplicas& wanted, const Observation& seen) {
 std::string detail_of(const SideOperation& operation, const Selection& selection, const Observation& seen) {
   const std::uint32_t replicas = operation.request().replicas().replicas();
   std::string detail = fmt::format("{} indices have {} replicas.", selection.matching, replicas);
-  if (!selection.missing.empty()) detail += " Elasticsearch has set those of " + listed(selection.missing) + ".";
+  if (!selection.missing.empty()) detail += " Elasticsearch has set the replicas of " + listed(selection.missing) + ".";
   if (!selection.left_alone.empty()) detail += " Left alone: " + listed(selection.left_alone) + ".";
   const std::uint32_t others = seen.health.data_nodes() == 0 ? 0 : seen.health.data_nodes() - 1;
   if (replicas > others) {
-    detail += fmt::format(" There are {} data nodes, so {} copies of each shard can not be assigned.",
+    detail += fmt::format(" There are {} data nodes, so {} copies of each shard cannot be assigned.",
                           seen.health.data_nodes(), replicas - others);
   }
   return detail;
@@ -93,7 +93,7 @@ void reconcile_replicas(SideOperation& operation) {
   if (selection.differ.empty()) return operation.succeed(detail_of(operation, selection, *seen));
   for (WantedRequest& request : replicas_requests(kSetReplicas, selection.differ, wanted.replicas())) {
     if (operation.find(kSetReplicas, request.subject) != nullptr) {
-      return operation.fail("Elasticsearch took the change, and something else has changed the replicas of " +
+      return operation.fail("Elasticsearch accepted the change, but something else has changed the replicas of " +
                             request.subject + " since.");
     }
     operation.ask(std::move(request));

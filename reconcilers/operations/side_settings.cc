@@ -73,9 +73,8 @@ class Changes {
     const auto known = default_of_2x(change.key());
     if (persistent == nullptr && !known) {
       refusal_ = fmt::format(
-          "Elasticsearch 2.x can not take a setting away, and {} has no default that is known here: set it to the "
-          "value "
-          "that you want. Nothing was changed.",
+          "Elasticsearch 2.x cannot remove a setting, and the default of {} is unknown: set it to the value that you "
+          "want. Nothing was changed.",
           change.key());
       return false;
     }
@@ -91,7 +90,7 @@ class Changes {
 };
 
 void look_at(SideOperation& operation, const RequestAnswered& answer) {
-  if (answer.progress == RequestProgress::kAccepted) operation.succeed("The settings are in force.");
+  if (answer.progress == RequestProgress::kAccepted) operation.succeed("The settings are applied.");
   if (answer.progress == RequestProgress::kRefused) operation.fail(std::string(answer.why));
 }
 
@@ -113,7 +112,7 @@ void reconcile_settings(SideOperation& operation) {
   for (const model::Setting& setting : wanted.transient()) {
     if (!changes.add("transient", transient, setting)) return operation.fail(changes.refusal());
   }
-  if (changes.empty()) return operation.succeed("The settings were so already.");
+  if (changes.empty()) return operation.succeed("The settings already had these values.");
   operation.ask({.purpose = std::string(kPurpose),
                  .method = "PUT",
                  .path = "/_cluster/settings?flat_settings=true&master_timeout=10s&timeout=10s",

@@ -50,7 +50,7 @@ void look_at_snapshot(SideOperation& operation, const std::string& name, const S
   if (snapshot.state == "MISSING") {
     const bool is_due = operation.view().now() - from_us(request.answered_at_us()) > kShowsWithin;
     if (!is_due) return wait_for_snapshot(operation, name, &snapshot);
-    return operation.fail("Elasticsearch took the request and does not know of snapshot " + name + ".");
+    return operation.fail("Elasticsearch accepted the request but does not list snapshot " + name + ".");
   }
   operation.fail(
       fmt::format("Snapshot {} is {}{}", name, snapshot.state, snapshot.reason.empty() ? "." : ": " + snapshot.reason));
@@ -66,10 +66,10 @@ bool waits_for_repository(SideOperation& operation, const Observation& seen, con
   const auto held = std::ranges::find(holds, kSideOperationWaitsForRepository, &state::Hold::rule);
   if (held != holds.end() && view.now() - from_us(held->since_at_us()) > kReadableWithin) {
     operation.fail(
-        fmt::format("{}Elasticsearch can not read repository {}: registering it again mends it, or says why not.",
+        fmt::format("{}Elasticsearch cannot read repository {}: register it again to fix this or see the cause.",
                     fails_with, repository));
   } else {
-    operation.hold(kSideOperationWaitsForRepository, "Elasticsearch can not read repository " + repository + ".");
+    operation.hold(kSideOperationWaitsForRepository, "Elasticsearch cannot read repository " + repository + ".");
   }
   return true;
 }
@@ -87,7 +87,7 @@ Look look_before(SideOperation& operation, const std::string& repository, const 
   if (found == nullptr && seen != nullptr && waits_for_repository(operation, *seen, repository, {})) return {};
   if (found == nullptr) {
     operation.hold(kSideOperationWaitsForSnapshot,
-                   "Elasticsearch has not told whether there is " + subject_of(repository, snapshot) + ".");
+                   "Elasticsearch has not yet reported whether it has " + subject_of(repository, snapshot) + ".");
   }
   return {found != nullptr, found};
 }
@@ -225,8 +225,7 @@ void reconcile_take_snapshot(SideOperation& operation) {
   const SnapshotInfo* snapshot =
       seen == nullptr ? nullptr : find_snapshot(*seen, wanted.repository(), wanted.snapshot());
   if (snapshot == nullptr && seen != nullptr &&
-      waits_for_repository(operation, *seen, wanted.repository(),
-                           "Snapshot " + name + " is not being taken any more. ")) {
+      waits_for_repository(operation, *seen, wanted.repository(), "Snapshot " + name + " is no longer in progress. ")) {
     return;
   }
   if (snapshot == nullptr) return wait_for_snapshot(operation, name, nullptr);
@@ -272,7 +271,7 @@ void reconcile_restore(SideOperation& operation) {
     const bool is_doubtful = may_have_been_sent_twice(operation.view(), *answer.request);
     return operation.fail(
         std::string(answer.why) +
-        (is_doubtful ? " The request was sent more than once: an earlier one may have been taken." : ""));
+        (is_doubtful ? " The request was sent more than once: an earlier one may have been accepted." : ""));
   }
   const Observation* seen = operation.seen_after(answer.request->answered_at_us());
   if (seen == nullptr) return;

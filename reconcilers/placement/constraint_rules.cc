@@ -19,7 +19,8 @@ constexpr std::array kRules{
         model::CONSTRAINT_OPERATOR_UNLIKE, "unlike", "Nodes keep away from values that match the pattern.",
         [](const ConstraintSubject& subject) { return has_pattern(subject) && (!subject.value || !matches(subject)); },
         false},
-    ConstraintRule{model::CONSTRAINT_OPERATOR_UNIQUE, "unique", "No two nodes fail with one value.",
+    ConstraintRule{model::CONSTRAINT_OPERATOR_UNIQUE, "unique",
+                   "No two nodes may share a value, so they do not fail together.",
                    [](const ConstraintSubject& subject) { return subject.value && subject.here == 0; }, true},
     ConstraintRule{model::CONSTRAINT_OPERATOR_GROUP_BY, "group_by",
                    "Nodes are spread evenly: none is added to a value while another one has fewer.",
@@ -28,14 +29,15 @@ constexpr std::array kRules{
                      return subject.value && subject.here <= subject.least;
                    },
                    true},
-    ConstraintRule{model::CONSTRAINT_OPERATOR_CLUSTER, "cluster", "All nodes are where the value is one and the same.",
+    ConstraintRule{model::CONSTRAINT_OPERATOR_CLUSTER, "cluster", "All nodes must be on agents with the same value.",
                    [](const ConstraintSubject& subject) {
                      if (!subject.value) return false;
                      if (!subject.constraint.value().empty()) return *subject.value == subject.constraint.value();
                      return !subject.of_the_first || *subject.value == *subject.of_the_first;
                    },
                    true},
-    ConstraintRule{model::CONSTRAINT_OPERATOR_MAX_PER, "max_per", "A value that fails takes no more nodes than that.",
+    ConstraintRule{model::CONSTRAINT_OPERATOR_MAX_PER, "max_per",
+                   "Limits how many nodes share a value and can fail together.",
                    [](const ConstraintSubject& subject) {
                      return subject.value && subject.number && subject.here < *subject.number;
                    },

@@ -40,7 +40,7 @@ void hold_for_own_agent(const View& view, Draft& draft, const state::Node& node)
   if (std::string refused = why_nothing_is_offered(view); !refused.empty()) {
     return draft.hold(kWaitsForOwnAgent, node.name(), {std::move(refused), {}}, view.now() + std::chrono::seconds{30});
   }
-  std::string why = "What is reserved for the node on " + node.place().hostname() + " is not on offer yet.";
+  std::string why = "The reservation of the node on " + node.place().hostname() + " has not been offered yet.";
   if (held_for(view, kWaitsForOwnAgent, node) >= kAwayForLong) {
     why += " If the machine never comes back, give it up: esaas agent lost " + node.place().agent_id();
   }

@@ -226,7 +226,7 @@ void hold_for_refusal(const View& view, Draft& draft, const Node& node) {
   const Time again = from_us(node.not_before_at_us());
   if (!tells_of_refusal(view, node.place_refusal(), again)) return;
   draft.hold(kWaitsAfterFailure, node.name(),
-             {"Its last place came to nothing, so it is not placed again at once: " + node.place_refusal(),
+             {"Its last reservation failed, so the next placement is delayed: " + node.place_refusal(),
               {figure("failures", node.failures())}},
              std::max(again, view.now() + view.settings().poll_interval));
 }
@@ -246,7 +246,7 @@ bool may_be_placed(const View& view, Draft& draft, const Node& node) {
   if (view.now() >= again) return true;
   draft.hold(
       kWaitsAfterFailure, node.name(),
-      {"Its last place or task failed, so it is not placed again at once.", {figure("failures", node.failures())}},
+      {"Its last reservation or task failed, so the next placement is delayed.", {figure("failures", node.failures())}},
       again);
   return false;
 }

@@ -38,10 +38,10 @@ void keep_replicas(const View& view, Draft& draft, const model::Policies& polici
   if (operation != nullptr) {
     why += " " + operation->id() + " is setting replicas.";
   } else if (!policies.correct()) {
-    why += " The policies only show it.";
+    why += " The policies are set to report only.";
   } else if (data_nodes <= minimum) {
-    why +=
-        fmt::format(" It is not put right: {} data nodes can not hold {} copies of a shard.", data_nodes, minimum + 1);
+    why += fmt::format(" This cannot be corrected: {} data nodes cannot hold {} copies of a shard.", data_nodes,
+                       minimum + 1);
   } else {
     for (const WantedRequest& wanted : replicas_requests(kReplicasPurpose, breaches, minimum)) {
       put_right(view, draft, wanted, why);

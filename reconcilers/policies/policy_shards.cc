@@ -76,11 +76,12 @@ void give_back(const View& view, Draft& draft, const state::PolicyRun& run) {
   if (before.empty() && !can_unset_settings(view.cluster().spec().version())) before = *default_of_2x(kSetting);
   if (seen != put_by(run)) {
     const bool is_given_back = seen == before || seen == before_of(run);
-    return finish_run(draft, run,
-                      is_given_back ? "" : fmt::format("Somebody else has set {} to {}: it stays.", kSetting, seen));
+    return finish_run(
+        draft, run,
+        is_given_back ? "" : fmt::format("{} was set to {} outside esaas and is left unchanged.", kSetting, seen));
   }
   std::string why =
-      fmt::format("No policy limits the shards on a node any more, and Elasticsearch still keeps {}.", seen);
+      fmt::format("No policy limits the shards on a node any more, but Elasticsearch still enforces {}.", seen);
   put_right(view, draft, request_to_set(kGiveBackPurpose, run.subject(), seen, before), why);
   draft.hold(kPolicyShardsPerNodeMax, "", {std::move(why), {figure("in_force", seen), figure("before", before)}});
 }
@@ -93,8 +94,8 @@ void limit(const View& view, Draft& draft, const model::Policies& policies) {
   const std::string seen = value_seen(*view.fresh());
   std::string why;
   if (seen != value) {
-    why = fmt::format("Elasticsearch does not keep a limit of {} shards on a node.", most_allowed);
-    if (!policies.correct()) why += " The policies only show it.";
+    why = fmt::format("Elasticsearch does not enforce a limit of {} shards on a node.", most_allowed);
+    if (!policies.correct()) why += " The policies are set to report only.";
   }
   if (seen != value && policies.correct()) {
     note_what_is_there(view, draft, value, seen);

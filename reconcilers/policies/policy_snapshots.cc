@@ -69,12 +69,12 @@ bool delete_oldest(const View& view, Draft& draft, const state::PolicyRun& run, 
     return true;
   }
   finish_run(draft, run,
-             fmt::format("The snapshot is good, but {} could not be deleted: {}", oldest->name, answer.why));
+             fmt::format("The snapshot succeeded, but {} could not be deleted: {}", oldest->name, answer.why));
   return true;
 }
 
 void go_on(const View& view, Draft& draft, const state::PolicyRun& run, const model::SnapshotSchedule* schedule) {
-  if (schedule == nullptr) return finish_run(draft, run, "No schedule is kept any more.");
+  if (schedule == nullptr) return finish_run(draft, run, "The snapshot schedule was removed.");
   const auto slash = run.subject().find('/');
   const std::string repository = run.subject().substr(0, slash);
   const std::string name = run.subject().substr(slash + 1);
@@ -88,7 +88,7 @@ void go_on(const View& view, Draft& draft, const state::PolicyRun& run, const mo
   const SnapshotInfo* snapshot = find_snapshot(*view.fresh(), repository, name);
   if (snapshot == nullptr || snapshot->state == "MISSING") {
     if (view.now() - from_us(run.began_at_us()) < kShowsWithin) return;
-    return finish_run(draft, run, "Elasticsearch took the request and does not know of the snapshot.");
+    return finish_run(draft, run, "Elasticsearch accepted the request but does not list the snapshot.");
   }
   if (snapshot->state == "IN_PROGRESS") return;
   if (snapshot->state != "SUCCESS") {
@@ -140,7 +140,7 @@ void keep_snapshots(const View& view, Draft& draft, const model::SnapshotSchedul
   }
   const auto& registered = view.fresh()->repositories;
   if (std::ranges::find(registered, schedule->repository()) == registered.end()) {
-    return hold(draft, "A snapshot is due, and repository " + schedule->repository() + " is not registered.",
+    return hold(draft, "A snapshot is due, but repository " + schedule->repository() + " is not registered.",
                 view.now() + std::chrono::minutes{1});
   }
   if (auto refusal = has_other_writer(view, schedule->repository())) {

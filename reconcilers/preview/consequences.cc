@@ -31,7 +31,7 @@ Sentences told(const Texts&... texts) {
 
 void add(Sentences& sentences, std::string_view text) { sentences.emplace_back(text); }
 
-constexpr std::string_view kNoWayBack = "There is no way back.";
+constexpr std::string_view kNoWayBack = "This cannot be undone.";
 
 std::string nodes(std::uint64_t count) { return count == 1 ? "1 node" : fmt::format("{} nodes", count); }
 std::string restart(std::uint64_t count) { return nodes(count) + (count == 1 ? " restarts" : " restart"); }
@@ -83,11 +83,11 @@ std::string meanwhile(const state::Cluster& cluster, const std::string& group, c
     restarts_masters |= restarts && state::is_master_eligible(one);
     restarts_data |= restarts && state::holds_data(one);
   }
-  if (nodes_of(cluster) == 1) return "the cluster does not answer until it is back.";
-  if (restarts_masters && masters == 1) return "the cluster does not answer while its only master restarts.";
-  if (!restarts_data) return "the cluster answers meanwhile.";
-  if (data_nodes_of(cluster) == 1) return "no index answers while the only node with data restarts.";
-  return "the cluster answers meanwhile" + unavailable(seen) + ".";
+  if (nodes_of(cluster) == 1) return "the cluster is unavailable until it is back.";
+  if (restarts_masters && masters == 1) return "the cluster is unavailable while its only master restarts.";
+  if (!restarts_data) return "the cluster stays available.";
+  if (data_nodes_of(cluster) == 1) return "all indices are unavailable while the only data node restarts.";
+  return "the cluster stays available" + unavailable(seen) + ".";
 }
 
 Sentences rolling(const state::Cluster& cluster, const std::string& group = {}, const Observation* seen = nullptr) {
@@ -99,20 +99,20 @@ Sentences rolling(const state::Cluster& cluster, const std::string& group = {}, 
 
 Sentences all_at_once(std::uint64_t count) {
   return told(
-      restart(count) + (count == 1 ? ": the cluster does not answer until it is back."
-                                   : ", all at once: the cluster does not answer until enough of them are back."),
+      restart(count) + (count == 1 ? ": the cluster is unavailable until it is back."
+                                   : ", all at once: the cluster is unavailable until enough of them are back."),
       "It can be delayed by the rules " + names(kFullRestartRules) + ".");
 }
 
 Sentences of_count(std::uint64_t before, std::uint64_t after) {
   if (after > before) {
     return told(nodes(after - before) + (after - before == 1 ? " is" : " are") +
-                " added; no other one restarts, and shards move to what is new.");
+                " added; no other node restarts, and shards are rebalanced.");
   }
   if (after == before) return {};
   return told(nodes(before - after) + (before - after == 1 ? " leaves" : " leave, one at a time") +
-                  ": first all that it holds moves to those that stay.",
-              "Each departure can be delayed by the rules " + names(kExclusionRules) + ", and then by " +
+                  ": shards move to the remaining nodes first.",
+              "Each removal can be delayed by the rules " + names(kExclusionRules) + ", and then by " +
                   names(kStopRules) + ".");
 }
 
@@ -123,8 +123,8 @@ Sentences of(const state::Cluster& cluster, const model::ResizeNodeGroup& reques
   if (request.has_resources()) {
     const std::uint32_t kept = std::min(group.count(), count);
     add(sentences, restart(kept) +
-                       ", one at a time, each where it is with its own data when its agent has room for it to grow. "
-                       "Where that is not so, a new one takes its place, and all that it holds moves there first.");
+                       ", one at a time, each in place with its own data if its agent has room for it to grow. "
+                       "Otherwise a new node replaces it, and its shards move there first.");
     add(sentences, "Each restart can be delayed by the rules " + names(kRestartRules) + ".");
   }
   for (std::string& sentence : of_count(group.count(), count)) sentences.push_back(std::move(sentence));
@@ -138,10 +138,10 @@ Sentences of(const state::Cluster& cluster, const model::RestartCluster& request
 /// What the upgrade would fail with, or that it is looked at first.
 Sentences obstacles(const state::Cluster& cluster, const model::UpgradeCluster& request, const Observation* seen) {
   if (seen == nullptr || seen->health.status() == model::HEALTH_STATUS_UNKNOWN) {
-    return told("First every index is looked at: one that the new version cannot open refuses the upgrade.");
+    return told("All indices are checked first: the upgrade is refused if the new version cannot open one.");
   }
   Sentences found = upgrade_obstacles(cluster, *seen, request.version());
-  if (!found.empty()) found.insert(found.begin(), "It would be refused as the cluster is now:");
+  if (!found.empty()) found.insert(found.begin(), "In the cluster's current state it would be refused:");
   return found;
 }
 
@@ -159,15 +159,15 @@ Sentences of(const state::Cluster& cluster, const model::UpgradeCluster& request
   }
   for (std::string& sentence : obstacles(cluster, request, seen)) sentences.push_back(std::move(sentence));
   if (request.repository().empty()) {
-    add(sentences, "No snapshot is taken: name a repository to have one.");
+    add(sentences, "No snapshot is taken: specify a repository to take one.");
   } else {
-    add(sentences,
-        "Then all goes into a snapshot in the repository " + request.repository() + "; without it nothing restarts.");
+    add(sentences, "Then a snapshot of all indices is taken to the repository " + request.repository() +
+                       "; if it fails, nothing restarts.");
   }
   add(sentences, kNoWayBack);
   add(sentences,
-      "What a newer version has written, an older one cannot read: only a snapshot, restored into a cluster "
-      "of the old version, leads back.");
+      "An older version cannot read data written by a newer one: the only way back is to restore a snapshot into a "
+      "cluster of the old version.");
   return sentences;
 }
 
@@ -179,41 +179,40 @@ Sentences of(const state::Cluster& cluster, const model::SetReplicas& request) {
   const std::uint64_t data = data_nodes_of(cluster);
   if (request.replicas() < 1) {
     add(sentences,
-        "Fewer than one replica means that each shard is on one node only: while that node restarts nobody can read "
-        "it, "
-        "and when it is lost the data is lost.");
+        "Without replicas each shard is on one node only: it is unavailable while that node restarts, and if the node "
+        "is lost the data is lost.");
     add(sentences, "The rule last_started_copy_is_here will then hold every restart of a node with data.");
   } else if (request.replicas() + 1 > data) {
     add(sentences, fmt::format("{} can hold {} only, so the cluster stays yellow.", nodes(data),
                                data == 1 ? "no replica" : fmt::format("{} of them", data - 1)));
   }
-  if (request.replicas() > 0) add(sentences, "Copies that are new are filled over the network.");
+  if (request.replicas() > 0) add(sentences, "New replicas are copied over the network.");
   return sentences;
 }
 
 Sentences of(const state::Cluster&, const model::PutClusterSettings& request) {
   const int count = request.persistent_size() + request.transient_size();
-  Sentences sentences =
-      told(fmt::format("{} setting{} at once; nothing restarts. The values before are kept in the log, so "
-                       "that it can be undone.",
-                       count, count == 1 ? " changes" : "s change"));
-  if (request.transient_size() > 0) add(sentences, "What is transient is lost when all nodes stop.");
+  Sentences sentences = told(fmt::format(
+      "{} setting{} at once; nothing restarts. The previous values are kept in the log, so that it can be undone.",
+      count, count == 1 ? " changes" : "s change"));
+  if (request.transient_size() > 0) add(sentences, "Transient settings are lost when all nodes stop.");
   return sentences;
 }
 
 Sentences of(const state::Cluster&, const model::CloseIndices&) {
-  return told("Closed indices answer nobody until they are opened again; their data stays.",
-              "Before Elasticsearch 7.2 their shards do not move: the rule closed_indices_do_not_move holds what would "
-              "drain a node.");
+  return told("Closed indices are unavailable until they are opened again; their data is kept.",
+              "Before Elasticsearch 7.2 their shards do not move: the rule closed_indices_do_not_move blocks any "
+              "operation that drains a node.");
 }
 
 Sentences of(const state::Cluster& cluster, const model::SetProxies& request) {
-  if (request.count() == 0) return told("The cluster has no stable address any more: clients must follow its nodes.");
-  Sentences sentences = told(fmt::format("The cluster is reached through {} prox{}; no node of Elasticsearch restarts.",
+  if (request.count() == 0)
+    return told("The cluster has no stable address any more: clients must connect to its nodes directly.");
+  Sentences sentences = told(fmt::format("The cluster is reached through {} prox{}; no Elasticsearch node restarts.",
                                          request.count(), request.count() == 1 ? "y" : "ies"));
-  if (request.count() == 1) add(sentences, "One proxy is one address: when its agent is lost, nobody gets in.");
+  if (request.count() == 1) add(sentences, "With a single proxy, clients lose access when its agent is lost.");
   const model::ProxyAccess& access = request.has_access() ? request.access() : cluster.spec().access();
-  if (access.users().empty()) add(sentences, "No password is asked for.");
+  if (access.users().empty()) add(sentences, "No password is required.");
   if (access.allowed().empty()) add(sentences, "Every network may reach it.");
   return sentences;
 }
@@ -224,8 +223,8 @@ Sentences of(const state::Cluster& cluster, const model::DeleteCluster&) {
 }
 
 Sentences of(const state::Cluster& cluster, const model::SuspendCluster&) {
-  return told(fmt::format("All {} stop; the cluster answers nobody until it is resumed.", nodes(nodes_of(cluster))),
-              "Places and data are kept, and are paid for.");
+  return told(fmt::format("All {} stop; the cluster is unavailable until it is resumed.", nodes(nodes_of(cluster))),
+              "Reservations and data are kept, and are still billed.");
 }
 
 Sentences of_active(model::ActiveKind kind, const state::Cluster& cluster, const model::Request& request,
@@ -240,7 +239,7 @@ Sentences of_active(model::ActiveKind kind, const state::Cluster& cluster, const
     case Kind::kInstallPlugin:
     case Kind::kRemovePlugin: return rolling(cluster);
     case Kind::kProxies: return of(cluster, request.proxies());
-    case Kind::kInstallKibana: return told("1 node of Kibana starts; no node of Elasticsearch restarts.");
+    case Kind::kInstallKibana: return told("1 node of Kibana starts; no Elasticsearch node restarts.");
     case Kind::kSuspend: return of(cluster, request.suspend());
     case Kind::kDelete: return of(cluster, request.delete_());
     case Kind::kCreate:
@@ -258,7 +257,7 @@ std::vector<std::string> consequences(const state::Cluster* before, const model:
   if (request.has_create()) {
     std::uint64_t count = 0;
     for (const model::NodeGroup& group : request.create().spec().node_groups()) count += group.count();
-    return told(nodes(count) + (count == 1 ? " gets a place and starts." : " get places and start."));
+    return told(nodes(count) + (count == 1 ? " is placed and started." : " are placed and started."));
   }
   if (before == nullptr) return {};
   const state::Cluster& cluster = *before;
@@ -266,9 +265,10 @@ std::vector<std::string> consequences(const state::Cluster* before, const model:
   if (request.has_settings()) return of(cluster, request.settings());
   if (request.has_replicas()) return of(cluster, request.replicas());
   if (request.has_close_indices()) return of(cluster, request.close_indices());
-  if (request.has_delete_snapshot()) return told("What is only in this snapshot is lost.", std::string(kNoWayBack));
+  if (request.has_delete_snapshot())
+    return told("Data that exists only in this snapshot is lost.", std::string(kNoWayBack));
   if (request.has_restore_snapshot()) {
-    return told("Indices of the same names must be closed or not there: Elasticsearch refuses what would overwrite.");
+    return told("Indices with the same names must be closed or absent: Elasticsearch does not overwrite open indices.");
   }
   return {};
 }

@@ -54,7 +54,7 @@ std::uint64_t share(std::uint64_t bytes, std::uint64_t part, std::uint64_t whole
 std::optional<std::uint64_t> kept_by(const Node& node, const Observation& seen, std::string& why) {
   if (const NodeStore* store = store_of(seen, node.name())) return bytes_of(*store);
   if (!node.ever_joined()) return 0U;
-  why = fmt::format("node {} did not say how much it keeps", node.name());
+  why = fmt::format("node {} did not report its data size", node.name());
   return std::nullopt;
 }
 
@@ -80,7 +80,7 @@ class GroupChange {
   void count(std::uint32_t after) {
     leaving_ = first_to_leave(cluster_, group_, group_.count() - std::min(group_.count(), after));
     for (const Node* node : leaving_) add(*node, true);
-    if (!leaving_.empty()) tell("What the nodes keep that leave moves to those that stay.");
+    if (!leaving_.empty()) tell("The data of the removed nodes moves to the remaining nodes.");
     if (after > group_.count()) grow(after - group_.count());
   }
 
@@ -91,7 +91,7 @@ class GroupChange {
       if (std::ranges::find(leaving_, &node) != leaving_.end()) continue;
       add(node, !may_grow(node, after));
     }
-    tell("A node that grows where it is keeps its data; what one keeps that is replaced moves to the others first.");
+    tell("A node that is resized in place keeps its data; the data of a replaced node moves to the others first.");
   }
 
   DataMoved result() && { return std::move(moved_); }
@@ -124,7 +124,7 @@ class GroupChange {
     moved_.least += sent;
     moved_.most += sent;
     moved_.estimated = true;
-    tell(fmt::format("Elasticsearch balances numbers of shards, so each of {} data nodes comes to hold an equal share.",
+    tell(fmt::format("Elasticsearch balances numbers of shards, so each of {} data nodes ends up with an equal share.",
                      after));
   }
 
@@ -167,8 +167,8 @@ DataMoved of(const model::SetReplicas& request, const Observation& seen) {
   DataMoved moved;
   moved.estimated = true;
   moved.how =
-      "Each copy that is added or dropped is taken to be as large as those of its index are on average; those for "
-      "which there is no node are not counted.";
+      "Each added or dropped copy is estimated at the average shard size of its index; copies that cannot be assigned "
+      "are not counted.";
   const std::uint64_t copies_max = std::max(seen.health.data_nodes(), 1U);
   for (const IndexInfo& index : seen.indices) {
     if (!index.open || expands_by_itself(index) || index.replicas == request.replicas()) continue;
@@ -187,7 +187,7 @@ DataMoved of(const model::SetReplicas& request, const Observation& seen) {
 }
 
 DataMoved of_delete(const state::Cluster& cluster, const Observation& seen) {
-  DataMoved moved = nothing("All volumes are destroyed with what is on them.");
+  DataMoved moved = nothing("All volumes are destroyed with their data.");
   if (const auto all = kept_by_all(cluster, seen, moved.unknown)) moved.dropped = *all;
   return moved;
 }
@@ -207,7 +207,7 @@ std::optional<DataMoved> data_moved(const state::Cluster& cluster, const model::
     return is_about_nodes && !is_of_companions ? std::optional(nothing(kOwnVolumes)) : std::nullopt;
   }
   if (seen == nullptr) return unknown(why_unseen);
-  if (!seen->asked.stores) return unknown("the nodes did not say how much they keep");
+  if (!seen->asked.stores) return unknown("the nodes did not report their data size");
   if (request.has_scale()) return of(cluster, request.scale(), *seen);
   if (request.has_resize()) return of(cluster, request.resize(), *seen);
   if (request.has_replicas()) return of(request.replicas(), *seen);
@@ -215,7 +215,7 @@ std::optional<DataMoved> data_moved(const state::Cluster& cluster, const model::
 }
 
 std::string sentence_of(const DataMoved& moved) {
-  if (!moved.unknown.empty()) return "How much data moves is not known: " + moved.unknown + ".";
+  if (!moved.unknown.empty()) return "The amount of data to move is not known: " + moved.unknown + ".";
   std::string text;
   if (moved.most == 0) {
     text = "No data moves from node to node.";

@@ -56,16 +56,16 @@ Wanted wanted_by(const WhyInput& input, const Operation& operation, std::string 
 }
 
 std::string specification(const Cluster& cluster) {
-  if (cluster.phase() == state::CLUSTER_PHASE_DELETING) return "Nothing of the cluster shall be left.";
+  if (cluster.phase() == state::CLUSTER_PHASE_DELETING) return "The cluster should be deleted completely.";
   if (cluster.phase() == state::CLUSTER_PHASE_SUSPENDED) {
-    return "No node shall run; places and data are kept until it is resumed.";
+    return "No node should run; reservations and data are kept until it is resumed.";
   }
   std::string groups;
   for (const model::NodeGroup& group : cluster.spec().node_groups()) {
     if (group.count() == 0) continue;
     groups += fmt::format("{}{} {}", groups.empty() ? "" : ", ", group.count(), group.name());
   }
-  return fmt::format("Elasticsearch {} shall run on these nodes: {}.", cluster.spec().version(), groups);
+  return fmt::format("Elasticsearch {} should run on these nodes: {}.", cluster.spec().version(), groups);
 }
 
 std::vector<std::string> steps_of(const Operation& operation) {
@@ -88,31 +88,32 @@ void add_doing(const Cluster& cluster, const Node& node, std::vector<std::string
   const std::string title = title_of(node);
   if (node.removing()) doing.push_back(fmt::format("{} leaves: {}", title, node.removal_reason()));
   if (!node.replaces().empty() && state::find_node(cluster, node.replaces()) != nullptr)
-    doing.push_back(fmt::format("{} takes the place of {}.", title, node.replaces()));
-  if (node.drain() == state::DRAIN_STATUS_BEGAN) doing.push_back(title + " is drained: what it holds moves away.");
+    doing.push_back(fmt::format("{} replaces {}.", title, node.replaces()));
+  if (node.drain() == state::DRAIN_STATUS_BEGAN)
+    doing.push_back(title + " is being drained: its shards are moving to other nodes.");
   if (node.has_restart()) {
-    doing.push_back(fmt::format("{} is restarted since {}: {} It is {}.", title, moment(node.restart().since_at_us()),
-                                node.restart().why(),
-                                node.restart().prepared() ? "flushed, and stops" : "being prepared"));
+    doing.push_back(fmt::format("{} has been restarting since {}: {} It is {}.", title,
+                                moment(node.restart().since_at_us()), node.restart().why(),
+                                node.restart().prepared() ? "flushed and stopping" : "being prepared"));
   }
   if (node.has_growth()) {
-    doing.push_back(fmt::format("The place of {} becomes cpus_milli {}, mem_mib {}, disk_mib {}.", node.name(),
+    doing.push_back(fmt::format("The reservation of {} becomes cpus_milli {}, mem_mib {}, disk_mib {}.", node.name(),
                                 node.growth().after().cpus_milli(), node.growth().after().mem_mib(),
                                 node.growth().after().disk_mib()));
   }
   if (node.has_task() && !state::runs_as_wanted(cluster, node)) {
-    doing.push_back(title + " does not run with what is wanted now, and is to be restarted.");
+    doing.push_back(title + " runs with an outdated configuration and will be restarted.");
   }
 }
 
 void add_doing(const Cluster& cluster, std::vector<std::string>& doing) {
   if (cluster.has_full_restart()) {
     const state::FullRestart& restart = cluster.full_restart();
-    doing.push_back(fmt::format("All nodes restart at once since {}: {} {}", moment(restart.since_at_us()),
+    doing.push_back(fmt::format("A full restart has been in progress since {}: {} {}", moment(restart.since_at_us()),
                                 restart.why(),
-                                restart.stopped()    ? "All have stopped, and start."
-                                : restart.prepared() ? "They stop."
-                                                     : "They are being prepared."));
+                                restart.stopped()    ? "All nodes have stopped and are starting."
+                                : restart.prepared() ? "The nodes are stopping."
+                                                     : "The nodes are being prepared."));
   }
   if (!cluster.allocation_applied().empty() || !cluster.allocation_intended().empty()) {
     doing.push_back(fmt::format(
@@ -139,7 +140,7 @@ void add_requests(const Cluster& cluster, std::string_view operation, std::vecto
   for (const state::ElasticsearchRequest& request : cluster.requests()) {
     if (request.operation() != operation) continue;
     if (!request.answered()) {
-      doing.push_back(fmt::format("{} {} was sent to Elasticsearch at {}; the answer is waited for.", request.method(),
+      doing.push_back(fmt::format("{} {} was sent to Elasticsearch at {}; waiting for the answer.", request.method(),
                                   request.path(), moment(request.intended_at_us())));
     } else if (!request.accepted()) {
       doing.push_back(fmt::format("Elasticsearch refused {} {} at {}: {}", request.method(), request.path(),
@@ -216,8 +217,8 @@ bool may_lack_the_vote_of_one_that_left(const Cluster& cluster) {
 std::string remedy_for(const state::Hold& hold, const Cluster& cluster, const std::vector<Failed>& failed) {
   if (hold.rule() != kHealthKnown || cluster.phase() != state::CLUSTER_PHASE_RUNNING || !failed.empty()) return {};
   std::string remedy = fmt::format(
-      "If it does not answer again by itself, restart what is silent (esaas cluster restart {}): an administrator lets "
-      "the restart stop nodes without an answer, with esaas operation override OPERATION health_unknown --why ... .",
+      "If the cluster does not recover by itself, restart it (esaas cluster restart {}). An administrator can allow "
+      "the restart to stop unresponsive nodes with esaas operation override OPERATION health_unknown --why ... .",
       cluster.name());
   if (!may_lack_the_vote_of_one_that_left(cluster)) return remedy;
   return remedy +
@@ -259,7 +260,7 @@ void add_next(const Node& node, Time now, std::vector<Next>& next) {
 void add_queue(const WhyInput& input, std::vector<Next>& next) {
   for (const std::string& id : input.cluster.queued_operations()) {
     const auto found = std::ranges::find(input.open, id, &Operation::id);
-    next.push_back({fmt::format("{}{} begins when what is before it is over.", id,
+    next.push_back({fmt::format("{}{} starts when the operations before it have finished.", id,
                                 found == input.open.end() ? "" : " (" + kind_of(**found) + ")"),
                     0});
   }
@@ -268,8 +269,8 @@ void add_queue(const WhyInput& input, std::vector<Next>& next) {
 void add_place_in_queue(const WhyInput& input, std::vector<Next>& next) {
   if (!input.waits_longer) return;
   next.push_back({*input.waits_longer == 0
-                      ? std::string("Free places go to who has waited longest: that is this cluster.")
-                      : fmt::format("Free places go to who has waited longest: {} {} before this one.",
+                      ? std::string("Free resources go to the cluster that has waited longest, which is this one.")
+                      : fmt::format("Free resources go to the cluster that has waited longest: {} {} before this one.",
                                     *input.waits_longer, *input.waits_longer == 1 ? "cluster is" : "clusters are"),
                   0});
 }
@@ -286,7 +287,7 @@ void add_policies(const Cluster& cluster, Time now, std::vector<Next>& next) {
 
 std::string waits(const state::Hold& hold) {
   const std::string whom = hold.node().empty() ? "" : hold.node() + ": ";
-  return fmt::format("It waits since {}: {}{} (rule {})", moment(hold.since_at_us()), whom, hold.why(),
+  return fmt::format("Waiting since {}: {}{} (rule {})", moment(hold.since_at_us()), whom, hold.why(),
                      model::block_name(hold.rule()));
 }
 
@@ -318,7 +319,7 @@ std::string_view word_for(model::OperationStatus status) {
     case model::OPERATION_STATUS_SUCCEEDED: return "succeeded";
     case model::OPERATION_STATUS_FAILED: return "failed";
     case model::OPERATION_STATUS_CANCELLED: return "was cancelled";
-    default: return "is not over";
+    default: return "has not finished";
   }
 }
 
@@ -330,8 +331,8 @@ std::string ended(const Operation& operation) {
 
 std::string task_of(const Node& node) {
   if (!node.has_task()) {
-    return node.place_status() == state::PLACE_STATUS_NONE ? "It has no place yet."
-                                                           : "It has a place, and no task yet.";
+    return node.place_status() == state::PLACE_STATUS_NONE ? "It has not been placed yet."
+                                                           : "It is placed but has no task yet.";
   }
   std::string state = model::TaskState_Name(node.task().state()).substr(std::string_view("TASK_STATE_").size());
   std::ranges::transform(state, state.begin(), [](char c) { return static_cast<char>(c == '_' ? ' ' : c | 0x20); });
@@ -340,7 +341,7 @@ std::string task_of(const Node& node) {
   if (!node.task().reason().empty()) text += " (" + node.task().reason() + ")";
   if (!node.task().message().empty()) text += ": " + node.task().message();
   return text +
-         (node.task().joined() ? ", and it is a member of its cluster." : ", and it is no member of its cluster.");
+         (node.task().joined() ? ", and it is a member of its cluster." : ", and it is not a member of its cluster.");
 }
 
 }  // namespace
@@ -371,7 +372,7 @@ Explanation explain_cluster(const WhyInput& input) {
   for (const Operation* operation : input.open) {
     if (operation->status() != model::OPERATION_STATUS_RUNNING) continue;
     if (operation->id() == cluster.active_operation()) active = operation;
-    why.wanted.push_back(wanted_by(input, *operation, kind_of(*operation) + " is under way."));
+    why.wanted.push_back(wanted_by(input, *operation, kind_of(*operation) + " is in progress."));
     for (std::string& step : steps_of(*operation)) why.doing.push_back(std::move(step));
     add_requests(cluster, operation->id(), why.doing);
   }
@@ -389,7 +390,7 @@ Explanation explain_cluster(const WhyInput& input) {
   add_place_in_queue(input, why.next);
   add_policies(cluster, input.now, why.next);
   if (active != nullptr && active->paused()) {
-    why.answer = active->id() + " is paused: it goes on when it is continued.";
+    why.answer = active->id() + " is paused until it is continued.";
   } else if (!why.failed.empty()) {
     why.answer = why.failed.front().text;
   } else if (const state::Hold* hold = first_of(why.held)) {
@@ -397,9 +398,9 @@ Explanation explain_cluster(const WhyInput& input) {
   } else if (!why.doing.empty()) {
     why.answer = why.doing.front();
   } else if (!input.open.empty()) {
-    why.answer = "Nothing holds it: " + input.open.front()->id() + " is under way.";
+    why.answer = "Nothing blocks it: " + input.open.front()->id() + " is in progress.";
   } else if (!why.held.empty()) {
-    why.answer = "It is as requested, but a policy is not kept: " + why.held.front().hold->why();
+    why.answer = "It is as requested, but a policy is violated: " + why.held.front().hold->why();
   } else {
     why.answer = "It is as requested, and nothing is held.";
   }
@@ -411,23 +412,23 @@ Explanation explain_operation(const WhyInput& input, const Operation& operation)
   const Cluster& cluster = input.cluster;
   Explanation why{
       .subject = "operation " + operation.id(), .answer = {}, .wanted = {}, .doing = {}, .held = {}, .next = {}};
-  const std::string of = operation.undoes().empty() ? "" : ", to take back " + operation.undoes();
+  const std::string of = operation.undoes().empty() ? "" : ", to undo " + operation.undoes();
   why.wanted.push_back(
       wanted_by(input, operation, fmt::format("{} of cluster {}{}.", kind_of(operation), operation.cluster(), of)));
   for (const state::RuleOverride& one : operation.overrides()) {
-    why.doing.push_back(fmt::format("The rule {} is out of force{}, by {} (event {}).", model::block_name(one.rule()),
+    why.doing.push_back(fmt::format("The rule {} is overridden{}, by {} (event {}).", model::block_name(one.rule()),
                                     one.node().empty() ? "" : " on " + one.node(), one.by(), one.seq()));
   }
   if (operation.status() == model::OPERATION_STATUS_QUEUED) {
     why.answer = model::runs_alongside(operation.request())
-                     ? "It has not begun: another " + kind_of(operation) + " is under way."
-                     : "It has not begun: " + (cluster.active_operation().empty()
-                                                   ? "it begins at once."
-                                                   : cluster.active_operation() + " is before it.");
+                     ? "It has not started: another " + kind_of(operation) + " is in progress."
+                     : "It has not started: " + (cluster.active_operation().empty()
+                                                     ? "it begins at once."
+                                                     : cluster.active_operation() + " is ahead of it.");
     return why;
   }
   if (operation.status() != model::OPERATION_STATUS_RUNNING) {
-    why.answer = "It is over: " + ended(operation);
+    why.answer = "It has finished: " + ended(operation);
     return why;
   }
   for (std::string& step : steps_of(operation)) why.doing.push_back(std::move(step));
@@ -440,7 +441,7 @@ Explanation explain_operation(const WhyInput& input, const Operation& operation)
     for (const Node& node : cluster.nodes()) add_next(node, input.now, why.next);
   }
   if (operation.paused()) {
-    why.answer = "It is paused: it goes on when it is continued.";
+    why.answer = "It is paused until it is continued.";
   } else if (!why.failed.empty()) {
     why.answer = why.failed.front().text;
   } else if (const state::Hold* hold = first_of(why.held)) {
@@ -448,7 +449,7 @@ Explanation explain_operation(const WhyInput& input, const Operation& operation)
   } else if (!why.doing.empty()) {
     why.answer = why.doing.back();
   } else {
-    why.answer = "Nothing holds it.";
+    why.answer = "Nothing blocks it.";
   }
   return why;
 }
@@ -463,19 +464,19 @@ Explanation explain_node(const WhyInput& input, const Node& node) {
                   .next = {}};
   for (const Operation* operation : input.open) {
     if (operation->id() == cluster.active_operation()) {
-      why.wanted.push_back(wanted_by(input, *operation, kind_of(*operation) + " of its cluster is under way."));
+      why.wanted.push_back(wanted_by(input, *operation, kind_of(*operation) + " of its cluster is in progress."));
     }
   }
-  why.wanted.push_back({.text = node.removing() ? "It shall leave: " + node.removal_reason()
-                                                : "It shall run, as a node of group " + node.group() + "."});
+  why.wanted.push_back({.text = node.removing() ? "It should leave: " + node.removal_reason()
+                                                : "It should run, as a node of group " + node.group() + "."});
   why.doing.push_back(task_of(node));
   if (node.place_status() != state::PLACE_STATUS_NONE) {
     why.doing.push_back(
-        fmt::format("Its place is on {} (agent {}).", node.place().hostname(), node.place().agent_id()));
+        fmt::format("It is placed on {} (agent {}).", node.place().hostname(), node.place().agent_id()));
   }
   add_doing(cluster, node, why.doing);
   add_moves(input, node.name(), why.doing);
-  if (!node.growth_refusal().empty()) why.doing.push_back("Its place could not grow: " + node.growth_refusal());
+  if (!node.growth_refusal().empty()) why.doing.push_back("Its reservation could not grow: " + node.growth_refusal());
   add_failure(node, "", why.failed);
   add_holds(input, why, [&](const state::Hold& hold) { return hold.node().empty() || hold.node() == node.name(); });
   add_next(node, input.now, why.next);
@@ -506,14 +507,14 @@ std::string to_text(const Explanation& why) {
     if (!one.reason.empty()) text += " because: " + one.reason;
     text += "\n";
   }
-  head(!why.doing.empty(), "under way");
+  head(!why.doing.empty(), "in progress");
   for (const std::string& one : why.doing) text += "  " + one + "\n";
   head(!why.held.empty(), "held");
   for (const Held& one : why.held) {
     const state::Hold& hold = *one.hold;
     text += fmt::format("  {}{} (rule {}, since {})\n", hold.node().empty() ? "" : hold.node() + ": ", hold.why(),
                         model::block_name(hold.rule()), moment(hold.since_at_us()));
-    if (!one.meaning.empty()) text += fmt::format("    the rule is there because: {}\n", one.meaning);
+    if (!one.meaning.empty()) text += fmt::format("    purpose of the rule: {}\n", one.meaning);
     if (!one.remedy.empty()) text += fmt::format("    what can be done: {}\n", one.remedy);
     std::string figures;
     for (const model::Figure& figure : hold.basis()) {
@@ -523,8 +524,8 @@ std::string to_text(const Explanation& why) {
   }
   head(!why.next.empty(), "next");
   for (const Next& one : why.next) {
-    text +=
-        fmt::format("  {} {}\n", one.text, one.at_us == 0 ? "With the next news." : "At " + moment(one.at_us) + ".");
+    text += fmt::format("  {} {}\n", one.text,
+                        one.at_us == 0 ? "When the state next changes." : "At " + moment(one.at_us) + ".");
   }
   return text;
 }

@@ -78,7 +78,7 @@ void WhatIfPolicies::look_at_hold(const event::Event& event, const state::Cluste
     const auto minimum = figure_of(hold, "replicas_min");
     const auto indices = figure_of(hold, "indices");
     if (minimum && indices && policies.replicas_min() >= *minimum) {
-      why = fmt::format("{} indices had fewer than {} replicas, and {} are asked for.", *indices, *minimum,
+      why = fmt::format("{} indices had fewer than {} replicas, but {} are required.", *indices, *minimum,
                         policies.replicas_min());
     }
   }

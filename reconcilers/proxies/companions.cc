@@ -58,7 +58,7 @@ Result<model::LaunchSpec> render_proxy(const View& view, const Node& node, const
 Result<model::LaunchSpec> render_kibana(const View& view, const Node& node, const model::LaunchInputs& inputs,
                                         const model::Place& place) {
   const Node* server = find_server(view);
-  if (server == nullptr) return fail(ErrorCode::kUnavailable, "Kibana waits for a node of Elasticsearch that answers.");
+  if (server == nullptr) return fail(ErrorCode::kUnavailable, "Kibana is waiting for a reachable Elasticsearch node.");
   kibana::LaunchInput input;
   input.version = inputs.version();
   input.cluster_version = view.cluster().spec().version();
@@ -102,14 +102,14 @@ void restart_silent(const View& view, Draft& draft, const Node& node) {
   const Duration held = held_for(view, kCompanionSilent, node);
   if (held < patience) {
     return draft.hold(kCompanionSilent, node.name(),
-                      {"It runs and does not serve yet; if that does not change it is started anew.", {}},
+                      {"It is running but not serving yet; it is restarted if that does not change.", {}},
                       view.now() + patience - held);
   }
   event::Event event;
   event::TaskKillIntended& payload = *event.mutable_task_kill_intended();
   payload.set_node(node.name());
   payload.set_task_id(node.task().task_id());
-  payload.set_why("It runs and does not serve; it may have been told of a node that is gone.");
+  payload.set_why("It is running but not serving; it may be configured with a node that is gone.");
   draft.act("restart_companion", std::move(event));
 }
 
@@ -140,7 +140,7 @@ void reconcile_companions(const View& view, Draft& draft) {
   }
   if (waits_for_proxies(view)) {
     draft.hold(kWaitsForProxies, "",
-               {"Kibana answers, and not every proxy that serves has looked and found it well yet.", {}},
+               {"Kibana answers, but has not passed the health check of every active proxy yet.", {}},
                view.now() + view.settings().poll_interval);
   }
   if (!due) return;

@@ -66,7 +66,7 @@ bool shield(const View& view, Draft& draft, const Node& node) {
     return false;
   }
   draft.hold(kWaitsForRequests, node.name(),
-             {"The proxies send it nothing new, and requests that they sent it before are still under way.",
+             {"The proxies send it no new requests, but earlier requests are still in progress.",
               {figure("until_us", static_cast<std::uint64_t>(to_us(patience_ends(node))))}},
              std::min(view.now() + view.settings().poll_interval, patience_ends(node)));
   return false;

@@ -61,9 +61,8 @@ void hold_refused_settings(const View& view, Draft& draft) {
         return draft.hold(hold->rule(), hold->node(), {hold->why(), {hold->basis().begin(), hold->basis().end()}});
       }
     } else if (!answer->refusal.empty() && answer->setting == setting) {
-      draft.hold_also(
-          kElasticsearchRefusesSetting, "",
-          {fmt::format("{} is asked for again and again. {}", setting, answer->refusal), {figure("setting", setting)}});
+      draft.hold_also(kElasticsearchRefusesSetting, "",
+                      {fmt::format("{} is being retried. {}", setting, answer->refusal), {figure("setting", setting)}});
     }
   }
 }

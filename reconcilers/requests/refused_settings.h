@@ -9,7 +9,7 @@ namespace esaas::reconcile {
 
 inline constexpr std::string_view kElasticsearchRefusesSetting = "elasticsearch_refuses_setting";
 inline constexpr std::string_view kElasticsearchRefusesSettingWhy =
-    "What the nodes need of Elasticsearch has to be in force before they go on.";
+    "Elasticsearch must apply the settings that the nodes need before they can proceed.";
 
 /// Holds for each setting that the plan repeats and that was refused when it was asked for last. Call it when all else
 /// is planned.

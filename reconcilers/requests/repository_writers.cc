@@ -42,7 +42,7 @@ std::optional<Refusal> has_other_writer(const View& view, const std::string& rep
   const state::Cluster* writer =
       command::other_writer(command::clusters_of(*view.input().fleet), view.cluster(), *found, roots_of(view));
   if (writer == nullptr) return std::nullopt;
-  return Refusal{fmt::format("Repository {} is only read by this cluster: {} writes to {}.", repository,
+  return Refusal{fmt::format("Repository {} is read-only for this cluster: {} writes to {}.", repository,
                              command::name_of_writer(*writer, view.cluster()), found->location()),
                  {}};
 }
@@ -59,7 +59,7 @@ Registration registration_of(const View& view, const state::Operation& operation
     registration.why_read_only =
         fmt::format("{} writes to {}", command::name_of_writer(*writer, view.cluster()), registration.location);
   } else {
-    registration.why_read_only = wanted.read_only() ? "as it was asked for" : "another cluster wrote there until now";
+    registration.why_read_only = wanted.read_only() ? "as requested" : "another cluster wrote there until now";
   }
   return registration;
 }

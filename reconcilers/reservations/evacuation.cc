@@ -54,7 +54,7 @@ std::string why_it_is_left(const state::Evacuation& evacuation) {
     case model::EVACUATION_CAUSE_MAINTENANCE:
       return "maintenance begins at " + to_rfc3339(from_us(evacuation.begins_at_us()));
     case model::EVACUATION_CAUSE_DRAINED: return "an operator has drained it in Mesos";
-    default: return "a person asked for it" + (evacuation.reason().empty() ? "" : " (" + evacuation.reason() + ")");
+    default: return "a user requested it" + (evacuation.reason().empty() ? "" : " (" + evacuation.reason() + ")");
   }
 }
 

@@ -76,9 +76,8 @@ void judge_absent(const MasterBooks& books, const Node& node, LedgerLine& line) 
   } else {
     line.status = LedgerStatus::kMissing;
     line.is_renewed = agent->agent_id != node.place().agent_id();
-    line.why = line.is_renewed
-                   ? "The machine is agent " + agent->agent_id + " now, and has nothing of the place."
-                   : "Agent " + agent->agent_id + " is registered, and nothing of the place is reserved on it.";
+    line.why = line.is_renewed ? "The machine is agent " + agent->agent_id + " now, and does not have the reservation."
+                               : "Agent " + agent->agent_id + " is registered, but does not have the reservation.";
   }
 }
 
@@ -89,16 +88,16 @@ void judge(const MasterBooks& books, const Node& node, LedgerLine& line, const E
   } else if (!entry->part->has_volume && node.release_failures() > 0) {
     // Taken for lost, it would be forgotten while Mesos keeps the reservation.
     line.status = LedgerStatus::kUnderWay;
-    line.why = "It is being given back: its volume is, and its reservation is not: " + node.release_refusal();
+    line.why = "It is being released: the volume is destroyed, but the reservation remains: " + node.release_refusal();
   } else if (!entry->part->has_volume) {
     line.status = LedgerStatus::kVolumeMissing;
-    line.why = "The place is reserved, but its volume does not exist.";
+    line.why = "The reservation exists, but its volume does not.";
   } else if (node.has_growth() && is_between(node, *entry->part)) {
     line.status = LedgerStatus::kUnderWay;
-    line.why = "The place is between two sizes.";
+    line.why = "The reservation is being resized.";
   } else if (!is_as_asked(line.ours, *entry->part)) {
     line.status = LedgerStatus::kDiffers;
-    line.why = "What is reserved is not what was asked for.";
+    line.why = "The reserved resources differ from the requested ones.";
   }
 }
 
@@ -132,12 +131,12 @@ LedgerLine line_without_owner(const state::FleetState& state, const Entry& entry
     const std::string_view installation = model::installation_of(id->incarnation);
     line.installation = installation.empty() ? model::kUnnamedInstallation : installation;
     line.status = LedgerStatus::kForeign;
-    line.why = "Installation " + line.installation + " made it: it is left alone.";
+    line.why = "Installation " + line.installation + " created it: it is left alone.";
     return line;
   }
-  line.why = "Nothing owns it: " + why_without_owner(state, *entry.part);
+  line.why = "It has no owner: " + why_without_owner(state, *entry.part);
   if (leaving) {
-    line.why += "; it is being given back.";
+    line.why += "; it is being released.";
   } else {
     line.why += policy == OrphanPolicy::kKeep ? "; it is kept by policy." : ".";
   }
@@ -209,8 +208,8 @@ std::string why_without_owner(const state::FleetState& state, const ReservedPart
   if (cluster == nullptr) return "there is no cluster " + part.cluster + " any more";
   const Node* node = state::find_node(*cluster, part.node);
   if (node == nullptr) return "cluster " + part.cluster + " has no node " + part.node + " any more";
-  if (!has_place(*node)) return "the place of node " + part.node + " was given up before it was seen reserved";
-  return "node " + part.node + " has another place, " + node->place().volume_id();
+  if (!has_place(*node)) return "the reservation of node " + part.node + " was abandoned before it was confirmed";
+  return "node " + part.node + " has another reservation, " + node->place().volume_id();
 }
 
 }  // namespace esaas::reconcile

@@ -33,14 +33,14 @@ std::optional<NamedRefusal> refuse_before_it_moved(const View& view, const Node&
   auto last_copy = refuse_last_copy(view, node);
   if (!last_copy) {
     if (!is_moving(view, node)) return std::nullopt;
-    return NamedRefusal{kMovesFirst, {"The node is on its way to another agent.", {}}};
+    return NamedRefusal{kMovesFirst, {"The node is moving to another agent.", {}}};
   }
   if (auto refusal = first_refusal(kDrainRules, view, node)) return refusal;
   const Duration takes = drain_at_most(node, view.settings());
   const Duration left = window.unavailability.begins_at - view.now();
-  if (takes <= left) return NamedRefusal{kMovesFirst, {last_copy->why + " It moves away before.", {}}};
+  if (takes <= left) return NamedRefusal{kMovesFirst, {last_copy->why + " It is moved first.", {}}};
   return NamedRefusal{kDrainFits,
-                      {last_copy->why + " To move its data away may take longer than there is until the maintenance.",
+                      {last_copy->why + " Moving its data may not finish before the maintenance begins.",
                        {figure("drain_seconds_at_most", seconds_of(takes)), figure("seconds_left", seconds_of(left))}}};
 }
 

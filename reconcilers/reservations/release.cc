@@ -67,10 +67,11 @@ bool shows_all(const View& view, const Node& node, const OwnOffer& own) {
 void hold_for_refusal(const View& view, Draft& draft, const Node& node) {
   const Time again = from_us(node.release_not_before_at_us());
   if (!tells_of_refusal(view, node.release_refusal(), again)) return;
-  draft.hold(kWaitsForMesosAnswer, node.name(),
-             {"Mesos did not give back the node's place on " + node.place().hostname() + ": " + node.release_refusal(),
-              {figure("volume_id", node.place().volume_id()), figure("refusals", node.release_failures())}},
-             std::max(again, view.now() + view.settings().poll_interval));
+  draft.hold(
+      kWaitsForMesosAnswer, node.name(),
+      {"Mesos did not release the node's reservation on " + node.place().hostname() + ": " + node.release_refusal(),
+       {figure("volume_id", node.place().volume_id()), figure("refusals", node.release_failures())}},
+      std::max(again, view.now() + view.settings().poll_interval));
 }
 
 /// Of the place itself, while it is being reserved or given back.

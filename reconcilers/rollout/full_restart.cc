@@ -118,7 +118,7 @@ void wait_for_all(const View& view, Draft& draft) {
   }
   event::Event event;
   event.mutable_full_restart_ended()->set_why(joined == all ? "Every node has joined again."
-                                                            : "Some node has not joined again for too long.");
+                                                            : "A node did not rejoin in time.");
   draft.act("end_full_restart", std::move(event));
 }
 

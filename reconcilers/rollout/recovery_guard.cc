@@ -245,20 +245,19 @@ bool hold_red(const View& view, Draft& draft, const std::vector<std::string>& na
   const Duration red_for = held_for(view, kWaitsForNewestCopy);
   draft.hold(
       kWaitsForNewestCopy, "",
-      {fmt::format("No copy of a shard of {} is made its primary before all copies are found: one that is away "
-                   "may have newer writes.",
+      {fmt::format("No shard copy of {} is promoted to primary until all copies are found: a missing copy may have "
+                   "newer writes.",
                    listed(names)),
        {figure("indices", names.size()), figure("nodes_away", listed(away)),
         figure("patience_s", static_cast<std::uint64_t>(std::chrono::floor<std::chrono::seconds>(patience).count()))}});
   if (red_for >= patience) return true;
   if (!away.empty()) return false;
   const Duration complete_for = held_for(view, kNewestCopyIsMissing);
-  draft.hold(
-      kNewestCopyIsMissing, "",
-      {fmt::format("Every data node is a member, and yet a copy of a shard of {} is not found. If it is not soon, "
-                   "the newest of those that are there becomes the primary.",
-                   listed(names)),
-       {figure("indices", names.size())}});
+  draft.hold(kNewestCopyIsMissing, "",
+             {fmt::format("All data nodes have joined, but a shard copy of {} is still missing. Unless it is found "
+                          "soon, the newest available copy becomes the primary.",
+                          listed(names)),
+              {figure("indices", names.size())}});
   return complete_for >= kAskedEverybody;
 }
 
@@ -270,7 +269,7 @@ void set_guards(const View& view, Draft& draft, const CopiesByIndex& indices) {
     if (may_be_guarded(view, index, indices)) names.push_back(index.name);
   }
   if (names.empty()) return;
-  std::string why = "A copy without the newest writes may become the primary of a shard when another node is lost now.";
+  std::string why = "A stale shard copy may become primary if another node is lost now.";
   const std::size_t said = why.size();
   ask_for(view, draft, kSetGuard, kAllCopies, names, why);
   if (why.size() == said) return;
@@ -335,10 +334,9 @@ void reconcile_recovery_guard(const View& view, Draft& draft) {
   std::string why;
   ask_for(view, draft, kTakeGuardAway, default_of(view.cluster()), names, why);
   if (!why.empty()) {
-    draft.hold(
-        kGuardIsRefused, "",
-        {"A copy without the newest writes was kept from becoming a primary, and that can not be taken away." + why,
-         {figure("indices", listed(names))}});
+    draft.hold(kGuardIsRefused, "",
+               {"The setting that keeps stale shard copies from becoming primary cannot be removed." + why,
+                {figure("indices", listed(names))}});
   }
   if (has_guards) draft.check_soon();
 }
@@ -355,8 +353,8 @@ bool wait_for_guard(const View& view, Draft& draft, const Node& node) {
     return false;
   }
   draft.hold(kWaitsForGuard, node.name(),
-             {"It stops when Elasticsearch is seen to keep copies without the newest writes from becoming primaries "
-              "meanwhile (index.recovery.initial_shards).",
+             {"The node stops once Elasticsearch confirms that stale shard copies cannot become primary "
+              "(index.recovery.initial_shards).",
               {figure("indices", names ? listed(*names) : "not known")}});
   return false;
 }
@@ -380,8 +378,8 @@ bool wait_for_guard_to_go(const View& view, Draft& draft, std::string_view what)
     return false;
   }
   draft.hold(kWaitsForGuard, "",
-             {fmt::format("{} when Elasticsearch is seen to recover shards by its default again "
-                          "(index.recovery.initial_shards), which it does once all copies are started.",
+             {fmt::format("{} when Elasticsearch uses its default for shard recovery again "
+                          "(index.recovery.initial_shards), which happens once all copies are started.",
                           what),
               {}});
   return false;

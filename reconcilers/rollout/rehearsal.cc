@@ -172,11 +172,11 @@ void begin(const View& view, Draft& draft, const state::Operation& operation, co
   if (!chosen) {
     if (held_for(view, kRehearsalWaitsForRoom) >= view.settings().rehearsal_patience) {
       return draft.act("end_rehearsal", ended(operation, trial, event::REHEARSAL_OUTCOME_UNKNOWN,
-                                              "No agent has room for a throwaway node."));
+                                              "No agent has room for a temporary node."));
     }
     // Names the group: the next one has its own patience.
     return draft.hold(kRehearsalWaitsForRoom, "",
-                      {"An agent with room for a throwaway node is looked for, to try the new configuration of group " +
+                      {"Waiting for an agent with room for a temporary node to test the new configuration of group " +
                            trial.group->name() + ".",
                        {figure("operation", operation.id())}});
   }
@@ -276,15 +276,16 @@ void follow(const View& view, Draft& draft, const Rehearsal& rehearsal) {
   if (task.kill_intended()) {
     const Time repeated = from_us(task.kill_intended_at_us()) + view.settings().kill_repeat;
     // Its agent may never come back; should it, the node there has ended by itself.
-    if (is_out_of_sight(node)) return end(draft, rehearsal, {event::REHEARSAL_OUTCOME_UNKNOWN, "Its agent is away."});
+    if (is_out_of_sight(node))
+      return end(draft, rehearsal, {event::REHEARSAL_OUTCOME_UNKNOWN, "Its agent is unreachable."});
     if (view.now() >= repeated) draft.repeat(kill_of(rehearsal, {}));
     return draft.check_at(std::max(repeated, view.now() + view.settings().kill_repeat));
   }
   if (!is_wanted(view, rehearsal)) {
-    return draft.act("end_rehearsal", kill_of(rehearsal, "Its operation is over."));
+    return draft.act("end_rehearsal", kill_of(rehearsal, "Its operation has ended."));
   }
   if (view.now() < due) return draft.check_at(due);
-  draft.act("end_rehearsal", kill_of(rehearsal, "It has not started for too long."));
+  draft.act("end_rehearsal", kill_of(rehearsal, "It did not start in time."));
 }
 
 /// Nothing is to be tried: the operation says so, or this installation does.
@@ -308,7 +309,7 @@ Rehearsed rehearse(const View& view, Draft& draft, const state::Operation& opera
     if (rehearsal->outcome() == event::REHEARSAL_OUTCOME_FAILED) return {.is_over = true, .failure = rehearsal->why()};
     if (rehearsal->outcome() != event::REHEARSAL_OUTCOME_UNSPECIFIED) continue;
     draft.hold(kWaitsForRehearsal, "",
-               {"A throwaway node tries the new configuration of group " + rehearsal->group() +
+               {"A temporary node is testing the new configuration of group " + rehearsal->group() +
                     " before a running one is stopped for it.",
                 {figure("operation", operation.id())}});
     return {};
@@ -324,7 +325,8 @@ void reconcile_rehearsals(const View& view, Draft& draft) {
   const state::Operation* operation = view.input().operation;
   if (operation == nullptr || view.cluster().phase() != state::CLUSTER_PHASE_RUNNING || operation->paused()) return;
   const Rehearsed rehearsed = rehearse(view, draft, *operation, view.cluster().spec());
-  if (rehearsed.failure) take_back(view, draft, *operation, "No node starts so: " + *rehearsed.failure);
+  if (rehearsed.failure)
+    take_back(view, draft, *operation, "No node starts with this configuration: " + *rehearsed.failure);
 }
 
 bool is_rehearsed(const View& view, std::string_view group_name) {
@@ -367,14 +369,14 @@ void reconcile_rehearsal_alone(const View& view, Draft& draft, const state::Oper
   const Rehearsed rehearsed = rehearse(view, draft, operation, after);
   if (!rehearsed.is_over) return;
   if (rehearsed.failure) {
-    finished.set_detail("No node starts so: " + *rehearsed.failure);
+    finished.set_detail("No node starts with this configuration: " + *rehearsed.failure);
   } else {
     const bool is_known = std::ranges::none_of(view.cluster().rehearsals(), [&](const Rehearsal& one) {
       return one.operation() == operation.id() && one.outcome() == event::REHEARSAL_OUTCOME_UNKNOWN;
     });
     if (is_known) finished.set_status(model::OPERATION_STATUS_SUCCEEDED);
     finished.set_detail(is_known ? "A node starts with this configuration."
-                                 : "It could not be tried: no agent has room for a throwaway node.");
+                                 : "It could not be tested: no agent has room for a temporary node.");
   }
   draft.act("finish_operation", std::move(event));
 }

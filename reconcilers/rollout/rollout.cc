@@ -44,9 +44,9 @@ std::string why_outdated(const View& view, const Node& node) {
   const model::LaunchInputs wanted = state::wanted_inputs(view.cluster(), node);
   const model::LaunchInputs& runs = node.task().inputs();
   if (runs.version() != wanted.version()) {
-    return "It runs version " + runs.version() + " and shall run " + wanted.version() + ".";
+    return "It runs version " + runs.version() + " and should run " + wanted.version() + ".";
   }
-  if (runs.restart_seq() != wanted.restart_seq()) return "Its restart was asked for.";
+  if (runs.restart_seq() != wanted.restart_seq()) return "Its restart was requested.";
   model::LaunchInputs settings = runs;
   *settings.mutable_settings() = wanted.settings();
   const bool by_settings = settings.SerializeAsString() != runs.SerializeAsString();
@@ -87,7 +87,7 @@ void end(Draft& draft, const Node& node, std::string why) {
 void wait_or_end(const View& view, Draft& draft, const Node& node, NamedRefusal refused) {
   if (held_for(view, refused.rule, node) >= kPreparationPatience) {
     return end(draft, node,
-               "It can not be stopped for too long (" + std::string(refused.rule) + "): " + refused.refusal.why);
+               "Stopping it was blocked for too long (" + std::string(refused.rule) + "): " + refused.refusal.why);
   }
   draft.hold(refused.rule, node.name(), std::move(refused.refusal));
 }
@@ -148,7 +148,8 @@ void wait_for_return(const View& view, Draft& draft, const Node& node) {
   if (is_back(view, node)) return end(draft, node, "It has joined again.");
   if (!may_run(node) || is_out_of_sight(node)) return draft.check_soon();  // launching.h and recovery.h hold it
   // What it was started with may be what keeps it from joining.
-  if (!state::runs_as_wanted(view.cluster(), node)) return end(draft, node, "It shall run otherwise again by now.");
+  if (!state::runs_as_wanted(view.cluster(), node))
+    return end(draft, node, "Its requested configuration has changed again.");
   draft.hold(kWaitsForRejoin, node.name(), {"The node was restarted and has not joined again yet.", {}});
 }
 
@@ -158,7 +159,7 @@ void go_on(const View& view, Draft& draft, const Node& node) {
   if (view.cluster().has_full_restart() && !view.is_companion(node))
     return end(draft, node, "All nodes are restarted.");
   // What keeps nothing loses its place with its task, and waits for another for as long as nobody offers one.
-  if (is_stopped(node) && !has_place(node)) return end(draft, node, "It is placed anew.");
+  if (is_stopped(node) && !has_place(node)) return end(draft, node, "It is being placed again.");
   if (node.task().launch_seq() > node.restart().seq()) return wait_for_return(view, draft, node);
   if (!may_run(node) || is_out_of_sight(node) || node.task().kill_intended()) return draft.check_soon();
   if (state::runs_as_wanted(view.cluster(), node)) return end(draft, node, "It is no longer wanted.");

@@ -83,7 +83,7 @@ void take_back(const View& view, Draft& draft, const state::Operation& operation
   finished.set_id(operation.id());
   finished.set_status(model::OPERATION_STATUS_FAILED);
   finished.set_detail(why + (why.ends_with('.') ? "" : ".") +
-                      (takes_back ? " All is wanted again as it was before." : " Nothing was changed."));
+                      (takes_back ? " The previous configuration is restored." : " Nothing was changed."));
   draft.act("take_back", std::move(events));
 }
 

@@ -51,7 +51,7 @@ bool has_no_obstacles(const View& view, Draft& draft, const state::Operation& op
   }
   const std::string unknown = index_without_version(seen);
   if (unknown.empty()) return true;
-  draft.hold(kIndexVersions, "", {"Elasticsearch has not told which version created index " + unknown + ".", {}});
+  draft.hold(kIndexVersions, "", {"Elasticsearch has not reported which version created index " + unknown + ".", {}});
   return false;
 }
 
@@ -94,10 +94,10 @@ bool has_snapshot(const View& view, Draft& draft, const state::Operation& operat
   }
   const bool is_told = !found_state.empty() && found_state != "MISSING";
   if (!is_told && answer.request != nullptr && view.now() - from_us(answer.request->answered_at_us()) > kToldWithin) {
-    fail_operation(draft, operation,
-                   "Elasticsearch took the request and does not tell of snapshot " + repository + "/" + name +
-                       ": it cannot read the repository. Registering it again mends that, or says why not. Nothing was "
-                       "changed.");
+    fail_operation(
+        draft, operation,
+        "Elasticsearch accepted the request but does not list snapshot " + repository + "/" + name +
+            ": it cannot read the repository. Register it again to fix this or see the cause. Nothing was changed.");
     return false;
   }
   draft.hold(kWaitsForSnapshot, "",
@@ -123,7 +123,8 @@ bool is_rehearsed(const View& view, Draft& draft, const state::Operation& operat
   after.set_version(target);
   *after.mutable_plugins() = command::without_included(view.cluster().spec().plugins(), target);
   const Rehearsed rehearsed = rehearse(view, draft, operation, after);
-  if (rehearsed.failure) take_back(view, draft, operation, "No node starts so: " + *rehearsed.failure);
+  if (rehearsed.failure)
+    take_back(view, draft, operation, "No node starts with this configuration: " + *rehearsed.failure);
   return rehearsed.is_over && !rehearsed.failure;
 }
 

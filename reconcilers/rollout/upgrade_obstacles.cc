@@ -41,7 +41,7 @@ void add_old_indices(const Observation& seen, const std::string& target, std::ve
   }
   obstacles.push_back(fmt::format("{}: {} cannot read {}. Reindex each into a new index, or delete it{}.", text, target,
                                   old.size() == 1 && old.begin()->second.size() == 1 ? "it" : "them",
-                                  is_one_closed ? "; a closed one has to be opened first" : ""));
+                                  is_one_closed ? "; a closed one must be opened first" : ""));
 }
 
 std::uint64_t shards_per_node(const Observation& seen) {

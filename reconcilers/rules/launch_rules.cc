@@ -41,8 +41,7 @@ std::optional<Refusal> all_masters_have_places(const View& view, const LaunchSub
   }
   if (masters > 0 && placed == masters) return std::nullopt;
   return Refusal{
-      "The first start waits until every master-eligible node has a place, because each is told of "
-      "all.",
+      "The first start waits until every master-eligible node is placed, because each needs the addresses of all.",
       {figure("masters", masters), figure("masters_with_a_place", placed)}};
 }
 
@@ -52,7 +51,7 @@ std::optional<Refusal> stateful_nodes_have_places(const View& view, const Launch
     return !node.removing() && !view.keeps_nothing(node) && place_of(node, subject.planned) == nullptr;
   });
   if (waits == 0) return std::nullopt;
-  return Refusal{"Until the cluster is complete, agents are for the nodes that keep something first.",
+  return Refusal{"Until the cluster is complete, nodes that store data are placed first.",
                  {figure("nodes_without_a_place", static_cast<std::uint64_t>(waits))}};
 }
 
@@ -121,16 +120,18 @@ std::optional<Refusal> quorum_is_raised(const View& view, const LaunchSubject& s
 }
 
 constexpr std::array kRules{
-    LaunchRule{"version_in_the_catalogue", "Only what the catalogue names can be fetched.", version_is_known},
-    LaunchRule{kWaitsAfterFailure, "A node that fails at once would fail for ever and load the agent.",
+    LaunchRule{"version_in_the_catalogue", "Only versions in the catalogue can be fetched.", version_is_known},
+    LaunchRule{kWaitsAfterFailure, "Relaunching a failing node without delay would overload the agent.",
                backoff_is_over},
     LaunchRule{"all_nodes_stop_first", "Nodes of the old version and of the new one do not work together.",
                all_have_stopped},
     LaunchRule{"all_masters_placed_first", "Unicast discovery needs the addresses of all masters.",
                all_masters_have_places},
     LaunchRule{"nodes_that_keep_data_first",
-               "One node of a cluster per agent: it must not take the last one from them.", stateful_nodes_have_places},
-    LaunchRule{"one_new_master_at_a_time", "The quorum can follow one new master, not two.", one_new_master},
+               "An agent runs one node per cluster, so a stateless node must not take the last free agent.",
+               stateful_nodes_have_places},
+    LaunchRule{"one_new_master_at_a_time", "The quorum can be adjusted for only one new master at a time.",
+               one_new_master},
     LaunchRule{"minimum_master_nodes_first", "Otherwise two halves could each elect a master.", quorum_is_raised},
 };
 

@@ -51,8 +51,9 @@ std::optional<Refusal> may_come_back(const View& view, const Node& node) {
   if (view.fresh() == nullptr || view.is_known_and_not_red()) return std::nullopt;
   const Time until = from_us(view.cluster().health_since_at_us()) + kComesBackWithin;
   if (view.now() >= until) return std::nullopt;
-  return Refusal{"The cluster has just become red, and this node, which left it, may come back with what is missing.",
-                 health_basis(view)};
+  return Refusal{
+      "The cluster has just become red, and this node, which left it, may come back with the missing shards.",
+      health_basis(view)};
 }
 
 /// Is the request's snapshot one that is still being made? Its own operation says when it is not.
@@ -73,7 +74,8 @@ std::optional<Refusal> no_snapshot(const View& view, const Node& node) {
     // Somebody may take one by hand, or have cancelled the operation that takes it.
     for (const std::string& repository : view.fresh()->repositories) {
       if (asks_for_running_snapshots(view.fresh()->asked, repository)) continue;
-      return Refusal{"Elasticsearch has not told yet whether a snapshot is being taken into " + repository + ".", {}};
+      return Refusal{"Elasticsearch has not reported yet whether a snapshot is being taken into " + repository + ".",
+                     {}};
     }
   }
   for (const state::ElasticsearchRequest& request : view.cluster().requests()) {
@@ -118,7 +120,7 @@ std::optional<Refusal> one_at_a_time(const View& view, const Node& node) {
     if (&other == &node || view.is_companion(other) || goes_first(node, other, is_ahead)) continue;
     const std::string_view what = busy_with(view, other);
     if (what.empty()) continue;
-    return Refusal{other.name() + std::string(what) + ": one node of a cluster goes at a time.", {}};
+    return Refusal{other.name() + std::string(what) + ": only one node of a cluster may be down at a time.", {}};
   }
   return std::nullopt;
 }
@@ -129,7 +131,7 @@ std::optional<Refusal> others_have_joined(const View& view, const Node& node) {
     // One that keeps nothing may be away for long, for want of an offer.
     if (view.keeps_nothing(other) && !may_run(other)) continue;
     if (is_joined(other) && view.is_listed(other)) continue;
-    return Refusal{other.name() + " has not joined again: until it has, no other node may be missed.", {}};
+    return Refusal{other.name() + " has not joined again: until it has, no other node may stop.", {}};
   }
   return std::nullopt;
 }
@@ -150,7 +152,7 @@ std::optional<Refusal> data_before_masters(const View& view, const Node& node) {
   for (const Node& other : view.cluster().nodes()) {
     if (view.is_companion(other) || view.is_master_eligible(other) || !may_run(other)) continue;
     if (running_version(view.cluster(), other) == wanted) continue;
-    return Refusal{other.name() + " runs the older version still, and could not join a master of the newer one.", {}};
+    return Refusal{other.name() + " still runs the older version and could not join a master of the newer one.", {}};
   }
   return std::nullopt;
 }
@@ -164,7 +166,7 @@ std::optional<Refusal> plugins_were_installed(const View& view, const Node&) {
     const auto& infos = view.fresh()->node_infos;
     const auto info = std::ranges::find(infos, other.name(), &NodeInfo::name);
     if (!view.fresh()->asked.nodes || info == infos.end()) {
-      return Refusal{other.name() + " has not told which plugins it has.", {}};
+      return Refusal{other.name() + " has not reported which plugins it has.", {}};
     }
     for (const model::Plugin& plugin : wanted) {
       if (std::ranges::find(info->plugins, plugin.name()) != info->plugins.end()) continue;
@@ -182,7 +184,7 @@ std::optional<Refusal> masters_joined(const View& view, const Node& node) {
   for (const Node& other : view.cluster().nodes()) {
     if (&other == &node || other.attempt() == 0 || other.removing() || !view.is_master_eligible(other)) continue;
     if (is_joined(other) && view.is_listed(other) && !other.has_restart()) continue;
-    return Refusal{other.name() + " can be elected and is not there: one master goes at a time.", {}};
+    return Refusal{other.name() + " is master-eligible and absent: only one master may be down at a time.", {}};
   }
   return std::nullopt;
 }
@@ -225,8 +227,9 @@ std::optional<Refusal> another_copy_started(const View& view, const Node& node) 
     // All its copies are there: one without replicas is not safer later.
     if (summary.in_sync == summary.copies || summary.in_sync_here == 0) continue;
     if (summary.in_sync > summary.in_sync_here) continue;
-    Refusal refusal{"The node holds the last started copy of shard " + name_of(key) + ", which shall have more.",
-                    health_basis(view)};
+    Refusal refusal{
+        "The node holds the last started copy of shard " + name_of(key) + ", which should have more copies.",
+        health_basis(view)};
     refusal.basis.push_back(shard_figure(key));
     return refusal;
   }
@@ -242,7 +245,7 @@ bool is_serving(const state::Cluster& cluster, const Node& proxy) {
 std::optional<Refusal> companion_at_a_time(const View& view, const Node& node) {
   for (const Node& other : view.cluster().nodes()) {
     if (&other == &node || !view.is_companion(other) || !other.has_restart()) continue;
-    return Refusal{other.name() + " is being restarted: one goes at a time.", {}};
+    return Refusal{other.name() + " is being restarted: only one may be down at a time.", {}};
   }
   return std::nullopt;
 }
@@ -259,35 +262,35 @@ std::optional<Refusal> another_proxy_serves(const View& view, const Node& node) 
   return Refusal{"No other proxy serves the cluster's address now.", {}};
 }
 
-constexpr NodeRule kKnown{kHealthKnown, "What Elasticsearch does not say, nobody may assume.", health_known};
-constexpr NodeRule kKnownUnlessNew{kHealthKnown, "What Elasticsearch does not say, nobody may assume.",
+constexpr NodeRule kKnown{kHealthKnown, "Without an answer from Elasticsearch, no step can be assumed safe.",
+                          health_known};
+constexpr NodeRule kKnownUnlessNew{kHealthKnown, "Without an answer from Elasticsearch, no step can be assumed safe.",
                                    health_known_unless_new};
-constexpr NodeRule kNotRed{"cluster_is_not_red", "In a red cluster any node may hold the only copy of something.",
+constexpr NodeRule kNotRed{"cluster_is_not_red", "In a red cluster any node may hold the only copy of a shard.",
                            not_red};
 constexpr NodeRule kComesBack{"left_node_may_come_back",
-                              "In a red cluster a node that was lost may hold the only copy of something.",
+                              "In a red cluster a node that was lost may hold the only copy of a shard.",
                               may_come_back};
-constexpr NodeRule kTogether{"versions_work_together",
-                             "A node that can not join the others is lost to them, and they to it.",
+constexpr NodeRule kTogether{"versions_work_together", "A node with an incompatible version cannot rejoin the cluster.",
                              versions_work_together};
 constexpr NodeRule kNoSnapshot{kSnapshotsFirst, "A snapshot loses the shards of a node that stops.", no_snapshot};
-constexpr NodeRule kOne{"one_node_at_a_time", "Two that go at once may hold the two copies of a shard.", one_at_a_time};
+constexpr NodeRule kOne{"one_node_at_a_time", "Two nodes that stop together may hold both copies of a shard.",
+                        one_at_a_time};
 constexpr NodeRule kOthersJoined{"restarted_nodes_have_joined",
-                                 "A node that is not back yet is missed already; no second one may be.",
-                                 others_have_joined};
-constexpr NodeRule kNoPrimaryStarts{"no_primary_is_starting", "A primary that starts may need what is on this node.",
+                                 "While one node is still missing, no second node may stop.", others_have_joined};
+constexpr NodeRule kNoPrimaryStarts{"no_primary_is_starting", "A starting primary may need the data on this node.",
                                     no_primary_starts};
 constexpr NodeRule kDataFirst{"data_nodes_before_masters",
-                              "A node of an older version can not join a master of a newer one.", data_before_masters};
+                              "A node of an older version cannot join a master of a newer one.", data_before_masters};
 constexpr NodeRule kPlugins{"restarted_nodes_have_their_plugins",
-                            "A plugin that does not install must not take one node after the other.",
+                            "A plugin that fails to install must not break one node after another.",
                             plugins_were_installed};
-constexpr NodeRule kMasters{"one_master_at_a_time", "Two masters that are away may be one vote too many.",
+constexpr NodeRule kMasters{"one_master_at_a_time", "With two masters down, the cluster may lose its quorum.",
                             masters_joined};
 constexpr NodeRule kQuorum{kKeepsQuorum, "Without a quorum the cluster has no master and does nothing.", quorum_stays};
-constexpr NodeRule kLastCopy{kKeepsLastCopy, "While the last started copy of a shard is away, nobody can read it.",
+constexpr NodeRule kLastCopy{kKeepsLastCopy, "A shard is unavailable while its last started copy is down.",
                              another_copy_started};
-constexpr NodeRule kCompanionOne{"one_companion_at_a_time", "What stands beside the other must not go with it.",
+constexpr NodeRule kCompanionOne{"one_companion_at_a_time", "Redundant instances must not be down at the same time.",
                                  companion_at_a_time};
 constexpr NodeRule kAnotherProxy{"another_proxy_serves", "The cluster's address must answer all the time.",
                                  another_proxy_serves};

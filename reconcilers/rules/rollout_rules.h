@@ -35,8 +35,8 @@ std::optional<Refusal> refuse_unassigned_shards(const View& view);
 /// not over soon, and each shard of the node has to have another copy anyway.
 std::optional<Refusal> shards_assigned_again(const View& view, const state::Node& node);
 /// The rule of it, for a restart and for a growth.
-inline constexpr NodeRule kAssignedRule{kShardsAssigned, "Between two restarts the cluster becomes as well as it was.",
-                                        shards_assigned_again};
+inline constexpr NodeRule kAssignedRule{
+    kShardsAssigned, "The cluster must regain its previous health between two restarts.", shards_assigned_again};
 
 /// What an operation that has done its part waits for, by the cluster's health.
 Refusal refuse_to_end(const View& view);

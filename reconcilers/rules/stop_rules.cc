@@ -63,19 +63,19 @@ std::optional<Refusal> room_on_disks(const View& view, const Node& node) {
     return std::nullopt;
   }
   const NodeInfo* own = view.fresh()->asked.nodes ? disk_of(view, node) : nullptr;
-  if (own == nullptr) return Refusal{"The node has not told how much of its disk is used.", {}};
+  if (own == nullptr) return Refusal{"The node has not reported how much of its disk is used.", {}};
   const std::int64_t used =
       std::min(own->disk_total_mib - own->disk_available_mib, std::int64_t{node.place().resources().disk_mib()});
   std::int64_t room = 0;
   for (const Node& other : view.cluster().nodes()) {
     if (&other == &node || other.removing() || !view.holds_data(other) || !view.is_listed(other)) continue;
     const NodeInfo* disk = disk_of(view, other);
-    if (disk == nullptr) return Refusal{other.name() + " has not told how much of its disk is free.", {}};
+    if (disk == nullptr) return Refusal{other.name() + " has not reported how much of its disk is free.", {}};
     const std::int64_t taken = disk->disk_total_mib - disk->disk_available_mib;
     room += std::max<std::int64_t>(disk->disk_total_mib * kHighWatermarkPercent / 100 - taken, 0);
   }
   if (used <= room) return std::nullopt;
-  return Refusal{"What is on the node does not fit on the disks of the others: make them larger, or delete indices.",
+  return Refusal{"The node's data does not fit on the disks of the others: make them larger, or delete indices.",
                  {figure("used_mib", static_cast<std::uint64_t>(std::max<std::int64_t>(used, 0))),
                   figure("room_mib", static_cast<std::uint64_t>(room))}};
 }
@@ -117,10 +117,10 @@ std::optional<Refusal> quorum_stays(const View& view, const Node& node) {
 
 std::optional<Refusal> vote_is_handed_over(const View& view, const Node& node) {
   if (!may_have_vote(view, node)) return std::nullopt;
-  std::string why = "The node's vote counts still: others have to be given it before it leaves.";
+  std::string why = "The node is still in the voting configuration and must be excluded before it leaves.";
   if (keeps_lost_vote(view)) {
     why +=
-        " A master that is gone has a vote, too, which Elasticsearch before 7.8 does not take away: scale the group "
+        " A removed master also still has a vote, which Elasticsearch before 7.8 does not withdraw: scale the group "
         "out by one node, which gets that vote, and in again afterwards.";
   }
   return Refusal{std::move(why), {}};
@@ -136,7 +136,7 @@ std::optional<Refusal> one_at_a_time(const View& view, const Node& node) {
                        (is_leaving  ? " is being stopped"
                         : is_coming ? " has not joined again"
                                     : " is being restarted") +
-                       ": one node of a cluster goes at a time.",
+                       ": only one node of a cluster may be down at a time.",
                    {}};
   }
   return std::nullopt;
@@ -153,8 +153,9 @@ std::optional<Refusal> masters_have_joined(const View& view, const Node& node) {
   return std::nullopt;
 }
 
-constexpr NodeRule kKnown{kHealthKnown, "What Elasticsearch does not say, nobody may assume.", health_known};
-constexpr NodeRule kNotRed{"cluster_is_not_red", "In a red cluster any node may hold the only copy of something.",
+constexpr NodeRule kKnown{kHealthKnown, "Without an answer from Elasticsearch, no step can be assumed safe.",
+                          health_known};
+constexpr NodeRule kNotRed{"cluster_is_not_red", "In a red cluster any node may hold the only copy of a shard.",
                            not_red};
 constexpr NodeRule kNoClosed{"closed_indices_do_not_move",
                              "Elasticsearch before 7.2 neither shows nor moves the shards of closed indices.",
@@ -167,14 +168,14 @@ constexpr NodeRule kDiskRoom{"too_little_disk_for_shards", "Disks that fill up s
 constexpr NodeRule kNoCopy{kDrainWaits, "A node leaves only when it is empty.", no_copy_left};
 constexpr NodeRule kLastCopy{kKeepsLastCopy, "Stopping the last started copy of a shard loses its data.",
                              not_the_last_copy};
-constexpr NodeRule kHandsVote{kHandsVoteOver, "A voter that vanishes is one that the majority is still counted with.",
-                              vote_is_handed_over};
+constexpr NodeRule kHandsVote{
+    kHandsVoteOver, "A voting node that disappears still counts towards the required majority.", vote_is_handed_over};
 constexpr NodeRule kQuorum{kKeepsQuorum, "Without a quorum the cluster has no master and does nothing.", quorum_stays};
-constexpr NodeRule kOne{"one_node_at_a_time", "Two that go at once may hold the two copies of a shard.", one_at_a_time};
-constexpr NodeRule kMastersJoined{
-    "masters_have_joined_first",
-    "A master that starts was told how many votes there are; one of them must not vanish meanwhile.",
-    masters_have_joined};
+constexpr NodeRule kOne{"one_node_at_a_time", "Two nodes that stop together may hold both copies of a shard.",
+                        one_at_a_time};
+constexpr NodeRule kMastersJoined{"masters_have_joined_first",
+                                  "A starting master expects a fixed number of votes, so no voter may leave meanwhile.",
+                                  masters_have_joined};
 
 constexpr std::array kRemoval{kKnown, kNotRed};
 constexpr std::array kLoss{kKnown, kNotRed, kNoClosed};

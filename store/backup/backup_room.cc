@@ -40,7 +40,7 @@ Result<std::uint64_t> bytes_to_back_up(const DurableLog& log, const fs::path& fo
   options.wal_size_for_flush = UINT64_MAX;  // the write-ahead log is copied as it is
   std::vector<rocksdb::LiveFileStorageInfo> files;
   const auto status = log.database().GetLiveFilesStorageInfo(options, &files);
-  if (!status.ok()) return std::unexpected(to_error(status, "cannot tell what there is to back up"));
+  if (!status.ok()) return std::unexpected(to_error(status, "cannot determine the size of the backup"));
   const auto shared = shared_tables(folder);
   std::uint64_t bytes = 0;
   for (const auto& file : files) {
@@ -56,7 +56,7 @@ Result<void> check_backup_room(const DurableLog& log, const fs::path& folder, co
   ESAAS_TRY(const std::uint64_t free_bytes, probe());
   if (free_bytes >= needed + reserve_bytes) return {};
   return fail(ErrorCode::kResourceExhausted,
-              "a backup takes about " + std::to_string(needed) + " bytes more, and only " + std::to_string(free_bytes) +
+              "a backup needs about " + std::to_string(needed) + " more bytes, but only " + std::to_string(free_bytes) +
                   " are free in " + folder.string() +
                   (reserve_bytes == 0 ? "" : ", of which " + std::to_string(reserve_bytes) + " are kept in reserve"),
               {}, "backup_free_space");

@@ -61,7 +61,7 @@ Result<Backup> backup_of(const rocksdb::BackupInfo& info, const fs::path& folder
   } catch (const std::exception&) {  // a field is missing, or of another type
   }
   return fail(ErrorCode::kDataLoss,
-              "backup " + std::to_string(info.backup_id) + " in " + folder.string() + " does not say what it is of");
+              "backup " + std::to_string(info.backup_id) + " in " + folder.string() + " has no valid metadata");
 }
 
 Result<std::string> log_id(const EventLog& log) {
@@ -112,7 +112,7 @@ Result<void> check_backup_name(const std::string& name) {
   if (!name.empty() && name.size() <= kNameLengthMax && name.front() != '-' && std::ranges::all_of(name, fits))
     return {};
   return fail(ErrorCode::kInvalidArgument,
-              "name: a backup's has 1 to 63 lower-case letters, digits and \"-\", and begins with no \"-\"", "name",
+              "name: must be 1 to 63 lower-case letters, digits or \"-\", and must not begin with \"-\"", "name",
               "dns_label");
 }
 
@@ -146,7 +146,7 @@ Backups::~Backups() {
 Result<Backups> Backups::open(const fs::path& folder, const BackupsOptions& options) {
   std::error_code error;
   fs::create_directories(folder, error);
-  if (error) return fail(ErrorCode::kInternal, "cannot make " + folder.string() + ": " + error.message());
+  if (error) return fail(ErrorCode::kInternal, "cannot create " + folder.string() + ": " + error.message());
   ESAAS_TRY(const int lock, lock_folder(folder));
   rocksdb::BackupEngine* engine = nullptr;
   const auto status = rocksdb::BackupEngine::Open(rocksdb::Env::Default(), engine_options(folder, options), &engine);
@@ -256,7 +256,7 @@ Result<void> Backups::copy_log(const Backup& backup, const fs::path& directory) 
   const std::string database = database_path({.directory = directory}).string();
   std::error_code error;
   fs::create_directories(database, error);
-  if (error) return fail(ErrorCode::kInternal, "cannot make " + database + ": " + error.message());
+  if (error) return fail(ErrorCode::kInternal, "cannot create " + database + ": " + error.message());
   const auto status = engine_->RestoreDBFromBackup(backup.id, database, database);
   if (status.ok()) return {};
   if (status.IsCorruption() || status.IsNotFound()) {

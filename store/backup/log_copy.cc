@@ -35,7 +35,7 @@ Result<void> copy_log(const StoredRecords& from, std::uint64_t to_seq, std::vect
   const auto take = [&](std::string_view key, std::string_view record) {
     if (!added) return;
     if (key.size() != kBigEndianBytes) {
-      added = fail(ErrorCode::kDataLoss, "something is stored under a key that is no seq");
+      added = fail(ErrorCode::kDataLoss, "a record has a key that is not an event number");
     } else if (read_big_endian(key) < to_seq) {  // the last one brings the keys, which are of no later time
       added = appender.add(record);
     }

@@ -49,7 +49,7 @@ class Export {
                       header->seq == next_seq_ && header->prev_hash == to_bytes(hash_);
     if (!fits) {
       return fail(ErrorCode::kDataLoss,
-                  "event " + std::to_string(next_seq_) + " is missing, broken or not of the chain");
+                  "event " + std::to_string(next_seq_) + " is missing, corrupt or not part of the hash chain");
     }
     hash_ = blake2b_256(record);
     ++next_seq_;
@@ -100,7 +100,7 @@ class Frames {
     ESAAS_TRY(std::size_t size, frame_size());
     while (size == 0) {
       const std::size_t had = bytes_.size();
-      if (had > ZSTD_COMPRESSBOUND(kFrameBytesMax)) return broken("a frame is longer than any that is written");
+      if (had > ZSTD_COMPRESSBOUND(kFrameBytesMax)) return broken("a frame exceeds the maximum length");
       bytes_.resize(had + kReadBytes);
       stream_.read(bytes_.data() + had, kReadBytes);
       bytes_.resize(had + static_cast<std::size_t>(stream_.gcount()));
@@ -131,7 +131,7 @@ class Frames {
   }
   Result<std::optional<std::string>> end() {
     if (!stream_.eof()) return fail(ErrorCode::kInternal, "cannot read " + name_);
-    if (!bytes_.empty()) return broken("is cut off within a frame");
+    if (!bytes_.empty()) return broken("is truncated within a frame");
     return std::nullopt;
   }
 
@@ -165,15 +165,15 @@ Result<std::uint64_t> begin_import(Frames& frames, const DurableLog& log) {
   ESAAS_TRY(const auto frame, frames.next());
   const auto header = frame ? object_in(*frame) : std::nullopt;
   if (!header || text_of(*header, "format") != kFormat) {
-    return fail(ErrorCode::kInvalidArgument, frames.name() + " is no log that was exported (" + kFormat + ")");
+    return fail(ErrorCode::kInvalidArgument, frames.name() + " is not a log export (" + kFormat + ")");
   }
   const std::uint64_t first = number_of(*header, "first_seq");
   ESAAS_TRY(const Hash before, log.hash_of(log.last_seq()));
   if (first != log.last_seq() + 1) {
-    return frames.broken("begins with event " + std::to_string(first) + ", and event " +
+    return frames.broken("begins with event " + std::to_string(first) + ", but event " +
                          std::to_string(log.last_seq() + 1) + " is next");
   }
-  if (text_of(*header, "hash_before") != hex_of(before)) return frames.broken("follows another log");
+  if (text_of(*header, "hash_before") != hex_of(before)) return frames.broken("continues a different log");
   return first;
 }
 
@@ -223,7 +223,7 @@ Result<ExportedLog> append_export(const std::filesystem::path& file, DurableLog&
   for (;;) {
     ESAAS_TRY(const auto frame, frames.next());
     if (!frame) {
-      return frames.broken("was cut off: it has no end");
+      return frames.broken("is truncated: the end marker is missing");
     }
     const auto footer = object_in(*frame);
     if (!footer) {
@@ -235,9 +235,9 @@ Result<ExportedLog> append_export(const std::filesystem::path& file, DurableLog&
     ESAAS_TRY(imported.chain_hash, log.hash_of(imported.last_seq));
     const bool is_whole = number_of(*footer, "last_seq") == imported.last_seq &&
                           text_of(*footer, "chain_hash") == hex_of(imported.chain_hash);
-    if (!is_whole) return frames.broken("its end is of another log");
+    if (!is_whole) return frames.broken("its end marker belongs to another log");
     ESAAS_TRY(const auto more, frames.next());
-    if (more) return frames.broken("goes on behind its end");
+    if (more) return frames.broken("has data after its end marker");
     return imported;
   }
 }

@@ -57,7 +57,7 @@ Result<std::uint64_t> last_wanted(const DurableLog& log, const RestoreLimit& lim
   }
   if (limit.seq) last = std::min(last, *limit.seq);
   if (last > 0) return last;
-  return fail(ErrorCode::kNotFound, "nothing had happened by then", "until");
+  return fail(ErrorCode::kNotFound, "the log has no events up to that point", "until");
 }
 
 /// The log in `whole` up to the limit, in `cut`.
@@ -154,7 +154,7 @@ Result<Restored> import_log(const std::vector<fs::path>& files, const fs::path& 
   fs::remove_all(made, error);
   ESAAS_TRY(auto log, open_rocksdb_log({.directory = made}));
   for (const fs::path& file : files) ESAAS_CHECK(append_export(file, *log));
-  if (log->last_seq() == 0) return fail(ErrorCode::kInvalidArgument, "there is no event in what is to be imported");
+  if (log->last_seq() == 0) return fail(ErrorCode::kInvalidArgument, "the files to import contain no events");
   Restored restored{.through_seq = log->last_seq()};
   const std::int64_t newest_us = log->last_time_at_us();
   ESAAS_TRY(restored.seq, note_restored(*log, files.back().filename().string(), newest_us, who, now));

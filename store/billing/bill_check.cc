@@ -34,7 +34,7 @@ struct Stored {
 Result<Stored> find_stored(const EventLog& log, const std::string& id) {
   if (const std::uint64_t missing = log.events_to_index(); missing > 0) {
     return fail(ErrorCode::kUnavailable,
-                "invoices are being looked for: " + std::to_string(missing) + " events are not indexed yet");
+                "invoices are not available yet: " + std::to_string(missing) + " events are not indexed yet");
   }
   IndexWalk walk(log, {.kind = IndexKind::kBook, .value = "invoice"});
   for (;;) {
@@ -68,13 +68,13 @@ Result<void> walk_chain(const EventLog& log, std::uint64_t to_seq) {
 Result<void> check_signature(const EventLog& log, std::uint64_t digest_seq, const std::string& public_key,
                              BillCheck& check) {
   ESAAS_TRY(const DigestRecord record, DigestView(log).at(digest_seq));
-  const std::string name = "the digest that it names, " + event_text(digest_seq) + ", ";
+  const std::string name = "the invoice's digest, " + event_text(digest_seq) + ", ";
   if (public_key.empty() && record.public_key.empty()) {
-    check.findings.push_back(name + "is signed by a key that the log does not name");
+    check.findings.push_back(name + "is signed by a key that is not in the log");
     return {};
   }
   if (const auto holds = verify_signature(record.digest, public_key.empty() ? record.public_key : public_key); !holds) {
-    check.findings.push_back(name + "is not what its key signed: " + holds.error().detail);
+    check.findings.push_back(name + "has an invalid signature: " + holds.error().detail);
     return {};
   }
   check.signing_key_id = record.digest.key_id();
@@ -86,11 +86,11 @@ Result<void> check_digest(const EventLog& log, std::uint64_t invoice_seq, const 
                           BillCheck& check) {
   const model::Invoice& invoice = check.invoice;
   if (invoice.digest_seq() == 0) {
-    if (!invoice.digest_root().empty()) check.findings.emplace_back("it names a digest's root and no digest");
-    if (!public_key.empty()) check.findings.emplace_back("it names no digest, and nothing of it is signed");
+    if (!invoice.digest_root().empty()) check.findings.emplace_back("it has a digest root but refers to no digest");
+    if (!public_key.empty()) check.findings.emplace_back("it refers to no digest, so none of it is signed");
     return {};
   }
-  const std::string name = "the digest that it names, " + event_text(invoice.digest_seq()) + ", ";
+  const std::string name = "the invoice's digest, " + event_text(invoice.digest_seq()) + ", ";
   if (invoice.digest_seq() >= invoice_seq) {
     check.findings.push_back(name + "is not before the invoice in the log");
     return {};
@@ -98,7 +98,7 @@ Result<void> check_digest(const EventLog& log, std::uint64_t invoice_seq, const 
   ESAAS_TRY(const event::Event event, log.read_one(invoice.digest_seq()));
   const event::DigestSigned& digest = event.digest_signed();
   if (!event.has_digest_signed()) {
-    check.findings.push_back(name + "is no digest in this log");
+    check.findings.push_back(name + "is not a digest in this log");
     return {};
   }
   ESAAS_CHECK(check_signature(log, invoice.digest_seq(), public_key, check));
@@ -107,7 +107,7 @@ Result<void> check_digest(const EventLog& log, std::uint64_t invoice_seq, const 
                              to_hex(invoice.digest_root()) + " in the invoice");
   }
   if (digest.first_seq() == 0 || digest.through_seq() >= invoice.digest_seq()) {
-    check.findings.push_back(name + "is over events that are not before it");
+    check.findings.push_back(name + "covers events that do not precede it");
     return {};
   }
   MerkleTree tree;
@@ -116,7 +116,7 @@ Result<void> check_digest(const EventLog& log, std::uint64_t invoice_seq, const 
     tree.add(hash);
   }
   if (to_bytes(tree.root()) != digest.root()) {
-    check.findings.push_back(name + "is not over events " + std::to_string(digest.first_seq()) + " to " +
+    check.findings.push_back(name + "does not match events " + std::to_string(digest.first_seq()) + " to " +
                              std::to_string(digest.through_seq()) + " as they are in this log");
   }
   check.is_under_digest = digest.through_seq() >= invoice.last_seq();
@@ -132,8 +132,8 @@ Result<void> check_range(const EventLog& log, const model::Invoice& invoice, Mon
   }
   ESAAS_TRY(const event::Event next, log.read_one(invoice.last_seq() + 1));
   if (next.time_at_us() < end_us) {
-    check.findings.push_back(event_text(invoice.last_seq() + 1) + " is of its month, and it is derived only up to " +
-                             event_text(invoice.last_seq()));
+    check.findings.push_back(event_text(invoice.last_seq() + 1) +
+                             " belongs to its month, but it is derived only up to " + event_text(invoice.last_seq()));
   }
   return {};
 }
@@ -194,14 +194,14 @@ Result<void> compare_heads(const model::Invoice& invoice, const model::Invoice& 
   const auto decimal = [&](std::int64_t minor) { return billing::to_decimal(minor, invoice.minor_digits()); };
   ESAAS_TRY(const std::int64_t sum, sum_of(invoice));
   if (sum != invoice.total_minor()) {
-    check.findings.push_back("its total is " + decimal(invoice.total_minor()) + ", and its lines sum to " +
+    check.findings.push_back("its total is " + decimal(invoice.total_minor()) + ", but its lines sum to " +
                              decimal(sum));
   }
   const bool names_others = !MessageDifferencer::Equals(invoice.customer(), derived.customer()) ||
                             !MessageDifferencer::Equals(invoice.seller(), derived.seller());
-  if (names_others) check.findings.emplace_back("it names others than the billing terms of its month");
+  if (names_others) check.findings.emplace_back("its parties differ from the billing terms of its month");
   if (invoice.currency() != derived.currency() || invoice.minor_digits() != derived.minor_digits()) {
-    check.findings.push_back("it is in " + invoice.currency() + ", and the price lists in " + derived.currency());
+    check.findings.push_back("it is in " + invoice.currency() + ", but the price lists are in " + derived.currency());
   }
   return {};
 }
@@ -235,12 +235,12 @@ Result<BillCheck> check_bill(const EventLog& log, const BillClaim& claim) {
   MessageDifferencer differencer;
   differencer.ReportDifferencesToString(&differs);
   if (!differencer.Compare(stored.invoice, check.invoice)) {
-    check.findings.push_back("it is not the invoice of the log: " + differs);
+    check.findings.push_back("it differs from the invoice in the log: " + differs);
   }
   ESAAS_CHECK(note_damage(walk_chain(log, stored.seq), check));
   ESAAS_CHECK(note_damage(check_digest(log, stored.seq, claim.public_key, check), check));
   if (check.invoice.last_seq() == 0 || check.invoice.last_seq() >= stored.seq) {
-    check.findings.emplace_back("it does not name the events that it comes from");
+    check.findings.emplace_back("it does not identify the events that it is based on");
     return check;
   }
   ESAAS_CHECK(note_damage(check_derivation(log, stored.seq, check), check));

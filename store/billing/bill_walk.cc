@@ -67,7 +67,8 @@ class Collection {
 Result<ClusterBills> cluster_bills(const EventLog& log, const billing::PriceBook& prices, const BillQuery& query) {
   if (query.from >= query.to) {
     return fail(ErrorCode::kInvalidArgument,
-                "from: " + to_rfc3339(query.from) + " is not before " + to_rfc3339(query.to), "from", "from_before_to");
+                "from: " + to_rfc3339(query.from) + " must be before " + to_rfc3339(query.to), "from",
+                "from_before_to");
   }
   ESAAS_TRY(MeteringWalk walk, MeteringWalk::open(log, query.to));
   UsageFold fold;

@@ -109,7 +109,7 @@ Result<void> check_first(const EventLog& log, const billing::Calendar& calendar,
   ESAAS_TRY(const bool is_later, has_closed_months(log, tenant));
   if (is_later) return {};
   return fail(ErrorCode::kConflict,
-              "month: the first month of tenant " + tenant + " is " + first.text() + ", which has to be closed first",
+              "month: the first month of tenant " + tenant + " is " + first.text() + ", which must be closed first",
               "month", "closed_in_order");
 }
 
@@ -279,7 +279,7 @@ Result<model::Invoice> closing_invoice(const EventLog& log, const std::string& t
   ESAAS_TRY(const std::uint64_t end, first_seq_at(log, calendar.end_of(month)));
   if (end > log.last_seq()) {
     return fail(ErrorCode::kConflict,
-                "month: " + month.text() + " is not over in the log: its newest event is of " +
+                "month: " + month.text() + " has not ended in the log: its newest event is from " +
                     to_rfc3339(from_us(log.last_time_at_us())),
                 "month", "over");
   }

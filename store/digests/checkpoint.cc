@@ -83,7 +83,7 @@ Result<std::optional<Checkpoint>> load_checkpoint(const std::filesystem::path& f
   ESAAS_TRY(const std::string text, read_whole(file));
   auto checkpoint = checkpoint_from_text(text);
   if (checkpoint) return checkpoint;
-  return fail(ErrorCode::kInvalidArgument, file.string() + " is no checkpoint of a log", "checkpoint", "format");
+  return fail(ErrorCode::kInvalidArgument, file.string() + " is not a log checkpoint", "checkpoint", "format");
 }
 
 Result<void> save_checkpoint(const Checkpoint& checkpoint, const std::filesystem::path& file) {

@@ -27,8 +27,8 @@ std::string key_id_of(std::string_view public_key) {
 
 Result<SigningKey> signing_key_of(std::string_view seed) {
   if (seed.size() != crypto_sign_SEEDBYTES) {
-    return fail(ErrorCode::kDataLoss, "a signing key's seed has " + std::to_string(crypto_sign_SEEDBYTES) +
-                                          " bytes, and this one " + std::to_string(seed.size()));
+    return fail(ErrorCode::kDataLoss, "a signing key's seed must have " + std::to_string(crypto_sign_SEEDBYTES) +
+                                          " bytes, but has " + std::to_string(seed.size()));
   }
   std::array<unsigned char, crypto_sign_PUBLICKEYBYTES> public_key{};
   std::array<unsigned char, crypto_sign_SECRETKEYBYTES> secret_key{};
@@ -75,17 +75,17 @@ void sign(event::DigestSigned& digest, const SigningKey& key) {
 Result<void> verify_signature(const event::DigestSigned& digest, std::string_view public_key) {
   const auto wrong = [&](const std::string& why) {
     return fail(ErrorCode::kDataLoss, "the digest over the log up to event " + std::to_string(digest.through_seq()) +
-                                          " is not to be trusted: " + why);
+                                          " cannot be trusted: " + why);
   };
-  if (public_key.size() != crypto_sign_PUBLICKEYBYTES) return wrong("a public key has 32 bytes");
+  if (public_key.size() != crypto_sign_PUBLICKEYBYTES) return wrong("a public key must have 32 bytes");
   if (digest.key_id() != key_id_of(public_key)) {
-    return wrong("it names key " + digest.key_id() + ", and the one that is trusted is " + key_id_of(public_key));
+    return wrong("it names key " + digest.key_id() + ", but the trusted key is " + key_id_of(public_key));
   }
   const std::string text = signed_text(digest);
   const bool holds =
       digest.signature().size() == crypto_sign_BYTES &&
       crypto_sign_verify_detached(bytes_of(digest.signature()), bytes_of(text), text.size(), bytes_of(public_key)) == 0;
-  if (!holds) return wrong("its signature is not of key " + digest.key_id());
+  if (!holds) return wrong("its signature does not match key " + digest.key_id());
   return {};
 }
 

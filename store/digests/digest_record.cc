@@ -23,7 +23,7 @@ int hex_digit(char c) {
 Result<void> take_hex_of(json::object& object, std::string_view name, std::string& bytes) {
   const json::value* value = object.if_contains(name);
   if (value == nullptr || !value->is_string()) {
-    return fail(ErrorCode::kInvalidArgument, std::string(name) + ": is no text", std::string(name), "text");
+    return fail(ErrorCode::kInvalidArgument, std::string(name) + ": must be a string", std::string(name), "text");
   }
   ESAAS_TRY(bytes, bytes_of_hex(value->get_string(), name));
   object.erase(name);
@@ -65,9 +65,9 @@ Result<DigestRecord> digest_from_json(json::object object) {
   DigestRecord record;
   const auto seq = whole_number(object.if_contains("seq"));
   const auto signed_at_us = whole_number(object.if_contains("signed_at_us"));
-  if (!seq || *seq <= 0) return fail(ErrorCode::kInvalidArgument, "seq: is no number of an event", "seq", "number");
+  if (!seq || *seq <= 0) return fail(ErrorCode::kInvalidArgument, "seq: must be an event number", "seq", "number");
   if (!signed_at_us) {
-    return fail(ErrorCode::kInvalidArgument, "signed_at_us: is no number", "signed_at_us", "number");
+    return fail(ErrorCode::kInvalidArgument, "signed_at_us: must be a number", "signed_at_us", "number");
   }
   record.seq = static_cast<std::uint64_t>(*seq);
   if (object.contains("public_key")) {
@@ -95,9 +95,10 @@ Result<std::vector<DigestRecord>> digests_from_json(const json::value& value) {
     ESAAS_TRY(records.emplace_back(), digest_from_json(value.get_object()));
     return records;
   }
-  if (!items->is_array()) return fail(ErrorCode::kInvalidArgument, "these are no digests", "", "list");
+  if (!items->is_array())
+    return fail(ErrorCode::kInvalidArgument, "expected a digest or a list of digests", "", "list");
   for (const json::value& item : items->get_array()) {
-    if (!item.is_object()) return fail(ErrorCode::kInvalidArgument, "one of these is no digest", "", "object");
+    if (!item.is_object()) return fail(ErrorCode::kInvalidArgument, "an entry is not a digest", "", "object");
     ESAAS_TRY(records.emplace_back(), digest_from_json(item.get_object()));
   }
   return records;

@@ -51,7 +51,7 @@ Result<DigestRecord> DigestView::at(std::uint64_t seq) const {
   const auto event = log_.read_one(seq);
   if (!event && event.error().code != ErrorCode::kNotFound) return std::unexpected(event.error());
   if (!event || !event->has_digest_signed()) {
-    return fail(ErrorCode::kNotFound, "event " + std::to_string(seq) + " is no digest");
+    return fail(ErrorCode::kNotFound, "event " + std::to_string(seq) + " is not a digest");
   }
   ESAAS_TRY(auto found, read({seq}));
   return std::move(found.front());
@@ -69,8 +69,7 @@ Result<DigestRecord> DigestView::over(std::uint64_t seq) const {
   }
   return fail(ErrorCode::kNotFound,
               "event " + std::to_string(seq) +
-                  " is under no digest yet: the next one is signed within the period, or by "
-                  "POST /v1/digests",
+                  " is not covered by a digest yet: the next one is signed within the period, or by POST /v1/digests",
               "", "in_a_digest");
 }
 

@@ -16,10 +16,12 @@ class OddityReader {
     for (std::size_t i = 0; i < oddities_.size(); ++i) {
       const Oddity& one = oddities_[i];
       switch (one.kind) {
-        case Oddity::Kind::kGap: add(Kind::kMissing, one.seq, one.last_seq, "nothing is stored there"); break;
-        case Oddity::Kind::kNoRecord: add(Kind::kChanged, one.seq, one.seq, "what is stored there is no record"); break;
+        case Oddity::Kind::kGap: add(Kind::kMissing, one.seq, one.last_seq, "no record is stored"); break;
+        case Oddity::Kind::kNoRecord:
+          add(Kind::kChanged, one.seq, one.seq, "the stored data is not a valid record");
+          break;
         case Oddity::Kind::kStrangeKey:
-          add(Kind::kExtra, one.seq, one.seq, "something is stored behind it under a key that is no seq");
+          add(Kind::kExtra, one.seq, one.seq, "it is followed by a key that is not an event number");
           break;
         case Oddity::Kind::kShift: i = read_shifts(i); break;
         case Oddity::Kind::kBrokenLink: break;
@@ -59,12 +61,12 @@ class OddityReader {
     shift_ = oddities_[last].shift;
     if (shift_ == before || last != i) {
       const std::uint64_t end = shift_ == before ? oddities_[last].seq - 1 : oddities_[last].seq;
-      add(Kind::kOutOfOrder, first.seq, end, "the records say to be other events than where they are stored");
+      add(Kind::kOutOfOrder, first.seq, end, "the event numbers of the records do not match their keys");
     } else if (first.seq == last_seq_) {
       // Nothing follows that would tell which of both it is.
       const bool is_that_before = shift_ == before - 1 && first.seq > 1;
       add(Kind::kOutOfOrder, first.seq - (is_that_before ? 1 : 0), first.seq,
-          "the last record says to be another event than where it is stored");
+          "the event number of the last record does not match its key");
     } else if (shift_ > before) {
       const std::uint64_t from = first.seq + static_cast<std::uint64_t>(before);
       const std::uint64_t to = first.seq + static_cast<std::uint64_t>(shift_) - 1;
@@ -92,14 +94,14 @@ class OddityReader {
         causes, [&](const Finding& cause) { return first <= cause.last_seq + 1 && cause.first_seq <= end; });
     if (is_caused) return last;
     if (first == 1) {
-      add(Kind::kChanged, 1, end, "the first event names an event before it: what the log began with is not there");
+      add(Kind::kChanged, 1, end, "the first event refers to a previous event: the start of the log is missing");
     } else if (first == end) {
       add(Kind::kChanged, first - 1, first - 1,
-          "event " + std::to_string(first) + " names another hash for it; or all from event " + std::to_string(first) +
-              " on was written anew");
+          "event " + std::to_string(first) + " records a different hash for it; or everything from event " +
+              std::to_string(first) + " on was rewritten");
     } else {
       add(Kind::kChanged, first - 1, end - 1,
-          "one or more of these: each names another hash than that of the record before it has");
+          "one or more of these: each records a hash that does not match the previous record");
     }
     return last;
   }

@@ -213,17 +213,17 @@ class LogVerifier {
     const event::DigestSigned& digest = record.digest;
     ++result_.digests;
     if (digest.previous_digest_seq() != digest_seq_ || digest.first_seq() != through_ + 1) {
-      blame(record, "it goes on after the digest that is event " + std::to_string(digest.previous_digest_seq()) +
-                        ", and the one before it here is event " + std::to_string(digest_seq_));
+      blame(record, "it follows the digest at event " + std::to_string(digest.previous_digest_seq()) +
+                        ", but the previous digest in this log is event " + std::to_string(digest_seq_));
     }
     const auto key = keys_.find(digest.key_id());
     if (key != keys_.end()) record.public_key = key->second;
     const bool makes_sense =
         digest.first_seq() >= 1 && digest.first_seq() <= digest.through_seq() && digest.through_seq() < record.seq;
     if (!makes_sense) {
-      blame(record, "it is over events that it cannot be over");
+      blame(record, "it covers an invalid range of events");
     } else if (key == keys_.end()) {
-      blame(record, "it is signed by key " + digest.key_id() + ", of which the log says nothing before it");
+      blame(record, "it is signed by key " + digest.key_id() + ", which does not appear earlier in the log");
     } else if (const auto holds = verify_signature(digest, key->second); !holds) {
       blame(record, holds.error().detail);
     } else {
@@ -268,7 +268,7 @@ class LogVerifier {
     const event::DigestSigned& digest = record.digest;
     const bool fits = root_fits && to_bytes(last) == digest.chain_hash();
     anchors_.push_back({digest.first_seq(), digest.through_seq(), fits, true, trusted_.contains(record.public_key),
-                        "the digest that is event " + std::to_string(record.seq)});
+                        "the digest at event " + std::to_string(record.seq)});
     if (fits) in_log_[record.seq] = record;
     if (!trusted_.empty() && !trusted_.contains(record.public_key)) ++by_other_keys_;
   }
@@ -287,9 +287,9 @@ class LogVerifier {
         fits = root && to_bytes(*root) == digest.root() && last && to_bytes(*last) == digest.chain_hash();
       }
       anchors_.push_back({digest.first_seq(), digest.through_seq(), fits, true, true,
-                          "the digest that was kept of event " + std::to_string(kept.seq)});
+                          "the external copy of the digest at event " + std::to_string(kept.seq)});
       note_end(digest.through_seq(),
-               "a digest that was kept elsewhere goes up to event " + std::to_string(digest.through_seq()));
+               "an external copy of a digest covers up to event " + std::to_string(digest.through_seq()));
     }
     if (options_.checkpoint) {
       const Checkpoint& checkpoint = *options_.checkpoint;
@@ -304,7 +304,7 @@ class LogVerifier {
   Result<void> hold_against_acknowledged() {
     const auto& acknowledged = records_.acknowledged();
     if (!acknowledged) {
-      result_.notes.push_back("Up to where appends were acknowledged cannot be told: " + acknowledged.error().detail);
+      result_.notes.push_back("Cannot determine the last acknowledged event: " + acknowledged.error().detail);
       return {};
     }
     const auto& [seq, named] = *acknowledged;
@@ -313,7 +313,7 @@ class LogVerifier {
     if (seq > result_.last_seq) return {};
     ESAAS_TRY(const auto hash, hash_at(records_, seq));
     anchors_.push_back(
-        {seq, seq, hash == named, false, false, "what was acknowledged of event " + std::to_string(seq)});
+        {seq, seq, hash == named, false, false, "the acknowledged hash of event " + std::to_string(seq)});
     return {};
   }
 
@@ -326,7 +326,7 @@ class LogVerifier {
     });
     if (is_known) return;
     findings_.push_back(
-        {Finding::Kind::kMissing, result_.last_seq + 1, seq, "the log ends before them, and " + how_known});
+        {Finding::Kind::kMissing, result_.last_seq + 1, seq, "the log ends before them, but " + how_known});
   }
 
   // ---- What it comes to ----
@@ -334,7 +334,7 @@ class LogVerifier {
   void conclude() {
     if (by_other_keys_ != 0) {
       result_.notes.push_back(std::to_string(by_other_keys_) +
-                              " digests in the log are signed by another key than that which was kept elsewhere");
+                              " digests in the log are not signed with the trusted key");
     }
     std::ranges::stable_sort(anchors_, {}, &Anchor::through_seq);
     const auto broken = std::ranges::find(anchors_, false, &Anchor::fits);
@@ -356,8 +356,10 @@ class LogVerifier {
     }
     const std::uint64_t end = std::min(rewritten->through_seq, result_.last_seq);
     if (before + 1 > end) return;  // what is missing at the end is a finding already
-    findings_.push_back({Finding::Kind::kRewritten, before + 1, end,
-                         rewritten->name + " does not fit, and the chain does: it was made to fit a change in here"});
+    findings_.push_back(
+        {Finding::Kind::kRewritten, before + 1, end,
+         rewritten->name +
+             " does not match although the hash chain does: the chain was recomputed after a change in this range"});
   }
 
   /// Whether what was found already keeps it from fitting: something among the events that it is over, or that those
@@ -415,7 +417,7 @@ Result<void> check_kept(const VerifyOptions& options) {
     const event::DigestSigned& digest = kept.digest;
     auto holds = verify_signature(digest, key);
     if (holds && (digest.first_seq() == 0 || digest.first_seq() > digest.through_seq())) {
-      holds = fail(ErrorCode::kInvalidArgument, "a digest that was kept is over no events");
+      holds = fail(ErrorCode::kInvalidArgument, "an external copy of a digest covers no events");
     }
     if (!holds) return fail(ErrorCode::kInvalidArgument, holds.error().detail, "digests", "signature");
   }

@@ -16,11 +16,11 @@ namespace {
 namespace json = boost::json;
 
 std::unexpected<Error> no_proof(const std::string& why) {
-  return fail(ErrorCode::kDataLoss, "This proves nothing: " + why);
+  return fail(ErrorCode::kDataLoss, "The proof is invalid: " + why);
 }
 
 std::unexpected<Error> wrong_field(const std::string& name) {
-  return fail(ErrorCode::kInvalidArgument, name + ": is missing, or not what it has to be", name, "proof");
+  return fail(ErrorCode::kInvalidArgument, name + ": is missing or invalid", name, "proof");
 }
 
 Result<std::string> take_hex(const json::object& object, const char* name) {
@@ -103,10 +103,10 @@ Result<void> check_proof(const Proof& proof, std::string_view public_key) {
   const event::DigestSigned& digest = proof.under.digest;
   ESAAS_CHECK(verify_signature(digest, public_key));
   if (proof.seq < digest.first_seq() || proof.seq > digest.through_seq()) {
-    return no_proof("the digest is not over event " + std::to_string(proof.seq));
+    return no_proof("the digest does not cover event " + std::to_string(proof.seq));
   }
   if (!proof.record.empty()) {
-    if (blake2b_256(proof.record) != proof.record_hash) return no_proof("the record has another hash");
+    if (blake2b_256(proof.record) != proof.record_hash) return no_proof("the record's hash does not match");
     event::Event event;
     ESAAS_CHECK(decode_record(proof.record, proof.seq, event));
   }

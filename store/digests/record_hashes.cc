@@ -7,7 +7,7 @@ namespace esaas::store {
 Result<Hash> to_hash(std::string_view bytes) {
   Hash hash{};
   if (bytes.size() != hash.size()) {
-    return fail(ErrorCode::kDataLoss, "a hash has 32 bytes, and here are " + std::to_string(bytes.size()));
+    return fail(ErrorCode::kDataLoss, "a hash must have 32 bytes, not " + std::to_string(bytes.size()));
   }
   std::ranges::transform(bytes, hash.begin(), [](char byte) { return static_cast<std::uint8_t>(byte); });
   return hash;

@@ -47,8 +47,7 @@ Result<std::string> exact_cost(const FocusRow& row) {
   const bool is_too_large =
       __builtin_mul_overflow(billing::Quantity{row.price_nanos}, row.factor_permille, &unit_price) ||
       __builtin_mul_overflow(unit_price, row.nano_hours, &cost);
-  if (is_too_large)
-    return fail(ErrorCode::kResourceExhausted, "what " + row.cluster + " costs is more than can be told");
+  if (is_too_large) return fail(ErrorCode::kResourceExhausted, "what " + row.cluster + " costs is too large to export");
   return fixed_decimal(cost, kUnitPriceDecimals + kHourDecimals);
 }
 

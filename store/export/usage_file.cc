@@ -108,15 +108,15 @@ Result<void> UsagePlace::read(std::string_view text) {
   const bool is_known = is_complete || version == kCursorVersion;
   if (!is_known || !take_number(rest, as_of_seq) || !take_number(rest, begin_us) || !take_number(rest, end_us) ||
       !take_number(rest, record)) {
-    return bad_cursor("is none that an export gave");
+    return bad_cursor("was not returned by an export");
   }
   // What a cursor says was checked when it was made, and anybody can make one.
   if (begin_us < kMomentMinUs || end_us > kMomentMaxUs || begin_us >= end_us) {
-    return bad_cursor("is none that an export gave");
+    return bad_cursor("was not returned by an export");
   }
   from = from_us(begin_us);
   to = from_us(end_us);
-  if (to_text() != text) return bad_cursor("is of another format, compression, tenant or cluster");
+  if (to_text() != text) return bad_cursor("belongs to another format, compression, tenant or cluster");
   return {};
 }
 
@@ -127,7 +127,8 @@ Result<UsageFile> UsageFile::open(const EventLog& log, const UsagePlace& place, 
   }
   if (place.from >= place.to) {
     return fail(ErrorCode::kInvalidArgument,
-                "from: " + to_rfc3339(place.from) + " is not before " + to_rfc3339(place.to), "from", "from_before_to");
+                "from: " + to_rfc3339(place.from) + " must be before " + to_rfc3339(place.to), "from",
+                "from_before_to");
   }
   if (place.as_of_seq == 0) {
     UsageFile empty(place, place.from);
@@ -158,7 +159,7 @@ Result<bool> UsageFile::begin() {
     const auto is_there = source_->next(nullptr);
     if (!is_there && is_pause(is_there.error())) return false;
     if (!is_there) return std::unexpected(is_there.error());
-    if (!*is_there) return bad_cursor("is behind the end");
+    if (!*is_there) return bad_cursor("is past the end");
   }
   return look_ahead();
 }

@@ -17,12 +17,12 @@ bool is_indexable(std::string_view value) {
 Result<void> check_event(const event::Event& event, std::uint64_t expected_seq, std::int64_t time_before_us) {
   if (event.seq() != expected_seq) {
     return fail(ErrorCode::kConflict,
-                "the next event has seq " + std::to_string(expected_seq) + ", and not " + std::to_string(event.seq()),
+                "the next event must have seq " + std::to_string(expected_seq) + ", not " + std::to_string(event.seq()),
                 "seq", "expected_seq");
   }
   if (event.time_at_us() < time_before_us && !sets_clock(event)) {
     return refuse(event.seq(),
-                  "is of time " + std::to_string(event.time_at_us()) + ", which is before the event before it (" +
+                  "has time " + std::to_string(event.time_at_us()) + ", which is earlier than the previous event (" +
                       std::to_string(time_before_us) + ")",
                   "time_at_us");
   }
@@ -32,8 +32,7 @@ Result<void> check_event(const event::Event& event, std::uint64_t expected_seq, 
   if (!is_indexable(event.operation_id()) || !is_indexable(event.cluster()) || !is_indexable(event.tenant()) ||
       !is_indexable(event.actor().name())) {
     return refuse(event.seq(),
-                  "has an operation id, cluster, tenant or actor name that holds a zero byte or is "
-                  "longer than " +
+                  "has an operation id, cluster, tenant or actor name that contains a zero byte or is longer than " +
                       std::to_string(kIndexedBytesMax) + " bytes",
                   "operation_id, cluster, tenant, actor.name");
   }
@@ -54,13 +53,13 @@ Result<void> check_batch(const Batch& batch, std::uint64_t last_seq, std::int64_
   for (const auto& entry : batch.idempotency) {
     if (entry.key.empty() || entry.key.size() > kIndexedBytesMax) {
       return fail(ErrorCode::kInvalidArgument,
-                  "an idempotency key has between 1 and " + std::to_string(kIndexedBytesMax) + " bytes, and not " +
+                  "an idempotency key must have between 1 and " + std::to_string(kIndexedBytesMax) + " bytes, not " +
                       std::to_string(entry.key.size()),
                   "idempotency.key");
     }
     if (entry.at_us < 0 || entry.at_us > last_time_at_us) {
-      return fail(ErrorCode::kInvalidArgument, "the idempotency key \"" + entry.key + "\" is of a time after its event",
-                  "idempotency.at_us");
+      return fail(ErrorCode::kInvalidArgument,
+                  "the idempotency key \"" + entry.key + "\" has a time later than its event", "idempotency.at_us");
     }
   }
   return {};

@@ -36,7 +36,7 @@ SpaceProbe probe_file_system(std::filesystem::path directory) {
     struct statvfs facts{};
     if (::statvfs(directory.c_str(), &facts) != 0) {
       return fail(ErrorCode::kInternal,
-                  "cannot tell the free space of " + directory.string() + ": " + std::strerror(errno));
+                  "cannot determine the free space of " + directory.string() + ": " + std::strerror(errno));
     }
     return std::uint64_t{facts.f_bavail} * facts.f_frsize;
   };

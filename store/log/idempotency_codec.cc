@@ -25,7 +25,7 @@ std::string expiry_key(std::int64_t at_us, std::string_view key) {
 Result<Expiry> parse_expiry_key(std::string_view bytes) {
   const std::size_t head = kExpiryPrefix.size() + kBigEndianBytes;
   if (bytes.size() < head || !bytes.starts_with(kExpiryPrefix)) {
-    return fail(ErrorCode::kDataLoss, "a key in `idempotency` that should order expiries does not");
+    return fail(ErrorCode::kDataLoss, "an expiry key in `idempotency` is malformed");
   }
   return Expiry{static_cast<std::int64_t>(read_big_endian(bytes.substr(kExpiryPrefix.size()))), bytes.substr(head)};
 }

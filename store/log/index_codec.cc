@@ -34,7 +34,7 @@ Result<void> expand_posting(std::uint64_t first_seq, std::string_view posting, s
   unsigned shift = 0;
   for (const char c : posting) {
     const auto byte = static_cast<unsigned char>(c);
-    if (shift > 63) return fail(ErrorCode::kDataLoss, "an index entry holds a number that never ends");
+    if (shift > 63) return fail(ErrorCode::kDataLoss, "an index entry contains an unterminated number");
     distance |= std::uint64_t{byte & 0x7fU} << shift;
     shift += 7;
     if ((byte & 0x80U) != 0) continue;

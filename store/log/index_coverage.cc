@@ -28,8 +28,7 @@ bool take(std::string_view& text, char wanted) {
 }  // namespace
 
 Result<IndexCoverage> IndexCoverage::decode(std::string_view text) {
-  const auto broken =
-      fail(ErrorCode::kDataLoss, "the record of what is indexed is broken: \"" + std::string(text) + '"');
+  const auto broken = fail(ErrorCode::kDataLoss, "the index coverage record is corrupt: \"" + std::string(text) + '"');
   IndexCoverage coverage(0);
   if (!take_number(text, coverage.version_)) return broken;
   std::uint64_t before = 0;

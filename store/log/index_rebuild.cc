@@ -27,7 +27,7 @@ Result<std::string> get_meta(const RocksDbStore& store, std::string_view key) {
   std::string value;
   const auto status = store.db().Get(rocksdb::ReadOptions(), store.meta(), slice(key), &value);
   if (status.ok() || status.IsNotFound()) return value;
-  return std::unexpected(to_error(status, "cannot read what is indexed"));
+  return std::unexpected(to_error(status, "cannot read the index coverage"));
 }
 
 }  // namespace
@@ -36,7 +36,7 @@ Result<std::optional<std::uint64_t>> IndexRebuild::stored_through() const {
   ESAAS_TRY(const std::string through, get_meta(store_, kThroughKey));
   if (through.empty()) return std::nullopt;
   if (through.size() == kBigEndianBytes) return read_big_endian(through);
-  return fail(ErrorCode::kDataLoss, "the record of up to where events are indexed is broken");
+  return fail(ErrorCode::kDataLoss, "the index position record is corrupt");
 }
 
 Result<IndexCoverage> IndexRebuild::find_missing(std::uint64_t last_seq) {
@@ -73,7 +73,7 @@ Result<void> IndexRebuild::start(std::uint64_t last_seq) {
     rocksdb::WriteOptions options;
     options.sync = true;
     const auto status = store_.db().Write(options, &batch);
-    if (!status.ok()) return std::unexpected(to_error(status, "cannot note what is to be indexed"));
+    if (!status.ok()) return std::unexpected(to_error(status, "cannot write the index coverage"));
   }
   events_missing_.store(coverage_.events_missing(), std::memory_order_release);
   if (events_missing() > 0) thread_ = std::jthread([this](const std::stop_token& stop) { run(stop); });

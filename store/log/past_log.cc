@@ -16,7 +16,7 @@ bool is_of_what_came_later(IndexKind kind) {
 
 }  // namespace
 
-Result<void> PastLog::append(Batch) { return fail(ErrorCode::kConflict, "what has happened cannot be added to"); }
+Result<void> PastLog::append(Batch) { return fail(ErrorCode::kConflict, "a past view of the log is read-only"); }
 
 Result<std::optional<IdempotencyEntry>> PastLog::find_idempotency(std::string_view) const { return std::nullopt; }
 

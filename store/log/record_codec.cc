@@ -60,12 +60,12 @@ std::optional<std::uint32_t> payload_of(std::string_view record) {
 
 Result<void> decode_record(std::string_view record, std::uint64_t seq, event::Event& event) {
   if (record.size() < kRecordHeaderBytes || static_cast<unsigned char>(record[0]) != kRecordMagic) {
-    return fail(ErrorCode::kDataLoss, event_name(seq) + " in the log is no record");
+    return fail(ErrorCode::kDataLoss, event_name(seq) + " in the log is not a record");
   }
   const auto version = static_cast<unsigned char>(record[1]);
   if (version != kRecordVersion) {
     return fail(ErrorCode::kUnsupportedVersion, event_name(seq) + " in the log is a record of version " +
-                                                    std::to_string(version) + "; this program knows version " +
+                                                    std::to_string(version) + "; this program supports version " +
                                                     std::to_string(kRecordVersion));
   }
   ESAAS_CHECK(decode_event(record.substr(kRecordHeaderBytes), seq, event));
@@ -74,7 +74,7 @@ Result<void> decode_record(std::string_view record, std::uint64_t seq, event::Ev
                 "where " + event_name(seq) + " should be in the log is " + event_name(event.seq()));
   }
   if (payload_of(record) != static_cast<std::uint32_t>(event.payload_case())) {
-    return fail(ErrorCode::kDataLoss, event_name(seq) + " in the log holds another payload than its header says");
+    return fail(ErrorCode::kDataLoss, event_name(seq) + " in the log has a payload that does not match its header");
   }
   return {};
 }
@@ -92,8 +92,9 @@ Result<const event::Event*> RecordReader::read(std::uint64_t stored_seq, std::st
   if (hash_before_) {
     if (event_.prev_hash() !=
         std::string_view(reinterpret_cast<const char*>(hash_before_->data()), hash_before_->size())) {
-      return broken({ErrorCode::kDataLoss, event_name(next_seq_) + " in the log does not follow from the bytes of the "
-                                                                   "event before it: the chain is broken there"});
+      return broken({ErrorCode::kDataLoss,
+                     event_name(next_seq_) +
+                         " in the log does not match the hash of the previous event: the chain is broken there"});
     }
     hash_before_ = blake2b_256(record);
   }

@@ -51,7 +51,7 @@ class RocksDbEventLog final : public DurableLog {
         rebuild_(*store_, options) {
     if (only_reads_) {
       poison_ = Error{ErrorCode::kInternal,
-                      "the log is only read: there was no room on the disk to open it to write",
+                      "the log is read-only: the disk was too full to open it for writing",
                       {},
                       std::string(kDiskFull)};
     }
@@ -122,7 +122,8 @@ Result<void> RocksDbEventLog::recover() {
     return std::unexpected(to_error(newest->status(), "cannot read the end of the log"));
   }
   if (newest->Valid()) {
-    if (newest->key().size() != kBigEndianBytes) return fail(ErrorCode::kDataLoss, "a key in `events` is no seq");
+    if (newest->key().size() != kBigEndianBytes)
+      return fail(ErrorCode::kDataLoss, "a key in `events` is not an event number");
     const std::uint64_t seq = read_big_endian(view(newest->key()));
     event::Event event;
     ESAAS_CHECK(decode_record(view(newest->value()), seq, event));
@@ -134,7 +135,7 @@ Result<void> RocksDbEventLog::recover() {
   if (last_seq() < acknowledged) {
     return fail(ErrorCode::kDataLoss, "the log in " + store_->db().GetName() + " ends at event " +
                                           std::to_string(last_seq()) + ", but event " + std::to_string(acknowledged) +
-                                          " was acknowledged: its newest files are shortened or missing");
+                                          " was acknowledged: its newest files are truncated or missing");
   }
   ESAAS_TRY(const Hash hash, hash_of(acknowledged));
   if (hash != watermark_->hash()) {
@@ -177,7 +178,7 @@ Result<void> RocksDbEventLog::recover_index() {
   }
   ESAAS_TRY(const auto through, rebuild_.stored_through());
   if (last_seq() > 0 && (!through || *through > last_seq())) {
-    return fail(ErrorCode::kDataLoss, store_->db().GetName() + " does not say up to where its events are indexed");
+    return fail(ErrorCode::kDataLoss, store_->db().GetName() + " has no index position record");
   }
   index_tail_.start_after(through.value_or(0));
   ESAAS_CHECK(complete(index_tail_.last_seq()));
@@ -463,8 +464,7 @@ Result<std::unique_ptr<Watermark>> open_watermark(const RocksDbLogOptions& optio
   first->SeekToFirst();
   if (first->Valid()) {
     return fail(ErrorCode::kDataLoss, watermark_path(options).string() +
-                                          " is missing: it cannot be told whether acknowledged "
-                                          "events are missing too");
+                                          " is missing: cannot determine whether acknowledged events are missing too");
   }
   return Watermark::create(watermark_path(options));
 }
@@ -510,7 +510,8 @@ Result<void> acknowledge_all(const std::filesystem::path& directory) {
   if (!newest->status().ok()) return std::unexpected(to_error(newest->status(), "cannot read the end of the log"));
   ESAAS_TRY(const auto watermark, Watermark::create(watermark_path(options)));
   if (!newest->Valid()) return {};
-  if (newest->key().size() != kBigEndianBytes) return fail(ErrorCode::kDataLoss, "a key in `events` is no seq");
+  if (newest->key().size() != kBigEndianBytes)
+    return fail(ErrorCode::kDataLoss, "a key in `events` is not an event number");
   return watermark->advance(read_big_endian(view(newest->key())), blake2b_256(view(newest->value())));
 }
 

@@ -172,7 +172,7 @@ Error to_error(const rocksdb::Status& status, const std::string& what) {
   }
   if (status.IsPathNotFound()) return {ErrorCode::kDataLoss, "a file is missing: " + detail};
   if (status.IsIOError() && (detail.find("lock") != std::string::npos) && detail.find("LOCK") != std::string::npos) {
-    return {ErrorCode::kUnavailable, "another process holds the log: " + detail};
+    return {ErrorCode::kUnavailable, "another process has locked the log: " + detail};
   }
   return {ErrorCode::kInternal, detail};
 }
@@ -194,7 +194,7 @@ Result<void> RocksDbStore::hold(const RocksDbLogOptions& options) {
   env_ = options.env != nullptr ? options.env : rocksdb::Env::Default();
   const auto path = database_path(options);
   const auto status = env_->LockFile((path / "LOCK").string(), &lock_);
-  if (!status.ok()) return std::unexpected(to_error(status, "cannot hold the event log in " + path.string()));
+  if (!status.ok()) return std::unexpected(to_error(status, "cannot lock the event log in " + path.string()));
   return sync_write_ahead_logs(path);
 }
 
@@ -217,8 +217,7 @@ Result<std::unique_ptr<RocksDbStore>> RocksDbStore::open_in(const RocksDbLogOpti
   const auto status = only_reads ? rocksdb::DB::OpenForReadOnly(settings, path.string(), families(), &handles, &db)
                                  : rocksdb::DB::Open(settings, path.string(), families(), &handles, &db);
   if (status.IsInvalidArgument()) {
-    return fail(ErrorCode::kUnsupportedVersion,
-                what + ": its column families are not those that this program knows: " + status.ToString());
+    return fail(ErrorCode::kUnsupportedVersion, what + ": it has unexpected column families: " + status.ToString());
   }
   if (!status.ok()) return std::unexpected(to_error(status, what));
   store->db_.reset(db);
@@ -237,12 +236,12 @@ Result<void> RocksDbStore::check_format(bool fresh) {
   if (status.ok()) {
     is_of_format_before_ = format == kFormatBefore;
     if (format == kFormat || is_of_format_before_) return {};
-    return fail(ErrorCode::kUnsupportedVersion, "the event log in " + db_->GetName() + " is of format \"" + format +
-                                                    "\"; this program knows \"" + std::string(kFormat) +
+    return fail(ErrorCode::kUnsupportedVersion, "the event log in " + db_->GetName() + " has format \"" + format +
+                                                    "\"; this program supports \"" + std::string(kFormat) +
                                                     "\" and the one before");
   }
   if (!status.IsNotFound()) return std::unexpected(to_error(status, "cannot read the log's format"));
-  if (!fresh) return fail(ErrorCode::kDataLoss, db_->GetName() + " does not say its format: it is no event log");
+  if (!fresh) return fail(ErrorCode::kDataLoss, db_->GetName() + " has no format marker: it is not an event log");
   return write_format();
 }
 

@@ -33,7 +33,7 @@ Result<void> merge_small_tables(const RocksDbStore& store) {
   const auto status = store.db().CompactFiles(options, store.events(), small, kLevel);
   // Anything else is that RocksDB is at some of them itself, or has been: then it is for the next time.
   if (!status.IsCorruption() && !status.IsIOError()) return {};
-  return std::unexpected(to_error(status, "cannot put small tables together"));
+  return std::unexpected(to_error(status, "cannot compact small tables"));
 }
 
 }  // namespace esaas::store

@@ -97,7 +97,7 @@ Result<std::unique_ptr<Watermark>> Watermark::open(const std::filesystem::path& 
   }
   if (!newest) {
     return fail(ErrorCode::kDataLoss,
-                file.string() + " is broken: it cannot be told whether acknowledged events are missing");
+                file.string() + " is corrupt: cannot determine whether acknowledged events are missing");
   }
   watermark->seq_ = newest->seq;
   watermark->hash_ = newest->hash;
@@ -109,7 +109,7 @@ Result<void> Watermark::write_slot(std::uint64_t slot, std::uint64_t seq, const 
   const auto written = ::pwrite(descriptor_, bytes.data(), bytes.size(), static_cast<off_t>(slot * kSlotDistance));
   if (written < 0) return io_error(file_, "write");
   if (static_cast<std::size_t>(written) != bytes.size()) {
-    return fail(ErrorCode::kInternal, "cannot write the whole of a slot of " + file_.string());
+    return fail(ErrorCode::kInternal, "incomplete write to a slot of " + file_.string());
   }
   return {};
 }

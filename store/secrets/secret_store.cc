@@ -97,7 +97,7 @@ Result<Key> read_key(const std::filesystem::path& file) {
   std::ifstream stream(file, std::ios::binary);
   stream.read(reinterpret_cast<char*>(key.data()), static_cast<std::streamsize>(key.size()));
   if (stream.gcount() != static_cast<std::streamsize>(key.size())) {
-    return fail(ErrorCode::kDataLoss, file.string() + " is not the key that the secrets were kept under");
+    return fail(ErrorCode::kDataLoss, file.string() + " is not the key that the secrets were encrypted with");
   }
   return key;
 }
@@ -120,7 +120,7 @@ class RocksDbSecretStore final : public SecretStore {
     rocksdb::WriteOptions options;
     options.sync = true;
     if (const auto written = db_->Write(options, &batch); !written.ok()) {
-      return std::unexpected(to_error(written, "cannot keep a secret"));
+      return std::unexpected(to_error(written, "cannot store a secret"));
     }
     return newest + 1;
   }
@@ -135,7 +135,7 @@ class RocksDbSecretStore final : public SecretStore {
     }
     if (!status.ok()) return std::unexpected(to_error(status, "cannot read a secret"));
     auto value = decrypt(key_, record, sealed);
-    if (!value) return fail(ErrorCode::kDataLoss, "secret " + std::string(id) + " can not be decrypted");
+    if (!value) return fail(ErrorCode::kDataLoss, "secret " + std::string(id) + " cannot be decrypted");
     return std::move(*value);
   }
 
@@ -176,7 +176,7 @@ class RocksDbSecretStore final : public SecretStore {
     std::error_code failed;
     std::filesystem::create_directories(directory, failed);
     if (!failed) std::filesystem::permissions(directory, std::filesystem::perms::owner_all, failed);
-    if (failed) return fail(ErrorCode::kInternal, "cannot make " + directory.string() + ": " + failed.message());
+    if (failed) return fail(ErrorCode::kInternal, "cannot create " + directory.string() + ": " + failed.message());
     if (const auto kept = keep_key(directory / "key", key_); !kept) return kept;
     rocksdb::Checkpoint* made = nullptr;
     auto status = rocksdb::Checkpoint::Create(db_.get(), &made);
@@ -213,7 +213,7 @@ Result<std::unique_ptr<SecretStore>> open_secret_store(const std::filesystem::pa
   std::error_code failed;
   std::filesystem::create_directories(directory, failed);
   if (!failed) std::filesystem::permissions(directory, std::filesystem::perms::owner_all, failed);
-  if (failed) return fail(ErrorCode::kInternal, "cannot make " + directory.string() + ": " + failed.message());
+  if (failed) return fail(ErrorCode::kInternal, "cannot create " + directory.string() + ": " + failed.message());
   const bool has_secrets = std::filesystem::exists(directory / "db" / "CURRENT");
   const auto key_file = directory / "key";
   auto key = has_secrets || std::filesystem::exists(key_file) ? read_key(key_file) : make_key(key_file);

@@ -94,9 +94,9 @@ Result<state::FleetState> PastStates::load(std::uint64_t seq) const {
   ESAAS_TRY(const std::string bytes, read_whole(file_of(seq)));
   ESAAS_TRY(const Snapshot snapshot, decode_snapshot(bytes));
   ESAAS_TRY(const Hash hash, log_.hash_of(seq));
-  if (snapshot.seq != seq || snapshot.hash != hash) return fail(ErrorCode::kDataLoss, "it is of another log");
+  if (snapshot.seq != seq || snapshot.hash != hash) return fail(ErrorCode::kDataLoss, "it belongs to another log");
   ESAAS_TRY(auto state, state::decode_fleet(snapshot.fleet));
-  if (state.seq() != seq) return fail(ErrorCode::kDataLoss, "its state is of another event");
+  if (state.seq() != seq) return fail(ErrorCode::kDataLoss, "its state belongs to another event");
   return state;
 }
 
@@ -140,7 +140,7 @@ void PastStates::remember(State state) {
 Result<void> PastStates::fold_to(std::uint64_t seq, state::FleetState& state) const {
   if (seq - state.seq() > options_.folded_max) {
     return fail(ErrorCode::kUnavailable,
-                "the states of the past are being gathered, and event " + std::to_string(seq) + " is " +
+                "past states are still being built, and event " + std::to_string(seq) + " is " +
                     std::to_string(seq - state.seq()) + " events after the nearest one: try again later",
                 "", "past_states_are_kept");
   }

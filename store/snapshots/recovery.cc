@@ -13,13 +13,13 @@ Result<std::optional<state::FleetState>> decode_if_ours(const EventLog& log, con
   ESAAS_TRY(const Hash hash, log.hash_of(snapshot.seq));
   if (hash != snapshot.hash) {
     warnings.push_back(file + ": not used: event " + std::to_string(snapshot.seq) +
-                       " of the log is not the one it holds");
+                       " of the log does not match the snapshot");
     return std::nullopt;
   }
   auto fleet = state::decode_fleet(snapshot.fleet);
   if (fleet && fleet->seq() == snapshot.seq) return std::optional(std::move(*fleet));
-  warnings.push_back(
-      file + ": not used: " + (fleet ? "its state is of event " + std::to_string(fleet->seq()) : fleet.error().detail));
+  warnings.push_back(file + ": not used: " +
+                     (fleet ? "its state belongs to event " + std::to_string(fleet->seq()) : fleet.error().detail));
   return std::nullopt;
 }
 

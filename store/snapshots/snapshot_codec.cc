@@ -50,7 +50,7 @@ std::uint64_t take(std::string_view& bytes) {
 Result<void> check_version(std::uint64_t found, std::uint64_t known, std::string_view of) {
   if (found == known) return {};
   return fail(ErrorCode::kUnsupportedVersion, "its " + std::string(of) + " version is " + std::to_string(found) +
-                                                  "; this program knows " + std::to_string(known));
+                                                  "; this program supports " + std::to_string(known));
 }
 
 }  // namespace
@@ -75,7 +75,7 @@ Result<Snapshot> decode_snapshot(std::string_view bytes) {
   if (bytes.size() < kHeaderBytes + kChecksumBytes) {
     return broken("it has only " + std::to_string(bytes.size()) + " bytes");
   }
-  if (!bytes.starts_with(kMagic)) return broken("it does not begin as one");
+  if (!bytes.starts_with(kMagic)) return broken("its header is invalid");
   std::string_view rest = bytes.substr(kMagic.size());
   // The version comes before the checksum, which is where a newer one might differ.
   ESAAS_CHECK(check_version(take(rest), kSnapshotVersion, "format"));

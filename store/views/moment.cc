@@ -35,15 +35,15 @@ Result<Moment> find_moment(const EventLog& log, std::string_view text, std::stri
   const auto time = parse_moment(text, now);
   if (!time) {
     return fail(ErrorCode::kInvalidArgument,
-                std::string(field) + ": is neither a seq nor a time: " + time.error().detail, std::string(field),
+                std::string(field) + ": must be an event number or a time: " + time.error().detail, std::string(field),
                 "seq_or_time");
   }
-  if (*time > now) return outside(field, to_rfc3339(*time) + " has not come yet");
+  if (*time > now) return outside(field, to_rfc3339(*time) + " is in the future");
   ESAAS_TRY(const std::uint64_t next, first_seq_at(log, *time + Duration{1}));
   if (next > 1) return Moment{next - 1, *time};
   if (log.last_seq() == 0) return outside(field, "the log has no event yet");
   ESAAS_TRY(const event::Event first, log.read_one(1));
-  return outside(field, "the first event is of " + to_rfc3339(from_us(first.time_at_us())));
+  return outside(field, "the first event is from " + to_rfc3339(from_us(first.time_at_us())));
 }
 
 }  // namespace esaas::store

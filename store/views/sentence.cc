@@ -46,13 +46,13 @@ std::string say(const event::ControllerStarted& e) {
   if (e.clock().corrected_since_seq() == 0) return text;
   const Duration by{e.clock().corrected_by_us()};
   return text + " The machine's clock had been set " + (by < Duration{0} ? "back" : "forward") + " by " +
-         to_text(std::chrono::abs(by)) + ": all since event " + to_string(e.clock().corrected_since_seq()) +
-         " happened so much " + (by < Duration{0} ? "earlier" : "later") + " than was logged.";
+         to_text(std::chrono::abs(by)) + ": everything since event " + to_string(e.clock().corrected_since_seq()) +
+         " happened that much " + (by < Duration{0} ? "earlier" : "later") + " than was logged.";
 }
 std::string say(const event::FrameworkRegistered& e) {
   return "Mesos registered the framework as " + e.framework_id() + ".";
 }
-std::string say(const event::FrameworkStopped& e) { return "The framework may not act any more" + because(e.reason()); }
+std::string say(const event::FrameworkStopped& e) { return "The framework was stopped" + because(e.reason()); }
 std::string say(const event::TenantCreated& e) { return "Tenant " + e.name() + " was created."; }
 std::string amounts_of(const model::Quantities& quantities) {
   std::string text;
@@ -71,16 +71,16 @@ std::string say(const event::TenantQuotaIntended& e) {
   return "The quota of tenant " + e.name() + " shall be: " + quota_of(e.after()) + because(e.reason());
 }
 std::string say(const event::TenantQuotaApplied& e) {
-  return "The master holds the quota of tenant " + e.name() + ": " + quota_of(e.quota()) + ".";
+  return "The master applied the quota of tenant " + e.name() + ": " + quota_of(e.quota()) + ".";
 }
 std::string say(const event::TenantQuotaRefused& e) {
-  return "The master did not take the quota of tenant " + e.name() + because(e.why());
+  return "The master refused the quota of tenant " + e.name() + because(e.why());
 }
 std::string say(const event::TenantQuotaFound& e) {
   const std::string expected = quota_of(e.expected());
   const std::string found = quota_of(e.found());
-  if (found == expected) return "The master holds the quota of tenant " + e.name() + " again as it was given.";
-  return "The master holds another quota for tenant " + e.name() + " than it was given: " + found + " instead of " +
+  if (found == expected) return "The master applied the quota of tenant " + e.name() + " again as it was given.";
+  return "The master has a different quota for tenant " + e.name() + " than it was given: " + found + " instead of " +
          expected + ".";
 }
 std::string say(const event::MaintenanceAnswered& e) {
@@ -96,7 +96,7 @@ std::string say(const event::TokenRevoked& e) { return "Token " + e.token_id() +
 // Operations.
 std::string say(const event::OperationRequested& e) {
   const auto* kind = model::Request::descriptor()->FindFieldByNumber(static_cast<int>(e.request().kind_case()));
-  return "Operation " + e.id() + (kind == nullptr ? "" : " (" + kind->name() + ")") + " was asked for" +
+  return "Operation " + e.id() + (kind == nullptr ? "" : " (" + kind->name() + ")") + " was requested" +
          (e.has_fulfilment() ? " and fulfilled at once" : "") + because(e.reason());
 }
 std::string say(const event::OperationStarted& e) { return "Operation " + e.id() + " started."; }
@@ -115,35 +115,36 @@ std::string say(const event::ClusterCreated& e) {
   return "Cluster " + e.name() + " was created with Elasticsearch " + e.spec().version() + ".";
 }
 std::string say(const event::NodeGroupScaled& e) {
-  return "Group " + e.group() + " shall have " + count(e.count_after(), "node") + " instead of " +
+  return "Group " + e.group() + " should have " + count(e.count_after(), "node") + " instead of " +
          to_string(e.count_before()) + ".";
 }
 std::string say(const event::NodeGroupResized& e) {
-  return "Nodes of group " + e.group() + " shall have " + size_of(e.after()) + ".";
+  return "Nodes of group " + e.group() + " should have " + size_of(e.after()) + ".";
 }
 std::string say(const event::ClusterSuspended&) {
-  return "The cluster was suspended: its tasks shall stop, its data stays.";
+  return "The cluster was suspended: its tasks should stop, its data stays.";
 }
 std::string say(const event::ClusterResumed&) { return "The cluster was resumed."; }
 std::string say(const event::ClusterDeletionBegan&) { return "The deletion of the cluster began."; }
 std::string say(const event::ClusterDeleted&) { return "The cluster is deleted: nothing of it is left."; }
 std::string say(const event::ClusterHealthChanged& e) {
-  return "Elasticsearch says " + lower_name(model::HealthStatus_Name(e.after().status()), "HEALTH_STATUS_") + " with " +
-         count(e.after().nodes(), "node") + " and " + count(e.after().unassigned_shards(), "unassigned shard") + ".";
+  return "Elasticsearch reports " + lower_name(model::HealthStatus_Name(e.after().status()), "HEALTH_STATUS_") +
+         " with " + count(e.after().nodes(), "node") + " and " +
+         count(e.after().unassigned_shards(), "unassigned shard") + ".";
 }
 std::string say(const event::ClusterBootstrapped&) {
   return "The cluster is up with all its nodes for the first time.";
 }
 std::string say(const event::ExclusionsIntended& e) {
   return e.nodes().empty() ? "Shards may be allocated to every node again (intended)."
-                           : "Shards shall leave " + list(e.nodes()) + ".";
+                           : "Shards should leave " + list(e.nodes()) + ".";
 }
 std::string say(const event::ExclusionsApplied& e) {
   return e.nodes().empty() ? "Elasticsearch excludes no node from allocation."
                            : "Elasticsearch excludes " + list(e.nodes()) + " from allocation.";
 }
 std::string say(const event::MinimumMasterNodesIntended& e) {
-  return "minimum_master_nodes shall be " + to_string(e.value()) + ".";
+  return "minimum_master_nodes should be " + to_string(e.value()) + ".";
 }
 std::string say(const event::MinimumMasterNodesApplied& e) {
   return "minimum_master_nodes is " + to_string(e.value()) + ".";
@@ -162,7 +163,7 @@ std::string say(const event::NodeAdded& e) {
   return "Node " + e.node() + " was added to group " + e.group() +
          (e.replaces().empty() ? "." : " to replace " + e.replaces() + ".");
 }
-std::string say(const event::NodeRemovalBegan& e) { return "Node " + e.node() + " shall leave" + because(e.why()); }
+std::string say(const event::NodeRemovalBegan& e) { return "Node " + e.node() + " should leave" + because(e.why()); }
 std::string say(const event::NodeRemoved& e) { return "Node " + e.node() + " is gone."; }
 std::string say(const event::PlaceIntended& e) {
   return "An offer on " + e.place().hostname() + " was chosen for node " + e.node() + ": " +
@@ -170,44 +171,44 @@ std::string say(const event::PlaceIntended& e) {
          (e.place().transient() ? " for as long as its task runs." : " are to be reserved.");
 }
 std::string say(const event::PlaceReserved& e) {
-  return "The place of node " + e.node() + " is reserved; its volume is " + e.volume_id() + ".";
+  return "The reservation of node " + e.node() + " is confirmed; its volume is " + e.volume_id() + ".";
 }
 std::string say(const event::PlaceFailed& e) {
-  return "The place of node " + e.node() + " came to nothing" + because(e.why()) +
+  return "The reservation of node " + e.node() + " failed" + because(e.why()) +
          (e.data_lost() ? " Its data is lost." : "");
 }
 std::string say(const event::PlaceReleaseIntended& e) {
-  return "The place of node " + e.node() + " is to be given back.";
+  return "The reservation of node " + e.node() + " is to be released.";
 }
-std::string say(const event::PlaceReleased& e) { return "The place of node " + e.node() + " was given back."; }
+std::string say(const event::PlaceReleased& e) { return "The reservation of node " + e.node() + " was released."; }
 std::string say(const event::PlaceReleaseFailed& e) {
-  return "The place of node " + e.node() + " could not be given back" + because(e.why());
+  return "The reservation of node " + e.node() + " could not be released" + because(e.why());
 }
 std::string say(const event::PlaceMoved& e) {
-  return "The place of node " + e.node() + " is on agent " + e.agent_id() + " now, which was " + e.agent_id_before() +
-         ".";
+  return "The reservation of node " + e.node() + " is on agent " + e.agent_id() + " now, which was " +
+         e.agent_id_before() + ".";
 }
 std::string say(const event::PlaceGrowthIntended& e) {
-  return "The place of node " + e.node() + " is to grow where it is: from " + size_of(e.before()) + " to " +
+  return "The reservation of node " + e.node() + " is to grow in place: from " + size_of(e.before()) + " to " +
          size_of(e.after()) + ".";
 }
 std::string say(const event::PlaceGrowthReserved& e) {
-  return "What the place of node " + e.node() + " lacked is reserved beside it.";
+  return "The additional resources for node " + e.node() + " are reserved.";
 }
 std::string say(const event::VolumeGrowthIntended& e) {
   return "Volume " + e.volume_id() + " of node " + e.node() + " is to grow.";
 }
 std::string say(const event::PlaceGrown& e) {
-  return "The place of node " + e.node() + " has grown to " + size_of(e.resources()) + ".";
+  return "The reservation of node " + e.node() + " has grown to " + size_of(e.resources()) + ".";
 }
 std::string say(const event::PlaceGrowthFailed& e) {
-  return "The place of node " + e.node() + " could not grow where it is" + because(e.why());
+  return "The reservation of node " + e.node() + " could not grow in place" + because(e.why());
 }
 std::string say(const event::PlaceGrowthReleaseIntended& e) {
-  return "What was added to the place of node " + e.node() + " is to be given back" + because(e.why());
+  return "The additional reservation of node " + e.node() + " is to be released" + because(e.why());
 }
 std::string say(const event::PlaceAdopted& e) {
-  return "Volume " + e.place().volume_id() + " on agent " + e.place().agent_id() + " is the place of node " + e.node() +
+  return "Volume " + e.place().volume_id() + " on agent " + e.place().agent_id() + " belongs to node " + e.node() +
          " again" + because(e.why());
 }
 std::string say(const event::TaskLaunchIntended& e) {
@@ -227,11 +228,11 @@ std::string say(const event::DrainBegan& e) {
 }
 std::string say(const event::DrainFinished& e) { return "Node " + e.node() + " holds no shard any more."; }
 std::string say(const event::MesosOperationChanged& e) {
-  return "Mesos says that " + e.mesos_operation() + " is " +
+  return "Mesos reports that " + e.mesos_operation() + " is " +
          lower_name(model::MesosOperationState_Name(e.state()), "MESOS_OPERATION_STATE_") + because(e.message());
 }
 std::string say(const event::OrphanReleaseIntended& e) {
-  return "A reservation that nobody owns any more (" + e.volume_id() + ") is to be given back.";
+  return "A reservation without an owner (" + e.volume_id() + ") is to be released.";
 }
 std::string say(const event::UnknownTaskObserved& e) {
   return "Mesos reports task " + e.task_id() + ", which the log does not know.";
@@ -245,7 +246,7 @@ std::string say(const event::UnknownTaskKillIntended& e) {
 }
 std::string say(const event::TaskFailureExplained& e) { return "Task " + e.task_id() + " failed" + because(e.why()); }
 std::string say(const event::RehearsalIntended& e) {
-  return "The new configuration of group " + e.group() + " is tried by throwaway node " + e.node() + " on " +
+  return "The new configuration of group " + e.group() + " is being tested on temporary node " + e.node() + " on " +
          e.place().hostname() + ".";
 }
 std::string say(const event::RehearsalEnded& e) {
@@ -253,7 +254,8 @@ std::string say(const event::RehearsalEnded& e) {
     case event::REHEARSAL_OUTCOME_PASSED: return "A node starts with the new configuration of group " + e.group() + ".";
     case event::REHEARSAL_OUTCOME_FAILED:
       return "No node starts with the new configuration of group " + e.group() + because(e.why());
-    default: return "The new configuration of group " + e.group() + " could not be tried beforehand" + because(e.why());
+    default:
+      return "The new configuration of group " + e.group() + " could not be tested beforehand" + because(e.why());
   }
 }
 
@@ -278,7 +280,7 @@ std::string say(const event::DigestSigned& e) {
   return "The log up to event " + std::to_string(e.through_seq()) + " was signed with key " + e.key_id() + ".";
 }
 std::string say(const event::LogRestored& e) {
-  return "This log goes on from " + e.source() + ", which reaches to event " + std::to_string(e.through_seq()) + ".";
+  return "This log was restored from " + e.source() + ", which ends at event " + std::to_string(e.through_seq()) + ".";
 }
 std::string say(const event::BackupIntended& e) {
   return "Backup " + e.name() + " of the log is to be taken" + (e.with_secrets() ? ", with the secrets." : ".");
@@ -295,11 +297,11 @@ std::string say(const event::SinkRemoved& e) {
   return "Sink " + e.name() + " gets no more events" + because(e.reason());
 }
 std::string say(const event::SinkAdvanced& e) {
-  return "Sink " + e.name() + " has taken all up to event " + std::to_string(e.through_seq()) + ".";
+  return "Sink " + e.name() + " has received all events up to event " + std::to_string(e.through_seq()) + ".";
 }
-std::string say(const event::SinkStalled& e) { return "Sink " + e.name() + " does not go on" + because(e.why()); }
+std::string say(const event::SinkStalled& e) { return "Sink " + e.name() + " has stalled" + because(e.why()); }
 std::string say(const event::SinkEventSetAside& e) {
-  return "Sink " + e.name() + " can not take event " + std::to_string(e.event_seq()) + " and goes on without it" +
+  return "Sink " + e.name() + " cannot accept event " + std::to_string(e.event_seq()) + " and skips it" +
          because(e.why());
 }
 std::string say(const event::PriceListPublished& e) {
@@ -359,8 +361,8 @@ std::string say(const event::RequestRefused& e) {
   return text + because(e.why());
 }
 std::string say(const event::BudgetAlerted& e) {
-  return "Tenant " + e.tenant() + (e.projected() ? " is on its way to " : " has spent ") + std::to_string(e.percent()) +
-         " % of its budget for " + e.month() + ".";
+  return "Tenant " + e.tenant() + (e.projected() ? " is projected to reach " : " has spent ") +
+         std::to_string(e.percent()) + " % of its budget for " + e.month() + ".";
 }
 
 template <typename Settings>
@@ -376,20 +378,21 @@ std::string names_of(const Plugins& plugins) {
   return text.empty() ? "none" : text;
 }
 std::string say(const event::NodeGroupConfigured& e) {
-  return "Nodes of group " + e.group() + " shall have the settings " + settings_of(e.after()) + " beside our own.";
+  return "Nodes of group " + e.group() + " should have the settings " + settings_of(e.after()) +
+         " in addition to the managed ones.";
 }
 std::string say(const event::NodeGroupAdded& e) { return "Group " + e.group().name() + " was added."; }
-std::string say(const event::RestartRequested& e) { return "Nodes of " + list(e.groups()) + " shall be restarted."; }
+std::string say(const event::RestartRequested& e) { return "Nodes of " + list(e.groups()) + " should be restarted."; }
 std::string say(const event::FullRestartBegan& e) { return "All nodes are to be restarted at once" + because(e.why()); }
 std::string say(const event::FullRestartPrepared&) { return "The cluster is ready to be stopped."; }
 std::string say(const event::FullRestartStopped&) { return "Every node has stopped; they start again."; }
-std::string say(const event::FullRestartEnded& e) { return "The restart of all nodes is over" + because(e.why()); }
+std::string say(const event::FullRestartEnded& e) { return "The full restart has ended" + because(e.why()); }
 std::string say(const event::ClusterVersionChanged& e) {
-  return "The cluster shall run Elasticsearch " + e.after() + " instead of " + e.before() +
+  return "The cluster should run Elasticsearch " + e.after() + " instead of " + e.before() +
          (e.full_restart() ? ", by a restart of all nodes at once." : ", one node after the other.");
 }
 std::string say(const event::PluginsChanged& e) {
-  return "The plugins shall be " + names_of(e.after()) + " instead of " + names_of(e.before()) + because(e.why());
+  return "The plugins should be " + names_of(e.after()) + " instead of " + names_of(e.before()) + because(e.why());
 }
 std::string say(const event::PoliciesChanged&) { return "The policies of the cluster were changed."; }
 std::string say(const event::NodeRestartBegan& e) {
@@ -397,38 +400,40 @@ std::string say(const event::NodeRestartBegan& e) {
 }
 std::string say(const event::NodeRestartPrepared& e) { return "Node " + e.node() + " is ready to be stopped."; }
 std::string say(const event::NodeRestartEnded& e) {
-  return "The restart of node " + e.node() + " is over" + because(e.why());
+  return "The restart of node " + e.node() + " has ended" + because(e.why());
 }
-std::string say(const event::NodeShielded& e) { return "The proxies shall send node " + e.node() + " nothing new."; }
+std::string say(const event::NodeShielded& e) {
+  return "The proxies should send node " + e.node() + " no new requests.";
+}
 std::string say(const event::NodeUnshielded& e) { return "The proxies may use node " + e.node() + " again."; }
 std::string allocation(const std::string& enable) {
   return enable.empty() ? "of every shard" : "of " + enable + " only";
 }
 std::string say(const event::AllocationIntended& e) {
-  return "Elasticsearch shall allow the allocation " + allocation(e.enable()) + ".";
+  return "Elasticsearch should allow the allocation " + allocation(e.enable()) + ".";
 }
 std::string say(const event::AllocationApplied& e) {
   return "Elasticsearch allows the allocation " + allocation(e.enable()) + ".";
 }
 std::string say(const event::VotingExclusionsIntended& e) {
-  return e.nodes().empty() ? "Every master may vote again (intended)." : list(e.nodes()) + " shall not vote any more.";
+  return e.nodes().empty() ? "Every master may vote again (intended)." : list(e.nodes()) + " should not vote any more.";
 }
 std::string say(const event::VotingExclusionsApplied& e) {
-  return e.nodes().empty() ? "No master is kept from voting." : list(e.nodes()) + " does not vote any more.";
+  return e.nodes().empty() ? "No master is excluded from voting." : list(e.nodes()) + " does not vote any more.";
 }
 std::string say(const event::ElasticsearchRequestIntended& e) {
-  return "Elasticsearch is to be asked: " + e.method() + " " + e.path() + " (" + e.purpose() + ").";
+  return "A request is to be sent to Elasticsearch: " + e.method() + " " + e.path() + " (" + e.purpose() + ").";
 }
 std::string say(const event::ElasticsearchRequestAnswered& e) {
   return "Elasticsearch " + std::string(e.accepted() ? "did" : "refused") + " what was asked (" + e.purpose() + ")" +
          because(e.why());
 }
-std::string say(const event::ProxyAccessChanged&) { return "Who may use the cluster through its proxies was changed."; }
+std::string say(const event::ProxyAccessChanged&) { return "Access to the cluster through its proxies was changed."; }
 std::string say(const event::ServersIntended& e) {
-  return "The proxies shall send requests to " + count(static_cast<std::uint32_t>(e.servers_size()), "server") + ".";
+  return "The proxies should send requests to " + count(static_cast<std::uint32_t>(e.servers_size()), "server") + ".";
 }
 std::string say(const event::ServersApplied& e) {
-  return "Proxy " + e.node() + " follows the list of servers of event " + to_string(e.servers_seq()) + ".";
+  return "Proxy " + e.node() + " uses the server list of event " + to_string(e.servers_seq()) + ".";
 }
 std::string say(const event::PolicyRunBegan& e) { return "Policy " + e.policy() + " began " + e.subject() + "."; }
 std::string say(const event::PolicyRunFinished& e) {

@@ -147,7 +147,7 @@ std::string duration_text(const TraceNode& node) {
   for (const TraceMark& mark : node.marks) {
     text += ", " + mark.name + " after " + esaas::to_text(Duration(mark.at_us - node.at_us));
   }
-  if (node.is_span && node.failed) text += ", came to nothing";
+  if (node.is_span && node.failed) text += ", failed";
   return text + ")";
 }
 
@@ -234,7 +234,7 @@ std::string to_text(const Trace& trace) {
     for (std::size_t i = node.children.size(); i-- > 0;) open.emplace_back(node.children[i], depth + 1);
   }
   if (trace.truncated)
-    text += "... there is more: only the first " + std::to_string(trace.nodes.size()) + " events are shown\n";
+    text += "... truncated: only the first " + std::to_string(trace.nodes.size()) + " events are shown\n";
   return text;
 }
 

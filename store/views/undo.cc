@@ -33,10 +33,10 @@ std::string_view why_no_inverse(const Request& request) {
 
 Result<void> check_status(const state::Operation& operation) {
   if (operation.status() == model::OPERATION_STATUS_QUEUED) {
-    return refuse(operation.id() + " has not begun: cancel it instead", "operation_has_begun");
+    return refuse(operation.id() + " has not started: cancel it instead", "operation_has_begun");
   }
   if (operation.status() == model::OPERATION_STATUS_RUNNING && model::runs_alongside(operation.request())) {
-    return refuse(operation.id() + " is not over: undo it when it is", "operation_is_over");
+    return refuse(operation.id() + " has not finished: undo it afterwards", "operation_is_over");
   }
   return {};
 }
@@ -121,8 +121,8 @@ Result<std::map<std::string, std::string>> given_back_since(const EventLog& log,
     ESAAS_TRY(const event::Event* event, walk.next());
     if (event == nullptr) break;
     if (scanned == kViewScanMax) {
-      return refuse(operation.id() + " is too long ago: more than " + std::to_string(kViewScanMax) +
-                        " events of the cluster came since",
+      return refuse(operation.id() + " is too old: more than " + std::to_string(kViewScanMax) +
+                        " events of the cluster have followed it",
                     "recent_enough");
     }
     const std::string& id = event->operation_id();
@@ -155,7 +155,7 @@ Result<void> check_open(const state::Operation& operation, const Changes& all, c
     for (const std::string& thing : model::things_of(other->request())) {
       if (!concerns(all, thing)) continue;
       if (other->undoes() == operation.id()) {
-        return refuse(operation.id() + " is being taken back already by " + other->id(), "taken_back_once");
+        return refuse(operation.id() + " is already being undone by " + other->id(), "taken_back_once");
       }
       return touched(operation, thing, other->id());
     }
@@ -224,7 +224,7 @@ Result<std::vector<Request>> inverse_of_replicas(const Changes& all, const std::
     const char* const end = text.data() + text.size();
     const auto read = std::from_chars(text.data(), end, number);
     if (read.ec != std::errc() || read.ptr != end) {
-      return refuse("the log does not tell how many replicas index " + change.scope + " had", "has_an_inverse");
+      return refuse("the log does not record how many replicas index " + change.scope + " had", "has_an_inverse");
     }
     std::vector<Request>& parts = by_number[number];
     if (parts.empty() || parts.back().replicas().indices_size() == command::kIndicesMax) parts.emplace_back();
@@ -246,7 +246,7 @@ Result<model::ProxyAccess> access_before(const model::ProxyAccess& before, const
   for (model::ProxyUser& user : *access.mutable_users()) {
     const auto known = std::ranges::find(now.users(), user.name(), &model::ProxyUser::name);
     if (known == now.users().end()) {
-      return refuse("the password of " + user.name() + " was erased when the user was taken away: add the user again",
+      return refuse("the password of " + user.name() + " was erased when the user was removed: add the user again",
                     "has_an_inverse");
     }
     user = *known;
@@ -267,7 +267,7 @@ Result<Request> inverse_of_proxies(const Changes& all, const state::Cluster& clu
       ESAAS_TRY(*proxies.mutable_access(), access_before(*change.access_before, cluster.spec().access()));
       const bool same = proxies.access().SerializeAsString() == cluster.spec().access().SerializeAsString();
       if (same && all.size() == 1)
-        return refuse("only passwords were changed, and those before are erased", "has_an_inverse");
+        return refuse("only passwords were changed, and the previous ones are erased", "has_an_inverse");
     }
   }
   return request;
@@ -278,7 +278,7 @@ Result<Request> inverse_of_upgrade(const Changes& all, const state::Cluster& clu
   const std::string version = all.front().value_before.value_or("");
   if (model::is_older(version, cluster.version_joined())) {
     return refuse("nodes have run " + cluster.version_joined() + ", and " + version +
-                      " cannot read what that has written: restore a snapshot into a cluster of " + version,
+                      " cannot read their data: restore a snapshot into a cluster of " + version,
                   "has_an_inverse");
   }
   Request request;
@@ -373,12 +373,12 @@ std::string told(const Change& change) {
            std::to_string(change.size_before->mem_mib()) + ", disk_mib " +
            std::to_string(change.size_before->disk_mib()) + " again.";
   }
-  if (change.policies_before || change.access_before) return text + " becomes what it was before.";
+  if (change.policies_before || change.access_before) return text + " returns to its previous value.";
   if (change.thing.starts_with("plugin ")) {
     return text + (change.plugin_before ? " is installed as it was before." : " is removed again.");
   }
   if (change.thing.starts_with("count ")) return text + " becomes " + std::to_string(change.count_before) + " again.";
-  return text + (change.value_before ? " becomes \"" + *change.value_before + "\" again." : " is taken away again.");
+  return text + (change.value_before ? " becomes \"" + *change.value_before + "\" again." : " is removed again.");
 }
 
 }  // namespace
@@ -405,7 +405,7 @@ Result<Undo> UndoView::undo(std::string_view operation_id, const state::Cluster&
   ESAAS_TRY(const auto given_back, given_back_since(log_, operation, all));
   std::erase_if(all, [&](const Change& change) { return given_back.contains(change.thing); });
   if (all.empty()) {
-    return refuse(operation.id() + " was taken back already by " + given_back.begin()->second, "taken_back_once");
+    return refuse(operation.id() + " was already undone by " + given_back.begin()->second, "taken_back_once");
   }
   Undo undo;
   for (const Change& change : all) undo.changes.push_back(told(change));

@@ -50,7 +50,8 @@ Result<const UsageInterval*> UsageCursor::next() {
 Result<UsageCursor> UsageView::intervals(const UsageQuery& query) const {
   if (query.from >= query.to) {
     return fail(ErrorCode::kInvalidArgument,
-                "from: " + to_rfc3339(query.from) + " is not before " + to_rfc3339(query.to), "from", "from_before_to");
+                "from: " + to_rfc3339(query.from) + " must be before " + to_rfc3339(query.to), "from",
+                "from_before_to");
   }
   // What is closed after the range is still open within it.
   ESAAS_TRY(MeteringWalk walk, MeteringWalk::open(log_, query.to, query.pace));

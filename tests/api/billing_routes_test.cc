@@ -167,7 +167,7 @@ TEST_F(BillingRoutes, CloseAMonthOnceAndInOrderFromTheTenantsFirst) {
   EXPECT_EQ(close("2016-09").problem_rule(), "closed_once") << "what is before a closed month is closed with it";
   const auto open = close("2099-01");
   EXPECT_EQ(open.status, 409U) << open.body;
-  EXPECT_NE(problem(open).find("not over"), std::string::npos) << open.body;
+  EXPECT_NE(problem(open).find("has not ended"), std::string::npos) << open.body;
   const auto invoices = client_->request("GET", "/v1/invoices?tenant=shop").json();
   ASSERT_EQ(invoices.at("items").as_array().size(), 1U);
   const std::string id(invoices.at("items").at(0).at("id").as_string());
@@ -177,7 +177,7 @@ TEST_F(BillingRoutes, CloseAMonthOnceAndInOrderFromTheTenantsFirst) {
   EXPECT_EQ(correction.status, 409U) << correction.body;
   EXPECT_NE(problem(correction).find("nothing to correct"), std::string::npos);
   go_on(90);
-  EXPECT_NE(problem(close("2016-12")).find("2016-11 has to be closed first"), std::string::npos);
+  EXPECT_NE(problem(close("2016-12")).find("2016-11 must be closed first"), std::string::npos);
   EXPECT_EQ(close("2016-11").status, 202U);
 }
 

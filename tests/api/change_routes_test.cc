@@ -117,12 +117,12 @@ TEST(ChangeRoutes, ADryRunTellsWhatItComesTo) {
   auto client = api.connect();
   const auto seq = api.front.log.last_seq();
   EXPECT_NE(consequences(*client, "POST", "/restart", "").find("3 nodes restart, one at a time"), std::string::npos);
-  EXPECT_NE(consequences(*client, "POST", "/upgrade", R"({"version":"2.4.6"})").find("There is no way back"),
+  EXPECT_NE(consequences(*client, "POST", "/upgrade", R"({"version":"2.4.6"})").find("This cannot be undone"),
             std::string::npos);
   EXPECT_NE(consequences(*client, "POST", "/upgrade", R"({"version":"5.6.16","confirm":"search"})").find("all at once"),
             std::string::npos);
   EXPECT_NE(consequences(*client, "PUT", "/replicas", R"({"replicas":0,"confirm":"search"})")
-                .find("Fewer than one replica means"),
+                .find("Without replicas each shard is on one node only"),
             std::string::npos);
   EXPECT_EQ(api.front.log.last_seq(), seq) << "nothing was appended";
 }
@@ -164,7 +164,7 @@ TEST(ChangeRoutes, ADryRunTellsHowMuchDataMoves) {
   const std::string scale = "/v1/clusters/search/scale?dry_run=true";
   const auto silent = client->request("POST", scale, R"({"group":"data","count":4})").json();
   EXPECT_EQ(silent.at("data").at("unknown").as_string(), "no node of cluster search runs");
-  EXPECT_NE(json::serialize(silent.at("consequences")).find("How much data moves is not known: no node"),
+  EXPECT_NE(json::serialize(silent.at("consequences")).find("The amount of data to move is not known: no node"),
             std::string::npos);
 
   reconcile::Observation& seen = api.front.observation.emplace();

@@ -86,7 +86,7 @@ TEST_F(CliExport, WritesAFileThatGoesOnWhereItEnds) {
     ASSERT_GT(std::ranges::count(whole, '\n'), 50);
     auto resumed = words(format, file);
     resumed.emplace_back("--resume");
-    EXPECT_THAT(esaas(resumed).err, HasSubstr("is whole"));
+    EXPECT_THAT(esaas(resumed).err, HasSubstr("is complete"));
     const std::string target = std::string("/v1/exports/usage?format=") + format + "&from=2016-10-01&to=2016-10-14";
     for (const std::size_t size : {std::size_t{0}, std::size_t{5}, whole.find('\n'), whole.find('\n') + 1,
                                    whole.size() / 3, whole.size() / 2, whole.size() - 1, whole.size()}) {
@@ -118,11 +118,11 @@ TEST_F(CliExport, HoldsAFileWithoutACursorAgainstTheExportThatIsAskedFor) {
   EXPECT_EQ(text_of(file), whole);
   const auto other = esaas({"export", "usage", "--from", "2016-10-01", "--to", "2016-10-12", "-o", file, "--resume"});
   EXPECT_EQ(other.code, kRefused);
-  EXPECT_THAT(other.err, HasSubstr("is no part of this export"));
+  EXPECT_THAT(other.err, HasSubstr("does not belong to this export"));
   std::ofstream(file, std::ios::app) << "more\n";
-  EXPECT_THAT(esaas(resumed).err, HasSubstr("is no part of this export"));
+  EXPECT_THAT(esaas(resumed).err, HasSubstr("does not belong to this export"));
   EXPECT_EQ(text_of(file), whole + "more\n");
-  EXPECT_THAT(esaas({"export", "usage", "-o", file, "--resume"}).err, HasSubstr("name --from and --to"));
+  EXPECT_THAT(esaas({"export", "usage", "-o", file, "--resume"}).err, HasSubstr("specify --from and --to"));
 }
 
 TEST_F(CliExport, GoesOnWithCompressedFiles) {
@@ -191,7 +191,7 @@ TEST_F(CliExport, BillsAreShownInTheTerminal) {
   EXPECT_THAT(esaas({"bill", "rate"}).out, HasSubstr("shop"));
   api_.front.later = std::chrono::days{40};
   api_.add_noise(1);
-  EXPECT_THAT(esaas({"bill", "close", "shop", "2016-10", "--dry-run"}).out, HasSubstr(" CNY would be taken"));
+  EXPECT_THAT(esaas({"bill", "close", "shop", "2016-10", "--dry-run"}).out, HasSubstr(" CNY would be accepted"));
 }
 
 class CliBillVerify : public Folder {
@@ -246,7 +246,7 @@ class CliBillVerify : public Folder {
 TEST_F(CliBillVerify, SaysThatAnInvoiceIsWhatTheLogComesTo) {
   const auto ran = verify({invoice_.id()});
   EXPECT_EQ(ran.code, kSuccess) << ran.out << ran.err;
-  EXPECT_THAT(ran.out, HasSubstr("is what events 1 to " + std::to_string(invoice_.last_seq()) + " come to"));
+  EXPECT_THAT(ran.out, HasSubstr("matches events 1 to " + std::to_string(invoice_.last_seq()) + ", which total"));
   EXPECT_EQ(verify({"--invoice", invoice_.id()}).code, kSuccess);
   EXPECT_EQ(verify({"--copy", copy_of(invoice_)}).code, kSuccess);
 }
@@ -261,11 +261,11 @@ TEST_F(CliBillVerify, DerivesAnInvoiceFromExportsOfTheLogAlone) {
   ::setenv("TMPDIR", (folder_ / "tmp").c_str(), 1);
   const auto right = verify_exports({invoice_.id()}, {whole});
   EXPECT_EQ(right.code, kSuccess) << right.out << right.err;
-  EXPECT_THAT(right.out, HasSubstr("is what events 1 to " + std::to_string(invoice_.last_seq()) + " come to"));
+  EXPECT_THAT(right.out, HasSubstr("matches events 1 to " + std::to_string(invoice_.last_seq()) + ", which total"));
   EXPECT_EQ(verify_exports({"--copy", copy_of(invoice_)}, {first, second}).code, kSuccess);
   const auto wrong = verify_exports({wrong_.id()}, {first, second});
   EXPECT_EQ(wrong.code, kOperationFailed);
-  EXPECT_THAT(wrong.out, HasSubstr("is NOT what the log comes to"));
+  EXPECT_THAT(wrong.out, HasSubstr("does NOT match the log"));
   EXPECT_TRUE(fs::is_empty(folder_ / "tmp")) << "what was unpacked is gone";
   ::unsetenv("TMPDIR");
 }
@@ -277,7 +277,7 @@ TEST_F(CliBillVerify, TakesNoExportsThatAreBrokenOrNotEnough) {
   const auto early = verify_exports({invoice_.id()}, {first});
   EXPECT_EQ(early.code, kRefused);
   EXPECT_THAT(early.err, HasSubstr("which ends with event 1000, has no invoice"));
-  EXPECT_THAT(verify_exports({invoice_.id()}, {second}).err, HasSubstr("begins with event 1001, and event 1 is next"));
+  EXPECT_THAT(verify_exports({invoice_.id()}, {second}).err, HasSubstr("begins with event 1001, but event 1 is next"));
   std::string bytes = text_of(first);
   bytes[bytes.size() / 2] = static_cast<char>(bytes[bytes.size() / 2] ^ 1);
   std::ofstream(first, std::ios::binary) << bytes;
@@ -288,14 +288,14 @@ TEST_F(CliBillVerify, TakesNoExportsThatAreBrokenOrNotEnough) {
 TEST_F(CliBillVerify, WantsADigestWhereAKeyIsNamed) {
   const auto ran = verify({invoice_.id(), "--public-key", std::string(64, 'a')});
   EXPECT_EQ(ran.code, kOperationFailed);
-  EXPECT_THAT(ran.out, HasSubstr("names no digest, and nothing of it is signed"));
+  EXPECT_THAT(ran.out, HasSubstr("refers to no digest, so none of it is signed"));
   EXPECT_EQ(verify({invoice_.id(), "--public-key", "xyz"}).code, kRefused);
 }
 
 TEST_F(CliBillVerify, ShowsBothFiguresOfWhatDiffers) {
   const auto ran = verify({wrong_.id()});
   EXPECT_EQ(ran.code, kOperationFailed);
-  EXPECT_THAT(ran.out, HasSubstr("is NOT what the log comes to"));
+  EXPECT_THAT(ran.out, HasSubstr("does NOT match the log"));
   EXPECT_THAT(ran.out, HasSubstr("    billed  "));
   EXPECT_THAT(ran.out, HasSubstr("    derived "));
   std::vector<std::string> words{"--json", "bill", "verify", wrong_.id(), "--data-dir", folder_.string()};
@@ -312,7 +312,7 @@ TEST_F(CliBillVerify, FindsACopyThatSomebodyChanged) {
   copy.set_total_minor(1);
   const auto ran = verify({"--copy", copy_of(copy)});
   EXPECT_EQ(ran.code, kOperationFailed);
-  EXPECT_THAT(ran.out, HasSubstr("not the invoice of the log"));
+  EXPECT_THAT(ran.out, HasSubstr("differs from the invoice in the log"));
   EXPECT_EQ(verify({"inv-1"}).code, kRefused);
   EXPECT_EQ(verify({}).code, kRefused);
 }

@@ -38,7 +38,7 @@ TEST(YamlText, IsTheValueThatItStandsFor) {
 }
 
 TEST(YamlText, NamesWhatIsWrongAndWhere) {
-  EXPECT_THAT(as_json("a: 1\na: 2\n"), HasSubstr("line 2, column 1: \"a\" is there twice"));
+  EXPECT_THAT(as_json("a: 1\na: 2\n"), HasSubstr("line 2, column 1: \"a\" is given twice"));
   EXPECT_THAT(as_json("a: [1, 2\n"), HasSubstr("line "));
   EXPECT_THAT(as_json("name: caf\xe9\n"), HasSubstr("UTF-8"));
   EXPECT_THAT(as_json(std::string(40, '[') + std::string(40, ']')), HasSubstr("32 levels"));
@@ -122,7 +122,7 @@ TEST_F(CliFiles, ApplyCreatesShowsWhatDiffersAndChangesOnlyThat) {
   const Ran again = apply(kClusters);
   EXPECT_EQ(again.code, kSuccess);
   EXPECT_EQ(again.out, "");
-  EXPECT_EQ(again.err, "Nothing differs.\n");
+  EXPECT_EQ(again.err, "No differences.\n");
 
   const std::string upgraded = with(kClusters, "version: 2.3.3", "version: 5.6.16");
   const Ran unconfirmed = apply(upgraded);
@@ -144,8 +144,8 @@ TEST_F(CliFiles, ApplyRefusesWhatNoOperationChangesAndSendsNothing) {
   ASSERT_EQ(created.code, kSuccess) << created.err;
   for (const auto& [from, to, why] :
        {std::array<const char*, 3>{"tenant: shop", "tenant: other", "belongs to tenant shop"},
-        {"[master, data]", "[data]", "stay as they were created"},
-        {"name: data", "name: more", "gets no further group"},
+        {"[master, data]", "[data]", "cannot be changed after creation"},
+        {"name: data", "name: more", "a group cannot be added"},
         {"count: 3", "cuont: 3", "count"}}) {
     const Ran refused = apply(with(kClusters, from, to));
     EXPECT_EQ(refused.code, kRefused) << to;

@@ -136,7 +136,7 @@ TEST_F(Cli, AsksForEveryKindOfChange) {
   }
   EXPECT_NE(esaas({"cluster", "configure", "search", "nothing"}).err.find("is not KEY=VALUE"), std::string::npos);
   const auto told = esaas({"cluster", "restart", "search", "--dry-run"});
-  EXPECT_NE(told.out.find("it comes to this:\n  3 nodes restart, one at a time"), std::string::npos) << told.out;
+  EXPECT_NE(told.out.find("consequences:\n  3 nodes restart, one at a time"), std::string::npos) << told.out;
 }
 
 TEST_F(Cli, ListsSnapshotsAndRepositories) {
@@ -174,7 +174,7 @@ TEST_F(Cli, SaysWhyAndTakesBack) {
   EXPECT_EQ(esaas({"why", "node", "search", "data-9"}).code, kRefused);
 
   const auto preview = esaas({"undo", id, "--dry-run"});
-  EXPECT_NE(preview.out.find("would be taken back:\n  The count of group data becomes 3 again."), std::string::npos)
+  EXPECT_NE(preview.out.find("would be undone:\n  The count of group data becomes 3 again."), std::string::npos)
       << preview.out << preview.err;
   EXPECT_EQ(api_.front.cluster("search")->spec().node_groups(0).count(), 5U);
   ASSERT_EQ(esaas({"undo", id}).code, kSuccess);
@@ -246,14 +246,14 @@ TEST_F(Cli, QuotasAreSetAndShown) {
   const auto set = esaas({"tenant", "quota", "set", "shop", "--limit-cpus-milli", "90000", "--guarantee-mem-mib",
                           "1024", "--reason", "agreed"});
   ASSERT_EQ(set.code, kSuccess) << set.err;
-  EXPECT_NE(set.out.find("on its way to the master"), std::string::npos) << set.out;
+  EXPECT_NE(set.out.find("being sent to the master"), std::string::npos) << set.out;
   const auto shown = esaas({"tenant", "quota", "get", "shop"});
   EXPECT_TRUE(shown.out.starts_with("RESOURCE    GUARANTEE  LIMIT  WANTED")) << shown.out;
-  EXPECT_NE(shown.out.find("not in force yet"), std::string::npos) << shown.out;
+  EXPECT_NE(shown.out.find("not yet applied"), std::string::npos) << shown.out;
   EXPECT_NE(esaas({"audit", "--action", "set_quota"}).out.find("agreed"), std::string::npos);
   const auto refused = esaas({"tenant", "quota", "set", "shop", "--limit-cpus-milli", "1"});
   EXPECT_EQ(refused.code, kRefused);
-  EXPECT_NE(refused.err.find("want more than that already: cpus_milli by"), std::string::npos) << refused.err;
+  EXPECT_NE(refused.err.find("already request more than that: cpus_milli by"), std::string::npos) << refused.err;
   EXPECT_EQ(esaas({"tenant", "quota", "set", "shop", "--limit-mem-mib", "900000", "--wait", "--timeout", "0"}).code,
             kWaitEnded)
       << "no master answers here";

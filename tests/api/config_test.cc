@@ -29,9 +29,9 @@ TEST(Config, ThreeMistakesGiveThreeLines) {
       "/etc/esaas");
   ASSERT_FALSE(config.has_value());
   EXPECT_EQ(to_text(config.error(), "esaas.toml"),
-            "esaas.toml:4: http.listen is not ADDRESS:PORT, such as 127.0.0.1:9080\n"
-            "esaas.toml:6: mesos.embeded is not known here (did you mean \"embedded\"?)\n"
-            "esaas.toml:9: log.level is not a string\n");
+            "esaas.toml:4: http.listen must be ADDRESS:PORT, such as 127.0.0.1:9080\n"
+            "esaas.toml:6: mesos.embeded is not a known key (did you mean \"embedded\"?)\n"
+            "esaas.toml:9: log.level must be a string\n");
 }
 
 TEST(Config, DefaultsAndRelativePaths) {
@@ -135,10 +135,10 @@ TEST(Config, WhatIsOfTheWrongTypeIsNotAlsoMissing) {
       parse("data_dir = 5\n[mesos]\nembedded = \"yes\"\n[[elasticsearch]]\nversion = 2\nuri = 3\n", "/");
   ASSERT_FALSE(config.has_value());
   EXPECT_EQ(to_text(config.error(), "f"),
-            "f:1: data_dir is not a string\n"
-            "f:3: mesos.embedded is neither true nor false\n"
-            "f:5: elasticsearch.version is not a string\n"
-            "f:6: elasticsearch.uri is not a string\n");
+            "f:1: data_dir must be a string\n"
+            "f:3: mesos.embedded must be true or false\n"
+            "f:5: elasticsearch.version must be a string\n"
+            "f:6: elasticsearch.uri must be a string\n");
 }
 
 TEST(Config, BeyondLoopbackItNeedsTlsOrPermission) {
@@ -229,22 +229,25 @@ TEST_P(ConfigMasterMistake, IsNamedWithItsLine) {
   EXPECT_EQ(told.find('\n'), told.size() - 1) << told;
   EXPECT_EQ(told.find("s3cret"), std::string::npos) << told;
 }
-INSTANTIATE_TEST_SUITE_P(
-    Config, ConfigMasterMistake,
-    testing::Values(
-        MasterCase{"NoPath", "master = \"zk://a:2181\"\n",
-                   "f:3: mesos.master is wrong: the ZooKeeper address has no path"},
-        MasterCase{"BadPort", "master = \"zk://a:port/mesos\"\n",
-                   "f:3: mesos.master is wrong: ZooKeeper: master address"},
-        MasterCase{"BadListPort", "\nmaster = \"http://a:0\"\n", "f:4: mesos.master is wrong: master address \"a:0\""},
-        MasterCase{"NoScheme", "master = \"zoo://a:1/mesos\"\n", "f:3: mesos.master is wrong: master address"},
-        MasterCase{"Password", "master = \"zk://u:s3cret@a:1/mesos\"\n", "f:3: mesos.master holds a password"},
-        MasterCase{"NoPassword", "master = \"zk://u@a:1/mesos\"\n",
-                   "f:3: mesos.master names user \"u\" without a password"},
-        MasterCase{"NoUser", "master = \"zk://a:1/mesos\"\nzookeeper_password_file = \"p\"\n",
-                   "f:4: mesos.zookeeper_password_file is given, but master names no user"},
-        MasterCase{"TlsOfAList", "master = \"http://a:1\"\ntls = true\n", "f:4: mesos.tls is for masters that"}),
-    [](const auto& tested) { return std::string(tested.param.name); });
+INSTANTIATE_TEST_SUITE_P(Config, ConfigMasterMistake,
+                         testing::Values(MasterCase{"NoPath", "master = \"zk://a:2181\"\n",
+                                                    "f:3: mesos.master is invalid: the ZooKeeper address has no path"},
+                                         MasterCase{"BadPort", "master = \"zk://a:port/mesos\"\n",
+                                                    "f:3: mesos.master is invalid: ZooKeeper: master address"},
+                                         MasterCase{"BadListPort", "\nmaster = \"http://a:0\"\n",
+                                                    "f:4: mesos.master is invalid: master address \"a:0\""},
+                                         MasterCase{"NoScheme", "master = \"zoo://a:1/mesos\"\n",
+                                                    "f:3: mesos.master is invalid: master address"},
+                                         MasterCase{"Password", "master = \"zk://u:s3cret@a:1/mesos\"\n",
+                                                    "f:3: mesos.master must not contain a password"},
+                                         MasterCase{"NoPassword", "master = \"zk://u@a:1/mesos\"\n",
+                                                    "f:3: mesos.master names user \"u\" without a password"},
+                                         MasterCase{
+                                             "NoUser", "master = \"zk://a:1/mesos\"\nzookeeper_password_file = \"p\"\n",
+                                             "f:4: mesos.zookeeper_password_file is given, but master names no user"},
+                                         MasterCase{"TlsOfAList", "master = \"http://a:1\"\ntls = true\n",
+                                                    "f:4: mesos.tls applies only to masters found"}),
+                         [](const auto& tested) { return std::string(tested.param.name); });
 
 TEST(ConfigSecrets, EachHasOneSource) {
   const std::string list = "master = \"http://a:1\"\n";
@@ -256,15 +259,15 @@ TEST(ConfigSecrets, EachHasOneSource) {
   EXPECT_EQ(mesos_mistakes(list_and_file), "");
   EXPECT_EQ(
       mesos_mistakes(list_and_file, both),
-      "f:4: mesos.credentials_file is given, and so is ESAAS_MESOS_PRINCIPAL in the environment: only one of them "
-      "may be\n");
+      "f:4: mesos.credentials_file conflicts with ESAAS_MESOS_PRINCIPAL in the environment: set only one of them\n");
   EXPECT_EQ(mesos_mistakes("embedded = true\n", both), "") << "the embedded Mesos asks for none";
 
   Environment half;
   half.mesos_secret = "s3cret";
-  EXPECT_EQ(mesos_mistakes(list, half),
-            "f:2: mesos.credentials_file is not given, and ESAAS_MESOS_SECRET is without ESAAS_MESOS_PRINCIPAL in the "
-            "environment\n");
+  EXPECT_EQ(
+      mesos_mistakes(list, half),
+      "f:2: mesos.credentials_file is not given, and ESAAS_MESOS_SECRET is set without ESAAS_MESOS_PRINCIPAL in the "
+      "environment\n");
   Environment colon = both;
   colon.mesos_principal = "es:aas";
   EXPECT_NE(mesos_mistakes(list, colon).find("ESAAS_MESOS_PRINCIPAL in the environment has a colon"),
@@ -274,10 +277,9 @@ TEST(ConfigSecrets, EachHasOneSource) {
   password.zookeeper_password = "s3cret";
   const std::string group = "master = \"zk://u@a:1/mesos\"\n";
   EXPECT_EQ(mesos_mistakes(group, password), "");
-  EXPECT_EQ(
-      mesos_mistakes(group + "zookeeper_password_file = \"p\"\n", password),
-      "f:4: mesos.zookeeper_password_file is given, and so is ESAAS_ZOOKEEPER_PASSWORD in the environment: only one "
-      "of them may be\n");
+  EXPECT_EQ(mesos_mistakes(group + "zookeeper_password_file = \"p\"\n", password),
+            "f:4: mesos.zookeeper_password_file conflicts with ESAAS_ZOOKEEPER_PASSWORD in the environment: set only "
+            "one of them\n");
 }
 
 TEST(ConfigExample, IsValidAndTellsTheDefaults) {
@@ -342,7 +344,7 @@ TEST(ConfigText, AnyCharacterMayStandInCommentsAndStrings) {
 }
 
 TEST(ConfigText, ElsewhereItIsAMistakeToldAsItWasWritten) {
-  EXPECT_NE(mistakes_of("data_dir = \"x\"\n\xC3\xA9t\xC3\xA9 = 1\n").find("f:2: \xC3\xA9t\xC3\xA9 is not known here"),
+  EXPECT_NE(mistakes_of("data_dir = \"x\"\n\xC3\xA9t\xC3\xA9 = 1\n").find("f:2: \xC3\xA9t\xC3\xA9 is not a known key"),
             std::string::npos);
   for (const char* text :
        {"[\xEF\xB9\xBF\n", "data_dir = \"x\" \xC3\xA9\n", "data_dir = \xE3\x80\x80\"x\"\n", "a = 454\"[\xC3\xA9"}) {

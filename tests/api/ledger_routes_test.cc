@@ -41,7 +41,7 @@ TEST(LedgerRoutes, ShowsWhatIsReservedAndWhyNothingOwnsIt) {
   const auto& line = ledger.at("items").at(1);
   EXPECT_EQ(line.at("tenant").as_string(), "shop");
   EXPECT_EQ(line.at("status").as_string(), "without_owner");
-  EXPECT_EQ(line.at("why").as_string(), "Nothing owns it: there is no cluster shop-old any more.");
+  EXPECT_EQ(line.at("why").as_string(), "It has no owner: there is no cluster shop-old any more.");
 }
 
 TEST(LedgerRoutes, PagesAndFiltersWhileTheSumsStayWhole) {

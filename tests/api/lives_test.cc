@@ -132,7 +132,7 @@ TEST_F(Lives, ATaskUserIsRefusedThatIsNotTheFrameworks) {
   const auto started = life.start();
   ASSERT_FALSE(started);
   EXPECT_EQ(started.error().field, "mesos.task_user");
-  EXPECT_THAT(started.error().detail, HasSubstr("are of user \"daemon\""));
+  EXPECT_THAT(started.error().detail, HasSubstr("belong to user \"daemon\""));
 }
 
 TEST_F(Lives, ThereIsNothingToReadWithoutALog) {

@@ -119,12 +119,12 @@ TEST(OpenApi, DocumentsExactlyTheRoutesThatExist) {
   for (const auto& [key, documented] : contract.operations) ADD_FAILURE() << key << " is documented and not there";
 }
 
-/// The names in "...; known are a, b".
+/// The names in "...; valid parameters: a, b".
 std::set<std::string> known_parameters(const std::string& detail) {
   std::set<std::string> names;
-  const auto begin = detail.find("known are ");
+  const auto begin = detail.find("valid parameters: ");
   if (begin == std::string::npos) return names;
-  std::string rest = detail.substr(begin + 10) + ", ";
+  std::string rest = detail.substr(begin + 18) + ", ";
   for (std::size_t end = 0; (end = rest.find(", ")) != std::string::npos; rest.erase(0, end + 2)) {
     names.insert(rest.substr(0, end));
   }

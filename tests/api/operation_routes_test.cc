@@ -150,7 +150,7 @@ TEST(BatchRoute, AnErrorNamesThePathInTheBody) {
               "operations[" + std::to_string(i + 1) + "]." + fields[i]);
   }
   EXPECT_NE(results[6].at("problem").at("detail").as_string().find(
-                "known are cluster, request, reason, idempotency_key, if_match"),
+                "valid fields: cluster, request, reason, idempotency_key, if_match"),
             std::string::npos);
 }
 

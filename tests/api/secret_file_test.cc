@@ -28,11 +28,12 @@ TEST(SecretFile, SaysWhatIsWrongAndNothingOfTheSecret) {
       "s\0"
       "3\0c\0\n\0",
       8);
-  for (const auto& [bytes, what] : {std::pair<std::string, std::string>{"", "password.txt begins with no text"},
-                                    {"\n", "password.txt begins with no text"},
-                                    {"\xef\xbb\xbf\r\n", "password.txt begins with no text"},
-                                    {std::string(5'000, 'x'), "password.txt begins with more than any secret has"},
-                                    {utf16, "password.txt is UTF-16 text: save it as UTF-8"}}) {
+  for (const auto& [bytes, what] :
+       {std::pair<std::string, std::string>{"", "password.txt has an empty first line"},
+        {"\n", "password.txt has an empty first line"},
+        {"\xef\xbb\xbf\r\n", "password.txt has an empty first line"},
+        {std::string(5'000, 'x'), "password.txt has a first line that is too long for a secret"},
+        {utf16, "password.txt is UTF-16 text: save it as UTF-8"}}) {
     const auto secret = read(bytes);
     ASSERT_FALSE(secret.has_value()) << what;
     EXPECT_EQ(secret.error().detail, what);

@@ -407,7 +407,7 @@ TEST_F(Undo, OfAVersionGoesBackUntilANodeHasRunIt) {
   join("2.4.6");
   const auto answer = undo(id);
   EXPECT_EQ(answer.problem_rule(), "has_an_inverse");
-  EXPECT_NE(answer.body.find("2.3.3 cannot read what that has written"), std::string::npos) << answer.body;
+  EXPECT_NE(answer.body.find("2.3.3 cannot read their data"), std::string::npos) << answer.body;
 }
 
 TEST_F(Undo, AWriterBetweenIsNotLost) {

@@ -88,12 +88,13 @@ TEST_F(Why, OfAnOperationThatRunsWaitsOrIsOver) {
 
   const auto queued = client->request("POST", "/v1/clusters/search/restart", "{}").json().at("operation_id");
   const auto waiting = why("/v1/operations/" + std::string(queued.as_string()));
-  EXPECT_EQ(waiting.at("answer").as_string(), "It has not begun: " + id + " is before it.");
+  EXPECT_EQ(waiting.at("answer").as_string(), "It has not started: " + id + " is ahead of it.");
 
   client->request("POST", "/v1/operations/" + id + "/pause");
   EXPECT_NE(why("/v1/operations/" + id).at("answer").as_string().find("paused"), std::string_view::npos);
   api.finish("search", id, model::OPERATION_STATUS_SUCCEEDED);
-  EXPECT_NE(why("/v1/operations/" + id).at("answer").as_string().find("It is over: " + id), std::string_view::npos);
+  EXPECT_NE(why("/v1/operations/" + id).at("answer").as_string().find("It has finished: " + id),
+            std::string_view::npos);
   EXPECT_EQ(client->request("GET", "/v1/operations/op-99999/why").status, 404U);
 }
 
@@ -103,7 +104,7 @@ TEST_F(Why, OfANodeTellsItsTaskItsHoldsAndWhatHappenedLately) {
   const auto answer = why("/v1/clusters/search/nodes/data-1");
   EXPECT_EQ(answer.at("subject").as_string(), "node data-1 of cluster search");
   EXPECT_EQ(answer.at("held").as_array().size(), 1U) << "the other node's are not its own";
-  EXPECT_NE(json::serialize(answer.at("doing")).find("It has no place yet."), std::string::npos);
+  EXPECT_NE(json::serialize(answer.at("doing")).find("It has not been placed yet."), std::string::npos);
   for (const auto& one : answer.at("lately").as_array()) {
     EXPECT_NE(one.at("text").as_string().find("data-1"), std::string_view::npos) << one.at("text").as_string();
   }
@@ -117,7 +118,7 @@ TEST_F(Why, AsTextForATerminal) {
   const auto answer = client->request("GET", "/v1/clusters/search/why?format=text");
   ASSERT_EQ(answer.status, 200U);
   EXPECT_TRUE(answer.headers.at("content-type").starts_with("text/plain"));
-  EXPECT_NE(answer.body.find("wanted\n  scale is under way. (" + id + " by "), std::string::npos) << answer.body;
+  EXPECT_NE(answer.body.find("wanted\n  scale is in progress. (" + id + " by "), std::string::npos) << answer.body;
   EXPECT_NE(answer.body.find("because: fewer are enough"), std::string::npos) << answer.body;
   EXPECT_NE(answer.body.find("figures: copies_on_the_node=7"), std::string::npos) << answer.body;
 }

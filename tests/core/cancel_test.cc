@@ -86,8 +86,8 @@ TEST(Cancel, ARunningRestartLeavesTheNodesThatItHasNotReachedAsTheyAre) {
   kill(story, "data-1");
   ASSERT_FALSE(runs_as_wanted(story, "data-2"));
   EXPECT_EQ(detail_of_cancel(story, restart),
-            "cancelled by tok-root: 1 of 3 nodes were restarted, data-1 is brought to the end of its restart, the "
-            "others run on as they are.");
+            "cancelled by tok-root: 1 of 3 nodes were restarted, data-1 will finish its restart, the "
+            "others keep running unchanged.");
   EXPECT_EQ(story.accept(cancel_of(restart)), (Kinds{"operation_finished"}));
   EXPECT_EQ(story.cluster().active_operation(), "");
   EXPECT_TRUE(runs_as_wanted(story, "data-0"));
@@ -101,7 +101,7 @@ TEST(Cancel, ANodeThatIsOnlyPreparedIsNotStopped) {
   const std::string restart = story.cluster().active_operation();
   begin_restart(story, "data-0");
   EXPECT_EQ(detail_of_cancel(story, restart),
-            "cancelled by tok-root: 0 of 3 nodes were restarted, the others run on as they are.");
+            "cancelled by tok-root: 0 of 3 nodes were restarted, the others keep running unchanged.");
   story.accept(cancel_of(restart));
   EXPECT_TRUE(runs_as_wanted(story, "data-0")) << "so that the rollout ends its restart without a kill";
 }
@@ -174,7 +174,7 @@ TEST(Cancel, AnOperationBesideOthersTellsWhatItAskedOfElasticsearch) {
   story.given_search();
   story.accept(test::submit_json(R"({"settings":{"transient":[{"key":"a.b","value":"1"}]}})"));
   const std::string settings = story.cluster().side_operations(0);
-  EXPECT_EQ(detail_of_cancel(story, settings), "cancelled by tok-root: nothing was asked of Elasticsearch.");
+  EXPECT_EQ(detail_of_cancel(story, settings), "cancelled by tok-root: no request was sent to Elasticsearch.");
   const std::uint64_t request = ask(story, settings, "/_cluster/settings?flat_settings=true");
   EXPECT_EQ(story.refusal(cancel_of(settings)).rule, "answer_is_awaited") << "it may be in force in a moment";
   hold(story, "op-999");
@@ -206,7 +206,7 @@ TEST(Cancel, TakesBackWhatTheOperationChanged) {
         Row{R"({"proxies":{"count":2,"access":{"allowed":["10.0.0.0/8"]}}})",
             "The count of group proxy is 0 again. Access through the proxies is as it was before."},
         Row{R"({"install_kibana":{"version":"4.5.4"}})", "The count of group kibana is 0 again."},
-        Row{R"({"suspend":{}})", "The cluster is no longer suspended: what was stopped starts again."},
+        Row{R"({"suspend":{}})", "The cluster is no longer suspended: stopped nodes start again."},
         Row{R"({"policies":{"policies":{"replicas_min":1}}})", "The policies are as they were before."}}) {
     Story story;
     story.given_search();
@@ -335,7 +335,8 @@ TEST(Cancel, OfAnUpgradeIsRefusedOnceDataIsOfTheNewVersion) {
   EXPECT_EQ(failing.refusal(cancel_of(upgrade)).rule, "no_way_back");
   join(story, "data-0");
   error = story.refusal(cancel_of(upgrade));
-  EXPECT_NE(error.detail.find("1 node runs 2.4.6; it can only go on, or be paused"), std::string::npos) << error.detail;
+  EXPECT_NE(error.detail.find("1 node runs 2.4.6; it can only continue or be paused"), std::string::npos)
+      << error.detail;
   fail_to_start(story, "data-0", kUnknown);
   EXPECT_EQ(story.refusal(cancel_of(upgrade)).rule, "no_way_back") << "it had joined before";
 }

@@ -44,7 +44,7 @@ TEST(EventCodec, RefusesAPayloadThatItDoesNotKnow) {
   const auto decoded = decode(bytes);
   ASSERT_FALSE(decoded);
   EXPECT_EQ(decoded.error().code, ErrorCode::kUnsupportedVersion);
-  EXPECT_NE(decoded.error().detail.find("event 42 holds a payload"), std::string::npos) << decoded.error().detail;
+  EXPECT_NE(decoded.error().detail.find("event 42 has a payload"), std::string::npos) << decoded.error().detail;
 }
 
 TEST(EventCodec, KeepsEnvelopeFieldsOfALaterProgram) {

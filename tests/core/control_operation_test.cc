@@ -140,7 +140,7 @@ TEST(Override, ASettingThatElasticsearchRefusesBindsEverybody) {
   hold(story, "elasticsearch_refuses_setting", "");
   const Error error = story.refusal(override_of(story, "elasticsearch_refuses_setting"));
   EXPECT_EQ(error.rule, "rule_can_be_overridden");
-  EXPECT_NE(error.detail.find("change what its words name"), std::string::npos) << error.detail;
+  EXPECT_NE(error.detail.find("fix the cause in its error message"), std::string::npos) << error.detail;
 }
 
 TEST(Force, OverridesEachRuleThatHoldsTheNodeOrTheCluster) {

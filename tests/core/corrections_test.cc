@@ -211,7 +211,7 @@ TEST(Stuck, IsAnOperationWithWhichANodeDoesNotStart) {
   EXPECT_EQ(events[0].operation_finished().status(), model::OPERATION_STATUS_CANCELLED);
   EXPECT_EQ(events[0].operation_finished().detail(),
             "replaced by " + events[1].operation_id() +
-                " (scale), because data-0 does not start. Still wanted of it: setting a.b of group data.");
+                " (scale), because data-0 does not start. These changes still apply: setting a.b of group data.");
   EXPECT_EQ(kind_of_active(story), "scale");
   EXPECT_EQ(story.cluster().spec().node_groups(0).settings_size(), 1) << "it stays wanted";
 }
@@ -243,8 +243,10 @@ TEST(Stuck, IsWhatARuleHoldsForLongerThanAnOrdinaryWait) {
   story.now += minutes{1};
   const auto events = start_next(story);
   ASSERT_THAT(test::kinds_of(events), ElementsAre("operation_finished", "operation_started", "restart_requested"));
-  EXPECT_THAT(events[0].operation_finished().detail(),
-              HasSubstr("because waits_for_offer on data-0 held it for too long. Still wanted of it: count of group"));
+  EXPECT_THAT(
+      events[0].operation_finished().detail(),
+      HasSubstr(
+          "because waits_for_offer on data-0 blocked it for too long. These changes still apply: count of group"));
   story.accept(test::submit_resize("data", 4096));
   EXPECT_THAT(start_next(story), IsEmpty()) << "the rule has not held this one for long";
 }
@@ -298,7 +300,7 @@ TEST(Stuck, IsReplacedByTheFirstThatFits) {
   fail_to_start(story);
   const auto events = start_next(story);
   ASSERT_THAT(test::kinds_of(events), ElementsAre("operation_finished", "operation_started", "node_group_scaled"));
-  EXPECT_THAT(events[0].operation_finished().detail(), HasSubstr("the restart of every node that was asked for"));
+  EXPECT_THAT(events[0].operation_finished().detail(), HasSubstr("the requested restart of every node"));
   EXPECT_EQ(story.cluster().queued_operations_size(), 1);
 }
 

@@ -43,7 +43,7 @@ TEST_F(PluginsFit, OneByItsNameAloneIsOfficialOrInTheCatalogue) {
   EXPECT_EQ(error.code, ErrorCode::kInvalidArgument);
   EXPECT_EQ(error.field, "plugin.uri");
   EXPECT_EQ(error.rule, "plugin_has_a_source");
-  EXPECT_NE(error.detail.find("analysis-icuu is no official plugin of Elasticsearch 2.3.3"), std::string::npos);
+  EXPECT_NE(error.detail.find("analysis-icuu is not an official plugin of Elasticsearch 2.3.3"), std::string::npos);
   // Official later, and not yet.
   EXPECT_EQ(answer(story_, install("analysis-nori")).rule, "plugin_has_a_source");
   EXPECT_EQ(answer(story_, install("analysis-icuu", "https://example.org/icuu.zip")).detail, "accepted");
@@ -88,7 +88,7 @@ TEST_F(PluginsFit, AnUpgradeIsToldOfAllPluginsThatCannotFollowAtOnce) {
   story_.finish_active("search");
   const Error error = answer(story_, R"({"upgrade":{"version":"2.4.6"}})");
   EXPECT_NE(error.detail.find("plugin delete-by-query is built for"), std::string::npos);
-  EXPECT_NE(error.detail.find("; our-own is no official plugin"), std::string::npos);
+  EXPECT_NE(error.detail.find("; our-own is not an official plugin"), std::string::npos);
   EXPECT_NE(error.detail.find("remove them first"), std::string::npos);
 }
 

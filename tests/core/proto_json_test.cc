@@ -63,11 +63,11 @@ INSTANTIATE_TEST_SUITE_P(
                          "integer", "whole number"},
                     Case{"UnknownEnumerator", R"({"spec": {"node_groups": [{"roles": ["dta"]}]}})",
                          "spec.node_groups[0].roles[0]", "known_values",
-                         R"("dta" is none of master, data, coordinating, proxy, kibana (did you mean "data"?))"},
+                         R"("dta" is not one of master, data, coordinating, proxy, kibana (did you mean "data"?))"},
                     Case{"EnumeratorByItsProtoName", R"({"spec": {"node_groups": [{"roles": ["NODE_ROLE_DATA"]}]}})",
-                         "spec.node_groups[0].roles[0]", "known_values", "none of master, data"},
+                         "spec.node_groups[0].roles[0]", "known_values", "not one of master, data"},
                     Case{"UnspecifiedEnumerator", R"({"spec": {"node_groups": [{"roles": ["unspecified"]}]}})",
-                         "spec.node_groups[0].roles[0]", "known_values", "none of"},
+                         "spec.node_groups[0].roles[0]", "known_values", "not one of"},
                     Case{"EnumeratorByNumber", R"({"spec": {"node_groups": [{"roles": [1]}]}})",
                          "spec.node_groups[0].roles[0]", "type", "must be a string"},
                     Case{"NulByte", R"({"name": "a\u0000b"})", "name", "text", "NUL"}),
@@ -126,9 +126,9 @@ TEST(ParseJson, NamesTheByteOfASyntaxError) {
 
 TEST(ParseJson, NamesLineAndColumnAndWhatOthersForgive) {
   const std::map<std::string, std::string> wrong{
-      {"{\n  \"a\": 1,\n}", "line 3, column 1, at byte 12 (no comma goes"},
+      {"{\n  \"a\": 1,\n}", "line 3, column 1, at byte 12 (trailing commas are not allowed"},
       {"{\r\n  // why\r\n}", "line 2, column 3, at byte 5 (JSON has no comments)"},
-      {"{'a':1}", "line 1, column 2, at byte 1 (texts are in double quotes)"}};
+      {"{'a':1}", "line 1, column 2, at byte 1 (strings need double quotes)"}};
   for (const auto& [text, words] : wrong) {
     const auto value = parse_json(text);
     ASSERT_FALSE(value) << text;

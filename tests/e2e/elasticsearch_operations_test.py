@@ -72,10 +72,10 @@ class Operations(ClusterStory):
 
     def wrong_settings(self):
         detail = self.refused("cluster", "settings", self.name, "--persistent", "no.such.setting=1")
-        assert ("left out no.such.setting" if self.is_2x else "not recognized") in detail, detail
+        assert ("ignored no.such.setting" if self.is_2x else "not recognized") in detail, detail
         detail = self.refused("cluster", "settings", self.name, "--persistent",
                               "cluster.routing.allocation.node_concurrent_recoveries=many")
-        assert ("left out" if self.is_2x else "Failed to parse value [many]") in detail, detail
+        assert ("ignored" if self.is_2x else "Failed to parse value [many]") in detail, detail
         self.report(f"a wrong setting fails: {detail}")
 
     def replicas(self):

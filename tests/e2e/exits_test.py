@@ -71,7 +71,7 @@ class Exits(ClusterStory):
         wrong = self.configure("threadpool.search.size", "abc")
         self.wait_for_failures(1)
         right = self.configure("threadpool.search.size", "3")
-        self.ended(wrong, right, "which changes the same: setting threadpool.search.size of group data")
+        self.ended(wrong, right, "which also changes: setting threadpool.search.size of group data")
         self.finish(right)
         self.all_is_well(3, "with the right value")
         self.report("a wrong value is corrected while no node starts with it")
@@ -91,7 +91,7 @@ class Exits(ClusterStory):
         assert self.shown(other)["status"] == "queued", "nothing is wrong yet"
         self.esaas.wait("the scale takes the place of what is stuck",
                         lambda: self.shown(other)["status"] == "running", timeout=120)
-        self.ended(wrong, other, "does not start", "Still wanted of it: setting threadpool.index.size of group data")
+        self.ended(wrong, other, "does not start", "These changes still apply: setting threadpool.index.size of group data")
         back = self.configure("threadpool.index.size")
         assert self.shown(back)["status"] in ("queued", "running")
         self.finish(back)

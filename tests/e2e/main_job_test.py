@@ -65,8 +65,8 @@ class MainJob(ClusterStory):
         assert all(e["outcome"] == "succeeded" for e in audit if e.get("cluster") == CLUSTER), audit
         create = next(entry for entry in audit if entry["action"] == "create")
         trace = self.esaas.run("trace", create["operation_id"]).stdout
-        for words in ("was asked for", "was chosen for node data-0", "is running", "joined the cluster",
-                      "Elasticsearch says green", "ended: succeeded"):
+        for words in ("was requested", "was chosen for node data-0", "is running", "joined the cluster",
+                      "Elasticsearch reports green", "ended: succeeded"):
             assert words in trace, f"{words!r} is not in the trace:\n{trace}"
         usage = self.esaas.run("usage", "--format", "csv").stdout.splitlines()
         assert len(usage) == 2 and CLUSTER in usage[1], usage

@@ -81,7 +81,7 @@ def main():
             with_controller(binary, root, "wrong-secret", f'{named}wrong"', {},
                             functools.partial(is_refused, "refuses the credentials of principal"))
             with_controller(binary, root, "none", list_of_one, {},
-                            functools.partial(is_refused, "wants credentials (status 401), and none are configured"))
+                            functools.partial(is_refused, "requires credentials (status 401), and none are configured"))
     except Unavailable as reason:
         print(f"skipped: {reason}")
         return SKIPPED

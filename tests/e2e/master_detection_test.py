@@ -157,7 +157,7 @@ class Scene:
         self.end(heir)
         self.end(junk)
         controller.expect("no_leading_master")
-        assert controller.logged("no master leads") == 1
+        assert controller.logged("there is no leading master") == 1
         self.report("all znodes are gone: no subscription")
 
         self.lab.kill()
@@ -204,15 +204,15 @@ class Scene:
             return done.returncode, (done.stdout + done.stderr).replace(str(config), "FILE")
         (self.root / "one-word").write_text("nothing-else\n")
         expected = [
-            ('master = "zk://h1:2181,h2:2181/mesos"', {}, 0, "FILE is right"),
-            ('master = "zk://h1:2181,h2:2181"', {}, 2, "FILE:3: mesos.master is wrong: the ZooKeeper address has no path"),
-            ('master = "zk://h1:99999/mesos"', {}, 2, "FILE:3: mesos.master is wrong: ZooKeeper: master address"),
-            ('master = "zk://u:secret@h1:2181/mesos"', {}, 2, "FILE:3: mesos.master holds a password"),
+            ('master = "zk://h1:2181,h2:2181/mesos"', {}, 0, "FILE is valid"),
+            ('master = "zk://h1:2181,h2:2181"', {}, 2, "FILE:3: mesos.master is invalid: the ZooKeeper address has no path"),
+            ('master = "zk://h1:99999/mesos"', {}, 2, "FILE:3: mesos.master is invalid: ZooKeeper: master address"),
+            ('master = "zk://u:secret@h1:2181/mesos"', {}, 2, "FILE:3: mesos.master must not contain a password"),
             ('master = "http://h1:5050"\ncredentials_file = "one-word"', {}, 2, "FILE:4: mesos.credentials_file"),
             ('master = "http://h1:5050"\ncredentials_file = "not-there"', {}, 2, "FILE:4: mesos.credentials_file"),
             ('master = "http://h1:5050"\ncredentials_file = "one-word"', {"ESAAS_MESOS_SECRET": "x"}, 2,
-             "FILE:4: mesos.credentials_file is given, and so is ESAAS_MESOS_SECRET"),
-            ('master = "zk://u@h1:2181/mesos"', {"ESAAS_ZOOKEEPER_PASSWORD": "x"}, 0, "FILE is right"),
+             "FILE:4: mesos.credentials_file conflicts with ESAAS_MESOS_SECRET"),
+            ('master = "zk://u@h1:2181/mesos"', {"ESAAS_ZOOKEEPER_PASSWORD": "x"}, 0, "FILE is valid"),
         ]
         for mesos, environment, code, text in expected:
             got, output = checked(mesos, **environment)

@@ -49,7 +49,7 @@ class UndoAndWhy(ClusterStory):
         previewed = self.esaas.run("operation", "cancel", operation, "--dry-run").stdout
         assert "node_group_configured" in previewed and "operation_finished" in previewed, previewed
         preview = self.esaas.run("undo", operation, "--dry-run").stdout
-        assert "setting processors of group data is taken away again" in preview, preview
+        assert "setting processors of group data is removed again" in preview, preview
         self.esaas.run("undo", operation, "--wait", "--timeout", "180")
         assert self.status(operation) == "cancelled"
         self.wait_whole(3, "with the configuration taken back")
@@ -75,7 +75,7 @@ class UndoAndWhy(ClusterStory):
         self.wait_whole(3, "with the scale undone")
         self.learn_addresses()
         again = self.esaas.run("undo", operation, check=False)
-        assert again.returncode != 0 and "taken back already" in again.stderr, again.stderr
+        assert again.returncode != 0 and "already undone" in again.stderr, again.stderr
         self.report("the scale undone, once")
 
     def run(self):

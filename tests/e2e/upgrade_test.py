@@ -30,7 +30,7 @@ class Upgrade(UnderWrites):
     def preview(self):
         shown = self.esaas.run("cluster", "upgrade", self.name, self.to, *self.confirmation, "--dry-run").stdout
         print("          " + shown.strip().replace("\n", "\n          "))
-        assert "no way back" in shown, shown
+        assert "cannot be undone" in shown, shown
         assert "at once" in shown if self.is_full else "one at a time" in shown, shown
         if self.is_full:
             refused = self.esaas.run("cluster", "upgrade", self.name, self.to, check=False)

@@ -102,7 +102,7 @@ def check_bill(server, folder):
     server.kill()
     verify = ["bill", "verify", "--data-dir", server.root / "data"]
     right = server.run(*verify, invoice["id"])
-    assert right.returncode == 0 and "is what events 1 to" in right.stdout, right
+    assert right.returncode == 0 and "matches events 1 to" in right.stdout, right
     exported = folder / "log.export"
     done = server.run("log", "export", "--data-dir", server.root / "data", "--output", exported)
     assert done.returncode == 0, done.stderr

@@ -77,7 +77,7 @@ TEST(DataMoved, ScaleOutIsAnEstimateByEqualShares) {
   EXPECT_EQ(moved.most, 6 * kGib / 4);
   EXPECT_TRUE(moved.estimated);
   EXPECT_THAT(sentence_of(moved), HasSubstr("About 1.5 GiB move"));
-  EXPECT_THAT(sentence_of(moved), HasSubstr("each of 4 data nodes comes to hold an equal share"));
+  EXPECT_THAT(sentence_of(moved), HasSubstr("each of 4 data nodes ends up with an equal share"));
 }
 
 TEST(DataMoved, NewNodesWithoutDataGetNone) {
@@ -169,13 +169,13 @@ TEST(DataMoved, SilenceIsUnknownAndSaysWhy) {
   Scene scene;
   const auto moved = data_moved(scene.cluster, scale(2), nullptr, "no node of cluster search answers");
   ASSERT_TRUE(moved);
-  EXPECT_EQ(sentence_of(*moved), "How much data moves is not known: no node of cluster search answers.");
+  EXPECT_EQ(sentence_of(*moved), "The amount of data to move is not known: no node of cluster search answers.");
   scene.seen.asked.stores = false;
-  EXPECT_THAT(scene.of(scale(2)).unknown, HasSubstr("did not say how much they keep"));
+  EXPECT_THAT(scene.of(scale(2)).unknown, HasSubstr("did not report their data size"));
   scene.seen.asked.stores = true;
   scene.seen.stores.pop_back();
-  EXPECT_THAT(scene.of(scale(2)).unknown, HasSubstr("node data-2 did not say"));
-  EXPECT_THAT(scene.of(scale(4)).unknown, HasSubstr("node data-2 did not say"));
+  EXPECT_THAT(scene.of(scale(2)).unknown, HasSubstr("node data-2 did not report"));
+  EXPECT_THAT(scene.of(scale(4)).unknown, HasSubstr("node data-2 did not report"));
 }
 
 TEST(DataMoved, BytesHaveTheirUnits) {

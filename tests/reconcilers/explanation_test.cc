@@ -49,33 +49,33 @@ TEST(Consequences, ARestartCountsNodesOfElasticsearchAndNamesTheRules) {
   EXPECT_THAT(text, HasSubstr("last_started_copy_is_here"));
   request.mutable_restart()->set_full(true);
   EXPECT_THAT(told(cluster_of(3), request), HasSubstr("3 nodes restart, all at once"));
-  EXPECT_THAT(told(cluster_of(1), request), HasSubstr("1 node restarts: the cluster does not answer until it is back"));
+  EXPECT_THAT(told(cluster_of(1), request), HasSubstr("1 node restarts: the cluster is unavailable until it is back"));
 }
 
 TEST(Consequences, TheClusterAnswersMeanwhileOnlyWhereThatIsSo) {
   model::Request request;
   request.mutable_restart();
-  EXPECT_THAT(told(cluster_of(3), request), HasSubstr("the cluster answers meanwhile, except for indices without"));
+  EXPECT_THAT(told(cluster_of(3), request), HasSubstr("the cluster stays available, except for indices without"));
   EXPECT_THAT(told(cluster_of(1, 2), request),
-              HasSubstr("1 node restarts with its own data; the cluster does not answer until it is back."));
+              HasSubstr("1 node restarts with its own data; the cluster is unavailable until it is back."));
   state::Cluster one_master = cluster_of(1);
   model::NodeGroup& more = *one_master.mutable_spec()->add_node_groups();
   more.set_name("more");
   more.add_roles(model::NODE_ROLE_DATA);
   more.set_count(2);
-  EXPECT_THAT(told(one_master, request), HasSubstr("does not answer while its only master restarts"));
+  EXPECT_THAT(told(one_master, request), HasSubstr("is unavailable while its only master restarts"));
   request.mutable_restart()->set_group("more");
   EXPECT_THAT(told(one_master, request), HasSubstr("2 nodes restart, one at a time, each with its own data; the "
-                                                   "cluster answers meanwhile, except for indices without replicas."));
+                                                   "cluster stays available, except for indices without replicas."));
 }
 
 TEST(Consequences, OneNodeGetsAPlaceAndMoreGetPlaces) {
   model::Request request;
   model::NodeGroup& group = *request.mutable_create()->mutable_spec()->add_node_groups();
   group.set_count(1);
-  EXPECT_THAT(consequences(nullptr, request), testing::ElementsAre("1 node gets a place and starts."));
+  EXPECT_THAT(consequences(nullptr, request), testing::ElementsAre("1 node is placed and started."));
   group.set_count(3);
-  EXPECT_THAT(consequences(nullptr, request), testing::ElementsAre("3 nodes get places and start."));
+  EXPECT_THAT(consequences(nullptr, request), testing::ElementsAre("3 nodes are placed and started."));
 }
 
 TEST(Consequences, AnUpgradeSaysHowAndThatThereIsNoWayBack) {
@@ -84,10 +84,10 @@ TEST(Consequences, AnUpgradeSaysHowAndThatThereIsNoWayBack) {
   const std::string full = told(cluster_of(3), request);
   EXPECT_THAT(full, HasSubstr("Elasticsearch 2.4.6 becomes 5.6.16"));
   EXPECT_THAT(full, HasSubstr("all at once"));
-  EXPECT_THAT(full, HasSubstr("There is no way back."));
+  EXPECT_THAT(full, HasSubstr("This cannot be undone."));
   EXPECT_THAT(full, HasSubstr("No snapshot is taken"));
   request.mutable_upgrade()->set_repository("backup");
-  EXPECT_THAT(told(cluster_of(3), request), HasSubstr("into a snapshot in the repository backup"));
+  EXPECT_THAT(told(cluster_of(3), request), HasSubstr("a snapshot of all indices is taken to the repository backup"));
   request.mutable_upgrade()->set_version("7.17.28");
   EXPECT_EQ(told(cluster_of(3), request), "") << "it is refused anyway";
 }
@@ -96,9 +96,9 @@ TEST(Consequences, ScaleOutMovesShardsToAndScaleInAway) {
   model::Request request;
   request.mutable_scale()->set_group("data");
   request.mutable_scale()->set_count(5);
-  EXPECT_THAT(told(cluster_of(3), request), HasSubstr("2 nodes are added; no other one restarts"));
+  EXPECT_THAT(told(cluster_of(3), request), HasSubstr("2 nodes are added; no other node restarts"));
   request.mutable_scale()->set_count(2);
-  EXPECT_THAT(told(cluster_of(3), request), HasSubstr("1 node leaves: first all that it holds moves"));
+  EXPECT_THAT(told(cluster_of(3), request), HasSubstr("1 node leaves: shards move to the remaining nodes first"));
   EXPECT_THAT(told(cluster_of(3), request), HasSubstr("too_few_nodes_for_replicas"));
 }
 
@@ -115,7 +115,7 @@ TEST(Consequences, UpAndOutRestartsWhatWasThere) {
 TEST(Consequences, ReplicasBelowOneAndAboveTheNodesAreWarnedOf) {
   model::Request request;
   request.mutable_replicas()->set_replicas(0);
-  EXPECT_THAT(told(cluster_of(3), request), HasSubstr("Fewer than one replica means"));
+  EXPECT_THAT(told(cluster_of(3), request), HasSubstr("Without replicas each shard is on one node only"));
   request.mutable_replicas()->set_replicas(3);
   EXPECT_THAT(told(cluster_of(3), request), HasSubstr("3 nodes can hold 2 of them only"));
   request.mutable_replicas()->set_replicas(2);
@@ -126,8 +126,8 @@ TEST(Consequences, ProxiesSayWhoGetsIn) {
   model::Request request;
   request.mutable_proxies()->set_count(1);
   const std::string text = told(cluster_of(3), request);
-  EXPECT_THAT(text, HasSubstr("No password is asked for."));
-  EXPECT_THAT(text, HasSubstr("One proxy is one address"));
+  EXPECT_THAT(text, HasSubstr("No password is required."));
+  EXPECT_THAT(text, HasSubstr("With a single proxy, clients lose access"));
   request.mutable_proxies()->set_count(0);
   EXPECT_THAT(told(cluster_of(3, 2), request), HasSubstr("no stable address any more"));
 }
@@ -186,7 +186,7 @@ TEST(Explain, ASilentClusterIsToldWhatCanBeDone) {
     cluster.add_holds()->set_rule("health_unknown");
     return to_text(explain_cluster({.cluster = cluster, .open = {}, .reasons = {}, .now = from_us(10'000'000)}));
   };
-  EXPECT_THAT(told(3, "2.4.6"), HasSubstr("what can be done: If it does not answer again by itself, restart"));
+  EXPECT_THAT(told(3, "2.4.6"), HasSubstr("what can be done: If the cluster does not recover by itself, restart"));
   EXPECT_THAT(told(3, "2.4.6"), HasSubstr("esaas operation override OPERATION health_unknown"));
   EXPECT_THAT(told(3, "2.4.6"), Not(HasSubstr("a second vote")));
   EXPECT_THAT(told(1, "2.4.6"), HasSubstr("give its group 2 masters until it answers"));
@@ -253,7 +253,7 @@ TEST(Explain, APolicyThatIsNotKeptHoldsNothingUp) {
   state::Cluster cluster = cluster_of(3);
   add_hold(cluster, "policy_replicas_min", 1);
   EXPECT_THAT(explained(cluster, 60).answer,
-              testing::StartsWith("It is as requested, but a policy is not kept: why of policy_replicas_min"));
+              testing::StartsWith("It is as requested, but a policy is violated: why of policy_replicas_min"));
 }
 
 TEST(Explain, AWaitOfAMomentIsNoHoldAndNothingIsTriedInThePast) {

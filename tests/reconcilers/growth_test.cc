@@ -149,7 +149,7 @@ INSTANTIATE_TEST_SUITE_P(
                  true},
         Obstacle{"a_disk_that_is_taken_whole",
                  [](Scene& scene) { scene.node("data-0").mutable_place()->mutable_disk_source()->set_type("mount"); },
-                 "", "taken whole", false},
+                 "", "uses a whole disk", false},
         Obstacle{"health_is_unknown",
                  [](Scene& scene) { scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN); },
                  "health_unknown", "", false},
@@ -473,7 +473,7 @@ TEST(Growth, ARefusedReleaseOfWhatVanishedIsNotTriedForEver) {
   EXPECT_TRUE(scene.holds("growth_is_not_on_offer", "data-0"));
   EXPECT_TRUE(scene.holds("release_is_refused", "data-0")) << "both waits go on";
   held_since(scene, "growth_is_not_on_offer", "data-0", std::chrono::minutes{1});
-  EXPECT_EQ(refusal_of(scene), "the agent said no What was added is not on offer any more.");
+  EXPECT_EQ(refusal_of(scene), "the agent said no The added resources are no longer offered.");
 }
 
 TEST(Growth, AVolumeThatGrewIsNotLaunchedOnInTheOldSizeAfterARefusedRelease) {
@@ -510,7 +510,7 @@ TEST(Growth, WhatSomebodyElseTookAwayIsNotWaitedForForEver) {
   show(scene, "data-0", false);
   EXPECT_TRUE(scene.holds("growth_is_not_on_offer", "data-0"));
   held_since(scene, "growth_is_not_on_offer", "data-0", std::chrono::minutes{1});
-  EXPECT_THAT(refusal_of(scene), HasSubstr("not on offer any more"));
+  EXPECT_THAT(refusal_of(scene), HasSubstr("no longer offered"));
   scene.offers.clear();  // its agent is away: nothing is known
   EXPECT_EQ(refusal_of(scene), "");
 }

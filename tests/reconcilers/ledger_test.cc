@@ -168,9 +168,9 @@ TEST_F(LedgerTest, ExplainsWhatHasNoOwner) {
     }
     return std::string("owned");
   };
-  EXPECT_EQ(why_of("search", "data-0"), "shop: Nothing owns it: node data-0 has another place, v1.");
-  EXPECT_EQ(why_of("search", "data-7"), "shop: Nothing owns it: cluster search has no node data-7 any more.");
-  EXPECT_EQ(why_of("old", "data-0"), "shop: Nothing owns it: there is no cluster old any more.");
+  EXPECT_EQ(why_of("search", "data-0"), "shop: It has no owner: node data-0 has another reservation, v1.");
+  EXPECT_EQ(why_of("search", "data-7"), "shop: It has no owner: cluster search has no node data-7 any more.");
+  EXPECT_EQ(why_of("old", "data-0"), "shop: It has no owner: there is no cluster old any more.");
   EXPECT_EQ(balanced().imbalances, 1U);
 }
 
@@ -187,7 +187,7 @@ TEST_F(LedgerTest, WhatPolicyKeepsIsStillAnImbalanceAndSaysSo) {
   books_.agents.front().reserved.push_back(part("v9"));
   const Ledger ledger = balance(state_, books_, reserved_places(state_), OrphanPolicy::kKeep);
   ASSERT_EQ(ledger.lines.size(), 2U);
-  EXPECT_EQ(ledger.lines[1].why, "Nothing owns it: node data-0 has another place, v1; it is kept by policy.");
+  EXPECT_EQ(ledger.lines[1].why, "It has no owner: node data-0 has another reservation, v1; it is kept by policy.");
   EXPECT_EQ(ledger.imbalances, 1U);
 }
 

@@ -37,7 +37,8 @@ TEST(ReplicasPolicy, OnlyShowsABreachUnlessItMayCorrectIt) {
   side.index("logs", 0);
   side.index("shop", 1);
   side.reconcile();
-  EXPECT_EQ(side.why(reconcile::kPolicyReplicasMin), "Fewer than 1 replicas: logs. The policies only show it.");
+  EXPECT_EQ(side.why(reconcile::kPolicyReplicasMin),
+            "Fewer than 1 replicas: logs. The policies are set to report only.");
   EXPECT_THAT(side.lines(), IsEmpty());
 }
 
@@ -64,7 +65,7 @@ TEST(ReplicasPolicy, DoesNotAskForCopiesThatNoNodeCouldHold) {
   side.index("logs", 1);
   side.reconcile();
   EXPECT_THAT(side.lines(), IsEmpty());
-  EXPECT_THAT(side.why(reconcile::kPolicyReplicasMin), HasSubstr("2 data nodes can not hold 3 copies"));
+  EXPECT_THAT(side.why(reconcile::kPolicyReplicasMin), HasSubstr("2 data nodes cannot hold 3 copies"));
 }
 
 TEST(ReplicasPolicy, LeavesIndicesAloneThatExpandOrAreClosed) {
@@ -184,7 +185,7 @@ TEST(ShardsPolicy, GivesBackWhatWasThereBeforeItWhenItEnds) {
     show_limit(side, "3");
     ASSERT_THAT(side.lines(), SizeIs(3)) << version << before;
     EXPECT_THAT(side.lines().back(), HasSubstr(std::string(R"(total_shards_per_node":)") + body));
-    EXPECT_THAT(side.why(reconcile::kPolicyShardsPerNodeMax), HasSubstr("still keeps 3"));
+    EXPECT_THAT(side.why(reconcile::kPolicyShardsPerNodeMax), HasSubstr("still enforces 3"));
     side.answer(true);
     show_limit(side, given_back);
     EXPECT_TRUE(side.scene.cluster.policy_runs(0).finished());
@@ -200,7 +201,7 @@ TEST(ShardsPolicy, LeavesWhatSomebodyElseHasSetSince) {
   policies_of(side).clear_shards_per_node_max();
   show_limit(side, "50");
   EXPECT_THAT(side.lines(), SizeIs(2));
-  EXPECT_THAT(side.scene.cluster.policy_runs(0).failure(), HasSubstr("Somebody else has set"));
+  EXPECT_THAT(side.scene.cluster.policy_runs(0).failure(), HasSubstr("outside esaas and is left unchanged"));
 }
 
 TEST(ShardsPolicy, ALimitOfWhichTheLogDoesNotSayThatItIsOursStays) {

@@ -37,7 +37,7 @@ TEST(RefusedSettings, HoldWithTheSettingTheStatusAndElasticsearchsWordsUntilOneI
   const std::string setting = "cluster.routing.allocation.enable = its default";
   EXPECT_EQ(held(scene, {}), "") << "it has not been answered";
   EXPECT_EQ(held(scene, {{kAllocation, setting, "Elasticsearch answered 403: blocked by [FORBIDDEN/5]"}}),
-            setting + " is asked for again and again. Elasticsearch answered 403: blocked by [FORBIDDEN/5]");
+            setting + " is being retried. Elasticsearch answered 403: blocked by [FORBIDDEN/5]");
   EXPECT_EQ(held(scene, {{kAllocation, setting, ""}}), "") << "it was taken";
   EXPECT_EQ(held(scene, {{kAllocation, "cluster.routing.allocation.enable = primaries", "refused"}}), "")
       << "that was another value";

@@ -179,7 +179,7 @@ TEST_F(RepositoryWritersTest, ReadOnlyMayBeAskedFor) {
   answered("register_repository", "nightly");
   seen().repository_infos = {repository("nightly", kShared, true)};
   look();
-  EXPECT_EQ(outcome(), "succeeded: Repository nightly is registered read-only: as it was asked for.");
+  EXPECT_EQ(outcome(), "succeeded: Repository nightly is registered read-only: as requested.");
 }
 
 TEST_F(RepositoryWritersTest, OneThatElasticsearchHasPutOutOfUseIsRenewed) {
@@ -201,7 +201,7 @@ TEST_F(RepositoryWritersTest, ASnapshotThatWasAcceptedBeforeIsNotTakenBesideTheW
   takes();
   EXPECT_EQ(asks(), "");
   EXPECT_EQ(outcome(),
-            "failed: Repository nightly is only read by this cluster: cluster logs writes to /mnt/s/shop/shared.");
+            "failed: Repository nightly is read-only for this cluster: cluster logs writes to /mnt/s/shop/shared.");
 }
 
 TEST_F(RepositoryWritersTest, ScheduledSnapshotsAreHeldWhileAnotherClusterWrites) {
@@ -213,7 +213,7 @@ TEST_F(RepositoryWritersTest, ScheduledSnapshotsAreHeldWhileAnotherClusterWrites
   schedule.set_keep(2);
   EXPECT_EQ(asks(), "");
   EXPECT_EQ(why_held(reconcile::kPolicyRepositoryHasOneWriter),
-            "A snapshot is due. Repository nightly is only read by this cluster: cluster logs writes to "
+            "A snapshot is due. Repository nightly is read-only for this cluster: cluster logs writes to "
             "/mnt/s/shop/shared.");
   fleet_.clusters.erase("logs");
   EXPECT_THAT(asks(), StartsWith("PUT /_snapshot/nightly/esaas-search-"));
@@ -234,11 +234,11 @@ TEST_F(RepositoryWritersTest, ASnapshotOfWhichNothingIsToldAnyMoreEnds) {
   look();
   EXPECT_NE(why_held(reconcile::kSideOperationWaitsForSnapshot), "") << "Elasticsearch may be taking it";
   seen().asked.snapshots = {{"nightly", "_current"}};
-  EXPECT_THAT(why_held(reconcile::kSideOperationWaitsForRepository), HasSubstr("can not read repository nightly"));
+  EXPECT_THAT(why_held(reconcile::kSideOperationWaitsForRepository), HasSubstr("cannot read repository nightly"));
   is_held_for(reconcile::kSideOperationWaitsForRepository, minutes{2});
   EXPECT_EQ(outcome(),
-            "failed: Snapshot nightly/a is not being taken any more. Elasticsearch can not read repository nightly: "
-            "registering it again mends it, or says why not.");
+            "failed: Snapshot nightly/a is no longer in progress. Elasticsearch cannot read repository nightly: "
+            "register it again to fix this or see the cause.");
   seen().snapshots = {{"nightly", "a", "IN_PROGRESS", "", 0}};
   EXPECT_EQ(outcome(), "") << "it is being taken";
 }
@@ -250,7 +250,7 @@ TEST_F(RepositoryWritersTest, ADeletionFromARepositoryThatCanNotBeReadEnds) {
   seen().asked.snapshots = {{"nightly", "_current"}};
   EXPECT_EQ(outcome(), "");
   is_held_for(reconcile::kSideOperationWaitsForRepository, minutes{2});
-  EXPECT_THAT(outcome(), StartsWith("failed: Elasticsearch can not read repository nightly"));
+  EXPECT_THAT(outcome(), StartsWith("failed: Elasticsearch cannot read repository nightly"));
 }
 
 TEST_F(RepositoryWritersTest, AllThatIsRestoredIsNotWhatElasticsearchKeepsForItself) {

@@ -425,7 +425,7 @@ TEST(Rollout, TheBasisOfABeginningTellsTheFiguresAndTheRules) {
   world.restart();
   ASSERT_TRUE(world.settle()) << world.show();
   const auto began = world.events_of(event::Event::kNodeRestartBegan).front().node_restart_began();
-  EXPECT_EQ(began.why(), "Its restart was asked for.");
+  EXPECT_EQ(began.why(), "Its restart was requested.");
   std::vector<std::string> names;
   for (const auto& one : began.basis()) names.push_back(one.name());
   EXPECT_THAT(names, testing::IsSupersetOf({"health", "copies_on_the_node", "rules"}));

@@ -182,7 +182,7 @@ TEST(ShardLimits, ShardsThatSettingsKeepUnassignedNameThem) {
               HasSubstr("stuck (index.routing.allocation.require.box=hot)"));
   limits.scene.observation.allocation_enable = "none";
   EXPECT_THAT(reconcile::settings_in_the_way(reconcile::View(input)),
-              HasSubstr("cluster.routing.allocation.enable to none"));
+              HasSubstr("cluster.routing.allocation.enable was set to none"));
   limits.scene.observation.health.set_status(model::HEALTH_STATUS_RED);
   const auto refusal =
       reconcile::first_refusal(reconcile::kDrainRules, reconcile::View(input), limits.scene.node("data-2"));

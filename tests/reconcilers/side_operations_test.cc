@@ -61,7 +61,7 @@ TEST(SettingsOperation, TakesDownWhatWasBeforeFromALookAfterItsStart) {
   EXPECT_EQ(change.after(), "none");
   side.answer(true);
   side.reconcile();
-  EXPECT_EQ(side.outcome(), "succeeded: The settings are in force.");
+  EXPECT_EQ(side.outcome(), "succeeded: The settings are applied.");
   EXPECT_THAT(side.intended(), SizeIs(1));
 }
 
@@ -81,7 +81,7 @@ TEST(SettingsOperation, ThatChangesNothingAsksNothing) {
   side.start(persistent(setting(kEnable, "none")));
   side.look();
   side.reconcile();
-  EXPECT_EQ(side.outcome(), "succeeded: The settings were so already.");
+  EXPECT_EQ(side.outcome(), "succeeded: The settings already had these values.");
   EXPECT_THAT(side.lines(), IsEmpty());
 }
 
@@ -127,7 +127,7 @@ TEST(SettingsOperation, Of2xThatHasNoKnownDefaultIsRefusedAndNothingIsSent) {
   side.start(persistent(unset("indices.breaker.total.limit")));
   side.look();
   side.reconcile();
-  EXPECT_THAT(side.outcome(), HasSubstr("Elasticsearch 2.x can not take a setting away"));
+  EXPECT_THAT(side.outcome(), HasSubstr("Elasticsearch 2.x cannot remove a setting"));
   EXPECT_THAT(side.lines(), IsEmpty());
 }
 
@@ -171,7 +171,7 @@ TEST(ReplicasOperation, LeavesClosedAndExpandingIndicesAloneAndNamesThem) {
   side.start(replicas(1));
   side.look();
   side.reconcile();
-  EXPECT_THAT(side.outcome(), HasSubstr("Left alone: closed (closed), grows (expands by itself)."));
+  EXPECT_THAT(side.outcome(), HasSubstr("Left alone: closed (closed), grows (auto-expands)."));
   EXPECT_THAT(side.lines(), IsEmpty());
 }
 
@@ -181,7 +181,7 @@ TEST(ReplicasOperation, TellsThatThereAreTooFewNodesForTheCopies) {
   side.start(replicas(4));
   side.look();
   side.reconcile();
-  EXPECT_THAT(side.outcome(), HasSubstr("There are 3 data nodes, so 2 copies of each shard can not be assigned."));
+  EXPECT_THAT(side.outcome(), HasSubstr("There are 3 data nodes, so 2 copies of each shard cannot be assigned."));
 }
 
 TEST(ReplicasOperation, OfAnIndexThatIsNotThereFailsInElasticsearchsOwnWords) {
@@ -301,7 +301,7 @@ TEST(SnapshotOperation, ThatElasticsearchForgetsHasFailed) {
   EXPECT_EQ(side.outcome(), "");
   side.wait(minutes{2});
   show_snapshot(side, "MISSING");
-  EXPECT_THAT(side.outcome(), HasSubstr("does not know of snapshot backup/s1"));
+  EXPECT_THAT(side.outcome(), HasSubstr("does not list snapshot backup/s1"));
 }
 
 TEST(SnapshotOperation, WhoseFirstAnswerWasLostFindsItsSnapshot) {
@@ -437,7 +437,7 @@ TEST(RestoreOperation, ThatIsRefusedAfterARepeatSaysThatItIsInDoubt) {
   side.wait(seconds{6});
   side.answer(false, "snapshot_restore_exception: [backup:s1] cannot restore index [logs] because it's open");
   side.reconcile();
-  EXPECT_THAT(side.outcome(), HasSubstr("an earlier one may have been taken"));
+  EXPECT_THAT(side.outcome(), HasSubstr("an earlier one may have been accepted"));
 }
 
 TEST(SideOperation, WaitsWhileTheClusterDoesNotAnswerAndNamesTheOperation) {
@@ -447,7 +447,7 @@ TEST(SideOperation, WaitsWhileTheClusterDoesNotAnswerAndNamesTheOperation) {
   side.reconcile();
   EXPECT_THAT(side.lines(), IsEmpty());
   EXPECT_EQ(side.why(reconcile::kSideOperationWaitsForHealth),
-            "op-1 (take_snapshot): The cluster does not answer; this goes on when it does.");
+            "op-1 (take_snapshot): The cluster does not answer; this continues when it does.");
 }
 
 TEST(SideOperation, TwoThatWaitForTheSameAreBothNamed) {

@@ -75,7 +75,7 @@ TEST(UpgradeObstacles, AreAllOldIndicesByTheVersionThatCreatedThem) {
       "6.8.23");
   EXPECT_THAT(found, ElementsAre("Index c was created by Elasticsearch 2.3.3; Indices a, d (closed) were created by "
                                  "Elasticsearch 2.4.6: 6.8.23 cannot read them. Reindex each into a new index, or "
-                                 "delete it; a closed one has to be opened first."));
+                                 "delete it; a closed one must be opened first."));
   EXPECT_THAT(upgrade_obstacles(cluster_of("5.6.16"), seen({index("b", k5616)}), "6.8.23"), IsEmpty());
 }
 
@@ -121,11 +121,12 @@ TEST(UpgradeObstacles, AreWhatTheDryRunSaysToo) {
     return text;
   };
   const Observation old = seen({index("logs", k246)});
-  EXPECT_THAT(told(&old), AllOf(HasSubstr("It would be refused as the cluster is now:\nIndex logs was created by"),
-                                Not(HasSubstr("First every index is looked at"))));
+  EXPECT_THAT(told(&old),
+              AllOf(HasSubstr("In the cluster's current state it would be refused:\nIndex logs was created by"),
+                    Not(HasSubstr("All indices are checked first"))));
   const Observation good = seen({index("logs", k5616)});
-  EXPECT_THAT(told(&good), AllOf(Not(HasSubstr("refused")), HasSubstr("the cluster answers meanwhile.")));
-  EXPECT_THAT(told(nullptr), HasSubstr("First every index is looked at"));
+  EXPECT_THAT(told(&good), AllOf(Not(HasSubstr("refused")), HasSubstr("the cluster stays available.")));
+  EXPECT_THAT(told(nullptr), HasSubstr("All indices are checked first"));
 }
 
 }  // namespace

@@ -128,7 +128,7 @@ TEST_F(BillCheckTest, HoldsTheDigestAgainstTheKeyThatWasKeptElsewhere) {
   EXPECT_EQ(check().signing_key_id, key_.id);
   EXPECT_TRUE(check(nullptr, key_.public_key).is_right());
   const BillCheck other = check(nullptr, make_signing_key().public_key);
-  EXPECT_THAT(other.findings, Contains(HasSubstr("is not what its key signed")));
+  EXPECT_THAT(other.findings, Contains(HasSubstr("has an invalid signature")));
   EXPECT_EQ(other.signing_key_id, "");
   // Whoever writes the log anew can sign it with a key of their own, but not with that one.
   const SigningKey forger = make_signing_key();
@@ -154,14 +154,14 @@ TEST_F(BillCheckTest, HoldsTheDigestAgainstTheKeyThatWasKeptElsewhere) {
   const auto taken = check_bill(forged, {.id = invoice_.id()});
   EXPECT_TRUE(taken->is_right()) << ::testing::PrintToString(taken->findings);
   const auto held = check_bill(forged, {.id = invoice_.id(), .public_key = key_.public_key});
-  EXPECT_THAT(held->findings, Contains(HasSubstr("is not what its key signed")));
+  EXPECT_THAT(held->findings, Contains(HasSubstr("has an invalid signature")));
 }
 
 TEST_F(BillCheckTest, FindsADigestThatNobodySigned) {
   const BillCheck checked = check_rewritten(invoice_.digest_seq(), [](event::Event& event) {
     event.mutable_digest_signed()->set_signature(std::string(64, 'x'));
   });
-  EXPECT_THAT(checked.findings, Contains(HasSubstr("its signature is not of key")));
+  EXPECT_THAT(checked.findings, Contains(HasSubstr("its signature does not match key")));
 }
 
 TEST_F(BillCheckTest, AsksForADigestWhereAKeyIsNamed) {
@@ -172,14 +172,14 @@ TEST_F(BillCheckTest, AsksForADigestWhereAKeyIsNamed) {
   const std::string id = closed_invoices(unsigned_log, "team-1", {})->back().id();
   EXPECT_TRUE(check_bill(unsigned_log, {.id = id})->is_right());
   EXPECT_THAT(check_bill(unsigned_log, {.id = id, .public_key = key_.public_key})->findings,
-              Contains(HasSubstr("names no digest")));
+              Contains(HasSubstr("refers to no digest")));
 }
 
 TEST_F(BillCheckTest, FindsFiguresThatNothingCanComeTo) {
   const BillCheck checked = check_changed([](model::Invoice& copy) {
     for (int i = 0; i < 2; ++i) copy.mutable_lines(i)->set_amount_minor(INT64_MAX);
   });
-  EXPECT_THAT(checked.findings, Contains(HasSubstr("more than can be billed")));
+  EXPECT_THAT(checked.findings, Contains(HasSubstr("too large to bill")));
 }
 
 TEST_F(BillCheckTest, KnowsNoOtherInvoices) {
@@ -197,7 +197,7 @@ TEST_F(BillCheckTest, ShowsTheFiguresOfALineThatWasChanged) {
   ASSERT_THAT(checked.lines, SizeIs(1));
   EXPECT_EQ(checked.lines[0].billed->amount_minor(), checked.lines[0].derived->amount_minor() + 1);
   EXPECT_EQ(checked.billed_minor, checked.derived_minor + 1);
-  EXPECT_THAT(checked.findings, Contains(HasSubstr("not the invoice of the log")));
+  EXPECT_THAT(checked.findings, Contains(HasSubstr("differs from the invoice in the log")));
 }
 
 TEST_F(BillCheckTest, FindsEveryFigureThatSomebodyChangesInACopy) {

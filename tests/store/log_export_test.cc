@@ -83,7 +83,7 @@ TEST_F(LogExportTest, IsPutTogetherOfPartsThatFollow) {
   expect_same("new", kEvents);
   const auto gap = import_to("gap", {a, c});
   ASSERT_FALSE(gap);
-  EXPECT_THAT(gap.error().detail, HasSubstr(c.string() + ": begins with event 5001, and event 2 is next"));
+  EXPECT_THAT(gap.error().detail, HasSubstr(c.string() + ": begins with event 5001, but event 2 is next"));
   EXPECT_THAT(import_to("late", {b}).error().detail, HasSubstr("event 1 is next"));
   EXPECT_FALSE(fs::exists(home_.path() / "gap")) << "what failed leaves nothing in its place";
 }
@@ -96,7 +96,7 @@ TEST_F(LogExportTest, OfAnotherLogDoesNotFollow) {
   log_ = *open_rocksdb_log({.directory = home_.path() / "log"});
   for (int i = 0; i < 6; ++i) ASSERT_TRUE(log_->append(samples_.batch(1'000)));
   EXPECT_THAT(import_to("new", {a, file("b", exported(5'001, 6'000))}).error().detail,
-              HasSubstr("follows another log"));
+              HasSubstr("continues a different log"));
 }
 
 TEST_F(LogExportTest, ThatWasCutOffAnywhereIsRefused) {
@@ -139,7 +139,7 @@ TEST_F(LogExportTest, AFrameThatGoesOnAndOnIsRefused) {
   for (int i = 0; i < 120; ++i) endless += block;
   const auto imported = import_to("new", {file("endless", endless)});
   ASSERT_FALSE(imported);
-  EXPECT_THAT(imported.error().detail, HasSubstr("a frame is longer than any that is written"));
+  EXPECT_THAT(imported.error().detail, HasSubstr("a frame exceeds the maximum length"));
 }
 
 TEST_F(LogExportTest, SaysWhatThereIsNot) {

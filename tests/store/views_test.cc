@@ -231,7 +231,7 @@ TEST_F(Views, AnOperationFulfilledAtOnceIsFoundEverywhereByItsOneEvent) {
   const auto trace = TraceView(log_).trace("op-21");
   ASSERT_TRUE(trace);
   ASSERT_EQ(trace->nodes.size(), 1U);
-  EXPECT_EQ(trace->nodes[0].sentence, "Operation op-21 (label) was asked for and fulfilled at once.");
+  EXPECT_EQ(trace->nodes[0].sentence, "Operation op-21 (label) was requested and fulfilled at once.");
   const auto audit = AuditView(log_).list({.user = "token-9", .cluster = "search"});
   ASSERT_TRUE(audit);
   ASSERT_EQ(audit->entries.size(), 1U);
@@ -297,7 +297,7 @@ TEST_F(Views, TraceHangsEachEventBelowItsCause) {
   EXPECT_EQ(trace->nodes[2].duration_us, 7'000'000);
   EXPECT_EQ(trace->nodes[3].duration_us, 7'000'000);
   EXPECT_EQ(to_text(*trace),
-            "+0us  Operation op-1 was asked for.  (10.0s, started after 1.0s)  #1\n"
+            "+0us  Operation op-1 was requested.  (10.0s, started after 1.0s)  #1\n"
             "+1.0s    Operation op-1 started.  (9.0s)  #2\n"
             "+2.0s      Task  of node data-0 is to be launched.  (7.0s)  #3\n"
             "+9.0s        Node data-0 joined the cluster.  #5\n"

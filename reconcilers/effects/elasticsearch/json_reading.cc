@@ -10,7 +10,7 @@ namespace esaas::es {
 namespace json = boost::json;
 
 std::unexpected<Error> bad(std::string_view what) {
-  return fail(ErrorCode::kDataLoss, fmt::format("Elasticsearch's answer can not be used: {}.", what));
+  return fail(ErrorCode::kDataLoss, fmt::format("Elasticsearch's answer cannot be used: {}.", what));
 }
 
 Result<json::value> parse_object(std::string_view body) {
@@ -38,7 +38,7 @@ Result<std::uint32_t> number_in(const json::object& object, std::string_view key
   const json::value* value = object.if_contains({key.data(), key.size()});
   const std::int64_t* number = value == nullptr ? nullptr : value->if_int64();
   if (number == nullptr || *number < 0 || *number > std::numeric_limits<std::uint32_t>::max()) {
-    return bad(fmt::format("\"{}\" is no count", key));
+    return bad(fmt::format("\"{}\" is not a count", key));
   }
   return static_cast<std::uint32_t>(*number);
 }

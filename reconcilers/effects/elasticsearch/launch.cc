@@ -89,7 +89,7 @@ Result<std::vector<PluginSource>> plugin_sources(const LaunchInput& input, const
     if (source.name.empty() || !is_plain(source.name, "._-") || !is_plain(source.uri, "._-~:/?#@!&=+,%") ||
         !is_plain(source.sha256, "")) {
       return fail(ErrorCode::kInvalidArgument,
-                  "Plugin \"" + source.name + "\" has a name or address of odd characters.");
+                  "Plugin \"" + source.name + "\" has invalid characters in its name or address.");
     }
     if (source.uri.empty()) source.sha256.clear();
     if (source.uri.starts_with('/')) source.uri.insert(0, "file://");
@@ -242,7 +242,7 @@ Result<model::LaunchSpec> render_launch(const LaunchInput& input, const Catalogu
   }
   const LaunchDialect* dialect = dialect_of(input.version);
   if (dialect == nullptr) {
-    return fail(ErrorCode::kUnsupportedVersion, "How to start Elasticsearch " + input.version + " is not known here.");
+    return fail(ErrorCode::kUnsupportedVersion, "Starting Elasticsearch " + input.version + " is not supported.");
   }
   return dialect->render(input, *artifact);
 }

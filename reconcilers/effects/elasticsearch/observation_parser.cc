@@ -25,7 +25,7 @@ Result<model::HealthStatus> parse_status(std::string_view text) {
   if (text == "green") return model::HEALTH_STATUS_GREEN;
   if (text == "yellow") return model::HEALTH_STATUS_YELLOW;
   if (text == "red") return model::HEALTH_STATUS_RED;
-  return bad("\"status\" is none of green, yellow, red");
+  return bad("\"status\" is not green, yellow or red");
 }
 
 Result<ShardState> parse_shard_state(std::string_view text) {
@@ -48,7 +48,7 @@ Result<std::string> name_of_node(const NodeNames& names, std::string_view id) {
 
 Result<ShardCopy> parse_copy(const json::value& value, std::string_view index, const NodeNames& names) {
   const json::object* object = value.if_object();
-  if (object == nullptr) return bad("a copy of a shard is no object");
+  if (object == nullptr) return bad("a copy of a shard is not an object");
   ShardCopy copy;
   copy.index = index;
   ESAAS_TRY(copy.state, parse_shard_state(string_in(*object, "state")));
@@ -73,7 +73,7 @@ Result<void> parse_routing(const json::object& routing, const NodeNames& names, 
     const json::object* shards = table.is_object() ? object_in(table.get_object(), "shards") : nullptr;
     if (shards == nullptr) return bad("an index has no \"shards\"");
     for (const auto& [number, list] : *shards) {
-      if (!list.is_array()) return bad("the copies of a shard are no list");
+      if (!list.is_array()) return bad("the copies of a shard are not a list");
       for (const json::value& value : list.get_array()) {
         ESAAS_TRY(ShardCopy copy, parse_copy(value, {index.data(), index.size()}, names));
         copies.push_back(std::move(copy));
@@ -101,7 +101,7 @@ Result<std::uint32_t> count_in(const json::object& settings, std::string_view ke
   std::uint32_t count = 0;
   const auto end = std::from_chars(text.data(), text.data() + text.size(), count);
   if (!text.empty() && (end.ec != std::errc{} || end.ptr != text.data() + text.size())) {
-    return bad(fmt::format("an index's \"{}\" is no count", key));
+    return bad(fmt::format("an index's \"{}\" is not a count", key));
   }
   return count;
 }
@@ -177,7 +177,7 @@ Result<std::vector<IndexInfo>> parse_indices(const json::object& metadata, const
   const json::object* objects = object_in(metadata, "indices");
   if (objects == nullptr) return indices;  // left out when there are none
   for (const auto& [name, value] : *objects) {
-    if (!value.is_object()) return bad("an index is no object");
+    if (!value.is_object()) return bad("an index is not an object");
     ESAAS_TRY(IndexInfo index, parse_index({name.data(), name.size()}, value.get_object()));
     if (index.open && (routed == nullptr || !routed->contains(name))) return bad("an open index has no shards");
     indices.push_back(std::move(index));
@@ -217,7 +217,7 @@ Result<std::optional<Voting>> parse_voting(const json::object& metadata, const N
   if (committed == nullptr) return bad("\"last_committed_config\" is missing");
   Voting voting;
   for (const json::value& value : *committed) {
-    if (!value.is_string()) return bad("a voter's id is no string");
+    if (!value.is_string()) return bad("a voter's id is not a string");
     const std::string_view voter(value.get_string().data(), value.get_string().size());
     if (const auto found = names.find(voter); found != names.end()) {
       voting.configuration.emplace_back(found->second);
@@ -295,10 +295,10 @@ std::map<std::string, std::string, std::less<>> parse_starts(const json::object&
 Result<std::string> value_text(const json::value& value) {
   if (const json::string* text = value.if_string()) return std::string(text->data(), text->size());
   const json::array* list = value.if_array();
-  if (list == nullptr) return bad("a setting's value is neither text nor a list of it");
+  if (list == nullptr) return bad("a setting's value is not a string or a list of strings");
   std::string joined;
   for (const json::value& one : *list) {
-    if (!one.is_string()) return bad("a setting's value is neither text nor a list of it");
+    if (!one.is_string()) return bad("a setting's value is not a string or a list of strings");
     if (!joined.empty()) joined += ',';
     joined.append(one.get_string().data(), one.get_string().size());
   }
@@ -418,7 +418,7 @@ Result<void> parse_settings(std::string_view body, reconcile::Observation& obser
   const std::string_view text = setting(object, "discovery.zen.minimum_master_nodes");
   if (const auto end = std::from_chars(text.data(), text.data() + text.size(), quorum);
       !text.empty() && (end.ec != std::errc{} || end.ptr != text.data() + text.size())) {
-    return bad("minimum_master_nodes is no count");
+    return bad("minimum_master_nodes is not a count");
   }
   observation.excluded_nodes = std::move(excluded);
   observation.minimum_master_nodes = quorum;

@@ -186,7 +186,7 @@ Result<std::vector<SnapshotInfo>> parse_snapshots(std::string_view body, std::st
   std::vector<SnapshotInfo> snapshots;
   for (const json::value& value : *list) {
     const json::object* object = value.if_object();
-    if (object == nullptr) return bad("a snapshot is no object");
+    if (object == nullptr) return bad("a snapshot is not an object");
     SnapshotInfo& snapshot = snapshots.emplace_back();
     snapshot.repository = repository;
     snapshot.name = string_in(*object, "snapshot");

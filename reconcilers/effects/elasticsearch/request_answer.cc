@@ -113,7 +113,7 @@ std::string failed_copies(const json::object& answer) {
   const json::object* shards = child(answer, "_shards");
   const json::value* failed = shards == nullptr ? nullptr : shards->if_contains("failed");
   if (failed == nullptr || !failed->is_int64() || failed->get_int64() == 0) return {};
-  return fmt::format("{} copies of shards could not.", failed->get_int64());
+  return fmt::format("{} shard copies failed.", failed->get_int64());
 }
 
 }  // namespace
@@ -127,9 +127,9 @@ std::optional<Verdict> judge(const RequestAnswer& answer, const state::Elasticse
   if (request.path().starts_with("/_cluster/settings")) {
     const Echo echo = echo_of(request, *body);
     if (!echo.left_out.empty()) {
-      return Verdict{false, "Elasticsearch answered 200 and left out " + echo.left_out +
+      return Verdict{false, "Elasticsearch answered 200 and ignored " + echo.left_out +
                                 ": no such setting can be changed while the cluster runs, or the value is not valid." +
-                                (echo.some_taken ? " It took the others." : "")};
+                                (echo.some_taken ? " The other settings were applied." : "")};
     }
   }
   return Verdict{true, failed_copies(*body)};

@@ -58,7 +58,7 @@ class Conversation : public std::enable_shared_from_this<Conversation> {
     auto error = co_await stream_.connect({*address, static_cast<std::uint16_t>(question.port)});
     if (error) co_return failed("connect", error);
     error = co_await stream_.handshake(host);
-    if (error) co_return failed("shake hands", error);
+    if (error) co_return failed("TLS handshake", error);
     auto admitted = admit(question);
     if (!admitted) co_return std::unexpected(admitted.error());
     auto greeted = co_await ask("prompt");
@@ -77,7 +77,7 @@ class Conversation : public std::enable_shared_from_this<Conversation> {
       if (got.error) co_return failed("read", got.error);
       answer.append(piece.data(), got.bytes);
       if (answer.size() > kAnswerBytesMax) {
-        co_return fail(ErrorCode::kUnavailable, "The proxy's answer has no end.");
+        co_return fail(ErrorCode::kUnavailable, "The proxy's answer is too long.");
       }
     }
     answer.resize(answer.size() - kPrompt.size());
@@ -97,14 +97,14 @@ class Conversation : public std::enable_shared_from_this<Conversation> {
   [[nodiscard]] Result<void> admit(const Question& question) const {
     const std::string certificate = stream_.peer_certificate();
     if (certificate.empty() || !question.admit) {
-      return fail(ErrorCode::kUnavailable, "Nobody can say whether this is the proxy.");
+      return fail(ErrorCode::kUnavailable, "The proxy's identity cannot be verified.");
     }
     return question.admit(fingerprint_of(certificate));
   }
 
   [[nodiscard]] std::unexpected<Error> failed(std::string_view what, const error_code& error) const {
     if (is_late_) return fail(ErrorCode::kDeadlineExceeded, "The proxy did not answer in time.");
-    return fail(ErrorCode::kUnavailable, fmt::format("The proxy can not be reached ({}: {}).", what, error.message()));
+    return fail(ErrorCode::kUnavailable, fmt::format("The proxy cannot be reached ({}: {}).", what, error.message()));
   }
 
   http_client::ByteStream stream_;
@@ -160,7 +160,7 @@ asio::awaitable<Result<Answer>> tell(Conversation& proxy, const Orders& orders, 
       if (answer->size() > 1) last_answer = *answer;
     }
   }
-  co_return fail(ErrorCode::kUnavailable, "The proxy did not do as it was told: " + last_answer);
+  co_return fail(ErrorCode::kUnavailable, "The proxy did not apply the commands: " + last_answer);
 }
 
 asio::awaitable<Result<Answer>> converse(Conversation& proxy, Question question) {
@@ -187,7 +187,7 @@ void Client::follow(Question question, Duration timeout, std::function<void(Resu
   auto& waiting = waiting_[proxy];
   if (waiting.size() >= kWaitingMax) {
     asio::post(context_, [callback = std::move(callback)] {
-      callback(fail(ErrorCode::kResourceExhausted, "Other conversations with this proxy have not ended."));
+      callback(fail(ErrorCode::kResourceExhausted, "Earlier requests to this proxy are still in progress."));
     });
     return;
   }

@@ -78,7 +78,7 @@ Result<std::unique_ptr<ssl::context>> client_context(const Identity& identity) {
   context->set_verify_mode(ssl::verify_none, error);
   if (!error) context->use_certificate(boost::asio::buffer(identity.certificate), ssl::context::pem, error);
   if (!error) context->use_private_key(boost::asio::buffer(identity.key), ssl::context::pem, error);
-  if (error) return fail(ErrorCode::kDataLoss, "The controller's certificate can not be used: " + error.message());
+  if (error) return fail(ErrorCode::kDataLoss, "The controller's certificate cannot be used: " + error.message());
   return context;
 }
 

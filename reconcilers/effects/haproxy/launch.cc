@@ -137,11 +137,11 @@ std::string render_configuration(const LaunchInput& input) {
 
 Result<model::LaunchSpec> render_launch(const LaunchInput& input, const Program& program) {
   if (program.controller_certificate.empty()) {
-    return fail(ErrorCode::kUnavailable, "The controller has no certificate, so nobody could tell a proxy anything.");
+    return fail(ErrorCode::kUnavailable, "The controller has no certificate, so it cannot control proxies.");
   }
   if (!is_host(model::address_of(input.place))) {
     return fail(ErrorCode::kInvalidArgument,
-                "\"" + model::address_of(input.place) + "\" is no name or address of a host.");
+                "\"" + model::address_of(input.place) + "\" is not a valid host name or address.");
   }
   model::LaunchSpec spec;
   std::string& command = *spec.mutable_command();

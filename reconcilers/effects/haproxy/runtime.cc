@@ -247,7 +247,7 @@ Result<std::vector<std::string>> commands_for(const Standing& standing, const Or
     const Server& server = orders.servers[i];
     if (!seats.is_seated(i)) {
       if (!seats.find(i, server.backend)) {
-        return fail(ErrorCode::kResourceExhausted, "The proxy has no place for " + server.node + ".");
+        return fail(ErrorCode::kResourceExhausted, "The proxy has no free server slot for " + server.node + ".");
       }
       const Slot& slot = seats.slot_of(i);
       arrivals.push_back(

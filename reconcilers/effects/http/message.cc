@@ -34,9 +34,9 @@ std::string_view Head::header(std::string_view name) const {
 
 std::expected<std::string, std::string> to_bytes(const Request& request, const Peer& to) {
   if (!is_word(request.method) || !is_word(request.target)) {
-    return std::unexpected("\"" + request.method + " " + request.target + "\" is no request");
+    return std::unexpected("\"" + request.method + " " + request.target + "\" is not a valid request");
   }
-  if (!is_word(to.host)) return std::unexpected("\"" + to.host + "\" is no host");
+  if (!is_word(to.host)) return std::unexpected("\"" + to.host + "\" is not a valid host");
   std::string bytes =
       request.method + " " + request.target + " HTTP/1.1\r\nHost: " + to.to_string() + "\r\nUser-Agent: esaas\r\n";
   for (const auto& [name, value] : request.headers) {

@@ -22,7 +22,7 @@ asio::awaitable<Result<void>> ask(asio::io_context& context, http_client::Peer p
   http_client::Connection connection(context);
   connection.set_deadline(std::chrono::steady_clock::now() + timeout);
   const auto opened = co_await connection.open(std::move(peer));
-  if (!opened) co_return fail(opened.error().code(), "Kibana can not be reached: " + opened.error().why);
+  if (!opened) co_return fail(opened.error().code(), "Kibana cannot be reached: " + opened.error().why);
   // By a name of its own: GCC 12 destroys a braced temporary within co_await twice.
   http_client::Request request{"GET", "/api/status", {}, {}};
   const auto answer = co_await connection.exchange(std::move(request), kBodyBytesMax);

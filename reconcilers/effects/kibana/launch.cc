@@ -57,10 +57,9 @@ const Artifact* choose(const Catalogue& catalogue, const std::string& version, c
 Result<model::LaunchSpec> render_launch(const LaunchInput& input, const Catalogue& catalogue) {
   const Artifact* artifact = choose(catalogue, input.version, input.cluster_version);
   if (artifact == nullptr) {
-    return fail(ErrorCode::kNotFound,
-                input.version.empty()
-                    ? "The configuration names no Kibana for Elasticsearch " + input.cluster_version + "."
-                    : "The configuration names no Kibana " + input.version + ".");
+    return fail(ErrorCode::kNotFound, input.version.empty() ? "The configuration has no Kibana for Elasticsearch " +
+                                                                  input.cluster_version + "."
+                                                            : "The configuration has no Kibana " + input.version + ".");
   }
   if (!model::kibana_works_with(artifact->version, input.cluster_version)) {
     return fail(ErrorCode::kConflict,

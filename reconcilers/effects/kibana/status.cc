@@ -23,7 +23,7 @@ Result<void> parse_status(std::string_view body) {
   boost::system::error_code error;
   const json::value status = json::parse({body.data(), body.size()}, error);
   const json::string* state = error ? nullptr : find_text(status, "/status/overall/state");
-  if (state == nullptr) return fail(ErrorCode::kUnavailable, "What answers is not Kibana.");
+  if (state == nullptr) return fail(ErrorCode::kUnavailable, "The response is not from Kibana.");
   if (*state == "green") return {};
   const json::string* nickname = find_text(status, "/status/overall/nickname");
   return fail(ErrorCode::kUnavailable,

@@ -301,7 +301,7 @@ class Client::Impl : public std::enable_shared_from_this<Client::Impl>, public Z
       return false;
     }
     if (is_not_answered(status)) {
-      handler_->master_note(fmt::format("{} can not be told: {}",
+      handler_->master_note(fmt::format("cannot determine {}: {}",
                                         what.subscribe.has_framework_id()
                                             ? "whether the framework to take over is ours"
                                             : "whether an earlier framework has live tasks",

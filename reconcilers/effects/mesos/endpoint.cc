@@ -51,7 +51,7 @@ Result<Endpoint> parse_endpoint(std::string_view text) {
   if (host.empty()) return wrong(text, "no host");
   if (bracketed && host.find(':') == std::string_view::npos) return wrong(text, "no IPv6 address in the brackets");
   if (!std::ranges::all_of(host, bracketed ? is_address_byte : is_host_byte)) {
-    return wrong(text, "the host has a character that does not belong in one");
+    return wrong(text, "the host contains an invalid character");
   }
   if (!rest.starts_with(':')) return wrong(text, "no port (host:port)");
   rest.remove_prefix(1);

@@ -41,10 +41,10 @@ std::optional<std::string> live_framework_like(const wire::FrameworkInfo& ours, 
 
 std::string why_not_beside(const std::string& framework_id, const wire::FrameworkInfo& ours) {
   return fmt::format(
-      "framework {} of the same name \"{}\" and principal \"{}\" has live tasks, and this data directory knows no "
-      "framework: nothing is begun beside them. Either take it over, by framework_id = \"{}\" in [mesos]: "
-      "reservations that the log does not know are then kept, and not given back; or end it and its tasks, by TEARDOWN "
-      "at the operator API of the master. This is looked at again",
+      "framework {} of the same name \"{}\" and principal \"{}\" has live tasks, but this data directory has no "
+      "framework, so nothing is started. Either take it over with framework_id = \"{}\" in [mesos] (reservations that "
+      "are not in the log are then kept), or end it and its tasks with TEARDOWN on the master's operator API. This "
+      "check is repeated",
       framework_id, ours.name(), ours.principal(), framework_id);
 }
 
@@ -56,13 +56,13 @@ std::optional<std::string> why_not_taken_over(const wire::FrameworkInfo& ours, c
     why = fmt::format("that framework has the name \"{}\" and principal \"{}\", and ours are \"{}\" and \"{}\"",
                       info->name(), info->principal(), ours.name(), ours.principal());
   } else if (find(frameworks.completed_frameworks(), id) != nullptr) {
-    why = "that framework was torn down, or its time to come back is over";
+    why = "that framework was torn down, or its failover timeout has expired";
   } else {
-    why = "that framework is not known to it, or not shown to us";
+    why = "that framework is unknown to the master, or not visible to our principal";
   }
   return fmt::format(
       "framework_id = \"{}\" in [mesos] is not taken over: {}. The master {}. Nothing is written to the log: correct "
-      "framework_id, or leave it out to begin a new framework. This is looked at again",
+      "framework_id, or leave it out to register a new framework. This check is repeated",
       id, why, listed_under_our_name(ours, frameworks));
 }
 

@@ -23,7 +23,7 @@ std::string_view trimmed(std::string_view text) {
 /// ZooKeeper's rules for a path, and no control characters, which it would take in part.
 Result<void> check_path(std::string_view path) {
   if (path.empty() || path == "/") {
-    return wrong("the ZooKeeper address has no path: it names the group of the masters, as in zk://HOST:PORT/mesos");
+    return wrong("the ZooKeeper address has no path: add the znode of the masters, as in zk://HOST:PORT/mesos");
   }
   if (path.ends_with('/')) return wrong(fmt::format("the ZooKeeper path \"{}\" ends in /", path));
   std::string_view rest = path.substr(1);
@@ -38,7 +38,7 @@ Result<void> check_path(std::string_view path) {
   }
   const auto odd = [](char byte) { return static_cast<unsigned char>(byte) < 0x21 || byte == 0x7f || byte == '?'; };
   if (std::ranges::any_of(path, odd)) {
-    return wrong("the ZooKeeper path has a character that does not belong in one");
+    return wrong("the ZooKeeper path contains an invalid character");
   }
   return {};
 }
@@ -61,7 +61,7 @@ Result<MasterAddress> parse_list(std::string_view text) {
     }
     if (const auto own = scheme_of(entry)) {
       if (*own != kPlainScheme && *own != kTlsScheme) {
-        return wrong(fmt::format("master address \"{}\": the scheme is none of http://, https:// and zk://", entry));
+        return wrong(fmt::format("master address \"{}\": the scheme must be http://, https:// or zk://", entry));
       }
       if ((scheme && *scheme != *own) || (!first && !scheme)) {
         return wrong(fmt::format("master address \"{}\": the masters have different schemes", entry));
@@ -90,7 +90,7 @@ std::string ZookeeperGroup::to_string() const {
 }
 
 Result<ZookeeperGroup> parse_zookeeper_group(std::string_view text) {
-  if (!text.starts_with(kZookeeperScheme)) return wrong("a ZooKeeper address begins with zk://");
+  if (!text.starts_with(kZookeeperScheme)) return wrong("a ZooKeeper address must begin with zk://");
   text.remove_prefix(kZookeeperScheme.size());
   ZookeeperGroup group;
   const auto slash = text.find('/');
@@ -98,7 +98,9 @@ Result<ZookeeperGroup> parse_zookeeper_group(std::string_view text) {
   group.path = slash == std::string_view::npos ? "" : text.substr(slash);
   if (group.path.find('@') != std::string::npos) {
     // Perhaps half a password: nothing of it is repeated.
-    return wrong("the ZooKeeper address has an @ after its first /: a path has none, and no user or password has a /");
+    return wrong(
+        "the ZooKeeper address has an @ after its first /: the path must not contain @, and user and password must not "
+        "contain /");
   }
   if (const auto at = servers_text.rfind('@'); at != std::string_view::npos) {
     const std::string_view login = servers_text.substr(0, at);

@@ -65,7 +65,7 @@ Result<Response> read_answer(const Call& call, int status, std::string_view body
   }
   Response response;
   if (!response.ParseFromArray(body.data(), static_cast<int>(body.size()))) {
-    return fail(ErrorCode::kDataLoss, fmt::format("the answer to {} is no Response of the operator API", name));
+    return fail(ErrorCode::kDataLoss, fmt::format("the answer to {} is not a Response of the operator API", name));
   }
   return response;
 }

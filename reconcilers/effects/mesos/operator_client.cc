@@ -30,7 +30,8 @@ class OperatorClient::Impl : public std::enable_shared_from_this<OperatorClient:
 
   void ask(Call call, Done<Response> done) {
     if (queue_.size() >= limits_.queued_max) {
-      Error full{ErrorCode::kResourceExhausted, fmt::format("{} questions to the master wait already", queue_.size())};
+      Error full{ErrorCode::kResourceExhausted,
+                 fmt::format("{} requests to the master are already pending", queue_.size())};
       asio::post(io_, [self = shared_from_this(), done = std::move(done), full = std::move(full)] {
         if (!self->ended_) done(std::unexpected(full));
       });

@@ -10,7 +10,7 @@ namespace {
 constexpr Duration kFirstPause = std::chrono::seconds{5};
 constexpr std::uint32_t kDoublingsMax = 6;  // 320 s
 constexpr std::size_t kAttemptsAtOnce = 10;
-constexpr const char* kNotAskedYet = "the master was not asked for this role by itself yet";
+constexpr const char* kNotAskedYet = "this role has not been requested from the master separately yet";
 
 }  // namespace
 

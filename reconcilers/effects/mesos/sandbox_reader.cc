@@ -43,7 +43,7 @@ class SandboxReader::Impl : public std::enable_shared_from_this<SandboxReader::I
 
   void read(SandboxTask task, Done done) {
     if (queue_.size() >= limits_.queued_max) {
-      Error full{ErrorCode::kResourceExhausted, fmt::format("{} logs wait to be read already", queue_.size())};
+      Error full{ErrorCode::kResourceExhausted, fmt::format("{} log reads are already pending", queue_.size())};
       asio::post(io_, [self = shared_from_this(), done = std::move(done), full = std::move(full)] {
         if (!self->ended_) done(std::unexpected(full));
       });
@@ -98,7 +98,7 @@ class SandboxReader::Impl : public std::enable_shared_from_this<SandboxReader::I
     const std::string& wanted = queue_.front().task.agent_id;
     const auto found = addresses_.find(wanted);
     if (found != addresses_.end()) return ask(found->second);
-    finish_front(fail(ErrorCode::kNotFound, fmt::format("the master does not tell where agent {} listens", wanted)));
+    finish_front(fail(ErrorCode::kNotFound, fmt::format("the master does not report the address of agent {}", wanted)));
   }
 
   void ask(const Address& address) {

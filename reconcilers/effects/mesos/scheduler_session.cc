@@ -102,7 +102,7 @@ SessionActions SchedulerSession::on_leader(const std::optional<Endpoint>& leader
     }
     open(*leader, now, actions);
   } else {
-    actions.push_back(LostSubscription{"no master leads", MasterProblem::kNoLeader});
+    actions.push_back(LostSubscription{"there is no leading master", MasterProblem::kNoLeader});
     state_ = State::kWaiting;
     wake_.reset();
   }
@@ -174,8 +174,8 @@ void SchedulerSession::redirect(const ResponseHead& head, Time now, SessionActio
 }
 
 std::string SchedulerSession::credentials_text() const {
-  if (config_.principal.empty()) return "wants credentials (status 401), and none are configured";
-  return fmt::format("refuses the credentials of principal \"{}\" (status 401): unknown to it, or another secret",
+  if (config_.principal.empty()) return "requires credentials (status 401), and none are configured";
+  return fmt::format("refuses the credentials of principal \"{}\" (status 401): unknown principal or wrong secret",
                      config_.principal);
 }
 

@@ -123,7 +123,7 @@ class ZookeeperDetector::Impl {
     watch_silence();
     if (session_->handle == nullptr) {
       const std::string why = errno != 0 ? std::generic_category().message(errno) : "unknown reason";
-      note(fmt::format("{}: no handle could be opened ({}): is each server's name known?", where(), why));
+      note(fmt::format("{}: cannot open a handle ({}): check that all server names resolve", where(), why));
       session_.reset();
       tell_answering(false);
       return try_again(&Impl::open);
@@ -132,7 +132,8 @@ class ZookeeperDetector::Impl {
     const std::string login = config_.group.user + ":" + config_.group.password;
     const int rc =
         zoo_add_auth(session_->handle, "digest", login.data(), static_cast<int>(login.size()), nullptr, nullptr);
-    if (rc != ZOK) note(fmt::format("{}: user \"{}\" could not be named: {}", where(), config_.group.user, zerror(rc)));
+    if (rc != ZOK)
+      note(fmt::format("{}: cannot set the credentials of user \"{}\": {}", where(), config_.group.user, zerror(rc)));
   }
 
   void close() {
@@ -171,9 +172,9 @@ class ZookeeperDetector::Impl {
     silence_.async_wait([this](const boost::system::error_code& ec) {
       if (ec || connected_) return;
       tell_answering(false);
-      note(fmt::format("{} does not answer; {}", where(),
-                       known_ && *known_ ? "the leading master that it named last is kept"
-                                         : "no leading master is known until it does"));
+      note(fmt::format(
+          "{} does not answer; {}", where(),
+          known_ && *known_ ? "the last known leading master is kept" : "no leading master is known until it does"));
       silence_.expires_after(config_.session_timeout * (kReplaceAfterTimeouts - 1));
       silence_.async_wait([this](const boost::system::error_code& later) {
         if (!later && !connected_) open();
@@ -214,7 +215,7 @@ class ZookeeperDetector::Impl {
     MasterZnodes znodes = order_masters(children);
     notes_now_.clear();
     for (const auto& name : znodes.odd) {
-      round_note(fmt::format("{}: znode {} is skipped: its name ends in no sequence number", where(), name));
+      round_note(fmt::format("{}: znode {} is skipped: its name does not end in a sequence number", where(), name));
     }
     candidates_ = std::move(znodes.in_order);
     read_candidate(0);
@@ -245,7 +246,7 @@ class ZookeeperDetector::Impl {
     // A lost connection or session is told by a session event, which leads on.
     if (rc == ZNOAUTH) {
       note(fmt::format("{} may not be read by {}", where(),
-                       config_.group.user.empty() ? "everybody: name a user, as in zk://USER@HOST:PORT/PATH"
+                       config_.group.user.empty() ? "anonymous clients: specify a user, as in zk://USER@HOST:PORT/PATH"
                                                   : fmt::format("user \"{}\" with this password", config_.group.user)));
     } else if (rc != ZCONNECTIONLOSS && rc != ZOPERATIONTIMEOUT && rc != ZSESSIONEXPIRED && rc != ZCLOSING &&
                rc != ZINVALIDSTATE) {

@@ -163,7 +163,7 @@ class Kafka final : public Destination {
   std::string why_not(const Reports& reports) const {
     std::string why = why_as_told(reports);
     if (password_.empty() || !why.contains(password_)) return why;
-    return "what is said of it holds the password, and is not told";
+    return "the error message contains the password and is not shown";
   }
 
   std::string why_as_told(const Reports& reports) const {

@@ -106,11 +106,11 @@ class Webhook final : public Destination {
     http_client::Request request{.method = "OPTIONS", .target = url_.target, .headers = {}, .body = {}};
     request.headers = {{"WebHook-Request-Origin", kOrigin}};
     const auto head = co_await connection_->ask(std::move(request), std::nullopt);
-    if (!head) co_return fail(head.error().code(), "it does not answer: " + head.error().why);
+    if (!head) co_return fail(head.error().code(), "the webhook does not answer: " + head.error().why);
     const std::string allowed(head->header("WebHook-Allowed-Origin"));
     if (!allowed.empty() && allowed != "*" && allowed != kOrigin) {
       co_return fail(ErrorCode::kPermissionDenied,
-                     "it takes events from " + allowed + " alone, and this is " + kOrigin);
+                     "the webhook accepts events from " + allowed + " only, but this origin is " + kOrigin);
     }
     is_allowed_ = true;
     co_await drain();
@@ -119,13 +119,13 @@ class Webhook final : public Destination {
 
   /// Why the answer does not take them.
   std::string refusal_of(const http_client::Head& head) {
-    std::string why = "it answers " + std::to_string(head.status);
+    std::string why = "the webhook answered " + std::to_string(head.status);
     if (head.status == 429 || head.status == 503) {
       asked_to_wait_ = retry_after(head.header("Retry-After"), head.header("Date"));
     }
     if (head.status == 410) {
       asked_to_wait_ = kForGood;
-      why += ": it takes no more events. Configure the sink anew, or remove it";
+      why += ": it accepts no more events. Reconfigure or remove the sink";
     }
     is_too_large_ = head.status == 413;
     const std::string location(head.header("Location"));
@@ -140,7 +140,7 @@ class Webhook final : public Destination {
     if (connection_->reusable()) co_return Result<void>{};
     http_client::Peer peer{url_.host, url_.port};
     const auto opened = co_await connection_->open(std::move(peer));
-    if (!opened) co_return fail(opened.error().code(), "it can not be reached: " + opened.error().why);
+    if (!opened) co_return fail(opened.error().code(), "the webhook cannot be reached: " + opened.error().why);
     co_return Result<void>{};
   }
 
@@ -162,7 +162,7 @@ class Webhook final : public Destination {
       if (auto opened = co_await open(); !opened) co_return opened;
     }
     const auto head = co_await connection_->ask(std::move(request), std::nullopt);
-    if (!head) co_return fail(head.error().code(), "it does not answer: " + head.error().why);
+    if (!head) co_return fail(head.error().code(), "the webhook does not answer: " + head.error().why);
     if (head->status < 200 || head->status > 299) co_return fail(ErrorCode::kUnavailable, refusal_of(*head));
     co_await drain();  // the events are taken however this goes
     co_return Result<void>{};
@@ -186,7 +186,7 @@ Result<WebhookFormat> webhook_format(std::string_view name) {
   if (name.empty()) return WebhookFormat::kEnvelope;
   if (name == "cloudevents") return WebhookFormat::kCloudEvent;
   if (name == "cloudevents-batch") return WebhookFormat::kCloudEventsBatch;
-  return fail(ErrorCode::kInvalidArgument, "this program knows no format " + std::string(name));
+  return fail(ErrorCode::kInvalidArgument, "unsupported format " + std::string(name));
 }
 
 std::string webhook_body(const Delivery& delivery, WebhookFormat format) {

@@ -67,7 +67,7 @@ asio::awaitable<bool> HttpSession::serve_one() {
   if (error == http::error::body_limit || error == http::error::header_limit) {
     HttpResponse refusal = text_response(
         HttpRequest(http::verb::post, "/", 11), error == http::error::body_limit ? 413 : 431,
-        "The request is too large: at most " + std::to_string(options_.body_bytes_max) + " bytes are taken");
+        "The request is too large: at most " + std::to_string(options_.body_bytes_max) + " bytes are allowed");
     refusal.keep_alive(false);
     co_await write(std::move(refusal));
     co_return false;

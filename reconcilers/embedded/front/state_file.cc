@@ -25,7 +25,7 @@ Result<StateFile> StateFile::open(const std::filesystem::path& folder) {
   if (lock < 0) return fail(ErrorCode::kInternal, "cannot open " + path.string() + ": " + std::strerror(errno));
   StateFile file(folder, lock);
   if (::flock(lock, LOCK_EX | LOCK_NB) != 0) {
-    return fail(ErrorCode::kConflict, "another embedded Mesos works in " + folder.string());
+    return fail(ErrorCode::kConflict, "another embedded Mesos is using " + folder.string());
   }
   return file;
 }
@@ -54,7 +54,7 @@ Result<std::optional<State>> StateFile::load() const {
   if (!all.starts_with(kHeading)) {
     return fail(ErrorCode::kUnsupportedVersion, path.string() + " was written by another version of this program");
   }
-  if (all.size() < kHeading.size() + kHashBytes) return fail(ErrorCode::kDataLoss, path.string() + " is cut short");
+  if (all.size() < kHeading.size() + kHashBytes) return fail(ErrorCode::kDataLoss, path.string() + " is truncated");
   const std::string_view hash = all.substr(kHeading.size(), kHashBytes);
   const std::string_view body = all.substr(kHeading.size() + kHashBytes);
   State state;

@@ -21,7 +21,8 @@ Result<Resources> capacity(const AgentSpec& spec) {
   if (spec.name.empty()) return fail(ErrorCode::kInvalidArgument, "an agent needs a name", "name");
   if (spec.hostname.empty()) return fail(ErrorCode::kInvalidArgument, "an agent needs a hostname", "hostname");
   if (spec.zone.empty() != spec.region.empty()) {
-    return fail(ErrorCode::kInvalidArgument, "agent " + spec.name + ": a zone and a region belong together", "zone");
+    return fail(ErrorCode::kInvalidArgument, "agent " + spec.name + ": a zone and a region must be given together",
+                "zone");
   }
   if (spec.cpus_milli < 0 || spec.mem_mib < 0 || spec.disk_mib < 0 || spec.port_end < spec.port_begin ||
       spec.revocable_cpus_milli < 0 || spec.revocable_mem_mib < 0) {
@@ -57,7 +58,7 @@ Result<Resources> resize(const Agent& agent, const Resources& capacity) {
   const Resources taken = without_reservations(reserved);
   if (!capacity.contains(taken)) {
     return fail(ErrorCode::kConflict, "agent " + agent.record.name() + " cannot become " + capacity.to_text() +
-                                          ": reserved on it is " + taken.to_text());
+                                          ": its reservations are " + taken.to_text());
   }
   Resources total = capacity;
   total.subtract(taken);

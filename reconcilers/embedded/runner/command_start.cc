@@ -74,7 +74,7 @@ Result<void> redirect(int target, const std::filesystem::path& path, int flags, 
   const int fd = ::open(path.c_str(), flags | O_CLOEXEC, 0644);
   if (fd < 0) return failed("cannot open " + path.string());
   if (owner != nullptr && owner->change && ::fchown(fd, owner->uid, owner->gid) != 0) {
-    return failed("cannot hand over " + path.string());
+    return failed("cannot change the owner of " + path.string());
   }
   if (::dup2(fd, target) < 0) return failed("cannot redirect to " + path.string());
   ::close(fd);
@@ -83,8 +83,8 @@ Result<void> redirect(int target, const std::filesystem::path& path, int flags, 
 
 Result<void> become(const TaskUser& user) {
   if (!user.change) return {};
-  if (::initgroups(user.name.c_str(), user.gid) != 0) return failed("cannot take the groups of " + user.name);
-  if (::setgid(user.gid) != 0 || ::setuid(user.uid) != 0) return failed("cannot become " + user.name);
+  if (::initgroups(user.name.c_str(), user.gid) != 0) return failed("cannot set the groups of " + user.name);
+  if (::setgid(user.gid) != 0 || ::setuid(user.uid) != 0) return failed("cannot switch to user " + user.name);
   return {};
 }
 
@@ -100,7 +100,7 @@ Result<void> set_stage(const TaskSpec& spec, const TaskUser& user, const std::fi
   ESAAS_CHECK(become(user));
   if (::chdir(sandbox.c_str()) != 0) {
     return failed("the user '" + user.name + "' cannot enter the sandbox " + sandbox.string() +
-                  " (is a folder above it closed?)");
+                  " (check the permissions of its parent directories)");
   }
   return {};
 }
@@ -132,7 +132,7 @@ Error execute(const TaskSpec& spec, const TaskUser& user, const std::filesystem:
 Result<pid_t> start_command(const TaskSpec& spec, const TaskUser& user, const std::filesystem::path& sandbox) {
   // Closed by a successful exec: what comes out of it is the error.
   std::array<int, 2> errors{};
-  if (::pipe2(errors.data(), O_CLOEXEC) != 0) return failed("cannot make a pipe");
+  if (::pipe2(errors.data(), O_CLOEXEC) != 0) return failed("cannot create a pipe");
   const pid_t pid = ::fork();
   if (pid < 0) return failed("cannot fork");
   if (pid == 0) {

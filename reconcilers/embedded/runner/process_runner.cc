@@ -87,7 +87,7 @@ std::string ProcessRunner::Impl::user_of(const LaunchCommand& command) const {
 Result<void> ProcessRunner::Impl::write_spec(const LaunchCommand& command, const fs::path& folder) const {
   std::error_code error;
   fs::create_directories(folder, error);
-  if (error) return fail(ErrorCode::kInternal, "cannot make " + folder.string() + ": " + error.message());
+  if (error) return fail(ErrorCode::kInternal, "cannot create " + folder.string() + ": " + error.message());
   TaskSpec spec;
   spec.set_framework_id(command.task.framework_id);
   spec.set_agent_name(command.agent_name);
@@ -175,7 +175,7 @@ void ProcessRunner::Impl::look(const TaskKey& key) {
     return;
   }
   if (!status) {
-    if (!task.watch) finish(key, launch_failure("its supervisor ended at once; see " + task.folder.string()));
+    if (!task.watch) finish(key, launch_failure("its supervisor exited at startup; see " + task.folder.string()));
     return;
   }
   if (is_running(status->supervisor())) {

@@ -22,7 +22,7 @@ std::unexpected<Error> refuse(std::string text) { return fail(ErrorCode::kInvali
 Result<void> make_folder(const fs::path& path) {
   std::error_code error;
   fs::create_directories(path, error);
-  if (error) return refuse("cannot make the folder " + path.string() + ": " + error.message());
+  if (error) return refuse("cannot create the folder " + path.string() + ": " + error.message());
   return {};
 }
 
@@ -76,7 +76,7 @@ Result<TaskUser> find_user(const std::string& name) {
   if (::getpwnam_r(name.c_str(), &entry, buffer.data(), buffer.size(), &found) != 0 || found == nullptr) {
     return refuse("the user '" + name + "' does not exist on this machine");
   }
-  if (entry.pw_uid == 0) return refuse("tasks do not run as root: give the task another user than '" + name + "'");
+  if (entry.pw_uid == 0) return refuse("tasks do not run as root: give the task a user other than '" + name + "'");
   user.change = true;
   user.uid = entry.pw_uid;
   user.gid = entry.pw_gid;

@@ -189,7 +189,7 @@ Result<void> Supervisor::fetch_all() {
   if (info.si_code == CLD_EXITED && info.si_status == 0) return {};
   if (status_.killed()) return fail(ErrorCode::kConflict, "killed while its files were fetched");
   ESAAS_TRY(const auto text, read_file(error_file));
-  return fail(ErrorCode::kInternal, text ? *text : "fetching ended without a word");
+  return fail(ErrorCode::kInternal, text ? *text : "the fetcher exited without a message");
 }
 
 int Supervisor::run() {
@@ -198,7 +198,7 @@ int Supervisor::run() {
   if (const auto loaded = load(); !loaded) return end_with(loaded.error().detail);
   if (status_.phase() != SupervisorStatus::UNKNOWN) return 0;  // it was started before: never twice
   const auto self = identify(::getpid());
-  if (!self) return end_with("/proc is not there");
+  if (!self) return end_with("/proc is not available");
   *status_.mutable_supervisor() = *self;
   status_.set_phase(SupervisorStatus::PREPARING);
   if (!write_status()) return 1;

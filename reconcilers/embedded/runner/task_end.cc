@@ -44,7 +44,7 @@ TaskReport report_of_vanished(const SupervisorStatus& status, bool kill_asked) {
   const auto now = identify(::getpid());
   const bool rebooted = now && now->boot_id() != status.supervisor().boot_id();
   const std::string text = rebooted ? "The machine was restarted while the task ran"
-                                    : "Executor terminated: the task and its supervisor are gone without a word";
+                                    : "Executor terminated: the task and its supervisor exited without a status";
   return {kill_asked ? wire::TASK_KILLED : wire::TASK_FAILED, text, Reason::REASON_EXECUTOR_TERMINATED, 0};
 }
 

@@ -161,7 +161,7 @@ Result<void> ClusterPolls::check(const command::Command& command, Time now) {
   const auto age = std::chrono::floor<std::chrono::seconds>(now - seen->second.observed_at);
   ask_at_once(asked->cluster, now);
   if (age.count() > 0)
-    refusal->why += fmt::format(" (As it was {} s ago; Elasticsearch is being asked again.)", age.count());
+    refusal->why += fmt::format(" (As of {} s ago; Elasticsearch is being asked again.)", age.count());
   return fail(ErrorCode::kConflict, std::move(refusal->why), "count", "room_for_shards");
 }
 

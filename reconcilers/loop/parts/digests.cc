@@ -13,13 +13,13 @@ void Digests::ask(const command::Caller& caller, DigestWork::Answer answer) {
   actor.set_url(caller.url);
   if (!conditions_.writable) {
     answer(fail(ErrorCode::kUnavailable,
-                "the log is below its reserve of free space: nothing is signed until there is room", "",
+                "the log is below its reserve of free space: nothing is signed until space is freed", "",
                 "free_space_reserve"));
     return;
   }
   const DigestWork::Answer refuse = answer;
   if (work_.ask(std::move(actor), std::move(answer))) return;
-  refuse(fail(ErrorCode::kResourceExhausted, "too many wait for a digest", "", "digest_answers_max"));
+  refuse(fail(ErrorCode::kResourceExhausted, "too many pending digest requests", "", "digest_answers_max"));
 }
 
 void Digests::settle(Time now) {

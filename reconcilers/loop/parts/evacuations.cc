@@ -103,7 +103,7 @@ void Evacuations::look(Time now) {
 void Evacuations::note(reconcile::Offer& offer, Time now) {
   if (journal_.state().head.evacuations().empty()) return;
   if (!offer.unavailability && find(offer.agent_id, model::EVACUATION_CAUSE_MAINTENANCE) != nullptr) {
-    end(offer.agent_id, model::EVACUATION_CAUSE_MAINTENANCE, "The agent is offered without a maintenance.", now);
+    end(offer.agent_id, model::EVACUATION_CAUSE_MAINTENANCE, "The agent no longer has a maintenance scheduled.", now);
   }
   const auto& all = journal_.state().head.evacuations();
   offer.is_evacuated = std::ranges::find(all, offer.agent_id, &state::Evacuation::agent_id) != all.end();
@@ -123,11 +123,11 @@ void Evacuations::compare(const std::map<std::string, bool, std::less<>>& is_dra
     // there.
     const Time asked = asked_at_.try_emplace(one.agent_id(), now).first->second;
     if (one.cause() == model::EVACUATION_CAUSE_MAINTENANCE && now - asked > 3 * options_.maintenance_period) {
-      end(one.agent_id(), one.cause(), "The master does not ask for the agent any more.", now);
+      end(one.agent_id(), one.cause(), "The master no longer asks to vacate the agent.", now);
       continue;
     }
     if (agent == is_drained.end() && !hosts.contains(one.agent_id())) {
-      end(one.agent_id(), one.cause(), "The agent is gone, and no node has its place there.", now);
+      end(one.agent_id(), one.cause(), "The agent is gone, and no node is placed on it.", now);
     } else if (one.cause() == model::EVACUATION_CAUSE_DRAINED && agent != is_drained.end() && !agent->second) {
       end(one.agent_id(), one.cause(), "The agent is active again.", now);
     }

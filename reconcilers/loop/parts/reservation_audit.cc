@@ -74,12 +74,12 @@ void ReservationAudit::ask_agents(Time now) {
 
 void ReservationAudit::ask(Answer answer, Time now) {
   if (!conditions_.connected) {
-    answer(fail(ErrorCode::kUnavailable, "there is no subscription to a Mesos master, whose books are compared", "",
+    answer(fail(ErrorCode::kUnavailable, "not subscribed to a Mesos master, so reservations cannot be compared", "",
                 "mesos_connected"));
     return;
   }
   if (check_ && check_->answers.size() >= kAnswersMax) {
-    answer(fail(ErrorCode::kResourceExhausted, "too many wait for the ledger", "", "ledger_answers_max"));
+    answer(fail(ErrorCode::kResourceExhausted, "too many pending ledger requests", "", "ledger_answers_max"));
     return;
   }
   if (!check_) ask_agents(now);
@@ -138,10 +138,10 @@ void ReservationAudit::answered(const Result<Agents>& agents, Time now) {
   for (reconcile::LedgerLine& line : ledger_.lines) {
     if (line.status != reconcile::LedgerStatus::kWithoutOwner) continue;
     if (const std::string_view refusal = places_.refusal_of(line.place); !refusal.empty()) {
-      line.why.append(" Mesos did not give it back: ").append(refusal);
+      line.why.append(" Mesos did not release it: ").append(refusal);
     }
     if (!journal_.made(line.place)) {
-      line.why = "Nothing owns it, and this log did not make it: it is kept.";
+      line.why = "It has no owner and was not created by this log, so it is kept.";
     } else if (options_.orphans != reconcile::OrphanPolicy::kKeep) {
       offers_.seek(model::role_of_tenant(line.tenant));
     }
@@ -185,14 +185,13 @@ Result<void> ReservationAudit::check_lost(const command::Command& command,
   if (asked == nullptr || !asked->node.empty()) return {};
   const std::string& agent = events.front().node_declared_lost().agent_id();
   if (registered_agents_.empty()) {
-    return fail(ErrorCode::kUnavailable, "which agents there are was not heard of the Mesos master yet", "agent",
-                "agent_is_away");
+    return fail(ErrorCode::kUnavailable, "the Mesos master has not reported its agents yet", "agent", "agent_is_away");
   }
   if (!registered_agents_.contains(agent)) return {};
   return fail(ErrorCode::kConflict,
               "agent " + agent +
-                  " is registered with the Mesos master: nothing there is lost. To have its nodes elsewhere, "
-                  "evacuate it; of a single node that lost its disk, say that of the node",
+                  " is registered with the Mesos master, so it is not lost. To move its nodes, evacuate it; if one "
+                  "node lost its disk, use esaas cluster node-lost",
               "agent", "agent_is_away");
 }
 

@@ -50,8 +50,8 @@ bool is_unnamed(const state::Fleet& head, const ReservedPart& part) {
 }
 
 std::string why_adopted(const state::Node& node) {
-  if (!node.has_place()) return "Node " + node.name() + " has no other place.";
-  return "The other place of node " + node.name() + ", " + node.place().volume_id() + ", has not come to be.";
+  if (!node.has_place()) return "Node " + node.name() + " has no other reservation.";
+  return "The other reservation of node " + node.name() + ", " + node.place().volume_id() + ", was never completed.";
 }
 
 }  // namespace

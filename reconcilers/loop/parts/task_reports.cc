@@ -174,7 +174,7 @@ void TaskReports::kill_unknown(const wire::TaskStatus& status, Time now) {
     auto& payload = *event.mutable_unknown_task_kill_intended();
     payload.set_task_id(kill.task_id());
     payload.set_agent_id(status.agent_id().value());
-    payload.set_why("The log does not know it, no node lacks it, and policy kills such tasks.");
+    payload.set_why("The task is not in the log and no node needs it; the policy is to kill such tasks.");
     append_about_stray(status, std::move(event), event::ACTOR_KIND_CONTROLLER, now);
   }
   journal_.when_durable([this, kill, agent = status.agent_id().value()] {

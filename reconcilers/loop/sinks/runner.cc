@@ -64,7 +64,7 @@ class Worker {
       if (course_.retry_at() && now() < *course_.retry_at()) {
         wait(stop, course_.retry_at(), false);
       } else if (const auto read = read_on(); !read) {
-        course_.failed("the log can not be read: " + read.error().detail, now());
+        course_.failed("the log cannot be read: " + read.error().detail, now());
       } else if (!piece_->delivery.events.empty()) {
         deliver(stop);
       } else {
@@ -120,8 +120,8 @@ class Worker {
       course_.delivered(piece_->through_seq, 1);
       piece_.reset();
     } else if (!stop.stop_requested()) {
-      course_.failed(
-          why + "; and it can not be logged that event " + std::to_string(events.front().seq) + " is left out", now());
+      course_.failed(why + "; also failed to log that event " + std::to_string(events.front().seq) + " is skipped",
+                     now());
     }
   }
 

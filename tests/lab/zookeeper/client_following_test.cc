@@ -77,7 +77,7 @@ TEST_F(ClientFollowing, WaitsForALeaderAndChangesWithIt) {
 
   second.reset();
   ASSERT_TRUE(live.run_until([&] { return live.disconnections.size() == 2; }));
-  EXPECT_EQ(live.disconnections.back(), "no master leads");
+  EXPECT_EQ(live.disconnections.back(), "there is no leading master");
   EXPECT_EQ(live.client.problem(), MasterProblem::kNoLeader);
   EXPECT_FALSE(live.client.leading_master().has_value());
 }

@@ -141,7 +141,7 @@ TEST_F(ZookeeperDetectorTest, SilenceOfTheServerKeepsTheLeader) {
   ASSERT_TRUE(hears({"127.0.0.1:6051"}));
 
   server_.kill();
-  ASSERT_TRUE(notes("does not answer; the leading master that it named last is kept"));
+  ASSERT_TRUE(notes("does not answer; the last known leading master is kept"));
   EXPECT_THAT(told_.answering, ElementsAre(true, false));
   EXPECT_THAT(told_.leaders, ElementsAre("127.0.0.1:6051"));
   // Beyond three timeouts the handle is another one.

@@ -66,8 +66,8 @@ TEST(Judge, ASettingThat2xLeavesOutIsRefused) {
   const auto verdict = judge({200, R"({"acknowledged":true,"persistent":{},"transient":{"a.b":"2"}})"}, request);
   ASSERT_TRUE(verdict);
   EXPECT_FALSE(verdict->accepted);
-  EXPECT_THAT(verdict->why, HasSubstr("left out no.such"));
-  EXPECT_THAT(verdict->why, HasSubstr("It took the others."));
+  EXPECT_THAT(verdict->why, HasSubstr("ignored no.such"));
+  EXPECT_THAT(verdict->why, HasSubstr("The other settings were applied."));
 }
 
 TEST(Judge, SettingsAreTakenFlatOrNestedAndNullIsNotEchoed) {
@@ -81,7 +81,7 @@ TEST(Judge, CopiesThatCouldNotAreTold) {
   const auto verdict = judge({200, R"({"_shards":{"total":4,"successful":2,"failed":2}})"}, kOther);
   ASSERT_TRUE(verdict);
   EXPECT_TRUE(verdict->accepted);
-  EXPECT_EQ(verdict->why, "2 copies of shards could not.");
+  EXPECT_EQ(verdict->why, "2 shard copies failed.");
 }
 
 TEST(Judge, WordsWithoutEndAreCut) {

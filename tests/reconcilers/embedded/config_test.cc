@@ -78,7 +78,7 @@ TEST(EmbeddedConfig, AgentsLendWhatTheyAreTold) {
   EXPECT_EQ(agents[0].revocable_cpus_milli, 1500);
   EXPECT_EQ(agents[0].revocable_mem_mib, 512);
   EXPECT_THAT(parse_arguments({"--work-dir", "/w", "--agent-revocable-cpus", "-1"}).error().detail,
-              HasSubstr("--agent-revocable-cpus: from 0 to 100000"));
+              HasSubstr("--agent-revocable-cpus: must be from 0 to 100000"));
 }
 
 TEST(EmbeddedConfig, TakesTheListsOfARealMaster) {
@@ -95,9 +95,9 @@ TEST(EmbeddedConfig, TellsAllMistakesAtOnce) {
   const auto config = parse_arguments({"--listen", "nowhere", "--agents", "0", "--first-agent-address", "10.0.0.1",
                                        "--first-port", "80", "--principal", "es"});
   ASSERT_FALSE(config);
-  for (const char* each : {"--work-dir is needed", "--listen: 'nowhere' is not HOST:PORT", "--agents: from 1 to 100",
-                           "--first-agent-address: '10.0.0.1' is not in 127.0.0.0/8", "between 1024 and 65535",
-                           "--principal and the secret belong together"}) {
+  for (const char* each : {"--work-dir is needed", "--listen: 'nowhere' is not HOST:PORT",
+                           "--agents: must be from 1 to 100", "--first-agent-address: '10.0.0.1' is not in 127.0.0.0/8",
+                           "between 1024 and 65535", "--principal and the secret must be given together"}) {
     EXPECT_THAT(config.error().detail, HasSubstr(each));
   }
 }
@@ -112,7 +112,7 @@ TEST(EmbeddedConfig, UnknownOptionsAndHelp) {
 TEST(EmbeddedConfig, AgentsHaveToFitBehindTheFirstAddress) {
   EXPECT_THAT(
       parse_arguments({"--work-dir", "/w", "--first-agent-address", "127.0.0.250", "--agents", "10"}).error().detail,
-      HasSubstr("10 agents do not fit behind 127.0.0.250"));
+      HasSubstr("10 agents do not fit after 127.0.0.250"));
 }
 
 }  // namespace

@@ -159,7 +159,7 @@ TEST_F(EmbeddedProcess, EndsPolitelyAndOnlyOneWorksInAFolder) {
   std::ifstream told(folder_.path() / "second");
   std::string line;
   std::getline(told, line);
-  EXPECT_THAT(line, ::testing::HasSubstr("another embedded Mesos works in"));
+  EXPECT_THAT(line, ::testing::HasSubstr("another embedded Mesos is using"));
   EXPECT_EQ(WEXITSTATUS(end(SIGTERM)), 0);
 }
 

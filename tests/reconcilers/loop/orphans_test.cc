@@ -75,7 +75,7 @@ TEST_F(OrphansTest, APlaceThatWasGivenUpAndIsBackIsItsNodesAgain) {
   const auto adopted = logged(Kind::kPlaceAdopted);
   ASSERT_EQ(adopted.size(), 1U);
   EXPECT_EQ(adopted[0].cluster(), "search");
-  EXPECT_EQ(adopted[0].place_adopted().why(), "Node data-0 has no other place.");
+  EXPECT_EQ(adopted[0].place_adopted().why(), "Node data-0 has no other reservation.");
 }
 
 TEST_F(OrphansTest, WhatIsNotOfTheNodesSizeIsGivenBack) {
@@ -128,7 +128,7 @@ TEST_F(OrphansTest, WhatMesosDoesNotGiveBackIsAskedForAgainAfterGrowingPauses) {
   settle();
   const auto line = std::ranges::find(ledger.lines, place.volume_id(), &reconcile::LedgerLine::place);
   ASSERT_NE(line, ledger.lines.end());
-  EXPECT_THAT(line->why, HasSubstr("Mesos did not give it back: Not authorized"));
+  EXPECT_THAT(line->why, HasSubstr("Mesos did not release it: Not authorized"));
 }
 
 TEST_F(OrphansTest, OneThatHasAnotherPlaceKeepsThat) {
@@ -138,7 +138,8 @@ TEST_F(OrphansTest, OneThatHasAnotherPlaceKeepsThat) {
   offer_reserved("o3", "agent-2", place);
   EXPECT_TRUE(logged(Kind::kPlaceAdopted).empty());
   ASSERT_EQ(logged(Kind::kOrphanReleaseIntended).size(), 1U);
-  EXPECT_THAT(logged(Kind::kOrphanReleaseIntended)[0].orphan_release_intended().why(), HasSubstr("another place"));
+  EXPECT_THAT(logged(Kind::kOrphanReleaseIntended)[0].orphan_release_intended().why(),
+              HasSubstr("another reservation"));
 }
 
 /// Nothing else waits for offers, and none come.
@@ -209,7 +210,7 @@ TEST_F(OrphansTest, WhatThisLogDidNotMakeIsKeptByEveryPolicyAndTheLedgerSaysSo) 
   ASSERT_TRUE(ledger.has_value());
   const auto line = std::ranges::find(ledger->lines, place.volume_id(), &reconcile::LedgerLine::place);
   ASSERT_NE(line, ledger->lines.end());
-  EXPECT_THAT(line->why, HasSubstr("this log did not make it"));
+  EXPECT_THAT(line->why, HasSubstr("was not created by this log"));
 }
 
 class UnknownTaskTest : public OrphansTest {

@@ -116,7 +116,7 @@ TEST_F(BeginAnewTest, WhereTheQuestionIsForbiddenItGoesOnWithANote) {
   client.client.start(info());
   ASSERT_TRUE(client.run_until([&] { return subscriptions() == 1; }));
   ASSERT_EQ(client.notes.size(), 1U);
-  EXPECT_THAT(client.notes[0], HasSubstr("can not be told"));
+  EXPECT_THAT(client.notes[0], HasSubstr("cannot determine"));
   EXPECT_THAT(client.notes[0], HasSubstr("not for you"));
 }
 
@@ -165,7 +165,7 @@ TEST_F(BeginAnewTest, WhereTheQuestionIsForbiddenItIsTakenOverWithANote) {
   client.client.start(info("fw-0"));
   ASSERT_TRUE(client.run_until([&] { return subscriptions() == 1; }));
   ASSERT_EQ(client.notes.size(), 1U);
-  EXPECT_THAT(client.notes[0], HasSubstr("whether the framework to take over is ours can not be told"));
+  EXPECT_THAT(client.notes[0], HasSubstr("cannot determine whether the framework to take over is ours"));
 }
 
 TEST_F(BeginAnewTest, AMasterThatCanNotAnswerNowIsAskedAgain) {

@@ -62,7 +62,7 @@ TEST(LiveFramework, IsNamedWithBothWaysOut) {
   EXPECT_THAT(why, HasSubstr("framework fw-7"));
   EXPECT_THAT(why, HasSubstr("framework_id = \"fw-7\""));
   EXPECT_THAT(why, HasSubstr("TEARDOWN"));
-  EXPECT_THAT(why, HasSubstr("kept, and not given back"));
+  EXPECT_THAT(why, HasSubstr("not in the log are then kept"));
 }
 
 TEST(TakenOverFramework, IsOneThatTheMasterListsAsOursWithTasksOrWithout) {
@@ -77,8 +77,9 @@ TEST(TakenOverFramework, IsOneThatTheMasterListsAsOursWithTasksOrWithout) {
 TEST(TakenOverFramework, IsNoneThatTheMasterDoesNotList) {
   Frameworks frameworks;
   const auto mistyped = info("esaas", "p", "fw-mistyped");
-  EXPECT_THAT(why_not_taken_over(mistyped, frameworks).value_or(""),
-              AllOf(HasSubstr("framework_id = \"fw-mistyped\""), HasSubstr("not known"), HasSubstr("lists none")));
+  EXPECT_THAT(
+      why_not_taken_over(mistyped, frameworks).value_or(""),
+      AllOf(HasSubstr("framework_id = \"fw-mistyped\""), HasSubstr("unknown to the master"), HasSubstr("lists none")));
   add(frameworks, "fw-1");
   *add(frameworks, "fw-2").mutable_framework_info() = info("esaas", "another", "fw-2");
   *add(frameworks, "fw-3").mutable_framework_info() = info("marathon", "p", "fw-3");

@@ -321,9 +321,9 @@ TEST_F(SchedulerSessionTest, RefusedCredentialsAreToldWithThePrincipalAndTriedAg
   EXPECT_THAT(refused_as("esaas"),
               ElementsAre("drop",
                           "lost: master m1:5050 refuses the credentials of principal \"esaas\" (status 401): "
-                          "unknown to it, or another secret"));
+                          "unknown principal or wrong secret"));
   EXPECT_THAT(refused_as(""),
-              ElementsAre("drop", "lost: master m1:5050 wants credentials (status 401), and none are configured"));
+              ElementsAre("drop", "lost: master m1:5050 requires credentials (status 401), and none are configured"));
 }
 
 TEST_F(SchedulerSessionTest, BesideALiveFrameworkNothingIsBegunAndItIsTriedAgain) {
@@ -633,7 +633,7 @@ TEST_F(DetectedMaster, NobodyLeadsEndsTheStreamAndWaitsWithoutATimer) {
   start("fw-1");
   leads(m1_);
   subscribe();
-  EXPECT_THAT(leads(std::nullopt), ElementsAre("drop", "lost: no master leads"));
+  EXPECT_THAT(leads(std::nullopt), ElementsAre("drop", "lost: there is no leading master"));
   EXPECT_FALSE(session_.next_wake().has_value());
   EXPECT_THAT(leads(m1_), ElementsAre("open m1:1"));
 }

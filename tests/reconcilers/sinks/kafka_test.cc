@@ -114,7 +114,7 @@ TEST_F(Kafka, ABrokerThatSaysThePasswordIsNotQuoted) {
   EXPECT_THAT(refused.error().detail, HasSubstr("user esaas has no password")) << "what the matter is";
   const auto taken = make_kafka(sink, "planted-password")->deliver(one_event(), seconds{30}, {});
   ASSERT_FALSE(taken);
-  EXPECT_THAT(taken.error().detail, HasSubstr("holds the password"));
+  EXPECT_THAT(taken.error().detail, HasSubstr("contains the password"));
   EXPECT_THAT(taken.error().detail, Not(HasSubstr("planted")));
 }
 

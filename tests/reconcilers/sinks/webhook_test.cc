@@ -174,7 +174,7 @@ TEST(Webhook, HearsThatItIsNotWantedAnyMore) {
   const auto webhook = webhook_at(peer);
   const auto taken = webhook->deliver(two_events(), seconds{10}, {});
   ASSERT_FALSE(taken);
-  EXPECT_THAT(taken.error().detail, HasSubstr("Configure the sink anew"));
+  EXPECT_THAT(taken.error().detail, HasSubstr("Reconfigure or remove the sink"));
   EXPECT_GT(webhook->asked_to_wait(), std::chrono::years{1});
 }
 
@@ -233,7 +233,7 @@ TEST(Webhook, OneThatIsNotThereIsNamed) {
   const auto webhook = make_webhook({.tls = false, .host = "127.0.0.1", .port = 9, .target = "/"}, "");
   const auto taken = webhook->deliver(two_events(), seconds{10}, {});
   ASSERT_FALSE(taken);
-  EXPECT_THAT(taken.error().detail, HasSubstr("can not be reached"));
+  EXPECT_THAT(taken.error().detail, HasSubstr("cannot be reached"));
 }
 
 TEST(Webhook, IsGivenUpInTime) {
