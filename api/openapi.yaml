@@ -18,6 +18,7 @@ servers:
   - url: http://127.0.0.1:9080
 security:
   - token: []
+  - session: []
 paths:
   /v1/clusters:
     get:
@@ -837,6 +838,8 @@ paths:
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/limit'
         - $ref: '#/components/parameters/order'
+        - $ref: '#/components/parameters/changes_only'
+        - $ref: '#/components/parameters/details'
         - $ref: '#/components/parameters/audit_format'
         - $ref: '#/components/parameters/time_zone'
         - $ref: '#/components/parameters/at'
@@ -998,7 +1001,7 @@ paths:
         - $ref: '#/components/parameters/at'
         - $ref: '#/components/parameters/LastEventId'
       responses:
-        '200': {description: The stream, content: {text/event-stream: {schema: {type: string}}}}
+        '200': {description: The stream, content: {text/event-stream: {schema: {type: object, description: One event, properties: {id: {type: string}, event: {type: string}, data: {type: string, contentMediaType: application/json}}}}}}
         '204': {description: 'With `at`: nothing is left to be read'}
         default: {$ref: '#/components/responses/problem'}
   /v1/sinks:
@@ -1694,25 +1697,278 @@ paths:
       responses:
         '200': {description: The file, content: {text/html: {schema: {type: string}}}}
         default: {$ref: '#/components/responses/problem'}
-  /console.js:
+  /assets/{file}:
+    parameters:
+      - $ref: '#/components/parameters/File'
     get:
-      operationId: get_console_script
-      summary: "Web console: script"
+      operationId: get_console_file
+      summary: "Web console: a script, style sheet or image"
       security: []
       x-roles: open
       x-no-at: of this program, as it is
       responses:
-        '200': {description: The file, content: {text/javascript: {schema: {type: string}}}}
+        '200': {description: The file, content: {text/javascript: {schema: {type: string}}, text/css: {schema: {type: string}}, image/svg+xml: {schema: {type: string}}}}
         default: {$ref: '#/components/responses/problem'}
-  /console.css:
+  /v1/sign-in:
     get:
-      operationId: get_console_style
-      summary: "Web console: style sheet"
+      operationId: get_sign_in_methods
+      summary: List the ways to sign in
       security: []
       x-roles: open
-      x-no-at: of this program, as it is
+      x-no-at: signing in happens in the present
       responses:
-        '200': {description: The file, content: {text/css: {schema: {type: string}}}}
+        '200': {description: Passwords always work, content: {application/json: {schema: {$ref: '#/components/schemas/sign_in_methods'}}}}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/session:
+    get:
+      operationId: get_session
+      summary: Get the caller, with roles and the CSRF token
+      x-roles: VOBA
+      x-no-at: signing in happens in the present
+      responses:
+        '200': {description: The caller, content: {application/json: {schema: {$ref: '#/components/schemas/session'}}}}
+        default: {$ref: '#/components/responses/problem'}
+    post:
+      operationId: sign_in
+      summary: Sign in with a password; sets the session cookie. Refusals have the rules wrong_password, sign_in_locked, account_disabled and no_role
+      security: []
+      x-roles: open
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/credentials'}}}}
+      responses:
+        '200': {description: The caller, content: {application/json: {schema: {$ref: '#/components/schemas/session'}}}}
+        default: {$ref: '#/components/responses/problem'}
+    put:
+      operationId: switch_grant
+      summary: Act by another of your grants in this browser
+      x-roles: VOBA
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/grant'}}}}
+      responses:
+        '200': {description: The caller, content: {application/json: {schema: {$ref: '#/components/schemas/session'}}}}
+        default: {$ref: '#/components/responses/problem'}
+    delete:
+      operationId: sign_out
+      summary: Sign out
+      x-roles: VOBA
+      parameters:
+        - $ref: '#/components/parameters/everywhere'
+      responses:
+        '202': {$ref: '#/components/responses/logged'}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/oidc/start:
+    get:
+      operationId: start_single_sign_on
+      summary: Begin single sign-on in a browser
+      security: []
+      x-roles: open
+      x-no-at: signing in happens in the present
+      parameters:
+        - $ref: '#/components/parameters/return_to'
+      responses:
+        '303': {description: 'To the identity provider; on failure as from /v1/oidc/callback'}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/oidc/callback:
+    get:
+      operationId: finish_single_sign_on
+      summary: Finish single sign-on; the identity provider redirects here
+      security: []
+      x-roles: open
+      x-no-at: signing in happens in the present
+      parameters:
+        - $ref: '#/components/parameters/code'
+        - $ref: '#/components/parameters/state'
+        - $ref: '#/components/parameters/error'
+        - $ref: '#/components/parameters/iss'
+      responses:
+        '303': {description: 'To the console; on failure to /#/sign-in?error=RULE, with no_role, account_disabled, name_is_taken, sign_in_expired, sign_in_locked or provider_failed'}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/me/password:
+    put:
+      operationId: change_own_password
+      summary: Change your password; ends your other sessions
+      x-roles: VOBA
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/password_change'}}}}
+      responses:
+        '202': {$ref: '#/components/responses/logged'}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/me/tokens:
+    get:
+      operationId: list_own_tokens
+      summary: List your personal tokens
+      x-roles: VOBA
+      parameters:
+        - $ref: '#/components/parameters/wide_limit'
+        - $ref: '#/components/parameters/cursor'
+        - $ref: '#/components/parameters/at'
+      responses:
+        '200': {description: One page, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, properties: {items: {type: array, items: {$ref: '#/components/schemas/state.Token'}}}}]}}}}
+        default: {$ref: '#/components/responses/problem'}
+    post:
+      operationId: issue_own_token
+      summary: Issue a personal token with your role or a lesser one; needs a session
+      x-roles: VOBA
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/token'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '201': {description: 'The token, which is not shown again', content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/event.TokenIssued'}, {type: object, required: [token], properties: {token: {type: string}}}]}}}}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/me/tokens/{token}:
+    parameters:
+      - $ref: '#/components/parameters/Token'
+    delete:
+      operationId: revoke_own_token
+      summary: Revoke a personal token
+      x-roles: VOBA
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      responses:
+        '200': {description: 'Revoked, or a dry run', content: {application/json: {schema: {oneOf: [{type: object, required: [token_id, seq], properties: {token_id: {type: string}, seq: {type: integer}}}, {$ref: '#/components/schemas/preview'}]}}}}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/people:
+    get:
+      operationId: list_people
+      summary: List accounts; a tenant's administrator sees those with roles in that tenant only
+      x-roles: A
+      parameters:
+        - $ref: '#/components/parameters/text'
+        - $ref: '#/components/parameters/wide_limit'
+        - $ref: '#/components/parameters/cursor'
+        - $ref: '#/components/parameters/at'
+      responses:
+        '200': {description: One page, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, properties: {items: {type: array, items: {$ref: '#/components/schemas/person'}}}}]}}}}
+        default: {$ref: '#/components/responses/problem'}
+    post:
+      operationId: create_account
+      summary: Create a local account
+      x-roles: A
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/new_account'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/logged'}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/people/{person}:
+    parameters:
+      - $ref: '#/components/parameters/Person'
+    patch:
+      operationId: change_account
+      summary: Change an account; revokes personal tokens that exceed its new roles
+      x-roles: A
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/account_change'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/logged'}
+        default: {$ref: '#/components/responses/problem'}
+    delete:
+      operationId: remove_account
+      summary: Remove an account with its sessions and personal tokens
+      x-roles: A
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/logged'}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/people/{person}/sessions:
+    parameters:
+      - $ref: '#/components/parameters/Person'
+    delete:
+      operationId: end_sessions
+      summary: Sign a person out everywhere
+      x-roles: A
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/logged'}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/fleet:
+    get:
+      operationId: get_fleet
+      summary: List clusters by tenant and name, with size, cost and what needs attention
+      x-roles: VOBA
+      parameters:
+        - $ref: '#/components/parameters/tenant'
+        - $ref: '#/components/parameters/phase'
+        - $ref: '#/components/parameters/health'
+        - $ref: '#/components/parameters/label'
+        - $ref: '#/components/parameters/text'
+        - $ref: '#/components/parameters/version'
+        - $ref: '#/components/parameters/attention'
+        - $ref: '#/components/parameters/wide_limit'
+        - $ref: '#/components/parameters/cursor'
+        - $ref: '#/components/parameters/at'
+      responses:
+        '200': {description: One page, content: {application/json: {schema: {$ref: '#/components/schemas/fleet'}}}}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/search:
+    get:
+      operationId: search
+      summary: Find clusters, tenants, operations and people by name; up to 8 of each, best first
+      x-roles: VOBA
+      parameters:
+        - $ref: '#/components/parameters/text'
+        - $ref: '#/components/parameters/at'
+      responses:
+        '200': {description: What the caller may see, content: {application/json: {schema: {$ref: '#/components/schemas/found'}}}}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/shards:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+    get:
+      operationId: list_shards
+      summary: List indices with the location of each shard copy; 503 if no node responds
+      x-roles: VOA
+      x-no-at: Elasticsearch is asked, and knows only the present
+      parameters:
+        - $ref: '#/components/parameters/text'
+        - $ref: '#/components/parameters/index_limit'
+        - $ref: '#/components/parameters/cursor'
+      responses:
+        '200': {description: Indices with missing or moving copies come first, content: {application/json: {schema: {$ref: '#/components/schemas/shards'}}}}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/cost:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+    get:
+      operationId: get_cluster_cost
+      summary: Get a cluster's hourly and monthly rate
+      x-roles: VOBA
+      parameters:
+        - $ref: '#/components/parameters/at'
+      responses:
+        '200': {description: At its configured size, content: {application/json: {schema: {$ref: '#/components/schemas/quote'}}}}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/costs:
+    get:
+      operationId: get_costs
+      summary: Get use and cost by day, tenant and cluster, at list prices; the last 30 days by default, 366 at most
+      x-roles: VOBA
+      parameters:
+        - $ref: '#/components/parameters/from'
+        - $ref: '#/components/parameters/to'
+        - $ref: '#/components/parameters/tenant'
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/day_zone'
+        - $ref: '#/components/parameters/at'
+      responses:
+        '200': {description: Amounts in different currencies have separate rows, content: {application/json: {schema: {$ref: '#/components/schemas/costs'}}}}
         default: {$ref: '#/components/responses/problem'}
   /metrics:
     get:
@@ -1726,16 +1982,20 @@ paths:
 components:
   securitySchemes:
     token: {type: http, scheme: bearer, description: '"esaas_" and 43 characters, from POST /v1/tokens'}
+    session: {type: apiKey, in: cookie, name: esaas_session, description: 'From POST /v1/session; named __Host-esaas_session over HTTPS. Requests other than GET need the header X-CSRF-Token'}
   parameters:
     Cluster: {name: cluster, in: path, required: true, schema: {type: string}}
     Agent: {name: agent, in: path, required: true, description: Agent id or host name, schema: {type: string}}
     Event: {name: event, in: path, required: true, description: Event number, schema: {type: integer}}
     Operation: {name: operation, in: path, required: true, schema: {type: string}}
+    File: {name: file, in: path, required: true, schema: {type: string}}
+    Person: {name: person, in: path, required: true, description: User name, schema: {type: string}}
+    Token: {name: token, in: path, required: true, description: Token id, schema: {type: string}}
     IdempotencyKey: {name: Idempotency-Key, in: header, description: 'A repeated request with the same key returns the first response, for 7 days; with another body 409', schema: {type: string, minLength: 1, maxLength: 255}}
     IfMatch: {name: If-Match, in: header, description: 'ETag from a previous response; 412 if the cluster has changed since', schema: {type: string}}
     Reason: {name: X-Reason, in: header, description: 'Reason for the change, kept in the audit log; can also be sent as "reason" in the body', schema: {type: string, maxLength: 500}}
     LastEventId: {name: Last-Event-ID, in: header, description: 'Number of the last event received', schema: {type: integer}}
-    action: {name: action, in: query, schema: {type: string, enum: [create, scale, resize, delete, suspend, resume, label, restart, upgrade, configure, settings, replicas, open_indices, close_indices, index_settings, install_plugin, remove_plugin, register_repository, take_snapshot, delete_snapshot, restore_snapshot, policies, proxies, install_kibana, remove_kibana, pause, continue, cancel, override, create_tenant, delete_tenant, set_quota, set_policies, issue_token, revoke_token, use_token, request, configure_sink, remove_sink, publish_price_list, close_invoice, set_budget, set_billing_terms, name_seller, book, sign_digest, take_backup, take_over_installation, evacuate_agent, return_agent, declare_lost]}}
+    action: {name: action, in: query, schema: {type: string, enum: [create, scale, resize, delete, suspend, resume, label, restart, upgrade, configure, settings, replicas, open_indices, close_indices, index_settings, install_plugin, remove_plugin, register_repository, take_snapshot, delete_snapshot, restore_snapshot, policies, proxies, install_kibana, remove_kibana, pause, continue, cancel, override, create_tenant, delete_tenant, set_quota, set_policies, issue_token, revoke_token, use_token, request, configure_sink, remove_sink, publish_price_list, close_invoice, set_budget, set_billing_terms, name_seller, book, sign_digest, set_account, remove_account, set_password, sign_in, sign_out, take_backup, take_over_installation, evacuate_agent, return_agent, declare_lost]}}
     at: {name: at, in: query, description: 'Point in time: an event number or an RFC 3339 time between the first and the newest event. The response header ESaaS-Seq has the number of the last event before it', schema: {type: string}}
     moment_from: {name: from, in: query, description: Event number or time, schema: {type: string}}
     moment_to: {name: to, in: query, description: 'Event number or time; default: now', schema: {type: string}}
@@ -1777,7 +2037,19 @@ components:
     words: {name: text, in: query, description: 'Full-text search in request, user, reason and result: all words must match, in any letter case', schema: {type: string}}
     to: {name: to, in: query, description: 'End, exclusive: a date or time', schema: {type: string}}
     until_seq: {name: until_seq, in: query, description: 'Last event number to include; default: the newest', schema: {type: integer, minimum: 1}}
-    user: {name: user, in: query, description: A token's id, schema: {type: string}}
+    user: {name: user, in: query, description: "A person's user name, or the id of a service's token", schema: {type: string}}
+    changes_only: {name: changes_only, in: query, description: 'Leave out sign-ins, uses of tokens, digests and refused requests', schema: {type: boolean, default: false}}
+    details: {name: details, in: query, description: 'Add the change in words, with the values before and after', schema: {type: boolean, default: false}}
+    attention: {name: attention, in: query, description: 'Only clusters that need attention', schema: {type: boolean, default: false}}
+    version: {name: version, in: query, description: 'Only this version', schema: {type: string}}
+    index_limit: {name: limit, in: query, description: 'Indices per page, at most 1000', schema: {type: integer, minimum: 1, default: 100}}
+    day_zone: {name: time_zone, in: query, description: 'IANA time zone in which days begin', schema: {type: string, default: UTC}}
+    everywhere: {name: everywhere, in: query, description: 'End all of your sessions', schema: {type: boolean, default: false}}
+    return_to: {name: return_to, in: query, description: 'Page of the console to open afterwards: the part of its URL after #', schema: {type: string}}
+    code: {name: code, in: query, description: Authorization code, schema: {type: string}}
+    state: {name: state, in: query, schema: {type: string}}
+    error: {name: error, in: query, schema: {type: string}}
+    iss: {name: iss, in: query, description: Issuer, schema: {type: string}}
     wide_limit: {name: limit, in: query, description: 'Items per page', schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
   requestBodies:
     reason: {content: {application/json: {schema: {type: object, properties: {reason: {type: string}}}, example: {reason: Its machine is replaced}}}}
@@ -1861,6 +2133,7 @@ components:
         node: {type: string}
         url: {type: string}
         serves: {type: boolean}
+        kibana_url: {type: string}
     cluster_line:
       type: object
       required: [name, tenant, phase, revision, labels, version, health, nodes_wanted, nodes_joined]
@@ -1897,6 +2170,7 @@ components:
           properties:
             holds: {type: array, items: {$ref: '#/components/schemas/hold'}}
             requests: {type: array, items: {$ref: '#/components/schemas/state.ElasticsearchRequest'}}
+            requested_by_name: {type: string}
             waits_for: {type: string, description: 'The operation it is queued behind'}
     tenant_line:
       type: object
@@ -1941,6 +2215,7 @@ components:
       properties:
         agent_id: {type: string}
         hostname: {type: string}
+        reserved: {$ref: '#/components/schemas/quantities'}
         nodes: {type: array, items: {type: object, properties: {cluster: {type: string}, node: {type: string}, task: {type: string}, leaves: {type: boolean}}}}
         evacuations:
           type: array
@@ -2072,6 +2347,7 @@ components:
         kind: {type: string}
         actor: {type: string}
         sentence: {type: string}
+        user_name: {type: string, description: "The person's full name, or the service's name"}
         span:
           type: object
           properties:
@@ -2141,8 +2417,11 @@ components:
         seq: {type: integer}
         at: {type: string, format: date-time}
         action: {type: string}
-        user: {type: string, description: The id of the token}
-        user_name: {type: string}
+        user: {type: string, description: "A person's user name, or the id of a service's token"}
+        user_name: {type: string, description: "The person's full name, or the service's name"}
+        change: {type: string, description: The change in words}
+        before: {type: string, description: The values before it}
+        after: {type: string, description: The values after it}
         address: {type: string}
         tenant: {type: string}
         cluster: {type: string}
@@ -2217,7 +2496,7 @@ components:
         dry_run: {type: boolean}
         events: {type: array, items: {$ref: '#/components/schemas/logged_event'}}
         next: {type: array, items: {$ref: '#/components/schemas/logged_event'}}
-        holds: {type: array, items: {$ref: '#/components/schemas/state.Hold'}}
+        holds: {type: array, items: {$ref: '#/components/schemas/hold'}}
         consequences:
           type: array
           items: {type: string}
@@ -2225,6 +2504,8 @@ components:
             What it comes to, in plain sentences; which nodes restart and how, how much data moves, what cannot be taken
             back
         data: {$ref: '#/components/schemas/data_moved'}
+        nodes: {type: object, description: 'Absent while the operation would be queued', required: [restarted, added, removed, all_at_once], properties: {restarted: {type: integer}, added: {type: integer}, removed: {type: integer}, all_at_once: {type: boolean}}}
+        cost: {type: object, description: 'Absent while the operation would be queued', required: [after], properties: {before: {$ref: '#/components/schemas/quote'}, after: {$ref: '#/components/schemas/quote'}}}
     data_moved:
       type: object
       description: >-
@@ -2741,6 +3022,7 @@ components:
               text: {type: string}
               operation: {type: string, description: That wants it}
               by: {type: string}
+              by_name: {type: string, description: "The person's full name, or the service's name"}
               at: {type: string, format: date-time}
               reason: {type: string}
         failed:
@@ -2760,7 +3042,7 @@ components:
           items:
             allOf:
               - $ref: '#/components/schemas/hold'
-              - {type: object, properties: {what_can_be_done: {type: string}, operation: {type: string}}}
+              - {type: object, properties: {what_can_be_done: {type: string}, can_be_overridden: {type: boolean}, operation: {type: string}}}
         next: {type: array, items: {type: object, required: [text], properties: {text: {type: string}, at: {type: string, format: date-time, description: Where a moment is known}}}}
         left_out: {type: object, additionalProperties: {type: integer}, description: 'Number of omitted items per list; lists end after 100 items'}
         lately: {type: array, description: 'Latest events', items: {type: object, required: [seq, at, text], properties: {seq: {type: integer}, at: {type: string, format: date-time}, text: {type: string}}}}
@@ -2919,3 +3201,190 @@ components:
         tenant: {type: string, description: 'Default: the caller''s tenant; empty: all tenants'}
         description: {type: string, maxLength: 255}
         expires_at: {type: string, description: In 90 days when absent}
+        service: {type: string, maxLength: 100, description: 'Name of the program that uses the token; not for personal tokens'}
+    role: {type: string, enum: [viewer, operator, billing, admin]}
+    grant:
+      type: object
+      additionalProperties: false
+      required: [tenant, role]
+      properties:
+        tenant: {type: string, description: 'Empty: all tenants. An admin of all tenants is a platform administrator'}
+        role: {$ref: '#/components/schemas/role'}
+    password: {type: string, format: password, minLength: 12, maxLength: 1024}
+    sign_in_methods:
+      type: object
+      properties:
+        single_sign_on: {type: string, description: 'Name of the identity provider; absent when there is none'}
+    credentials:
+      type: object
+      additionalProperties: false
+      required: [name, password]
+      properties:
+        name: {type: string}
+        password: {type: string, format: password}
+    password_change:
+      type: object
+      additionalProperties: false
+      required: [current_password, password]
+      properties:
+        current_password: {type: string, format: password}
+        password: {$ref: '#/components/schemas/password'}
+    session:
+      type: object
+      required: [user, tenant, role]
+      properties:
+        user: {type: string, description: "A person's user name, or the id of a service's token"}
+        tenant: {type: string, description: 'Of the grant in use; empty: all tenants'}
+        role: {$ref: '#/components/schemas/role'}
+        person: {$ref: '#/components/schemas/person'}
+        session: {type: integer, description: "Which of the person's sessions this is"}
+        csrf_token: {type: string, description: Send it as X-CSRF-Token}
+    person:
+      type: object
+      required: [name, display_name, grants, disabled, source, sessions]
+      properties:
+        name: {type: string}
+        display_name: {type: string}
+        grants: {type: array, items: {$ref: '#/components/schemas/grant'}}
+        disabled: {type: boolean}
+        source: {type: string, enum: [local, oidc], description: 'Of an oidc account only `disabled` can be changed'}
+        signed_in_at: {type: string, format: date-time}
+        sessions: {type: array, items: {$ref: '#/components/schemas/state.Session'}}
+    new_account:
+      type: object
+      additionalProperties: false
+      required: [name, grants, password]
+      properties:
+        name: {type: string, maxLength: 100, description: Letter case is ignored}
+        display_name: {type: string, maxLength: 255}
+        grants: {type: array, minItems: 1, items: {$ref: '#/components/schemas/grant'}}
+        password: {$ref: '#/components/schemas/password'}
+    account_change:
+      type: object
+      additionalProperties: false
+      properties:
+        display_name: {type: string, maxLength: 255}
+        grants: {type: array, minItems: 1, items: {$ref: '#/components/schemas/grant'}}
+        disabled: {type: boolean}
+        password: {$ref: '#/components/schemas/password'}
+    money:
+      type: object
+      required: [currency, amount]
+      properties:
+        currency: {type: string}
+        amount: {type: string, description: Decimal}
+    fleet_line:
+      type: object
+      required: [name, tenant, phase, version, health, nodes_wanted, nodes_joined, shards, unassigned_shards]
+      properties:
+        name: {type: string}
+        tenant: {type: string}
+        phase: {type: string, enum: [running, suspended, deleting]}
+        version: {type: string}
+        health: {type: string, enum: [unknown, red, yellow, green]}
+        nodes_wanted: {type: integer}
+        nodes_joined: {type: integer}
+        shards: {type: integer, description: Active copies}
+        unassigned_shards: {type: integer}
+        data_bytes: {type: integer, description: 'Measured in the background, at most every 30 s and only while the cluster is listed; absent at first and for the past'}
+        monthly: {$ref: '#/components/schemas/money'}
+        active_operation: {type: string}
+        attention:
+          type: object
+          required: [kind, text]
+          properties:
+            kind: {type: string, enum: [red, node_fails, unreachable, blocked, yellow]}
+            text: {type: string}
+            blocked_by: {type: string, description: The rule}
+    fleet:
+      type: object
+      required: [items, count, attention_count, attention, health, versions, monthly, seq]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/fleet_line'}}
+        next_cursor: {type: string}
+        count: {type: integer, description: Clusters that match the filters}
+        attention_count: {type: integer}
+        attention: {type: array, description: The five most urgent, items: {$ref: '#/components/schemas/fleet_line'}}
+        health: {type: object, description: Running clusters by health, additionalProperties: {type: integer}}
+        versions: {type: array, description: 'In use, whatever the filters', items: {type: string}}
+        monthly: {type: array, description: Sum by currency, items: {$ref: '#/components/schemas/money'}}
+        seq: {type: integer}
+    found:
+      type: object
+      required: [items]
+      properties:
+        items:
+          type: array
+          items:
+            type: object
+            required: [kind, name, detail]
+            properties:
+              kind: {type: string, enum: [cluster, tenant, operation, person]}
+              name: {type: string}
+              detail: {type: string, description: "A cluster's tenant, an operation's cluster, a person's full name"}
+    shards:
+      type: object
+      required: [items, count, nodes, master]
+      properties:
+        count: {type: integer, description: Indices that match}
+        next_cursor: {type: string}
+        master: {type: string}
+        data_bytes: {type: integer}
+        unassigned_because: {type: string, description: "Elasticsearch's explanation, from 5.x on"}
+        nodes: {type: array, items: {type: object, required: [name], properties: {name: {type: string}, data_bytes: {type: integer}}}}
+        items:
+          type: array
+          items:
+            type: object
+            required: [index, open, shards, replicas, copies]
+            properties:
+              index: {type: string}
+              open: {type: boolean}
+              shards: {type: integer}
+              replicas: {type: integer}
+              data_bytes: {type: integer}
+              copies:
+                type: array
+                items:
+                  type: object
+                  required: [shard, primary, state]
+                  properties:
+                    shard: {type: integer}
+                    primary: {type: boolean}
+                    state: {type: string, enum: [unassigned, initializing, started, relocating]}
+                    node: {type: string}
+                    relocating_to: {type: string}
+    quote:
+      type: object
+      description: 'List prices, before discounts and taxes; a month is 730 hours. Amounts are decimals, absent without a price list'
+      required: [cpus_milli, mem_mib, storage_mib, ssd_mib, high_availability_permille]
+      properties:
+        cpus_milli: {type: integer}
+        mem_mib: {type: integer}
+        storage_mib: {type: integer}
+        ssd_mib: {type: integer}
+        high_availability_permille: {type: integer, description: 'Factor on resources; 1000: none'}
+        currency: {type: string}
+        hourly: {type: string}
+        monthly: {type: string}
+        monthly_by_kind: {type: object, description: 'cpu, memory, storage, ssd and cluster', additionalProperties: {type: string}}
+    cost_line:
+      type: object
+      required: [currency, amount, hours]
+      properties:
+        day: {type: string, format: date}
+        tenant: {type: string}
+        cluster: {type: string}
+        currency: {type: string, description: Empty for use without a price list}
+        amount: {type: string, description: Decimal}
+        hours: {type: object, description: 'Core hours (cpu), GiB hours (memory, storage, ssd) and cluster hours (cluster)', additionalProperties: {type: number}}
+    costs:
+      type: object
+      required: [from, to, totals, days, tenants, clusters]
+      properties:
+        from: {type: string, format: date-time}
+        to: {type: string, format: date-time}
+        totals: {type: array, items: {$ref: '#/components/schemas/cost_line'}}
+        days: {type: array, description: Days with use in order, items: {$ref: '#/components/schemas/cost_line'}}
+        tenants: {type: array, description: The 100 most expensive of each currency, items: {$ref: '#/components/schemas/cost_line'}}
+        clusters: {type: array, description: The 100 most expensive of each currency, items: {$ref: '#/components/schemas/cost_line'}}

@@ -15,6 +15,8 @@ esaas_library(esaas_store
     billing/budget_alerts.cc
     billing/calendars.cc
     billing/invoice.cc
+    billing/cost_report.cc
+    billing/quote.cc
     digests/checkpoint.cc
     digests/digest.cc
     digests/digest_record.cc

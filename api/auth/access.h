@@ -39,6 +39,8 @@ inline constexpr Access kOperators{.roles = {model::TOKEN_ROLE_OPERATOR, model::
 /// What billing needs too: usage, the audit, and which clusters and tenants there are.
 inline constexpr Access kAccountants{.roles = {model::TOKEN_ROLE_VIEWER, model::TOKEN_ROLE_OPERATOR,
                                                model::TOKEN_ROLE_BILLING, model::TOKEN_ROLE_ADMIN}};
+/// The caller's own account.
+inline constexpr Access kAnyRole = kAccountants;
 inline constexpr Access kAdmins{.roles = {model::TOKEN_ROLE_ADMIN}};
 inline constexpr Access kFleetAdmins{.roles = {model::TOKEN_ROLE_ADMIN}, .all_tenants = true};
 inline constexpr Access kFleetReaders{

@@ -11,7 +11,7 @@ constexpr std::size_t kSendersMax = 10'000;
 constexpr Duration kLooksEvery = std::chrono::seconds(1);
 
 std::string name_of(const command::Caller& caller) {
-  return caller.token_id.empty() ? "at " + caller.address : caller.token_id;
+  return caller.actor().empty() ? "at " + caller.address : caller.actor();
 }
 
 }  // namespace

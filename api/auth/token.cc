@@ -42,19 +42,35 @@ std::unexpected<Error> refuse(std::string detail) {
 
 }  // namespace
 
-NewToken make_token() {
+std::string to_base64url(std::span<const unsigned char> bytes) {
+  constexpr int kVariant = sodium_base64_VARIANT_URLSAFE_NO_PADDING;
+  std::string text(sodium_base64_encoded_len(bytes.size(), kVariant), '\0');
+  sodium_bin2base64(text.data(), text.size(), bytes.data(), bytes.size(), kVariant);
+  text.pop_back();  // the terminator
+  return text;
+}
+
+std::string random_secret() {
   const int initialized = sodium_init();  // any number of times, from any thread
   ESAAS_ASSERT(initialized >= 0, "libsodium cannot find random numbers");
   std::array<unsigned char, kRandomBytes> random{};
   randombytes_buf(random.data(), random.size());
-  std::array<char, kEncodedLength + 1> encoded{};
-  sodium_bin2base64(encoded.data(), encoded.size(), random.data(), random.size(),
-                    sodium_base64_VARIANT_URLSAFE_NO_PADDING);
-  sodium_memzero(random.data(), random.size());
+  return to_base64url(random);
+}
+
+std::string derived_secret(std::string_view purpose, std::string_view secret) {
+  return to_base64url(blake2b_256(std::string(purpose).append(" ").append(secret)));
+}
+
+bool is_same_secret(std::string_view left, std::string_view right) {
+  return !left.empty() && left.size() == right.size() && sodium_memcmp(left.data(), right.data(), left.size()) == 0;
+}
+
+NewToken make_token() {
   std::array<unsigned char, 6> id{};
   randombytes_buf(id.data(), id.size());
   NewToken made;
-  made.token = std::string(kTokenPrefix) + encoded.data();
+  made.token = std::string(kTokenPrefix) + random_secret();
   made.token_id = "tok-" + to_hex({reinterpret_cast<const char*>(id.data()), id.size()});
   made.hash = to_bytes(blake2b_256(made.token));
   return made;
@@ -63,7 +79,7 @@ NewToken make_token() {
 Result<std::string> hash_of_bearer(std::string_view authorization) {
   if (authorization.empty()) return refuse("send the header Authorization: Bearer TOKEN");
   const auto credentials = credentials_of(authorization);
-  if (!credentials) return refuse("the Authorization header is not of the Bearer scheme");
+  if (!credentials) return refuse("the Authorization header must use the Bearer scheme");
   const auto token = *credentials;
   if (token.size() != kTokenPrefix.size() + kEncodedLength || !token.starts_with(kTokenPrefix) ||
       !is_base64url(token.substr(kTokenPrefix.size()))) {
@@ -78,13 +94,11 @@ Result<command::Caller> authenticate_hash(const loop::Front& front, std::string_
   if (!found || found->expires_at_us <= to_us(now)) {
     return refuse("the token is unknown, revoked or expired");
   }
-  return command::Caller{std::move(found->token_id), std::move(found->tenant), found->role, peer_address};
-}
-
-Result<command::Caller> authenticate(const loop::Front& front, std::string_view authorization,
-                                     const std::string& peer_address, Time now) {
-  ESAAS_TRY(const std::string hash, hash_of_bearer(authorization));
-  return authenticate_hash(front, hash, peer_address, now);
+  return command::Caller{.token_id = std::move(found->token_id),
+                         .tenant = std::move(found->tenant),
+                         .role = found->role,
+                         .address = peer_address,
+                         .person = std::move(found->person)};
 }
 
 }  // namespace esaas::api::auth

@@ -19,7 +19,7 @@ namespace {
 namespace json = boost::json;
 
 struct AdminOptions {
-  std::string name, tenant, role, description, expires_at, out;
+  std::string name, tenant, role, description, service, expires_at, out;
 };
 using Options = std::shared_ptr<AdminOptions>;
 
@@ -69,6 +69,7 @@ int issue(const Session& session, const AdminOptions& options) {
   json::object body{{"role", options.role}};
   if (!options.tenant.empty()) body["tenant"] = options.tenant;
   if (!options.description.empty()) body["description"] = options.description;
+  if (!options.service.empty()) body["service"] = options.service;
   if (!options.expires_at.empty()) body["expires_at"] = options.expires_at;
   std::optional<TokenFile> file;
   if (!options.out.empty()) {
@@ -150,7 +151,9 @@ void add_admin_commands(CLI::App& app, Session& session, Action& action) {
                                  {"ROLE", "role"},
                                  {"TENANT", "tenant"},
                                  {"EXPIRES", "expires_at"},
-                                 {"DESCRIPTION", "description"}});
+                                 {"DESCRIPTION", "description"},
+                                 {"PERSON", "person"},
+                                 {"SERVICE", "service"}});
     };
   });
 
@@ -159,6 +162,7 @@ void add_admin_commands(CLI::App& app, Session& session, Action& action) {
   issue_command->add_option("role", issued->role, "viewer, operator, billing or admin")->required();
   issue_command->add_option("--tenant", issued->tenant, "Limit the token to this tenant; default: all tenants");
   issue_command->add_option("--description", issued->description, "Purpose of the token");
+  issue_command->add_option("--service", issued->service, "Name of the program that uses it, shown in the audit log");
   issue_command->add_option("--expires-at", issued->expires_at, "A date or an RFC 3339 time; default: in 90 days");
   issue_command->add_option("--out", issued->out, "Write the token to this new file (mode 0600) and do not show it");
   issue_command->callback(

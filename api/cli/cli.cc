@@ -145,6 +145,7 @@ int run(int argc, char** argv, const Programs& programs) {
   add_sink_commands(app, session, action);
   add_why_commands(app, session, action);
   add_admin_commands(app, session, action);
+  add_person_commands(app, session, action);
   add_backup_commands(app, session, action);
   add_digest_commands(app, session, action);
   add_installation_commands(app, session, action);

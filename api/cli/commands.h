@@ -17,6 +17,7 @@ void add_cluster_commands(CLI::App& app, Session& session, Action& action);
 void add_operation_commands(CLI::App& app, Session& session, Action& action);
 void add_report_commands(CLI::App& app, Session& session, Action& action);
 void add_admin_commands(CLI::App& app, Session& session, Action& action);
+void add_person_commands(CLI::App& app, Session& session, Action& action);
 /// Below `esaas cluster`.
 void add_companion_commands(CLI::App& cluster, Session& session, Action& action);
 void add_logs_command(CLI::App& cluster, Session& session, Action& action);

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "api/auth/settings.h"
 #include "api/http/limits.h"
 #include "api/logging/log.h"
 #include "reconcilers/effects/mesos/master_address.h"
@@ -114,6 +115,7 @@ struct LogConfig {
 struct Config {
   std::filesystem::path data_dir;
   HttpConfig http;
+  auth::SignInSettings sign_in;
   MesosConfig mesos;
   std::vector<ArtifactConfig> artifacts;
   std::string haproxy_program = "haproxy";  ///< on the agents
@@ -124,6 +126,7 @@ struct Config {
   std::uint64_t snapshot_events = 100'000;     ///< a snapshot after this many events
   std::uint64_t free_space_reserve_mib = 512;  ///< below it changes are refused
   std::uint64_t queued_commands_max = 16'384;
+  bool private_cluster_names = false;
   std::chrono::seconds budget_check{300};  ///< what tenants have spent is looked at this often
 };
 

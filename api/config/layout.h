@@ -15,6 +15,9 @@ inline std::filesystem::path secret_directory(const std::filesystem::path& data_
 inline std::filesystem::path admin_token_file(const std::filesystem::path& data_dir) {
   return data_dir / "admin-token";
 }
+inline std::filesystem::path admin_password_file(const std::filesystem::path& data_dir) {
+  return data_dir / "admin-password";
+}
 inline std::filesystem::path embedded_mesos_directory(const std::filesystem::path& data_dir) {
   return data_dir / "embedded-mesos";
 }

@@ -6,6 +6,7 @@
 #include <fstream>
 #include <set>
 
+#include "api/config/sign_in.h"
 #include "api/config/table_reader.h"
 #include "api/http/listening.h"
 #include "core/model/version.h"
@@ -352,6 +353,7 @@ Config read_all(const toml::table& table, Reading& reading) {
   reader.path("data_dir", config.data_dir, reading.directory);
   if (config.data_dir.empty()) reader.mistake("data_dir", "is missing: set the directory for the event log");
   read_http(reader.table("http"), config.http, reading);
+  config.sign_in = read_sign_in(reader.table("sign_in"), config.http, reading.directory, reading.mistakes);
   read_mesos(reader.table("mesos"), config.mesos, reading);
   read_artifacts(reader.tables("elasticsearch"), config, reading);
   TableReader haproxy(reader.table("haproxy"), "haproxy.", reading.mistakes);
@@ -371,6 +373,7 @@ Config read_all(const toml::table& table, Reading& reading) {
   digests.done();
   TableReader controller(reader.table("controller"), "controller.", reading.mistakes);
   config.queued_commands_max = controller.number("queued_commands_max", config.queued_commands_max, 1, 1'000'000);
+  controller.flag("private_cluster_names", config.private_cluster_names);
   const auto batch_max = config.http.limits.batch_operations_max;
   if (config.queued_commands_max < batch_max) {
     controller.mistake("queued_commands_max", "is below http.limits.batch_operations_max (" +

@@ -1,6 +1,6 @@
 #pragma once
 // TableReader: takes typed values out of one TOML table and notes what is wrong, with lines. What nobody has asked for
-// by the end is a mistake too. Used by load.cc alone.
+// by the end is a mistake too.
 
 #include <cstdint>
 #include <filesystem>

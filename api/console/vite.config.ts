@@ -1,14 +1,12 @@
 import { defineConfig } from "vite";
 
 export default defineConfig({
-  base: "./",
   esbuild: { jsx: "automatic", jsxImportSource: "preact" },
-  // Named by hand, so that the program can serve them without a list of its own.
+  json: { stringify: true },
   build: {
-    outDir: "dist",
+    target: "es2022",
+    // The content security policy allows nothing inline.
     assetsInlineLimit: 0,
-    cssCodeSplit: false,
-    modulePreload: false,
-    rollupOptions: { output: { entryFileNames: "console.js", assetFileNames: "console.[ext]", inlineDynamicImports: true } },
+    modulePreload: { polyfill: false },
   },
 });

@@ -23,6 +23,10 @@ struct Request {
   std::string idempotency_key;
   std::string if_match;
   std::string last_event_id;
+  std::string accept_encoding;
+  std::string cookie;
+  std::string csrf_token;       ///< X-CSRF-Token
+  std::string fetch_site;       ///< Sec-Fetch-Site
   std::string reason;           ///< X-Reason
   std::string repeated_header;  ///< the name of a header above that came twice; empty in a good request
   bool has_idempotency_key = false;

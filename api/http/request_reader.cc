@@ -42,17 +42,29 @@ void take_headers(const Message& message, Request& request) {
   struct Wanted {
     std::string_view name;
     std::string Request::* value;
+    std::string_view separator = {};  // of a list, which may come in several lines
     bool seen = false;
   };
-  Wanted wanted[] = {{"Authorization", &Request::authorization},     {"Content-Type", &Request::content_type},
-                     {"Idempotency-Key", &Request::idempotency_key}, {"If-Match", &Request::if_match},
-                     {"Last-Event-ID", &Request::last_event_id},     {"X-Reason", &Request::reason}};
+  Wanted wanted[] = {{"Authorization", &Request::authorization},
+                     {"Content-Type", &Request::content_type},
+                     {"Idempotency-Key", &Request::idempotency_key},
+                     {"If-Match", &Request::if_match},
+                     {"Last-Event-ID", &Request::last_event_id},
+                     {"X-Reason", &Request::reason},
+                     {"Accept-Encoding", &Request::accept_encoding, ", "},
+                     {"Cookie", &Request::cookie, "; "},
+                     {"X-CSRF-Token", &Request::csrf_token},
+                     {"Sec-Fetch-Site", &Request::fetch_site}};
   for (auto& header : wanted) (request.*header.value).clear();
   request.repeated_header.clear();
   for (const auto& field : message) {
     const std::string_view name{field.name_string().data(), field.name_string().size()};
     for (auto& header : wanted) {
       if (!same_name(name, header.name)) continue;
+      if (header.seen && !header.separator.empty()) {
+        (request.*header.value).append(header.separator).append(field.value().data(), field.value().size());
+        continue;
+      }
       if (header.seen) request.repeated_header = header.name;
       header.seen = true;
       (request.*header.value).assign(field.value().data(), field.value().size());

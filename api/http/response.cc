@@ -34,7 +34,7 @@ void serialize(const Response& response, bool keep_alive, bool head_only, std::s
   append_number(out, response.status);
   out += ' ';
   out += reason_phrase(response.status);
-  out += "\r\nCache-Control: no-store\r\nX-Content-Type-Options: nosniff\r\n";
+  out.append("\r\nCache-Control: ").append(response.cache_control).append("\r\nX-Content-Type-Options: nosniff\r\n");
   for (const auto& [name, value] : response.headers) {
     out.append(name).append(": ").append(value).append("\r\n");
   }

@@ -28,6 +28,7 @@ class BodyStream {
 struct Response {
   unsigned status = 200;
   std::string_view content_type = "application/json";             ///< of static storage
+  std::string_view cache_control = "no-store";                    ///< of static storage
   std::vector<std::pair<std::string_view, std::string>> headers;  ///< names of static storage
   std::string body;
   std::unique_ptr<BodyStream> stream;  ///< instead of `body`

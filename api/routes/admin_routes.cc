@@ -11,6 +11,7 @@
 #include "api/routes/page.h"
 #include "api/routes/present.h"
 #include "api/routes/query.h"
+#include "api/routes/sign_ins.h"
 #include "api/routes/submit.h"
 
 namespace esaas::api {
@@ -62,6 +63,14 @@ Answer delete_tenant(Call& call) {
   co_return http::json_response(json::object{{"name", call.parameters[0]}, {"seq", accepted.seq}});
 }
 
+/// The tokens that a route is about: all of the caller's tenant, or the caller's personal ones.
+enum class Whose : std::uint8_t { kTenant, kOwn };
+
+bool is_own(const state::Token& token, const command::Caller& caller) {
+  return token.has_person() && token.person() == caller.person;
+}
+
+template <Whose kWhose>
 Result<http::Response> list_tokens(Call& call) {
   Query query(call.target);
   const auto page = read_page(query);
@@ -70,7 +79,9 @@ Result<http::Response> list_tokens(Call& call) {
   std::ranges::sort(tokens, std::ranges::less{}, [](const auto& token) { return token->token_id(); });
   PageBuilder builder(page);
   for (const auto& token : tokens) {
-    if (!auth::may_see(call.caller, token->tenant()) || !builder.is_after_cursor(token->token_id())) continue;
+    const bool is_listed =
+        kWhose == Whose::kOwn ? is_own(*token, call.caller) : auth::may_see(call.caller, token->tenant());
+    if (!is_listed || !builder.is_after_cursor(token->token_id())) continue;
     if (!builder.add(token->token_id(), present(*token))) break;
   }
   return http::json_response(builder.finish());
@@ -83,10 +94,11 @@ Result<command::IssueToken> read_token(json::object& object, const Call& call) {
   ESAAS_TRY(const auto role_name, take_text(object, "role"));
   const auto role = auth::parse_role(role_name);
   if (!role) {
-    return fail(ErrorCode::kInvalidArgument, "role: name viewer, operator, billing or admin", "role", "known_role");
+    return fail(ErrorCode::kInvalidArgument, "role: must be viewer, operator, billing or admin", "role", "known_role");
   }
   issue.role = *role;
   ESAAS_TRY(issue.description, take_text(object, "description"));
+  ESAAS_TRY(issue.service, take_text(object, "service"));
   ESAAS_TRY(const auto expires_at, take_text(object, "expires_at"));
   issue.expires_at = call.foundation.now() + kTokenLifetime;
   if (!expires_at.empty()) {
@@ -94,14 +106,17 @@ Result<command::IssueToken> read_token(json::object& object, const Call& call) {
     if (!time) return fail(ErrorCode::kInvalidArgument, "expires_at: " + time.error().detail, "expires_at", "rfc3339");
     issue.expires_at = *time;
   }
-  ESAAS_CHECK(refuse_rest(object, "tenant, role, description, expires_at"));
+  ESAAS_CHECK(refuse_rest(object, "tenant, role, description, service, expires_at"));
   return issue;
 }
 
+template <Whose kWhose>
 Answer issue_token(Call& call) {
   ESAAS_CO_TRY(auto options, read_change_options(call));
+  if (kWhose == Whose::kOwn) ESAAS_CO_CHECK(require_session(call));
   ESAAS_CO_TRY(auto object, read_object(call.request()));
   ESAAS_CO_TRY(auto issue, read_token(object, call));
+  issue.is_personal = kWhose == Whose::kOwn;
   const auto made = auth::make_token();
   issue.token_id = made.token_id;
   issue.hash = made.hash;
@@ -111,6 +126,8 @@ Answer issue_token(Call& call) {
                       {"role", auth::name_of(issue.role)},
                       {"expires_at", to_rfc3339(issue.expires_at)},
                       {"description", issue.description}};
+  if (issue.is_personal) answer["person"] = call.caller.person;
+  if (!issue.service.empty()) answer["service"] = issue.service;
   auto submission = make_submission(call, std::move(issue), options);
   if (options.dry_run) co_return co_await answer_preview(call, std::move(submission));
   ESAAS_CO_TRY(const auto accepted, co_await submit(call, std::move(submission)));
@@ -136,14 +153,26 @@ Answer revoke_token(Call& call) {
   co_return http::json_response(json::object{{"token_id", call.parameters[0]}, {"seq", accepted.seq}});
 }
 
+Answer revoke_own_token(Call& call) {
+  ESAAS_CO_CHECK(read_change_options(call));
+  const auto head = call.foundation.front.head();
+  const auto token = std::ranges::find(head->tokens(), call.parameters[0], &state::Token::token_id);
+  if (token == head->tokens().end() || !is_own(*token, call.caller))
+    co_return fail(ErrorCode::kNotFound, "you have no token " + call.parameters[0]);
+  co_return co_await revoke_token(call);
+}
+
 using http::Verb;
 constexpr std::array kRoutes{
     Route{Verb::kGet, "/v1/tenants", auth::kAccountants, &list_tenants, kTakesAt},
     Route{Verb::kPost, "/v1/tenants", auth::kFleetAdmins, &create_tenant},
     Route{Verb::kDelete, "/v1/tenants/{tenant}", auth::kFleetAdmins, &delete_tenant},
-    Route{Verb::kGet, "/v1/tokens", auth::kAdmins, &list_tokens, kTakesAt},
-    Route{Verb::kPost, "/v1/tokens", auth::kAdmins, &issue_token},
+    Route{Verb::kGet, "/v1/tokens", auth::kAdmins, &list_tokens<Whose::kTenant>, kTakesAt},
+    Route{Verb::kPost, "/v1/tokens", auth::kAdmins, &issue_token<Whose::kTenant>},
     Route{Verb::kDelete, "/v1/tokens/{token}", auth::kAdmins, &revoke_token},
+    Route{Verb::kGet, "/v1/me/tokens", auth::kAnyRole, &list_tokens<Whose::kOwn>, kTakesAt},
+    Route{Verb::kPost, "/v1/me/tokens", auth::kAnyRole, &issue_token<Whose::kOwn>},
+    Route{Verb::kDelete, "/v1/me/tokens/{token}", auth::kAnyRole, &revoke_own_token},
 };
 
 }  // namespace

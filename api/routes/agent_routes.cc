@@ -11,6 +11,7 @@
 #include "api/routes/page.h"
 #include "api/routes/query.h"
 #include "api/routes/submit.h"
+#include "core/base/proto_json.h"
 #include "core/model/task_state.h"
 
 namespace esaas::api {
@@ -23,6 +24,7 @@ struct Agent {
   std::string hostname;
   json::array nodes;
   json::array evacuations;
+  model::Quantities reserved;
 };
 using Agents = std::map<std::string, Agent>;  // by id
 
@@ -51,6 +53,10 @@ Agents agents_of(const loop::Picture& fleet) {
       if (node.place_status() == state::PLACE_STATUS_NONE) continue;
       Agent& agent = agents[node.place().agent_id()];
       agent.hostname = node.place().hostname();
+      const model::Resources& held = node.place().resources();
+      agent.reserved.set_cpus_milli(agent.reserved.cpus_milli() + held.cpus_milli());
+      agent.reserved.set_mem_mib(agent.reserved.mem_mib() + held.mem_mib());
+      agent.reserved.set_disk_mib(agent.reserved.disk_mib() + held.disk_mib());
       agent.nodes.push_back(json::object{{"cluster", cluster->name()},
                                          {"node", node.name()},
                                          {"task", node.has_task() ? model::name_of(node.task().state()) : "none"},
@@ -74,6 +80,7 @@ Result<http::Response> list_agents(Call& call) {
     if (!builder.is_after_cursor(id)) continue;
     json::object item{{"agent_id", id},
                       {"hostname", agent.hostname},
+                      {"reserved", esaas::to_json(agent.reserved)},
                       {"nodes", std::move(agent.nodes)},
                       {"evacuations", std::move(agent.evacuations)}};
     if (!builder.add(id, std::move(item))) break;

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <chrono>
 
-#include "api/auth/token.h"
+#include "api/auth/credential.h"
 #include "api/http/co_try.h"
 #include "api/http/problem.h"
 #include "api/routes/metrics.h"
@@ -64,7 +64,9 @@ void ApiService::note_refusal(const http::Exchange& exchange, const Way& way, co
                         .why = error.detail};
   refusal.caller.address = exchange.peer_address;
   refusal.caller.method = request.method;
-  refusal.caller.url = request.target;
+  // The query of a sign-in may hold an authorization code.
+  const bool is_open = way.route_index < routes_.size() && routes_[way.route_index].access.open;
+  refusal.caller.url = is_open ? path_of(request.target) : std::string_view(request.target);
   refusals_.note(std::move(refusal));
 }
 
@@ -88,13 +90,14 @@ asio::awaitable<Result<http::Response>> ApiService::dispatch(std::shared_ptr<htt
     if (!request.repeated_header.empty()) {
       co_return fail(ErrorCode::kInvalidArgument, "the header is given twice", request.repeated_header);
     }
-    ESAAS_CO_TRY(call.caller, auth::authenticate(foundation_.front, request.authorization, exchange->peer_address,
-                                                 foundation_.now()));
+    ESAAS_CO_TRY(call.credential, auth::credential_of(request, foundation_.cookies));
+    ESAAS_CO_TRY(call.caller,
+                 auth::authenticate(foundation_.front, call.credential, exchange->peer_address, foundation_.now()));
     way.caller = call.caller;
-    token_uses_.note(call.caller, request.method, request.target);
+    if (call.caller.session == 0) token_uses_.note(call.caller, request.method, request.target);
     if (!auth::allows(route.access, call.caller)) {
       co_return fail(ErrorCode::kPermissionDenied,
-                     "a token of role " + std::string(auth::name_of(call.caller.role)) +
+                     "the role " + std::string(auth::name_of(call.caller.role)) +
                          (call.caller.tenant.empty() ? "" : " of one tenant") + " may not do this",
                      "", "role_allows_route");
     }
@@ -103,7 +106,11 @@ asio::awaitable<Result<http::Response>> ApiService::dispatch(std::shared_ptr<htt
     if (const auto at = take_at(call.target)) co_return co_await answer_as_of(call, route, *at);
   }
   auto answered = co_await answer(call, route);
-  if (call.refused_part) note_refusal(*exchange, way, *call.refused_part);
+  if (route.access.open) way.caller = call.caller;  // whose sign-in it was
+  if (call.refused_part) {
+    way.is_change = true;
+    note_refusal(*exchange, way, *call.refused_part);
+  }
   co_return answered;
 }
 

@@ -23,7 +23,7 @@ namespace json = boost::json;
 /// An item is what it would be as a POST /v1/operations of its own, with two headers as members.
 Result<loop::Submission> read_item(const Call& call, json::value& value) {
   auto* object = value.if_object();
-  if (object == nullptr) return fail(ErrorCode::kInvalidArgument, "is not an object", "", "type");
+  if (object == nullptr) return fail(ErrorCode::kInvalidArgument, "must be an object", "", "type");
   loop::Submission submission;
   const bool has_key = object->contains("idempotency_key");
   ESAAS_TRY(submission.idempotency_key, take_text(*object, "idempotency_key"));

@@ -14,6 +14,7 @@
 #include "api/routes/invoice_turn.h"
 #include "api/routes/page.h"
 #include "api/routes/query.h"
+#include "api/routes/quote_text.h"
 #include "api/routes/read_pool.h"
 #include "api/routes/submit.h"
 #include "api/routes/visible.h"
@@ -124,18 +125,6 @@ Answer publish_price_list(Call& call) {
   ESAAS_CO_TRY(publish.has_used_nothing, co_await read(call, std::move(what)));
   if (!publish.has_used_nothing) co_return answer;
   co_return co_await answer_change(call, std::move(publish), options, {});
-}
-
-/// Digits of an hour's price behind those of the currency: what a small cluster costs is less than a cent.
-constexpr std::uint32_t kRateDigits = 4;
-
-/// Without the zeros that say nothing.
-std::string rate_text(std::int64_t amount, std::uint32_t minor_digits) {
-  std::string text = billing::to_decimal(amount, minor_digits + kRateDigits);
-  std::uint32_t extra = kRateDigits;
-  for (; extra > 0 && text.ends_with('0'); --extra) text.pop_back();
-  if (text.ends_with('.')) text.pop_back();
-  return text;
 }
 
 struct Rates {

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "api/auth/access.h"
+#include "api/auth/credential.h"
 #include "api/http/exchange.h"
 #include "api/http/limits.h"
 #include "api/http/response.h"
@@ -33,8 +34,10 @@ class PastStates;
 namespace esaas::api {
 
 class BackupService;
+class DataSizes;
 class EventFeed;
 class Metrics;
+struct SignIns;
 
 /// What the routes stand on. All of it outlives the server.
 struct Foundation {
@@ -52,6 +55,9 @@ struct Foundation {
   BackupService* backups = nullptr;          ///< null: none are taken
   store::PastStates* past_states = nullptr;  ///< null: nothing can be asked of the past
   std::vector<Offering> catalogue = {};
+  SignIns* sign_ins = nullptr;  ///< null: nobody can sign in
+  http::Cookies cookies = http::Cookies(false);
+  DataSizes* data_sizes = nullptr;  ///< null: none are measured
 };
 
 struct Call {
@@ -60,6 +66,7 @@ struct Call {
   http::Target target;
   std::vector<std::string> parameters;  ///< of the path template, in order
   command::Caller caller;
+  auth::Credential credential = {};
   /// Of a request that is answered well and was followed in part only: what was refused. The audit has it.
   std::optional<Error> refused_part = {};
 

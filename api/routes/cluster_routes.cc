@@ -6,6 +6,7 @@
 
 #include "api/http/co_try.h"
 #include "api/routes/body.h"
+#include "api/routes/cluster_filter.h"
 #include "api/routes/page.h"
 #include "api/routes/present.h"
 #include "api/routes/query.h"
@@ -19,46 +20,17 @@ namespace asio = boost::asio;
 namespace json = boost::json;
 using Answer = asio::awaitable<Result<http::Response>>;
 
-struct ClusterFilter {
-  std::string tenant, phase, health, label, text;
-};
-
-bool has_label(const state::Cluster& cluster, std::string_view wanted) {
-  const auto colon = wanted.find(':');
-  const auto key = wanted.substr(0, colon);
-  for (const auto& label : cluster.labels()) {
-    if (label.key() != key) continue;
-    return colon == std::string_view::npos || label.value() == wanted.substr(colon + 1);
-  }
-  return false;
-}
-
-bool matches(const ClusterFilter& filter, const state::Cluster& cluster) {
-  if (!filter.tenant.empty() && cluster.tenant() != filter.tenant) return false;
-  if (!filter.label.empty() && !has_label(cluster, filter.label)) return false;
-  if (!filter.text.empty() && cluster.name().find(filter.text) == std::string::npos) return false;
-  return true;
-}
-
 Result<http::Response> list_clusters(Call& call) {
   Query query(call.target);
-  ClusterFilter filter;
-  filter.tenant = query.text("tenant");
-  filter.phase = query.choice("phase", "any|running|suspended|deleting");
-  filter.health = query.choice("health", "any|unknown|red|yellow|green");
-  filter.label = query.text("label");
-  filter.text = query.text("text");
+  const ClusterFilter filter(query);
   const auto page = read_page(query);
   ESAAS_CHECK(query.done());
   const auto view = call.foundation.front.fleet();
   PageBuilder builder(page);
   for (const auto& cluster : view.clusters) {
-    if (!auth::may_see(call.caller, cluster->tenant()) || !matches(filter, *cluster)) continue;
+    if (!auth::may_see(call.caller, cluster->tenant()) || !filter.matches(*cluster)) continue;
     if (!builder.is_after_cursor(cluster->name())) continue;
-    auto summary = present_summary(*cluster);
-    if (filter.phase != "any" && summary["phase"].as_string() != filter.phase) continue;
-    if (filter.health != "any" && summary["health"].as_string() != filter.health) continue;
-    if (!builder.add(cluster->name(), std::move(summary))) break;
+    if (!builder.add(cluster->name(), present_summary(*cluster))) break;
   }
   auto object = builder.finish();
   object["seq"] = view.seq;

@@ -1,5 +1,6 @@
 #include "api/routes/console_routes.h"
 
+#include <algorithm>
 #include <array>
 
 #include "api/console/console.h"
@@ -8,31 +9,44 @@
 namespace esaas::api {
 namespace {
 
+bool accepts_gzip(std::string encodings) {
+  std::erase(encodings, ' ');
+  const std::size_t at = encodings.find("gzip");
+  if (at == std::string::npos) return false;
+  const std::string item = encodings.substr(at, encodings.find(',', at) - at);
+  return !item.contains(";q=") || item.find_first_of("123456789") != std::string::npos;
+}
+
 /// Anybody may have the page: it shows nothing before somebody signs in. It runs no script but its own, and no other
 /// page may frame it.
-Result<http::Response> file(Call& call, std::string_view type, std::string_view text) {
+Result<http::Response> console_file(const Call& call, std::string_view path, std::string_view cache_control) {
   ESAAS_CHECK(Query(call.target).done());
+  const auto files = console::files();
+  const auto file = std::ranges::find(files, path, &console::File::path);
+  if (file == files.end()) return fail(ErrorCode::kNotFound, "there is no resource " + call.target.path);
   http::Response response;
-  response.content_type = type;
-  response.body = text;
+  response.content_type = file->content_type;
+  response.cache_control = cache_control;
+  const bool is_compressed = accepts_gzip(call.request().accept_encoding);
+  response.body = is_compressed ? file->gzip : file->bytes;
+  if (is_compressed) response.headers.emplace_back("Content-Encoding", "gzip");
+  response.headers.emplace_back("Vary", "Accept-Encoding");
   response.headers.emplace_back("Content-Security-Policy",
                                 "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; "
-                                "img-src data:; form-action 'none'; base-uri 'none'; frame-ancestors 'none'");
-  response.headers.emplace_back("X-Content-Type-Options", "nosniff");
+                                "img-src 'self' data:; form-action 'none'; base-uri 'none'; frame-ancestors 'none'");
   response.headers.emplace_back("Referrer-Policy", "no-referrer");
-  response.headers.emplace_back("Cache-Control", "no-cache");
   return response;
 }
 
-Result<http::Response> get_page(Call& call) { return file(call, "text/html; charset=utf-8", console::kPage); }
-Result<http::Response> get_script(Call& call) { return file(call, "text/javascript; charset=utf-8", console::kScript); }
-Result<http::Response> get_style(Call& call) { return file(call, "text/css; charset=utf-8", console::kStyle); }
+Result<http::Response> get_page(Call& call) { return console_file(call, "index.html", "no-cache"); }
 
-using http::Verb;
+Result<http::Response> get_asset(Call& call) {
+  return console_file(call, "assets/" + call.parameters[0], "public, max-age=31536000, immutable");
+}
+
 constexpr std::array kRoutes{
-    Route{Verb::kGet, "/", auth::kOpen, &get_page},
-    Route{Verb::kGet, "/console.js", auth::kOpen, &get_script},
-    Route{Verb::kGet, "/console.css", auth::kOpen, &get_style},
+    Route{http::Verb::kGet, "/", auth::kOpen, &get_page},
+    Route{http::Verb::kGet, "/assets/{file}", auth::kOpen, &get_asset},
 };
 
 }  // namespace

@@ -1,5 +1,5 @@
 #pragma once
-// The web console's page, script and style.
+// The web console's files.
 
 #include <span>
 

@@ -4,7 +4,6 @@
 #include <array>
 #include <charconv>
 
-#include "api/auth/token.h"
 #include "api/routes/event_stream.h"
 #include "api/routes/past_call.h"
 #include "api/routes/query.h"
@@ -38,6 +37,15 @@ Result<std::uint64_t> read_position(const Call& call, Query& query) {
   return seq;
 }
 
+/// Open consoles take half of the streams at most, so that exports and programs find room. A console without one polls.
+Result<Turn> take_seat(const Call& call) {
+  if (call.caller.session == 0) return nullptr;
+  for (std::size_t i = 0; i < call.foundation.limits.streams_max / 2; ++i) {
+    if (Turn seat = take_turn(call.foundation.log, "console stream " + std::to_string(i))) return seat;
+  }
+  return fail(ErrorCode::kUnavailable, "too many consoles follow the event stream", "", "streams_max");
+}
+
 Result<http::Response> stream_events(Call& call) {
   Query query(call.target);
   EventFilter filter;
@@ -62,14 +70,15 @@ Result<http::Response> stream_events(Call& call) {
     response.content_type = {};
     return response;
   }
-  ESAAS_TRY(auto hash, auth::hash_of_bearer(call.request().authorization));
   response.content_type = "text/event-stream";
   response.headers.emplace_back("X-Accel-Buffering", "no");
   // Who comes back with an id had the snapshot before.
   const bool begins_with_snapshot = snapshot && call.request().last_event_id.empty();
-  response.stream = begins_with_snapshot
-                        ? std::make_unique<EventStream>(call, std::move(filter), std::move(hash))
-                        : std::make_unique<EventStream>(call, std::move(filter), *after_seq, std::move(hash));
+  ESAAS_TRY(Turn seat, take_seat(call));
+  auto stream = begins_with_snapshot ? std::make_unique<EventStream>(call, std::move(filter))
+                                     : std::make_unique<EventStream>(call, std::move(filter), *after_seq);
+  stream->hold(std::move(seat));
+  response.stream = std::move(stream);
   return response;
 }
 

@@ -2,7 +2,7 @@
 
 #include <boost/json/serialize.hpp>
 
-#include "api/auth/token.h"
+#include "api/auth/credential.h"
 #include "api/http/co_try.h"
 #include "api/routes/event_feed.h"
 #include "api/routes/past_call.h"
@@ -30,16 +30,15 @@ std::string id_alone(std::uint64_t seq, std::string_view comment) {
 
 }  // namespace
 
-EventStream::EventStream(const Call& call, EventFilter filter, std::uint64_t after_seq, std::string token_hash)
+EventStream::EventStream(const Call& call, EventFilter filter, std::uint64_t after_seq)
     : foundation_(call.foundation),
       exchange_(call.exchange),
       scope_(std::make_shared<const Scope>(Scope{std::move(filter), call.caller})),
-      token_hash_(std::move(token_hash)),
+      credential_(call.credential),
       seq_(after_seq),
       is_of_the_past_(is_of_the_past(call)) {}
 
-EventStream::EventStream(const Call& call, EventFilter filter, std::string token_hash)
-    : EventStream(call, std::move(filter), 0, std::move(token_hash)) {
+EventStream::EventStream(const Call& call, EventFilter filter) : EventStream(call, std::move(filter), 0) {
   snapshot_.emplace(foundation_.front.picture(), scope_->filter, scope_->caller);
   seq_ = snapshot_->seq();
 }
@@ -74,8 +73,7 @@ asio::awaitable<Result<bool>> EventStream::next(std::string& piece) {
   }
   while (!exchange_->stopping() && !ended_) {
     if (!is_of_the_past_) {
-      ESAAS_CO_CHECK(
-          auth::authenticate_hash(foundation_.front, token_hash_, exchange_->peer_address, foundation_.now()));
+      ESAAS_CO_CHECK(auth::check_still_valid(foundation_.front, credential_, scope_->caller, foundation_.now()));
     }
     if (snapshot_) {
       if (!snapshot_->append_piece(piece, kPieceBytes)) snapshot_.reset();

@@ -18,6 +18,7 @@
 #include "api/http/response.h"
 #include "api/routes/call.h"
 #include "api/routes/event_snapshot.h"
+#include "api/routes/turn.h"
 #include "core/events/event.pb.h"
 
 namespace esaas::api {
@@ -25,12 +26,14 @@ namespace esaas::api {
 class EventStream final : public http::BodyStream {
  public:
   /// Begins with the first event after `after_seq`.
-  EventStream(const Call& call, EventFilter filter, std::uint64_t after_seq, std::string token_hash);
+  EventStream(const Call& call, EventFilter filter, std::uint64_t after_seq);
   /// Begins with a snapshot.
-  EventStream(const Call& call, EventFilter filter, std::string token_hash);
+  EventStream(const Call& call, EventFilter filter);
   ~EventStream() override;
 
   boost::asio::awaitable<Result<bool>> next(std::string& piece) override;
+  /// Keeps it for as long as the stream lasts.
+  void hold(Turn seat) { seat_ = std::move(seat); }
 
   /// What one piece holds at most: events that its filter is held against, and bytes after which it ends.
   static constexpr std::size_t kPieceEventsMax = 512;
@@ -52,12 +55,13 @@ class EventStream final : public http::BodyStream {
   const Foundation& foundation_;
   std::shared_ptr<http::Exchange> exchange_;
   const std::shared_ptr<const Scope> scope_;
-  const std::string token_hash_;
+  const auth::Credential credential_;
   std::uint64_t seq_;
   std::optional<EventSnapshot> snapshot_;  ///< while it is not sent
   const bool is_of_the_past_;
   bool begun_ = false;
   bool ended_ = false;
+  Turn seat_;
 };
 
 }  // namespace esaas::api

@@ -164,7 +164,7 @@ asio::awaitable<Result<void>> OperationPage::add_ended(OperationCursor& cursor, 
       [&log = call_.foundation.log, scope = list_.scope, cursor, until = std::min(now, cursor.seen + kEventsScannedMax),
        most = list_.limit.value_or(kOpenOperationsMax)] { return read_ended(log, scope, cursor, until, most); };
   ESAAS_CO_TRY(const auto ended, co_await call_.foundation.reads.run<Ended>(call_.exchange, std::move(read)));
-  for (const auto& operation : ended.operations) items_.push_back(present(operation));
+  for (const auto& operation : ended.operations) items_.push_back(present(operation, *call_.foundation.front.head()));
   cursor.seen = ended.seen;
   co_return Result<void>{};
 }
@@ -173,7 +173,7 @@ asio::awaitable<Result<void>> OperationPage::add_ended(OperationCursor& cursor, 
 bool OperationPage::add_open(OperationCursor& cursor, loop::Picture picture) {
   for (const auto& operation : matching_open(list_, std::move(picture), cursor.before)) {
     if (items_.size() >= list_.limit.value_or(kOpenOperationsMax)) return false;
-    items_.push_back(present(*operation));
+    items_.push_back(present(*operation, *call_.foundation.front.head()));
     cursor.before = operation->requested_seq();
   }
   return true;
@@ -199,7 +199,7 @@ asio::awaitable<Result<void>> OperationPage::add_finished(OperationCursor cursor
     if (!page.operations.empty() || page.next_before_seq != 0) next_ = cursor;
     co_return Result<void>{};
   }
-  for (const auto& operation : page.operations) items_.push_back(present(operation));
+  for (const auto& operation : page.operations) items_.push_back(present(operation, *call_.foundation.front.head()));
   if (page.next_before_seq != 0) next_ = {.before = page.next_before_seq, .began = cursor.began};
   co_return Result<void>{};
 }

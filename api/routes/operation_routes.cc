@@ -41,7 +41,7 @@ std::string waits_for(const Call& call, const state::Operation& operation, const
 
 /// An open operation, with what holds its cluster back, and what it has asked of Elasticsearch: why it waits.
 json::object present_open(const Call& call, const state::Operation& operation) {
-  auto object = present(operation);
+  auto object = present(operation, *call.foundation.front.head());
   auto& holds = object["holds"].emplace_array();
   const auto cluster = call.foundation.front.cluster(operation.cluster());
   if (!cluster) return object;
@@ -75,7 +75,7 @@ Answer get_operation(Call& call) {
   }
   ESAAS_CO_TRY(const auto finished, co_await read_finished(call, id));
   if (!auth::may_see(call.caller, finished.tenant())) co_return unknown_operation(id);
-  co_return http::json_response(present(finished));
+  co_return http::json_response(present(finished, *call.foundation.front.head()));
 }
 
 Answer submit_any(Call& call) {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "api/auth/token.h"
+#include "api/auth/credential.h"
 #include "api/http/co_try.h"
 #include "store/snapshots/past_states.h"
 
@@ -46,23 +46,22 @@ struct Scene {
 /// A long answer outlives the call that it stands on, and ends with the token that it is for.
 class KeptStream final : public http::BodyStream {
  public:
-  KeptStream(const Call& call, std::string token_hash, std::unique_ptr<http::BodyStream> stream,
-             std::shared_ptr<const Scene> scene)
+  KeptStream(const Call& call, std::unique_ptr<http::BodyStream> stream, std::shared_ptr<const Scene> scene)
       : now_(call.foundation),
-        exchange_(call.exchange),
-        token_hash_(std::move(token_hash)),
+        credential_(call.credential),
+        caller_(call.caller),
         scene_(std::move(scene)),
         stream_(std::move(stream)) {}
 
   asio::awaitable<Result<bool>> next(std::string& piece) override {
-    ESAAS_CO_CHECK(auth::authenticate_hash(now_.front, token_hash_, exchange_->peer_address, now_.now()));
+    ESAAS_CO_CHECK(auth::check_still_valid(now_.front, credential_, caller_, now_.now()));
     co_return co_await stream_->next(piece);
   }
 
  private:
   const Foundation& now_;
-  std::shared_ptr<http::Exchange> exchange_;
-  const std::string token_hash_;
+  const auth::Credential credential_;
+  const command::Caller caller_;
   std::shared_ptr<const Scene> scene_;  // outlives the stream
   std::unique_ptr<http::BodyStream> stream_;
 };
@@ -170,8 +169,7 @@ asio::awaitable<Result<http::Response>> answer_as_of(Call& call, const Route& ro
   ESAAS_CO_TRY(auto response, co_await answer(then, route));
   response.headers.emplace_back("ESaaS-Seq", std::to_string(scene->past->moment.seq));
   if (response.stream) {
-    ESAAS_CO_TRY(auto hash, auth::hash_of_bearer(call.request().authorization));
-    response.stream = std::make_unique<KeptStream>(call, std::move(hash), std::move(response.stream), scene);
+    response.stream = std::make_unique<KeptStream>(call, std::move(response.stream), scene);
   }
   co_return std::move(response);
 }

@@ -15,6 +15,7 @@
 #include "store/views/moment.h"
 #include "store/views/state_diff.h"
 #include "store/views/trace_view.h"
+#include "store/views/user_names.h"
 
 namespace esaas::api {
 namespace {
@@ -56,7 +57,8 @@ Result<DiffRequest> read_diff_request(const Call& call) {
 
 /// What is not in the lists that the caller may ask for is not here either.
 bool may_see(const command::Caller& caller, const store::Difference& difference) {
-  const bool is_for_admins = difference.object == "token" || difference.object == "sink";
+  const bool is_for_admins =
+      difference.object == "token" || difference.object == "sink" || difference.object == "person";
   if (is_for_admins && caller.role != model::TOKEN_ROLE_ADMIN) return false;
   return auth::may_see(caller, difference.tenant);
 }
@@ -147,14 +149,15 @@ Answer get_event_trace(Call& call) {
   const auto format = query.choice("format", kTraceFormats);
   ESAAS_CO_CHECK(query.done());
   ESAAS_CO_TRY(const std::uint64_t seq, seq_of(call.parameters[0]));
-  std::function<Result<EventTrace>()> read = [&log = call.foundation.log, caller = call.caller,
-                                              seq]() -> Result<EventTrace> {
+  std::function<Result<EventTrace>()> read = [&log = call.foundation.log, head = call.foundation.front.head(),
+                                              caller = call.caller, seq]() -> Result<EventTrace> {
     if (seq == 0 || seq > log.last_seq()) {
       return fail(ErrorCode::kNotFound, "there is no event " + std::to_string(seq));
     }
     EventTrace found;
     ESAAS_TRY(found.trace, store::TraceView(log).around(
                                seq, [&](const event::Event& event) { return auth::may_see(caller, event.tenant()); }));
+    ESAAS_CHECK(store::UserNames(log, head).add_to(found.trace));
     ESAAS_TRY(found.log_identity, log.hash_of(1));
     return found;
   };

@@ -7,6 +7,7 @@
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/preview/explain.h"
+#include "store/views/user_names.h"
 
 namespace esaas::api {
 namespace json = boost::json;
@@ -18,17 +19,26 @@ json::object present(const state::Cluster& cluster) {
   return object;
 }
 
-json::object present_summary(const state::Cluster& cluster) {
-  const auto whole = esaas::to_json(cluster);
-  json::object summary;
-  for (const char* name : {"name", "tenant", "phase", "revision", "created_at", "labels", "active_operation",
-                           "side_operations", "bootstrapped"}) {
-    if (const auto* value = whole.if_contains(name)) summary[name] = *value;
+std::string_view phase_name(const state::Cluster& cluster) {
+  if (cluster.phase() == state::CLUSTER_PHASE_SUSPENDED) return "suspended";
+  return cluster.phase() == state::CLUSTER_PHASE_DELETING ? "deleting" : "running";
+}
+
+std::string_view health_name(const state::Cluster& cluster) {
+  switch (cluster.health().status()) {
+    case model::HEALTH_STATUS_GREEN: return "green";
+    case model::HEALTH_STATUS_YELLOW: return "yellow";
+    case model::HEALTH_STATUS_RED: return "red";
+    default: return "unknown";
   }
-  summary["version"] = cluster.spec().version();
-  const auto* health = whole.if_contains("health");
-  const auto* status = health != nullptr ? health->as_object().if_contains("status") : nullptr;
-  summary["health"] = status != nullptr ? *status : json::value("unknown");
+}
+
+json::object present_briefly(const state::Cluster& cluster) {
+  json::object summary{{"name", cluster.name()},
+                       {"tenant", cluster.tenant()},
+                       {"phase", phase_name(cluster)},
+                       {"version", cluster.spec().version()},
+                       {"health", health_name(cluster)}};
   std::uint32_t wanted = 0;  // companions are no nodes of Elasticsearch
   for (const auto& group : cluster.spec().node_groups()) wanted += state::is_companion(group) ? 0 : group.count();
   std::uint32_t joined = 0;
@@ -38,6 +48,18 @@ json::object present_summary(const state::Cluster& cluster) {
   }
   summary["nodes_wanted"] = wanted;
   summary["nodes_joined"] = joined;
+  return summary;
+}
+
+json::object present_summary(const state::Cluster& cluster) {
+  json::object summary = present_briefly(cluster);
+  summary["revision"] = cluster.revision();
+  if (cluster.created_at_us() != 0) summary["created_at"] = to_rfc3339(from_us(cluster.created_at_us()));
+  auto& labels = summary["labels"].emplace_array();
+  for (const model::Label& label : cluster.labels()) labels.push_back(esaas::to_json(label));
+  summary["active_operation"] = cluster.active_operation();
+  summary["side_operations"] = json::array(cluster.side_operations().begin(), cluster.side_operations().end());
+  summary["bootstrapped"] = cluster.bootstrapped();
   summary["queued_operations"] = cluster.queued_operations_size();
   summary["holds"] = cluster.holds_size();
   return summary;
@@ -54,6 +76,13 @@ json::object present(const state::Node& node, const state::Cluster& cluster) {
 }
 
 json::object present(const state::Operation& operation) { return esaas::to_json(operation); }
+
+json::object present(const state::Operation& operation, const state::Fleet& head) {
+  auto object = present(operation);
+  const std::string name = store::current_user_name(head, operation.requested_by()).value_or("");
+  if (!name.empty()) object["requested_by_name"] = name;
+  return object;
+}
 
 json::object present(const state::Hold& hold, Time now) {
   auto object = esaas::to_json(hold);
@@ -74,10 +103,24 @@ json::object present(const state::Token& token) {
   return object;
 }
 
+json::object present(const state::Person& person, Time now) {
+  auto object = esaas::to_json(person.account());
+  object.erase("identity");
+  object["source"] = person.account().identity().empty() ? "local" : "oidc";
+  if (person.signed_in_at_us() != 0) object["signed_in_at"] = to_rfc3339(from_us(person.signed_in_at_us()));
+  auto& sessions = object["sessions"].emplace_array();
+  for (const state::Session& session : person.sessions()) {
+    if (session.ends_at_us() > to_us(now)) sessions.emplace_back(esaas::to_json(session)).as_object().erase("hash");
+  }
+  return object;
+}
+
 json::object present(const event::Event& event) {
   json::object object{{"kind", event::kind_of(event)}};
   for (auto& member : esaas::to_json(event)) object[member.key()] = std::move(member.value());
-  if (auto* issued = object.if_contains("token_issued")) issued->as_object().erase("hash");
+  for (const char* kind : {"token_issued", "signed_in"}) {
+    if (auto* credential = object.if_contains(kind)) credential->as_object().erase("hash");
+  }
   return object;
 }
 
@@ -117,6 +160,7 @@ json::object present(const store::TraceNode& node) {
                       {"kind", node.kind},
                       {"actor", node.actor},
                       {"sentence", node.sentence}};
+  if (!node.user_name.empty()) object["user_name"] = node.user_name;
   if (node.is_span) {
     auto& span = object["span"].emplace_object();
     span["outcome"] = node.is_open ? "open" : node.failed ? "failed" : "done";

@@ -17,14 +17,22 @@ namespace esaas::api {
 boost::json::object present(const state::Cluster& cluster);
 /// One line of the list: what people look at first.
 boost::json::object present_summary(const state::Cluster& cluster);
+/// Name, tenant, phase, version, health and the numbers of nodes.
+boost::json::object present_briefly(const state::Cluster& cluster);
+std::string_view phase_name(const state::Cluster& cluster);
+std::string_view health_name(const state::Cluster& cluster);
 /// A node, with the cluster's name.
 boost::json::object present(const state::Node& node, const state::Cluster& cluster);
 boost::json::object present(const state::Operation& operation);
+/// With the requester's name.
+boost::json::object present(const state::Operation& operation, const state::Fleet& head);
 /// A hold; `brief` while it has lasted no longer than the waits that are part of all that is done.
 boost::json::object present(const state::Hold& hold, Time now);
 boost::json::array present_holds(const state::Cluster& cluster, Time now);
 /// Without the hash.
 boost::json::object present(const state::Token& token);
+/// With the sessions that last at `now`.
+boost::json::object present(const state::Person& person, Time now);
 /// An event, with its kind; hashes of tokens are left out.
 boost::json::object present(const event::Event& event);
 /// One line of the audit; what does not apply is left out.

@@ -3,6 +3,8 @@
 #include <boost/json/array.hpp>
 
 #include <array>
+#include <ranges>
+#include <set>
 
 #include "api/http/co_try.h"
 #include "api/routes/audit_text.h"
@@ -12,6 +14,7 @@
 #include "api/routes/trace_text.h"
 #include "api/routes/usage_text.h"
 #include "api/routes/visible.h"
+#include "store/views/audit_details.h"
 #include "store/views/audit_view.h"
 #include "store/views/operation_view.h"
 #include "store/views/trace_view.h"
@@ -34,9 +37,20 @@ const std::string& audit_actions() {
     return text +
            "pause|continue|cancel|override|create_tenant|delete_tenant|set_quota|set_policies|issue_token|revoke_token|"
            "use_token|request|configure_sink|remove_sink|publish_price_list|close_invoice|set_budget|set_billing_terms|"
-           "name_seller|book|sign_digest|"
+           "name_seller|book|sign_digest|set_account|remove_account|set_password|sign_in|sign_out|"
            "take_backup|take_over_installation|evacuate_agent|return_agent|declare_lost";
   }();
+  return actions;
+}
+
+/// All but sign-ins and the like, and refused requests.
+std::vector<std::string> changing_actions() {
+  const std::set<std::string> others{"use_token", "sign_in", "sign_out", "sign_digest", "request"};
+  std::vector<std::string> actions;
+  for (const auto part : std::views::split(audit_actions(), '|')) {
+    std::string action(part.begin(), part.end());
+    if (!others.contains(action)) actions.push_back(std::move(action));
+  }
   return actions;
 }
 
@@ -47,6 +61,7 @@ std::unexpected<Error> from_is_not_before_to() {
 struct AuditRequest {
   store::AuditQuery query;
   std::optional<TimeZone> csv_in = {};  ///< nothing: a page of JSON
+  bool with_details = false;
 };
 
 Result<AuditRequest> read_audit_request(const Call& call) {
@@ -57,6 +72,8 @@ Result<AuditRequest> read_audit_request(const Call& call) {
   const std::string zone = query.text("time_zone");
   audit.user = query.text("user");
   audit.action = query.optional_choice("action", audit_actions());
+  if (query.flag("changes_only")) audit.any_action = changing_actions();
+  request.with_details = query.flag("details");
   audit.cluster = query.text("cluster");
   audit.tenant = query.text("tenant");
   audit.outcome = query.optional_choice("outcome", "queued|running|succeeded|failed|cancelled|done|refused|rejected");
@@ -77,22 +94,27 @@ Result<AuditRequest> read_audit_request(const Call& call) {
   return request;
 }
 
-struct NamedPage {
-  store::AuditPage page;
-  std::vector<std::string> names;  ///< of the entries' users
-};
-
 /// Runs on the pool's thread.
-Result<NamedPage> read_named_page(const store::EventLog& log, std::shared_ptr<const state::Fleet> head,
-                                  const store::AuditQuery& query) {
-  NamedPage named;
-  ESAAS_TRY(named.page, store::AuditView(log).list(query));
+Result<json::object> read_audit_page(const store::EventLog& log, std::shared_ptr<const state::Fleet> head,
+                                     const store::AuditQuery& query, bool with_details) {
+  ESAAS_TRY(const store::AuditPage page, store::AuditView(log).list(query));
   store::UserNames names(log, std::move(head));
-  for (const store::AuditEntry& entry : named.page.entries) {
+  json::array items;
+  for (const store::AuditEntry& entry : page.entries) {
     ESAAS_TRY(const std::string* name, names.of(entry.user));
-    named.names.push_back(*name);
+    json::object item = present(entry);
+    if (!name->empty()) item["user_name"] = *name;
+    if (with_details) {
+      ESAAS_TRY(const store::AuditDetails details, store::details_of(log, entry));
+      item["change"] = details.what;
+      if (!details.before.empty()) item["before"] = details.before;
+      if (!details.after.empty()) item["after"] = details.after;
+    }
+    items.push_back(std::move(item));
   }
-  return named;
+  json::object answer{{"items", std::move(items)}, {"count", page.count}, {"count_is_exact", page.is_count_exact}};
+  if (page.next_cursor != 0) answer["next_cursor"] = std::to_string(page.next_cursor);
+  return answer;
 }
 
 /// Those requests have no outcome in the log that could be found by it.
@@ -108,7 +130,6 @@ Answer list_audit(Call& call) {
   ESAAS_CO_TRY(auto request, read_audit_request(call));
   store::AuditQuery& query = request.query;
   add_open_requests(call, query);
-  json::array items;
   const bool allowed = bind_tenant(call, query.tenant);
   if (request.csv_in) {
     if (!allowed) query.from = Time::max();  // the line of heads alone
@@ -118,21 +139,14 @@ Answer list_audit(Call& call) {
     co_return response;
   }
   if (!allowed) {
-    co_return http::json_response(json::object{{"items", std::move(items)}, {"count", 0}, {"count_is_exact", true}});
+    co_return http::json_response(json::object{{"items", json::array()}, {"count", 0}, {"count_is_exact", true}});
   }
-  std::function<Result<NamedPage>()> read = [&log = call.foundation.log, head = call.foundation.front.head(), query] {
-    return read_named_page(log, head, query);
+  std::function<Result<json::object>()> read = [&log = call.foundation.log, head = call.foundation.front.head(), query,
+                                                details = request.with_details] {
+    return read_audit_page(log, head, query, details);
   };
-  ESAAS_CO_TRY(const auto named, co_await call.foundation.reads.run<NamedPage>(call.exchange, std::move(read)));
-  const store::AuditPage& page = named.page;
-  for (std::size_t i = 0; i < page.entries.size(); ++i) {
-    json::object item = present(page.entries[i]);
-    if (!named.names[i].empty()) item["user_name"] = named.names[i];
-    items.push_back(std::move(item));
-  }
-  json::object answer{{"items", std::move(items)}, {"count", page.count}, {"count_is_exact", page.is_count_exact}};
-  if (page.next_cursor != 0) answer["next_cursor"] = std::to_string(page.next_cursor);
-  co_return http::json_response(answer);
+  ESAAS_CO_TRY(auto answer, co_await call.foundation.reads.run<json::object>(call.exchange, std::move(read)));
+  co_return http::json_response(std::move(answer));
 }
 
 struct OperationTrace {
@@ -145,9 +159,11 @@ Answer get_trace(Call& call) {
   const auto format = query.choice("format", kTraceFormats);
   ESAAS_CO_CHECK(query.done());
   const auto& id = call.parameters[0];
-  std::function<Result<OperationTrace>()> read = [&log = call.foundation.log, id]() -> Result<OperationTrace> {
+  std::function<Result<OperationTrace>()> read = [&log = call.foundation.log, head = call.foundation.front.head(),
+                                                  id]() -> Result<OperationTrace> {
     OperationTrace found;
     ESAAS_TRY(found.trace, store::TraceView(log).trace(id));
+    ESAAS_CHECK(store::UserNames(log, head).add_to(found.trace));
     ESAAS_TRY(found.log_identity, log.hash_of(1));
     return found;
   };

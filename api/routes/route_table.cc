@@ -9,17 +9,24 @@
 #include "api/routes/cluster_routes.h"
 #include "api/routes/companion_routes.h"
 #include "api/routes/console_routes.h"
+#include "api/routes/cost_routes.h"
 #include "api/routes/digest_routes.h"
 #include "api/routes/event_routes.h"
 #include "api/routes/export_routes.h"
+#include "api/routes/fleet_routes.h"
 #include "api/routes/health_routes.h"
 #include "api/routes/installation_routes.h"
 #include "api/routes/ledger_routes.h"
 #include "api/routes/log_routes.h"
+#include "api/routes/oidc_routes.h"
 #include "api/routes/operation_routes.h"
 #include "api/routes/past_routes.h"
+#include "api/routes/people_routes.h"
 #include "api/routes/report_routes.h"
+#include "api/routes/search_routes.h"
+#include "api/routes/session_routes.h"
 #include "api/routes/settings_routes.h"
+#include "api/routes/shard_routes.h"
 #include "api/routes/sink_routes.h"
 #include "api/routes/snapshot_routes.h"
 #include "api/routes/tenant_routes.h"
@@ -37,7 +44,8 @@ std::vector<Route> all_routes() {
         past_routes(),      billing_routes(),      export_routes(),       ledger_routes(),    event_routes(),
         digest_routes(),    backup_routes(),       sink_routes(),         admin_routes(),     tenant_routes(),
         health_routes(),    installation_routes(), agent_routes(),        terms_routes(),     console_routes(),
-        catalogue_routes(), settings_routes()}) {
+        catalogue_routes(), settings_routes(),     session_routes(),      oidc_routes(),      people_routes(),
+        fleet_routes(),     search_routes(),       shard_routes(),        cost_routes()}) {
     routes.insert(routes.end(), part.begin(), part.end());
   }
   return routes;

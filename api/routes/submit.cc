@@ -2,13 +2,17 @@
 
 #include <boost/json/array.hpp>
 
+#include <algorithm>
+
 #include "api/http/co_try.h"
 #include "api/routes/body.h"
 #include "api/routes/look.h"
 #include "api/routes/present.h"
 #include "api/routes/query.h"
+#include "api/routes/quote_text.h"
 #include "core/base/hash.h"
 #include "core/base/proto_json.h"
+#include "core/model/rule_names.h"
 #include "reconcilers/preview/consequences.h"
 #include "reconcilers/preview/data_moved.h"
 #include "reconcilers/rollout/upgrade_obstacles.h"
@@ -77,6 +81,25 @@ Error with_other_obstacles(Error refusal, const state::Cluster& cluster, const s
   return refusal;
 }
 
+/// An operation that would be queued has no figures yet: they depend on those before it.
+Result<void> add_figures(const Call& call, const state::Cluster* before, const loop::Preview& previewed,
+                         const model::Request& request, json::object& object) {
+  if (previewed.cluster == nullptr ||
+      std::ranges::count(previewed.cluster->queued_operations(), previewed.events.front().operation_id()) > 0)
+    return {};
+  const auto nodes = reconcile::node_changes(before, *previewed.cluster, request);
+  object["nodes"] = {{"restarted", nodes.restarted},
+                     {"added", nodes.added},
+                     {"removed", nodes.removed},
+                     {"all_at_once", nodes.all_at_once}};
+  json::object& cost = object["cost"].emplace_object();
+  if (before != nullptr) {
+    ESAAS_TRY(cost["before"], present_quote(call, *before));
+  }
+  ESAAS_TRY(cost["after"], present_quote(call, *previewed.cluster));
+  return {};
+}
+
 /// What would be appended, and what that comes to.
 asio::awaitable<Result<http::Response>> preview_operation(const Call& call, loop::Submission submission,
                                                           std::string name, model::Request request) {
@@ -93,6 +116,7 @@ asio::awaitable<Result<http::Response>> preview_operation(const Call& call, loop
     co_return std::unexpected(std::move(refusal));
   }
   auto object = to_json(*previewed);
+  ESAAS_CO_CHECK(add_figures(call, before.get(), *previewed, request, object));
   auto told = reconcile::consequences(before.get(), request, seen ? &*seen : nullptr);
   if (before != nullptr) {
     const auto moved = co_await find_data_moved(call, *before, request);
@@ -171,7 +195,9 @@ json::object to_json(const loop::Preview& preview) {
   auto& next = object["next"].emplace_array();
   for (const auto& event : preview.next) next.push_back(present(event));
   auto& holds = object["holds"].emplace_array();
-  for (const auto& hold : preview.holds) holds.push_back(esaas::to_json(hold));
+  for (const auto& hold : preview.holds) {
+    holds.emplace_back(esaas::to_json(hold)).as_object()["blocked_by"] = model::block_name(hold.rule());
+  }
   return object;
 }
 

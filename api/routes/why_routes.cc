@@ -11,6 +11,7 @@
 #include "api/routes/query.h"
 #include "api/routes/read_pool.h"
 #include "core/base/proto_json.h"
+#include "core/commands/overridable.h"
 #include "core/events/visit.h"
 #include "core/model/rule_names.h"
 #include "core/state/fleet_state.h"
@@ -19,6 +20,7 @@
 #include "store/views/index_walk.h"
 #include "store/views/operation_view.h"
 #include "store/views/sentence.h"
+#include "store/views/user_names.h"
 
 namespace esaas::api {
 namespace {
@@ -70,6 +72,8 @@ Result<std::vector<Lately>> lately(const store::EventLog& log, const Subject& su
   for (std::size_t scanned = 0; scanned < kLatelyScanned && found.size() < kLatelyMax; ++scanned) {
     ESAAS_TRY(const event::Event* event, walk.next());
     if (event == nullptr) break;
+    // Another tenant may have had a cluster of this name before.
+    if (subject.cluster && event->tenant() != subject.cluster->tenant()) continue;
     if (!subject.node.empty() && node_of(*event) != subject.node) continue;
     found.push_back({event->seq(), event->time_at_us(), store::sentence(*event)});
   }
@@ -122,7 +126,8 @@ Result<Answered> answer(const store::EventLog& log, const Subject& subject, cons
   }
   store::FinishedPage page;
   if (subject.cluster) {
-    ESAAS_TRY(page, store::OperationView(log).finished({.cluster = input.cluster.name(), .limit = 1}));
+    ESAAS_TRY(page, store::OperationView(log).finished(
+                        {.tenant = input.cluster.tenant(), .cluster = input.cluster.name(), .limit = 1}));
     if (!page.operations.empty()) {
       input.latest = &page.operations.front();
       ESAAS_TRY(input.reasons[input.latest->id()], reason_of(log, *input.latest));
@@ -131,6 +136,11 @@ Result<Answered> answer(const store::EventLog& log, const Subject& subject, cons
   Answered answered{.cluster = subject.cluster, .why = {}, .left_out = {}, .lately = {}};
   answered.why = explain(input);
   shorten(answered);
+  store::UserNames names(log, fleet.head);
+  for (reconcile::Wanted& wanted : answered.why.wanted) {
+    ESAAS_TRY(const std::string* name, names.of(wanted.by));
+    wanted.by_name = *name;
+  }
   ESAAS_TRY(answered.lately, lately(log, subject));
   return answered;
 }
@@ -159,6 +169,7 @@ json::object to_json(const Answered& answered) {
     json::object item{{"text", one.text}};
     put(item, "operation", one.operation);
     put(item, "by", one.by);
+    put(item, "by_name", one.by_name);
     put_moment(item, "at", one.at_us);
     put(item, "reason", one.reason);
     wanted.push_back(std::move(item));
@@ -171,6 +182,7 @@ json::object to_json(const Answered& answered) {
     put(item, "rule_is_there_because", std::string(one.meaning));
     put(item, "operation", one.operation);
     put(item, "what_can_be_done", one.remedy);
+    item["can_be_overridden"] = command::why_never_overridden(one.hold->rule()).empty();
     held.push_back(std::move(item));
   }
   auto& next = object["next"].emplace_array();
@@ -261,6 +273,7 @@ Answer why_operation(Call& call) {
   Subject subject{.cluster = call.foundation.front.cluster(operation.cluster()),
                   .index = {.kind = store::IndexKind::kOperation, .value = id},
                   .node = {}};
+  if (subject.cluster && subject.cluster->tenant() != operation.tenant()) subject.cluster = nullptr;
   Explain explain = [operation = std::move(operation)](const reconcile::WhyInput& input) {
     return reconcile::explain_operation(input, operation);
   };

@@ -65,6 +65,12 @@ Result<void> ControllerLife::start() {
   const auto token_file = config::admin_token_file(config_.data_dir);
   ESAAS_TRY(const bool made, ensure_first_token(controller, token_file, clock_->now()));
   if (made) log::info("first_admin_token_written", {{"file", token_file.string()}});
+  // Clusters and tokens work without an account, so a full disk here does not end the start.
+  const auto password_file = config::admin_password_file(config_.data_dir);
+  const auto account = ensure_first_account(controller, *kept_secrets_, password_file);
+  if (!account) log::warning("first_account_failed", {{"why", account.error().detail}});
+  if (account.value_or(false))
+    log::info("first_account_created", {{"user", "admin"}, {"file", password_file.string()}});
   return serve_http(controller);
 }
 

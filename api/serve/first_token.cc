@@ -10,12 +10,15 @@
 #include <memory>
 #include <string>
 
+#include "api/auth/passwords.h"
 #include "api/auth/token.h"
+#include "core/commands/accounts.h"
 
 namespace esaas::api {
 namespace {
 
 constexpr std::chrono::seconds kAnswerTimeout{30};
+constexpr std::size_t kFirstPasswordLength = 24;
 
 /// Never readable by others, not even for a moment.
 Result<void> write_secret(const std::filesystem::path& file, const std::string& text) {
@@ -40,6 +43,23 @@ bool has_administrator(const loop::Front& front, Time now) {
   });
 }
 
+/// True once it is durable.
+Result<bool> submit_at_start(loop::Front& front, loop::Submission submission) {
+  submission.caller = {
+      .token_id = std::string(command::kFirstStart), .tenant = "", .role = model::TOKEN_ROLE_ADMIN, .address = "local"};
+  auto answered = std::make_shared<std::promise<Result<loop::Accepted>>>();
+  auto answer = answered->get_future();
+  front.submit({std::move(submission)}, [answered](std::vector<Result<loop::Accepted>> results) {
+    answered->set_value(std::move(results.front()));
+  });
+  if (answer.wait_for(kAnswerTimeout) != std::future_status::ready) {
+    return fail(ErrorCode::kDeadlineExceeded, "the first administrator was not stored within 30 s");
+  }
+  const auto accepted = answer.get();
+  if (!accepted) return std::unexpected(accepted.error());
+  return true;
+}
+
 }  // namespace
 
 Result<bool> ensure_first_token(loop::Front& front, const std::filesystem::path& file, Time now) {
@@ -53,19 +73,22 @@ Result<bool> ensure_first_token(loop::Front& front, const std::filesystem::path&
                                            .role = model::TOKEN_ROLE_ADMIN,
                                            .hash = made.hash,
                                            .expires_at = now + kFirstTokenLifetime,
-                                           .description = "made by the service at its start"};
-  submission.caller = {.token_id = "first-start", .tenant = "", .role = model::TOKEN_ROLE_ADMIN, .address = "local"};
-  auto answered = std::make_shared<std::promise<Result<loop::Accepted>>>();
-  auto answer = answered->get_future();
-  front.submit({std::move(submission)}, [answered](std::vector<Result<loop::Accepted>> results) {
-    answered->set_value(std::move(results.front()));
-  });
-  if (answer.wait_for(kAnswerTimeout) != std::future_status::ready) {
-    return fail(ErrorCode::kDeadlineExceeded, "the first token was not durable within 30 s");
-  }
-  const auto accepted = answer.get();
-  if (!accepted) return std::unexpected(accepted.error());
-  return true;
+                                           .description = "issued by esaas serve at its start",
+                                           .service = "admin-token"};
+  return submit_at_start(front, std::move(submission));
+}
+
+Result<bool> ensure_first_account(loop::Front& front, store::SecretStore& secrets, const std::filesystem::path& file) {
+  if (!front.head()->people().empty()) return false;
+  const std::string password = auth::random_secret().substr(0, kFirstPasswordLength);
+  ESAAS_CHECK(write_secret(file, password + "\n"));
+  command::CreateAccount create;
+  create.account.set_name("admin");
+  create.account.add_grants()->set_role(model::TOKEN_ROLE_ADMIN);
+  ESAAS_TRY(create.secret_version, auth::store_password(secrets, create.account.name(), password));
+  loop::Submission submission;
+  submission.command = std::move(create);
+  return submit_at_start(front, std::move(submission));
 }
 
 }  // namespace esaas::api

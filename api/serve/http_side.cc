@@ -22,11 +22,14 @@ HttpSide::HttpSide(HttpGround ground)
       reads_(kReadThreads),
       read_log_(ground_.log, reads_.stop()),
       feed_(ground_.log),
-      metrics_(std::make_shared<prometheus::Registry>()) {}
+      metrics_(std::make_shared<prometheus::Registry>()),
+      sign_ins_(ground_.config.sign_in),
+      data_sizes_(ground_.controller) {}
 
 void HttpSide::stop() {
   if (server_) server_->stop();
   reads_.finish();
+  sign_ins_.finish();
 }
 
 Result<void> HttpSide::start() {
@@ -45,7 +48,10 @@ Result<void> HttpSide::start() {
                                                     .sink_progress = ground_.sink_progress,
                                                     .backups = &ground_.backups,
                                                     .past_states = &ground_.past_states,
-                                                    .catalogue = offerings_of(ground_.config)});
+                                                    .catalogue = offerings_of(ground_.config),
+                                                    .sign_ins = &sign_ins_,
+                                                    .cookies = http::Cookies(ground_.config.sign_in.secure_cookies),
+                                                    .data_sizes = &data_sizes_});
   http::ServerSettings settings = server_settings_of(ground_.config);
   settings.on_exception = [](std::string_view what) { log::error("request_failed", {{"why", std::string(what)}}); };
   http::Server& server = server_.emplace(std::move(settings), service);

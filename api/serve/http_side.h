@@ -10,9 +10,11 @@
 #include "api/http/server.h"
 #include "api/routes/api_service.h"
 #include "api/routes/backup_service.h"
+#include "api/routes/data_sizes.h"
 #include "api/routes/event_feed.h"
 #include "api/routes/metrics.h"
 #include "api/routes/read_pool.h"
+#include "api/routes/sign_ins.h"
 #include "api/routes/sink_status.h"
 #include "core/base/time.h"
 #include "reconcilers/loop/controller_host.h"
@@ -57,6 +59,8 @@ class HttpSide {
   store::StoppableLog read_log_;
   EventFeed feed_;
   Metrics metrics_;
+  SignIns sign_ins_;
+  DataSizes data_sizes_;
   std::optional<ApiService> service_;
   std::optional<http::Server> server_;
 };

@@ -139,6 +139,7 @@ loop::HostConfig host_config_of(const config::Config& config, const MesosSecrets
   host.free_space_reserve_bytes = config.free_space_reserve_mib * 1024 * 1024;
   host.free_space = store::probe_file_system(config.data_dir);
   host.queued_commands_max = config.queued_commands_max;
+  host.controller.private_cluster_names = config.private_cluster_names;
   return host;
 }
 

@@ -79,11 +79,13 @@ std::string first_line(const fs::path& file) {
   return line;
 }
 
-constexpr const char* kCreate =
-    R"({"name":"bench","tenant":"bench","spec":{"version":"2.3.3","node_groups":[{"name":"data","roles":["master","data"],)"
-    R"("count":3,"resources":{"cpus_milli":1000,"mem_mib":1024,"disk_mib":1024}}]}})";
-
 }  // namespace
+
+std::string cluster_body(const std::string& name, const std::string& tenant) {
+  return R"({"name":")" + name + R"(","tenant":")" + tenant +
+         R"(","spec":{"version":"2.3.3","node_groups":[{"name":"data","roles":["master","data"],)"
+         R"("count":3,"resources":{"cpus_milli":1000,"mem_mib":1024,"disk_mib":1024}}]}})";
+}
 
 Result<Peer> start_esaas(const fs::path& program, const fs::path& folder) {
   fs::create_directories(folder);
@@ -97,7 +99,7 @@ Result<Peer> start_esaas(const fs::path& program, const fs::path& folder) {
       [&] { return ask_once(peer.port, http_request("GET", "/healthz", "")).has_value(); }, kStartMax));
   peer.headers = "Authorization: Bearer " + first_line(folder / "data" / "admin-token") + "\r\n";
   ESAAS_CHECK(ask_once(peer.port, http_request("POST", "/v1/tenants", R"({"name":"bench"})", peer.headers)));
-  ESAAS_CHECK(ask_once(peer.port, http_request("POST", "/v1/clusters", kCreate, peer.headers)));
+  ESAAS_CHECK(ask_once(peer.port, http_request("POST", "/v1/clusters", cluster_body("bench", "bench"), peer.headers)));
   return peer;
 }
 

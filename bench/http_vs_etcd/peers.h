@@ -23,6 +23,8 @@ Result<Peer> start_esaas(const std::filesystem::path& program, const std::filesy
 /// etcd with its v2 API and v3 JSON gateway.
 Result<Peer> start_etcd(const std::filesystem::path& folder);
 
+/// The body that creates a cluster of three nodes.
+std::string cluster_body(const std::string& name, const std::string& tenant);
 /// The nth `PATCH /v1/clusters/bench/labels`: decided, sequenced, in the log with its index entries, synced, answered.
 std::string esaas_label(const Peer& peer, std::uint64_t n);
 /// The nth `POST /v1/operations/batch` of `size` label changes.

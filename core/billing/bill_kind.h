@@ -1,6 +1,7 @@
 #pragma once
 // The kinds of use that have a price, and in what each is counted. Pure.
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string_view>
@@ -8,6 +9,8 @@
 namespace esaas::billing {
 
 enum class BillKind : std::uint8_t { kCpu, kMemory, kStorage, kSsd, kCluster };
+inline constexpr std::array kBillKinds{BillKind::kCpu, BillKind::kMemory, BillKind::kStorage, BillKind::kSsd,
+                                       BillKind::kCluster};
 
 /// cpu, memory, storage, ssd, cluster; and what a quantity of it counts: milli_cpu_us, mib_us, cluster_us.
 std::string_view name_of(BillKind kind);

@@ -61,6 +61,17 @@ std::uint32_t availability_permille(const model::PriceList& list, std::uint32_t 
   return factor == 0 ? 1'000 : factor;
 }
 
+std::uint64_t price_of(BillKind kind, const model::Prices& prices) {
+  switch (kind) {
+    case BillKind::kCpu: return prices.cpu_hour_nanos();
+    case BillKind::kMemory: return prices.memory_gib_hour_nanos();
+    case BillKind::kStorage: return prices.storage_gib_hour_nanos();
+    case BillKind::kSsd: return prices.ssd_gib_hour_nanos();
+    case BillKind::kCluster: break;
+  }
+  return prices.cluster_hour_nanos();
+}
+
 bool is_ssd(const model::PriceList& list, const std::string& disk_type) {
   return std::ranges::find(list.ssd_disk_types(), disk_type) != list.ssd_disk_types().end();
 }

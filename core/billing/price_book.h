@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/billing/bill_kind.h"
 #include "core/model/billing.pb.h"
 
 namespace esaas::billing {
@@ -33,6 +34,9 @@ class PriceBook {
 /// What cpu, memory and disks of a cluster are multiplied with while its nodes that hold data are in so many zones and
 /// it has so many dedicated masters: the largest factor that applies; 1,000: none.
 std::uint32_t availability_permille(const model::PriceList& list, std::uint32_t zones, std::uint32_t dedicated_masters);
+
+/// Of one hour of the whole unit, in billionths of the currency's unit.
+std::uint64_t price_of(BillKind kind, const model::Prices& prices);
 
 bool is_ssd(const model::PriceList& list, const std::string& disk_type);
 

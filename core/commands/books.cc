@@ -285,7 +285,7 @@ Result<Events> decide(const state::FleetState& state, const BeginBackup& command
   auto& payload = *event.mutable_backup_intended();
   payload.set_name(command.name);
   payload.set_with_secrets(command.with_secrets);
-  if (context.caller.token_id.empty()) {
+  if (context.caller.actor().empty()) {
     event.mutable_actor()->set_kind(event::ACTOR_KIND_CONTROLLER);
   } else {
     ESAAS_CHECK(check_administrator(context, "can take backups"));

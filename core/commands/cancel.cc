@@ -23,7 +23,7 @@ bool has_changed_nothing(const state::Operation& operation, const state::Cluster
 }
 
 Events cancelled(const state::Operation& operation, const Context& context, const std::string& what_was_done) {
-  std::string detail = "cancelled by " + context.caller.token_id;
+  std::string detail = "cancelled by " + context.caller.actor();
   if (!what_was_done.empty()) detail += ": " + what_was_done;
   return {finished(operation.id(), model::OPERATION_STATUS_CANCELLED, std::move(detail))};
 }

@@ -3,10 +3,12 @@
 #include <algorithm>
 
 #include "core/base/text.h"
+#include "core/commands/accounts.h"
 #include "core/commands/agents.h"
 #include "core/commands/attribution.h"
 #include "core/commands/billing_terms.h"
 #include "core/commands/books.h"
+#include "core/commands/checks.h"
 #include "core/commands/decide_operation.h"
 #include "core/commands/set_policies.h"
 #include "core/commands/set_quota.h"
@@ -75,6 +77,8 @@ Result<void> check_issue(const state::FleetState& state, const IssueToken& comma
 
 Result<Events> decide(const state::FleetState& state, const IssueToken& command, const Context& context) {
   ESAAS_CHECK(check_issue(state, command, context));
+  if (command.is_personal) ESAAS_CHECK(check_personal_token(state, command, context));
+  if (!command.service.empty()) ESAAS_CHECK(validate_word(command.service, "service", "-_."));
   event::Event event;
   auto& payload = *event.mutable_token_issued();
   payload.set_token_id(command.token_id);
@@ -83,13 +87,16 @@ Result<Events> decide(const state::FleetState& state, const IssueToken& command,
   payload.set_hash(command.hash);
   payload.set_expires_at_us(to_us(command.expires_at));
   payload.set_description(command.description);
+  if (command.is_personal) payload.set_person(context.caller.person);
+  if (!command.service.empty()) payload.set_service(command.service);
   attribute(event, command.tenant, context);
   return Events{std::move(event)};
 }
 
 Result<Events> decide(const state::FleetState& state, const RevokeToken& command, const Context& context) {
   const state::Token* token = state.find_token(command.token_id);
-  if (token == nullptr || (!context.caller.tenant.empty() && context.caller.tenant != token->tenant())) {
+  const bool is_own = token != nullptr && token->has_person() && token->person() == context.caller.person;
+  if (token == nullptr || (!is_own && !context.caller.tenant.empty() && context.caller.tenant != token->tenant())) {
     return fail(ErrorCode::kNotFound, "there is no token " + command.token_id);
   }
   event::Event event;

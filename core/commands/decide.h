@@ -24,12 +24,17 @@ namespace esaas::command {
 
 /// Who asks. `tenant` empty: an administrator of all tenants.
 struct Caller {
-  std::string token_id;
+  std::string token_id;  ///< empty in a session
   std::string tenant;
   model::TokenRole role = model::TOKEN_ROLE_UNSPECIFIED;
   std::string address;
   std::string method = {};  ///< of the request that it asks by
   std::string url = {};
+  std::string person = {};    ///< empty for a service
+  std::uint64_t session = 0;  ///< 0 with a token
+
+  /// The name under which the log records the caller's actions.
+  [[nodiscard]] const std::string& actor() const { return person.empty() ? token_id : person; }
 };
 
 /// An operation on a cluster. For a create the name is in the request, and `cluster` repeats it.
@@ -157,9 +162,38 @@ struct IssueToken {
   std::string hash;
   Time expires_at;
   std::string description;
+  std::string service = {};
+  bool is_personal = false;  ///< it belongs to the caller
 };
 struct RevokeToken {
   std::string token_id;
+};
+/// Creates a local account. The caller has stored the password's hash under `secret_version`.
+struct CreateAccount {
+  model::Account account;
+  std::uint32_t secret_version = 0;
+};
+/// Changes the members that are given.
+struct ChangeAccount {
+  std::string name;
+  std::optional<std::string> display_name = {};
+  std::optional<std::vector<model::Grant>> grants = {};
+  std::optional<bool> disabled = {};
+  std::uint32_t secret_version = 0;  ///< of a new password
+};
+struct RemoveAccount {
+  std::string name;
+};
+/// Begins a session for the caller, whose password or ID token has been verified.
+struct SignIn {
+  std::string hash;  ///< of the cookie
+  Duration lifetime;
+  std::uint32_t secret_version = 0;             ///< of the password that was verified
+  std::optional<model::Account> provided = {};  ///< what the identity provider says
+};
+struct SignOut {
+  std::string person;
+  std::uint64_t session = 0;  ///< 0: all
 };
 /// A backup shall be taken, by a name that no other has; without a caller: nobody asked, it is time for one.
 struct BeginBackup {
@@ -221,7 +255,8 @@ using Command =
     std::variant<SubmitOperation, ControlOperation, CreateTenant, SetTenantQuota, SetTenantPolicies, PublishPriceList,
                  CloseInvoice, SetBudget, IssueToken, RevokeToken, NoteTokenUse, NoteRefusal, BeginBackup, NoteBackup,
                  AlertBudget, ConfigureSink, RemoveSink, ReportSink, TakeOverInstallation, DeleteTenant, EvacuateAgent,
-                 ReturnAgent, DeclareLost, SetBillingTerms, NameSeller, MakeBooking>;
+                 ReturnAgent, DeclareLost, SetBillingTerms, NameSeller, MakeBooking, CreateAccount, ChangeAccount,
+                 RemoveAccount, SignIn, SignOut>;
 
 /// By version of Kibana: the version of Elasticsearch that it is the default for, empty for none.
 using Kibanas = std::map<std::string, std::string, std::less<>>;
@@ -245,6 +280,7 @@ struct Context {
   const std::set<std::pair<std::string, std::string>>* plugins = nullptr;
   const Kibanas* kibanas = nullptr;  ///< of the configuration; null: any version is accepted
   const RepositoryRoots* repository_roots = nullptr;  ///< of the configuration; null: any location is accepted
+  bool private_cluster_names = false;                 ///< names of new clusters begin with their tenant's
 };
 
 /// The events that the command leads to: payload, actor, tenant, cluster, operation id and cause are set; seq, times,

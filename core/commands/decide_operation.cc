@@ -51,6 +51,13 @@ Result<void> check_create(const state::FleetState& state, const model::CreateClu
     return fail(ErrorCode::kInvalidArgument, "tenant: there is no tenant " + request.tenant(), "tenant",
                 "known_tenant");
   }
+  // Names are unique in the fleet, so "it exists" would reveal another tenant's cluster unless their names are
+  // disjoint.
+  const std::size_t dashes = request.name().rfind("--");
+  if (context.private_cluster_names &&
+      (dashes == std::string::npos || request.name().substr(0, dashes) != request.tenant())) {
+    return refuse("name", "must have the form " + request.tenant() + "--NAME", "private_cluster_names");
+  }
   if (state.find_cluster(request.name()) != nullptr) {
     return fail(ErrorCode::kAlreadyExists, "name: cluster " + request.name() + " exists", "name", "unique");
   }

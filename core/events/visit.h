@@ -134,6 +134,11 @@ void visit(const Event& event, Visitor&& visitor) {
     case Event::kSellerNamed: return std::forward<Visitor>(visitor)(event.seller_named());
     case Event::kBookingMade: return std::forward<Visitor>(visitor)(event.booking_made());
     case Event::kSinkEventSetAside: return std::forward<Visitor>(visitor)(event.sink_event_set_aside());
+    case Event::kAccountSet: return std::forward<Visitor>(visitor)(event.account_set());
+    case Event::kAccountRemoved: return std::forward<Visitor>(visitor)(event.account_removed());
+    case Event::kPasswordSet: return std::forward<Visitor>(visitor)(event.password_set());
+    case Event::kSignedIn: return std::forward<Visitor>(visitor)(event.signed_in());
+    case Event::kSignedOut: return std::forward<Visitor>(visitor)(event.signed_out());
     case Event::PAYLOAD_NOT_SET: return;
   }
 }

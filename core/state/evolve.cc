@@ -16,6 +16,7 @@
 #include "core/state/evolve_rehearsal.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/people.h"
 
 namespace esaas::state {
 namespace {
@@ -90,6 +91,7 @@ void apply(FleetState& state, const event::TenantDeleted& payload, const event::
   auto& tokens = *state.head.mutable_tokens();
   const auto rest = std::ranges::remove(tokens, payload.name(), &Token::tenant);
   tokens.erase(rest.begin(), rest.end());
+  drop_grants(state.head, payload.name());
 }
 
 void apply(FleetState& state, const event::TenantQuotaIntended& payload, const event::Event& event) {
@@ -148,6 +150,8 @@ void apply(FleetState& state, const event::TokenIssued& payload, const event::Ev
   token.set_hash(payload.hash());
   token.set_expires_at_us(payload.expires_at_us());
   token.set_description(payload.description());
+  if (payload.has_person()) token.set_person(payload.person());
+  if (payload.has_service()) token.set_service(payload.service());
   token.set_issued_seq(event.seq());
   insert_sorted(*state.head.mutable_tokens(), std::move(token), [](const Token& t) { return t.token_id(); });
 }

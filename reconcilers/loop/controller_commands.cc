@@ -31,7 +31,8 @@ command::Context Controller::context_of(const command::Caller& caller, Time now)
           .versions = &versions_,
           .plugins = &plugins_,
           .kibanas = &kibanas_,
-          .repository_roots = &repository_roots_};
+          .repository_roots = &repository_roots_,
+          .private_cluster_names = options_.private_cluster_names};
 }
 
 Result<std::vector<event::Event>> Controller::decide(const Submission& submission, Time now) {
@@ -105,6 +106,7 @@ Preview Controller::imagine(std::vector<event::Event> events, Time now) const {
     preview.events.push_back(std::move(event));
   }
   if (const state::Cluster* cluster = imagined.find_cluster(name)) {
+    preview.cluster = std::make_shared<const state::Cluster>(*cluster);
     const reconcile::OfferSet& offers = offers_.pool().of_role(model::role_of_tenant(cluster->tenant()));
     const reconcile::Plan plan = reconcile::reconcile(input_of(imagined, *cluster, offers, now));
     for (const auto& action : plan.actions) {

@@ -29,6 +29,7 @@ struct ControllerOptions {
   std::string installation;
   /// What the times of this life come from (state::begin_clock); absent: the log does not say it.
   std::optional<event::LogClock> clock;
+  bool private_cluster_names = false;  ///< see command::Context
   reconcile::OrphanPolicy orphans = reconcile::OrphanPolicy::kAdopt;
   reconcile::UnknownTaskPolicy unknown_tasks = reconcile::UnknownTaskPolicy::kAdopt;
   mesos::ReconciliationConfig reconciliation;

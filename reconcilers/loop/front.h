@@ -39,6 +39,7 @@ struct Preview {
   std::vector<event::Event> events;
   std::vector<event::Event> next;  ///< intents of the first plan after it
   std::vector<state::Hold> holds;
+  std::shared_ptr<const state::Cluster> cluster = {};  ///< after the events; null when they are about none
 };
 
 /// A consistent picture at one durable seq. Cheap to copy; immutable.
@@ -61,6 +62,7 @@ struct TokenView {
   std::string tenant;
   model::TokenRole role = model::TOKEN_ROLE_UNSPECIFIED;
   std::int64_t expires_at_us = 0;
+  std::string person = {};  ///< empty for a service
 };
 
 /// Liveness for /readyz and /metrics.

@@ -134,7 +134,7 @@ std::optional<TokenView> PublishedState::token(std::string_view hash) const {
   const auto found = tokens_by_hash_.find(hash);
   if (found == tokens_by_hash_.end()) return std::nullopt;
   const state::Token& token = *found->second;
-  return TokenView{token.token_id(), token.tenant(), token.role(), token.expires_at_us()};
+  return TokenView{token.token_id(), token.tenant(), token.role(), token.expires_at_us(), token.person()};
 }
 
 std::vector<std::shared_ptr<const state::Token>> PublishedState::tokens() const {

@@ -10,6 +10,7 @@
 #include "core/model/rule_names.h"
 #include "core/model/version.h"
 #include "core/state/fleet_state.h"
+#include "core/state/launch_inputs.h"
 #include "reconcilers/requests/index_replicas.h"
 #include "reconcilers/rollout/upgrade_obstacles.h"
 #include "reconcilers/rules/rollout_rules.h"
@@ -271,6 +272,30 @@ std::vector<std::string> consequences(const state::Cluster* before, const model:
     return told("Indices with the same names must be closed or absent: Elasticsearch does not overwrite open indices.");
   }
   return {};
+}
+
+NodeChanges node_changes(const state::Cluster* before, const state::Cluster& after, const model::Request& request) {
+  const state::Cluster& old = before == nullptr ? state::Cluster::default_instance() : *before;
+  NodeChanges changes;
+  for (const model::NodeGroup& group : after.spec().node_groups()) {
+    const model::NodeGroup& was = group_of(old, group.name());
+    const std::uint32_t count = request.has_delete_() ? 0 : group.count();
+    const std::uint32_t kept = std::min(was.count(), count);
+    changes.added += count - kept;
+    changes.removed += was.count() - kept;
+    const bool is_resized = was.resources().SerializeAsString() != group.resources().SerializeAsString();
+    const bool is_outdated = std::ranges::any_of(after.nodes(), [&](const state::Node& node) {
+      return node.group() == group.name() && !state::runs_as_wanted(after, node);
+    });
+    // An upgrade changes the version only after its checks.
+    const bool is_of_all = !state::is_companion(group) && (request.has_upgrade() || request.restart().full());
+    if (!model::runs_alongside(request) && (is_resized || is_outdated || is_of_all)) changes.restarted += kept;
+  }
+  changes.all_at_once =
+      request.restart().full() ||
+      (request.has_upgrade() &&
+       model::upgrade_path(old.spec().version(), request.upgrade().version()).kind != model::UpgradeKind::kRolling);
+  return changes;
 }
 
 }  // namespace esaas::reconcile

@@ -2,6 +2,7 @@
 // What a change would come to, in plain sentences, before anybody asks for it: which nodes restart and how, what moves,
 // what cannot be taken back, which rules each step waits for. For the dry run. Pure.
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -16,5 +17,15 @@ namespace esaas::reconcile {
 /// else that would be refused has consequences here all the same.
 std::vector<std::string> consequences(const state::Cluster* before, const model::Request& request,
                                       const Observation* seen = nullptr);
+
+struct NodeChanges {
+  std::uint64_t restarted = 0;  ///< or replaced by one of another size
+  std::uint64_t added = 0;
+  std::uint64_t removed = 0;
+  bool all_at_once = false;
+};
+
+/// The same in figures, companions included. `after` is the cluster once the operation has begun.
+NodeChanges node_changes(const state::Cluster* before, const state::Cluster& after, const model::Request& request);
 
 }  // namespace esaas::reconcile

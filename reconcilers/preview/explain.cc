@@ -503,7 +503,9 @@ std::string to_text(const Explanation& why) {
   head(!why.wanted.empty(), "wanted");
   for (const Wanted& one : why.wanted) {
     text += "  " + one.text;
-    if (!one.operation.empty()) text += fmt::format(" ({} by {} at {})", one.operation, one.by, moment(one.at_us));
+    if (!one.operation.empty())
+      text += fmt::format(" ({} by {} at {})", one.operation,
+                          one.by_name.empty() ? one.by : one.by + " (" + one.by_name + ")", moment(one.at_us));
     if (!one.reason.empty()) text += " because: " + one.reason;
     text += "\n";
   }

@@ -33,6 +33,7 @@ struct Wanted {
   std::string by = {};         ///< the token's id
   std::int64_t at_us = 0;
   std::string reason = {};
+  std::string by_name = {};  ///< the full name of `by`
 };
 /// A node whose tasks end by themselves.
 struct Failed {

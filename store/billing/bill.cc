@@ -11,17 +11,6 @@ namespace {
 using billing::Charge;
 using billing::Quantity;
 
-std::uint64_t price_of(BillKind kind, const model::Prices& prices) {
-  switch (kind) {
-    case BillKind::kCpu: return prices.cpu_hour_nanos();
-    case BillKind::kMemory: return prices.memory_gib_hour_nanos();
-    case BillKind::kStorage: return prices.storage_gib_hour_nanos();
-    case BillKind::kSsd: return prices.ssd_gib_hour_nanos();
-    case BillKind::kCluster: break;
-  }
-  return prices.cluster_hour_nanos();
-}
-
 /// Nothing for what is counted and not billed.
 std::optional<BillKind> kind_of(const UsageInterval& interval, const model::PriceList* prices) {
   switch (interval.kind) {
@@ -148,19 +137,32 @@ void ClusterBill::count_until(std::int64_t us) {
   from_us_ = us;
 }
 
+Charge ClusterBill::charge_of(const Key& key, const Sum& sum) {
+  const auto& [kind, began_us, factor] = key;
+  Charge charge{.quantity = sum.quantity, .per_unit = per_unit(kind), .factor_permille = factor};
+  if (sum.prices != nullptr) {
+    charge.price_nanos = price_of(kind, sum.prices->prices());
+    charge.minor_digits = sum.prices->minor_digits();
+  }
+  return charge;
+}
+
+void ClusterBill::for_each_charge(const std::function<void(BillKind, const Charge&, const std::string&)>& take) const {
+  Sums sums = sums_;
+  count(to_us_, sums, nullptr);
+  for (const auto& [key, sum] : sums)
+    take(std::get<BillKind>(key), charge_of(key, sum), sum.prices == nullptr ? "" : sum.prices->currency());
+}
+
 Result<std::vector<model::InvoiceLine>> ClusterBill::lines() const {
   Sums sums = sums_;
   count(to_us_, sums, nullptr);
   std::vector<model::InvoiceLine> lines;
   for (const auto& [key, sum] : sums) {
     const auto& [kind, began_us, factor] = key;
-    Charge charge{.quantity = sum.quantity, .per_unit = per_unit(kind), .factor_permille = factor};
+    const Charge charge = charge_of(key, sum);
     model::InvoiceLine& line = lines.emplace_back();
-    if (sum.prices != nullptr) {
-      charge.price_nanos = price_of(kind, sum.prices->prices());
-      charge.minor_digits = sum.prices->minor_digits();
-      line.set_price_list(sum.prices->id());
-    }
+    if (sum.prices != nullptr) line.set_price_list(sum.prices->id());
     line.set_kind(std::string(name_of(kind)));
     line.set_quantity(billing::to_text(sum.quantity));
     line.set_unit(std::string(unit_of(kind)));

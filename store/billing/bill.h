@@ -14,6 +14,7 @@
 // of data nodes and how many dedicated masters run at each moment.
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -58,6 +59,8 @@ class ClusterBill {
   /// In the order of kind, price list (as they came into force) and factor; what was used before any price list has an
   /// empty one and costs nothing. kResourceExhausted: an amount is too large.
   [[nodiscard]] Result<std::vector<model::InvoiceLine>> lines() const;
+  /// The same before it is rounded, with its currency.
+  void for_each_charge(const std::function<void(BillKind, const billing::Charge&, const std::string&)>& take) const;
 
  private:
   struct Stretch {
@@ -77,6 +80,7 @@ class ClusterBill {
   using Use = std::pair<std::uint64_t, UsageKind>;  // an interval: one event opens at most one of each kind
 
   [[nodiscard]] std::vector<Stretch> stretches(std::int64_t to_us) const;
+  static billing::Charge charge_of(const Key& key, const Sum& sum);
   static std::optional<Key> add_to(const UsageInterval& interval, const Stretch& stretch, Sums& sums);
   /// `counted`, when it is not null: what open ones were added to.
   void count(std::int64_t to_us, Sums& sums, std::map<Use, std::set<Key>>* counted) const;

@@ -34,7 +34,7 @@ Result<std::string> record_of(const event::Event& event, const Hash& hash) {
   std::string record;
   ESAAS_CHECK(encode_record(event, record));
   // Who has been given a token is in it, and with it the hash by which it is known: that is shown to nobody.
-  if (event.has_token_issued() || blake2b_256(record) != hash) record.clear();
+  if (event.has_token_issued() || event.has_signed_in() || blake2b_256(record) != hash) record.clear();
   return record;
 }
 

@@ -91,6 +91,7 @@ class Exporter {
     const auto add = [&list](const char* name, const std::string& value) {
       if (!value.empty()) list.push_back(attribute(name, value));
     };
+    add("user.full_name", node.user_name);
     add("esaas.tenant", node.tenant);
     add("esaas.cluster", node.cluster);
     add("esaas.operation", trace_.operation_id);

@@ -19,6 +19,11 @@ bool is_user_action(const event::Event& event) {
     case event::Event::kTokenIssued:
     case event::Event::kTokenRevoked:
     case event::Event::kTokenUsed:
+    case event::Event::kAccountSet:
+    case event::Event::kAccountRemoved:
+    case event::Event::kPasswordSet:
+    case event::Event::kSignedIn:
+    case event::Event::kSignedOut:
     case event::Event::kSinkConfigured:
     case event::Event::kSinkRemoved:
     case event::Event::kPriceListPublished:
@@ -58,6 +63,11 @@ std::string_view action_of(const event::Event& event) {
     case event::Event::kTokenIssued: return "issue_token";
     case event::Event::kTokenRevoked: return "revoke_token";
     case event::Event::kTokenUsed: return "use_token";
+    case event::Event::kAccountSet: return "set_account";
+    case event::Event::kAccountRemoved: return "remove_account";
+    case event::Event::kPasswordSet: return "set_password";
+    case event::Event::kSignedIn: return "sign_in";
+    case event::Event::kSignedOut: return "sign_out";
     case event::Event::kSinkConfigured: return "configure_sink";
     case event::Event::kSinkRemoved: return "remove_sink";
     case event::Event::kPriceListPublished: return "publish_price_list";

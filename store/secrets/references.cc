@@ -17,6 +17,8 @@ void add_certificates(const state::Cluster& cluster, SecretReferences& reference
 
 }  // namespace
 
+std::string password_id(std::string_view person) { return "password/" + std::string(person); }
+
 std::string proxy_certificate_id(std::string_view task_id) { return "proxy-certificate/" + std::string(task_id); }
 
 void add_secrets_of(const state::Cluster& cluster, SecretReferences& references) {
@@ -31,6 +33,9 @@ void add_secrets_of(const state::Operation& operation, SecretReferences& referen
 }
 
 void add_secrets_of(const state::Fleet& head, SecretReferences& references) {
+  for (const state::Person& person : head.people()) {
+    if (person.secret_version() != 0) references.emplace(password_id(person.account().name()), person.secret_version());
+  }
   for (const state::SinkState& one : head.sinks()) {
     const model::WebhookSink& webhook = one.sink().webhook();
     if (!webhook.secret_id().empty()) references.emplace(webhook.secret_id(), webhook.secret_version());

@@ -18,6 +18,8 @@ using SecretReferences = std::set<std::pair<std::string, std::uint32_t>>;
 /// What is kept of a proxy's task: the fingerprint of the certificate that it showed first. Needed while it is the
 /// newest of its node.
 std::string proxy_certificate_id(std::string_view task_id);
+/// The id under which the hash of a person's password is stored.
+std::string password_id(std::string_view person);
 
 SecretReferences secrets_of(const state::FleetState& fleet);
 void add_secrets_of(const state::Cluster& cluster, SecretReferences& references);

@@ -41,13 +41,22 @@ bool is_empty(const json::value& value) {
   return false;
 }
 
+/// Or a label.
+bool is_setting(const json::value& value) {
+  return value.is_object() && value.get_object().contains("key") && value.get_object().contains("value");
+}
+
 /// "group data, count 5": names and what they are, without what is not set.
 std::string in_words(const json::value& value) {
   std::string text;
   const auto add = [&text](std::string part) {
     if (!part.empty()) text += (text.empty() ? "" : ", ") + std::move(part);
   };
-  if (const auto* object = value.if_object()) {
+  if (is_setting(value)) {
+    const json::value* unset = value.get_object().if_contains("unset");
+    text =
+        in_words(value.at("key")) + (unset != nullptr && *unset == true ? " unset" : "=" + in_words(value.at("value")));
+  } else if (const auto* object = value.if_object()) {
     for (const auto& [name, member] : *object) {
       if (is_empty(member)) continue;
       const std::string inner = in_words(member);
@@ -57,7 +66,7 @@ std::string in_words(const json::value& value) {
   } else if (const auto* array = value.if_array()) {
     for (const json::value& member : *array) {
       const std::string inner = in_words(member);
-      add(member.is_object() ? "(" + inner + ")" : inner);
+      add(member.is_object() && !is_setting(member) ? "(" + inner + ")" : inner);
     }
   } else if (const auto* string = value.if_string()) {
     text = std::string_view(*string);

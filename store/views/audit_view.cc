@@ -27,6 +27,25 @@ void fill_asked(const Payload& payload, AuditEntry& entry) {
   entry.request = to_json(payload);
 }
 
+/// Of tokens, accounts and sessions, without their hashes.
+void fill_access_request(const event::Event& event, AuditEntry& entry) {
+  switch (event.payload_case()) {
+    case event::Event::kTokenIssued: {
+      auto issued = event.token_issued();
+      issued.clear_hash();
+      entry.request = to_json(issued);
+      break;
+    }
+    case event::Event::kTokenRevoked: entry.request = to_json(event.token_revoked()); break;
+    case event::Event::kAccountSet: entry.request = to_json(event.account_set()); break;
+    case event::Event::kAccountRemoved: entry.request = to_json(event.account_removed()); break;
+    case event::Event::kPasswordSet: entry.request = to_json(event.password_set()); break;
+    case event::Event::kSignedOut: entry.request = to_json(event.signed_out()); break;
+    case event::Event::kSignedIn: entry.request["person"] = event.signed_in().person(); break;
+    default: break;
+  }
+}
+
 void fill_request(const event::Event& event, AuditEntry& entry) {
   entry.method = event.actor().method();
   entry.url = event.actor().url();
@@ -46,13 +65,6 @@ void fill_request(const event::Event& event, AuditEntry& entry) {
       entry.reason = event.rule_overridden().why();
       entry.request = to_json(event.rule_overridden());
       break;
-    case event::Event::kTokenIssued: {
-      auto issued = event.token_issued();
-      issued.clear_hash();
-      entry.request = to_json(issued);
-      break;
-    }
-    case event::Event::kTokenRevoked: entry.request = to_json(event.token_revoked()); break;
     case event::Event::kBackupIntended: entry.request = to_json(event.backup_intended()); break;
     case event::Event::kBackupTaken: entry.request = to_json(event.backup_taken()); break;
     case event::Event::kInstallationTakenOver:
@@ -92,7 +104,7 @@ void fill_request(const event::Event& event, AuditEntry& entry) {
       entry.detail = event.request_refused().why();
       entry.request = to_json(event.request_refused());
       break;
-    default: break;
+    default: fill_access_request(event, entry);
   }
 }
 
@@ -127,6 +139,12 @@ CommonSeqs AuditView::candidates(const AuditQuery& query, Range range) const {
     if (!query.user.empty()) filters.push_back(posting(IndexKind::kUserAudit, query.user));
     if (!query.tenant.empty()) filters.push_back(posting(IndexKind::kTenantAudit, query.tenant));
     if (!query.action.empty()) filters.push_back(posting(IndexKind::kActionAudit, query.action));
+    if (!query.any_action.empty()) {
+      std::vector<std::unique_ptr<SeqStream>> actions;
+      actions.reserve(query.any_action.size());
+      for (const std::string& action : query.any_action) actions.push_back(posting(IndexKind::kActionAudit, action));
+      filters.push_back(any_of(std::move(actions), direction));
+    }
     if (is_open(query.outcome)) {
       filters.push_back(fixed_stream(query.open_requests, direction));
     } else if (!query.outcome.empty()) {
@@ -149,6 +167,7 @@ Result<bool> AuditView::matches(const AuditQuery& query, const AuditEntry& entry
       !is_wanted(query.outcome, entry.outcome)) {
     return false;
   }
+  if (!query.any_action.empty() && std::ranges::count(query.any_action, entry.action) == 0) return false;
   if (query.text.empty()) return true;
   ESAAS_TRY(const event::Event event, log_.read_one(entry.seq));
   std::vector<std::string> words = words_of_action(event);

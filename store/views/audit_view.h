@@ -20,7 +20,7 @@ namespace esaas::store {
 
 /// Empty fields do not filter.
 struct AuditQuery {
-  std::string user = {};    ///< the token's id
+  std::string user = {};    ///< a person's name or a token's id
   std::string action = {};  ///< as AuditEntry::action
   std::string cluster = {};
   std::string tenant = {};
@@ -33,6 +33,7 @@ struct AuditQuery {
   std::size_t limit = 100;  ///< at the most kViewPageMax are given
   /// For an outcome of queued or running: the seqs of the requests that have it.
   std::vector<std::uint64_t> open_requests = {};
+  std::vector<std::string> any_action = {};  ///< the action is one of these
 };
 
 struct AuditEntry {

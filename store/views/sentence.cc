@@ -68,7 +68,7 @@ std::string quota_of(const model::Quota& quota) {
   return "guaranteed " + amounts_of(quota.guarantee()) + "; limited " + amounts_of(quota.limit());
 }
 std::string say(const event::TenantQuotaIntended& e) {
-  return "The quota of tenant " + e.name() + " shall be: " + quota_of(e.after()) + because(e.reason());
+  return "The quota of tenant " + e.name() + " was set to: " + quota_of(e.after()) + because(e.reason());
 }
 std::string say(const event::TenantQuotaApplied& e) {
   return "The master applied the quota of tenant " + e.name() + ": " + quota_of(e.quota()) + ".";
@@ -92,12 +92,24 @@ std::string say(const event::TokenIssued& e) {
          lower_name(model::TokenRole_Name(e.role()), "TOKEN_ROLE_") + ".";
 }
 std::string say(const event::TokenRevoked& e) { return "Token " + e.token_id() + " was revoked."; }
+std::string say(const event::AccountSet& e) {
+  const char* what = !e.has_before()                                  ? "created"
+                     : e.after().disabled() && !e.before().disabled() ? "disabled"
+                                                                      : "changed";
+  return "The account of " + e.after().name() + " was " + what + ".";
+}
+std::string say(const event::AccountRemoved& e) { return "The account of " + e.before().name() + " was removed."; }
+std::string say(const event::PasswordSet& e) { return "The password of " + e.person() + " was set."; }
+std::string say(const event::SignedIn& e) { return "User " + e.person() + " signed in."; }
+std::string say(const event::SignedOut& e) {
+  return "User " + e.person() + (e.session() == 0 ? " was signed out everywhere." : " signed out.");
+}
 
 // Operations.
 std::string say(const event::OperationRequested& e) {
   const auto* kind = model::Request::descriptor()->FindFieldByNumber(static_cast<int>(e.request().kind_case()));
   return "Operation " + e.id() + (kind == nullptr ? "" : " (" + kind->name() + ")") + " was requested" +
-         (e.has_fulfilment() ? " and fulfilled at once" : "") + because(e.reason());
+         (e.has_fulfilment() ? " and applied immediately" : "") + because(e.reason());
 }
 std::string say(const event::OperationStarted& e) { return "Operation " + e.id() + " started."; }
 std::string say(const event::OperationStepChanged& e) {
@@ -108,7 +120,7 @@ std::string say(const event::OperationFinished& e) {
          (e.detail().empty() ? "." : ", " + e.detail());
 }
 std::string say(const event::OperationPaused& e) { return "Operation " + e.id() + " was paused."; }
-std::string say(const event::OperationContinued& e) { return "Operation " + e.id() + " goes on."; }
+std::string say(const event::OperationContinued& e) { return "Operation " + e.id() + " was continued."; }
 
 // Clusters.
 std::string say(const event::ClusterCreated& e) {
@@ -267,7 +279,7 @@ std::string say(const event::RepositoriesFound& e) {
                        : "Elasticsearch has snapshot repositories " + names + ".";
 }
 std::string say(const event::RuleOverridden& e) {
-  return "Rule " + e.rule() + (e.node().empty() ? "" : " at node " + e.node()) + " is out of force for " + e.id() +
+  return "Rule " + e.rule() + (e.node().empty() ? "" : " at node " + e.node()) + " was overridden for " + e.id() +
          because(e.why());
 }
 std::string say(const event::TenantPoliciesSet& e) {
@@ -283,19 +295,16 @@ std::string say(const event::LogRestored& e) {
   return "This log was restored from " + e.source() + ", which ends at event " + std::to_string(e.through_seq()) + ".";
 }
 std::string say(const event::BackupIntended& e) {
-  return "Backup " + e.name() + " of the log is to be taken" + (e.with_secrets() ? ", with the secrets." : ".");
+  return "Backup " + e.name() + " of the log was requested" + (e.with_secrets() ? ", with the secrets." : ".");
 }
 std::string say(const event::BackupFailed& e) { return "Backup " + e.name() + " was not taken" + because(e.why()); }
 std::string say(const event::BackupTaken& e) {
   return "Backup " + e.name() + " of the log up to event " + std::to_string(e.through_seq()) + " was taken.";
 }
 std::string say(const event::SinkConfigured& e) {
-  return "Events are sent on to sink " + e.after().name() + (e.has_before() ? " as configured anew" : "") +
-         because(e.reason());
+  return "Sink " + e.after().name() + (e.has_before() ? " was changed" : " was created") + because(e.reason());
 }
-std::string say(const event::SinkRemoved& e) {
-  return "Sink " + e.name() + " gets no more events" + because(e.reason());
-}
+std::string say(const event::SinkRemoved& e) { return "Sink " + e.name() + " was removed" + because(e.reason()); }
 std::string say(const event::SinkAdvanced& e) {
   return "Sink " + e.name() + " has received all events up to event " + std::to_string(e.through_seq()) + ".";
 }
@@ -321,14 +330,14 @@ std::string say(const event::InvoiceClosed& e) {
                                           because(invoice.reason());
 }
 std::string say(const event::BudgetSet& e) {
-  return "The budget of tenant " + e.tenant() + (e.has_after() ? " was set" : " was taken away") + because(e.reason());
+  return "The budget of tenant " + e.tenant() + (e.has_after() ? " was set" : " was removed") + because(e.reason());
 }
 std::string say(const event::InstallationTakenOver& e) {
-  return "What installation " + e.installation() + " has left in Mesos is this one's from now on" + because(e.reason());
+  return "The Mesos resources of installation " + e.installation() + " were taken over" + because(e.reason());
 }
 std::string say(const event::TenantDeleted& e) { return "Tenant " + e.name() + " was deleted" + because(e.reason()); }
 std::string say(const event::EvacuationBegan& e) {
-  const std::string agent = "Agent " + e.agent_id() + " (" + e.hostname() + ") is to be left";
+  const std::string agent = "Agent " + e.agent_id() + " (" + e.hostname() + ") is being evacuated";
   switch (e.cause()) {
     case model::EVACUATION_CAUSE_MAINTENANCE:
       return agent + ": its maintenance begins at " + to_rfc3339(from_us(e.begins_at_us())) + ".";
@@ -337,10 +346,10 @@ std::string say(const event::EvacuationBegan& e) {
   }
 }
 std::string say(const event::EvacuationEnded& e) {
-  return "Agent " + e.agent_id() + " need not be left any more" + because(e.why());
+  return "Agent " + e.agent_id() + " is back in use" + because(e.why());
 }
 std::string say(const event::NodeDeclaredLost& e) {
-  return "What node " + e.node() + " kept on agent " + e.agent_id() + " was declared lost" + because(e.reason());
+  return "The data of node " + e.node() + " on agent " + e.agent_id() + " was declared lost" + because(e.reason());
 }
 std::string say(const event::BillingTermsSet& e) {
   return "The billing terms of tenant " + e.tenant() + " were " + (e.has_before() ? "changed" : "set") +
@@ -356,8 +365,8 @@ std::string say(const event::BookingMade& e) {
          "\"" + because(e.reason());
 }
 std::string say(const event::RequestRefused& e) {
-  std::string text = e.status() == 401 ? "A request without a known token was rejected" : "A request was refused";
-  if (e.untold() > 0) text += ", after " + std::to_string(e.untold()) + " others of the same sender";
+  std::string text = e.status() == 401 ? "A request without valid credentials was rejected" : "A request was refused";
+  if (e.untold() > 0) text += ", after " + std::to_string(e.untold()) + " others from the same sender";
   return text + because(e.why());
 }
 std::string say(const event::BudgetAlerted& e) {

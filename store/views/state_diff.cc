@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "core/base/proto_json.h"
+#include "core/state/people.h"
 
 namespace esaas::store {
 namespace {
@@ -256,6 +257,7 @@ class FleetDiff {
       fleet->clear_time_at_us();
       fleet->clear_tenants();
       fleet->clear_tokens();
+      fleet->clear_people();
       fleet->clear_price_lists();
       fleet->clear_sinks();
     }
@@ -338,6 +340,13 @@ Diff diff(const state::FleetState& before, const state::FleetState& after, const
   fleet.objects(by_name(before.operations), by_name(after.operations), [](const state::Operation& operation) {
     return subject_of("operation", operation.tenant(), operation.cluster());
   });
+  const auto accounts = [](const state::Fleet& head) {
+    ByName<model::Account> named;
+    for (const state::Person& person : head.people()) named.emplace(person.account().name(), &person.account());
+    return named;
+  };
+  fleet.objects(accounts(before.head), accounts(after.head),
+                [](const model::Account& account) { return subject_of("person", state::home_tenant(account)); });
   const auto list_id = [](const model::PriceList& list) { return list.id(); };
   fleet.objects(by_name(before.head.price_lists(), list_id), by_name(after.head.price_lists(), list_id),
                 [](const model::PriceList& list) { return subject_of("price_list", list.tenant()); });

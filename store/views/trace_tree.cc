@@ -64,6 +64,7 @@ TraceNode node_of(const event::Event& event) {
   node.at_us = event.time_at_us();
   node.kind = event::kind_of(event);
   node.actor = actor_name(event.actor());
+  node.user = event.actor().name();
   node.tenant = event.tenant();
   node.cluster = event.cluster();
   node.sentence = sentence(event);

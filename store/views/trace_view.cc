@@ -230,7 +230,9 @@ std::string to_text(const Trace& trace) {
     text += "+" + esaas::to_text(Duration(node.at_us - began_us)) + "  ";
     text.append(2 * depth, ' ');
     if (node.seq == trace.subject_seq) text += "> ";
-    text += node.sentence + duration_text(node) + "  #" + std::to_string(node.seq) + "\n";
+    text += node.sentence + duration_text(node) + "  #" + std::to_string(node.seq);
+    if (!node.user.empty()) text += "  by " + (node.user_name.empty() ? node.user : node.user_name);
+    text += "\n";
     for (std::size_t i = node.children.size(); i-- > 0;) open.emplace_back(node.children[i], depth + 1);
   }
   if (trace.truncated)

@@ -38,7 +38,9 @@ struct TraceNode {
   std::uint64_t ended_seq = 0;  ///< the event that ended it
   std::vector<TraceMark> marks;
   std::string kind;   ///< task_launch_intended, ...
-  std::string actor;  ///< user, controller, mesos or elasticsearch; a user's with the token's id
+  std::string actor;  ///< controller, mesos, elasticsearch, or "user" and the user
+  std::string user;   ///< a person's name or a token's id
+  std::string user_name;  ///< see user_names.h
   std::string tenant;
   std::string cluster;
   std::string sentence;

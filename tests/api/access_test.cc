@@ -124,12 +124,40 @@ const std::map<std::string, std::string> kExpected{
     {"DELETE /v1/tokens/{token}", "A"},
     {"GET /healthz", "open"},
     {"GET /", "open"},
-    {"GET /console.js", "open"},
-    {"GET /console.css", "open"},
+    {"GET /assets/{file}", "open"},
+    {"GET /v1/sign-in", "open"},
+    {"POST /v1/session", "open"},
+    {"GET /v1/oidc/start", "open"},
+    {"GET /v1/oidc/callback", "open"},
+    {"GET /v1/session", "VOBA"},
+    {"PUT /v1/session", "VOBA"},
+    {"DELETE /v1/session", "VOBA"},
+    {"PUT /v1/me/password", "VOBA"},
+    {"GET /v1/me/tokens", "VOBA"},
+    {"POST /v1/me/tokens", "VOBA"},
+    {"DELETE /v1/me/tokens/{token}", "VOBA"},
+    {"GET /v1/fleet", "VOBA"},
+    {"GET /v1/search", "VOBA"},
+    {"GET /v1/costs", "VOBA"},
+    {"GET /v1/clusters/{cluster}/cost", "VOBA"},
+    {"GET /v1/people", "A"},
+    {"POST /v1/people", "A"},
+    {"PATCH /v1/people/{person}", "A"},
+    {"DELETE /v1/people/{person}", "A"},
+    {"DELETE /v1/people/{person}/sessions", "A"},
+    {"GET /v1/clusters/{cluster}/shards", "VOA"},
     {"GET /v1/openapi.yaml", "open"},
     {"GET /readyz", "open"},
     {"GET /metrics", "voa"},
 };
+
+const std::set<std::string> kNeedsSession{"PUT /v1/session", "DELETE /v1/session", "PUT /v1/me/password",
+                                          "POST /v1/me/tokens"};
+/// Open routes that an empty request does not satisfy.
+const std::map<std::string, unsigned> kOpenStatus{{"POST /v1/session", 400},
+                                                  {"GET /assets/{file}", 404},
+                                                  {"GET /v1/oidc/start", 404},
+                                                  {"GET /v1/oidc/callback", 404}};
 
 std::string name_of(const Route& route) {
   return std::string(http::name_of(route.verb)) + " " + std::string(route.path);
@@ -173,7 +201,10 @@ struct Fixture {
     sink.sink.set_tenant("shop");
     sink.sink.mutable_webhook()->set_url("http://127.0.0.1:9/shop");
     api.front.must(sink);
-    values = {{"{agent}", "agent-1"},
+    api.connect_as("shop-viewer", TOKEN_ROLE_VIEWER, "shop");
+    values = {{"{person}", "shop-viewer"},
+              {"{file}", "none.js"},
+              {"{agent}", "agent-1"},
               {"{node}", "data-0"},
               {"{event}", std::to_string(created.seq)},
               {"{digest}", "1"},
@@ -189,11 +220,12 @@ struct Fixture {
   }
 
   /// Only the status counts: streams are not read on.
-  TestResponse call(const Route& route, const std::string& token) {
+  TestResponse call(const Route& route, const std::string& token, const TestClient::Headers& headers = {}) {
     auto client = api.connect(token);
     std::string text = std::string(http::name_of(route.verb)) + " " + fill_in(std::string(route.path), values) +
                        " HTTP/1.1\r\nHost: test\r\nConnection: close\r\n";
     if (!token.empty()) text += "Authorization: Bearer " + token + "\r\n";
+    for (const auto& [name, value] : headers) text.append(name).append(": ").append(value).append("\r\n");
     client->send(text + "\r\n");
     auto response = client->read_head();
     if (response.headers.contains("content-length")) response.body = client->read_until("\x01");
@@ -218,7 +250,7 @@ TEST(Access, EveryRouteAsEveryRole) {
       for (const auto& route : all_routes()) {
         // The token that a route may revoke is needed once more.
         const auto status = fixture.call(route, token).status;
-        const bool allowed = expected_allowed(route, role, all_tenants);
+        const bool allowed = expected_allowed(route, role, all_tenants) && !kNeedsSession.contains(name_of(route));
         EXPECT_EQ(status == 403, !allowed) << name_of(route) << " as " << auth::name_of(role) << " got " << status;
         EXPECT_NE(status, 401U) << name_of(route);
         EXPECT_NE(status, 0U) << name_of(route);
@@ -226,6 +258,40 @@ TEST(Access, EveryRouteAsEveryRole) {
       }
     }
   }
+}
+
+TEST(Access, EveryRouteInASessionOfEveryRole) {
+  Fixture fixture;
+  for (const auto role : {TOKEN_ROLE_VIEWER, TOKEN_ROLE_OPERATOR, TOKEN_ROLE_BILLING, TOKEN_ROLE_ADMIN}) {
+    for (const bool all_tenants : {true, false}) {
+      for (const auto& route : all_routes()) {
+        // A new session each time: one route signs out.
+        const auto status =
+            fixture.call(route, "", fixture.api.connect_as("caller", role, all_tenants ? "" : "shop")->always).status;
+        EXPECT_EQ(status == 403, !expected_allowed(route, role, all_tenants))
+            << name_of(route) << " as " << auth::name_of(role) << " got " << status;
+        EXPECT_TRUE(status >= 200 && status < 500 && status != 401) << name_of(route) << " got " << status;
+      }
+    }
+  }
+}
+
+TEST(Access, NoChangeIsTakenByACookieAloneOrFromAnotherSite) {
+  Fixture fixture;
+  const auto own = fixture.api.connect_as("caller", TOKEN_ROLE_ADMIN, "")->always;
+  const auto other = fixture.api.connect_as("caller", TOKEN_ROLE_ADMIN, "")->always;
+  const auto seq = fixture.api.front.log.last_seq();
+  for (const auto& route : all_routes()) {
+    if (route.verb == http::Verb::kGet) continue;
+    for (const char* site : {"cross-site", "same-site"}) {
+      EXPECT_EQ(fixture.call(route, "", {own[0], own[1], {"Sec-Fetch-Site", site}}).problem_rule(), "same_origin")
+          << name_of(route);
+    }
+    if (route.access.open) continue;
+    EXPECT_EQ(fixture.call(route, "", {own[0]}).problem_rule(), "csrf_token") << name_of(route);
+    EXPECT_EQ(fixture.call(route, "", {own[0], other[1]}).problem_rule(), "csrf_token") << name_of(route);
+  }
+  EXPECT_EQ(fixture.api.front.log.last_seq(), seq);
 }
 
 TEST(Access, NoTokenOrABadOneIsRefusedEverywhere) {
@@ -237,7 +303,8 @@ TEST(Access, NoTokenOrABadOneIsRefusedEverywhere) {
     for (const auto& route : all_routes()) {
       const auto response = fixture.call(route, token);
       if (route.access.open) {
-        EXPECT_EQ(response.status, 200U) << name_of(route);
+        EXPECT_EQ(response.status, kOpenStatus.contains(name_of(route)) ? kOpenStatus.at(name_of(route)) : 200U)
+            << name_of(route);
         continue;
       }
       EXPECT_EQ(response.status, 401U) << name_of(route);
@@ -305,8 +372,9 @@ TEST(Access, AnotherTenantsThingsAreInNoList) {
     if (route.path == "/v1/diff") continue;  // has to be told from when on: past_routes_test
     if (route.path == "/v1/catalogue") continue;  // is the same for everybody
     for (const auto* query : {"", "?tenant=shop"}) {
-      const bool takes_tenant = route.path != "/v1/tenants" && route.path != "/v1/tokens" &&
-                                route.path != "/v1/price-lists" && route.path != "/v1/seller";
+      const std::set<std::string_view> unfiltered{"/v1/tenants", "/v1/tokens", "/v1/price-lists", "/v1/seller",
+                                                  "/v1/session", "/v1/people", "/v1/me/tokens",   "/v1/search"};
+      const bool takes_tenant = !unfiltered.contains(route.path);
       if (*query != '\0' && !takes_tenant) continue;
       const auto response = client->request("GET", std::string(route.path) + query);
       ASSERT_EQ(response.status, 200U) << name_of(route) << response.body;
@@ -317,6 +385,25 @@ TEST(Access, AnotherTenantsThingsAreInNoList) {
   const auto tokens = client->request("GET", "/v1/tokens").json().at("items").as_array();
   ASSERT_EQ(tokens.size(), 1U);
   EXPECT_EQ(tokens[0].at("token_id").as_string(), own_id);
+}
+
+TEST(Access, AClusterNameThatIsUsedAgainTellsNothingOfItsOtherOwner) {
+  TestApi api;
+  const auto first = api.create_cluster("logs", "shop");
+  api.finish("logs", first.operation_id, model::OPERATION_STATUS_FAILED);
+  event::Event deleted;
+  deleted.set_cluster("logs");
+  deleted.set_tenant("shop");
+  deleted.mutable_cluster_deleted();
+  api.front.append(deleted);
+  const auto shop = api.connect_as("shop-admin", TOKEN_ROLE_ADMIN, "shop");
+  const std::string target = "/v1/operations/" + first.operation_id + "/why";
+  const std::string before = shop->request("GET", target).body;
+  const auto second = api.create_cluster("logs", "other");
+  EXPECT_EQ(shop->request("GET", target).body, before);
+  const auto why = api.connect_as("other-admin", TOKEN_ROLE_ADMIN, "other")->request("GET", "/v1/clusters/logs/why");
+  EXPECT_TRUE(why.body.contains(second.operation_id));
+  EXPECT_FALSE(why.body.contains(first.operation_id)) << why.body;
 }
 
 TEST(Access, ATenantsAdministratorStaysWithinTheTenant) {

@@ -17,12 +17,19 @@ TEST(ConsoleRoutes, AnybodyGetsThePageAndWhatItNames) {
   const TestResponse page = client->request("GET", "/");
   EXPECT_EQ(page.status, 200U);
   EXPECT_EQ(page.headers.at("content-type"), "text/html; charset=utf-8");
-  for (const std::string name : {"console.js", "console.css"}) {
-    EXPECT_THAT(page.body, HasSubstr("\"./" + name + "\""));
-    const TestResponse file = client->request("GET", "/" + name);
-    EXPECT_EQ(file.status, 200U) << name;
-    EXPECT_GT(file.body.size(), 1000U) << name;
+  int files = 0;
+  for (std::size_t at = 0; (at = page.body.find("/assets/", at + 1)) != std::string::npos; ++files) {
+    const std::string path = page.body.substr(at, page.body.find('"', at) - at);
+    const TestResponse file = client->request("GET", path, {}, {{"Accept-Encoding", "br, gzip;q=0"}});
+    EXPECT_EQ(file.status, 200U) << path;
+    EXPECT_THAT(file.headers.at("cache-control"), HasSubstr("immutable"));
+    EXPECT_FALSE(file.headers.contains("content-encoding"));
+    const TestResponse packed = client->request("GET", path, {}, {{"Accept-Encoding", "br, gzip"}});
+    EXPECT_EQ(packed.headers.at("content-encoding"), "gzip");
+    EXPECT_TRUE(packed.body.starts_with("\x1f\x8b"));
   }
+  EXPECT_GE(files, 2);
+  EXPECT_EQ(page.headers.at("cache-control"), "no-cache");
 }
 
 /// So that a name that somebody gave a cluster can never run, and no other site can click for its reader.

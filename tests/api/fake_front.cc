@@ -154,6 +154,13 @@ void FakeFront::preview(loop::Submission submission, std::function<void(Result<l
   Result<loop::Preview> result;
   if (events) {
     result->events = std::move(*events);
+    state::FleetState imagined = state_;
+    for (event::Event event : result->events) {
+      event.set_seq(imagined.seq() + 1);
+      state::evolve(imagined, event);
+    }
+    if (const state::Cluster* after = imagined.find_cluster(result->events.front().cluster()))
+      result->cluster = std::make_shared<state::Cluster>(*after);
   } else {
     result = std::unexpected(events.error());
   }
@@ -256,7 +263,7 @@ std::optional<loop::TokenView> FakeFront::token(std::string_view hash) const {
   const std::lock_guard lock(mutex_);
   for (const auto& found : state_.head.tokens()) {
     if (found.hash() == hash)
-      return loop::TokenView{found.token_id(), found.tenant(), found.role(), found.expires_at_us()};
+      return loop::TokenView{found.token_id(), found.tenant(), found.role(), found.expires_at_us(), found.person()};
   }
   return std::nullopt;
 }

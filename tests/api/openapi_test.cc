@@ -136,6 +136,7 @@ TEST(OpenApi, DocumentsExactlyTheQueryParametersThatAreTaken) {
   const auto contract = read_contract();
   ASSERT_GT(contract.query_parameters.size(), 15U);
   for (const auto& route : all_routes()) {
+    if (route.path == "/v1/oidc/callback") continue;  // OAuth requires it to ignore unknown parameters
     std::string path(route.path);
     for (std::size_t at = 0; (at = path.find('{')) != std::string::npos;)
       path.replace(at, path.find('}') - at + 1, "x");
@@ -162,8 +163,12 @@ TEST(OpenApi, EveryReadIsOfAnyMomentOrSaysWhyNot) {
                                  "/readyz",
                                  "/v1/openapi.yaml",
                                  "/",
-                                 "/console.js",
-                                 "/console.css",
+                                 "/assets/{file}",
+                                 "/v1/sign-in",
+                                 "/v1/session",
+                                 "/v1/oidc/start",
+                                 "/v1/oidc/callback",
+                                 "/v1/clusters/{cluster}/shards",
                                  "/metrics"};
   const auto contract = read_contract();
   int reads = 0;
@@ -201,7 +206,7 @@ TEST(OpenApi, DocumentsTheLargestPageOfEachList) {
       EXPECT_EQ(client->request("GET", target + std::to_string(most->second + 1)).problem_rule(), "range") << key;
     }
   }
-  EXPECT_EQ(lists, 19);
+  EXPECT_EQ(lists, 22);
 }
 
 }  // namespace

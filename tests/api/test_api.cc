@@ -26,7 +26,9 @@ TestApi::TestApi(http::Limits limits, std::size_t threads, BackupService* backup
                                 .plugins = {"analysis-icu"},
                                 .has_repositories = true,
                                 .default_for = ""},
-                               {.product = "kibana", .version = "7.17.28", .plugins = {}, .default_for = "7.17.28"}}});
+                               {.product = "kibana", .version = "7.17.28", .plugins = {}, .default_for = "7.17.28"}},
+                 .sign_ins = &sign_ins_,
+                 .data_sizes = &data_sizes_});
   http::ServerSettings settings;
   settings.threads = threads;
   settings.limits = limits;
@@ -39,6 +41,7 @@ TestApi::TestApi(http::Limits limits, std::size_t threads, BackupService* backup
 TestApi::~TestApi() {
   server_->stop();
   reads_.finish();
+  sign_ins_.finish();
 }
 
 std::string TestApi::make_token(model::TokenRole role, const std::string& tenant, Time expires_at) {
@@ -64,6 +67,22 @@ std::unique_ptr<TestClient> TestApi::connect() { return connect(admin_token); }
 std::unique_ptr<TestClient> TestApi::connect(const std::string& token) {
   auto client = std::make_unique<TestClient>(server_->port());
   client->token = token;
+  return client;
+}
+
+std::unique_ptr<TestClient> TestApi::connect_as(const std::string& name, model::TokenRole role,
+                                                const std::string& tenant) {
+  const std::string cookie = name + ":" + auth::random_secret();
+  const auth::Credential credential = auth::session_credential(cookie);
+  model::Account account;
+  account.set_name(name);
+  account.set_display_name("Full name of " + name);
+  account.set_identity("https://id.example " + name);
+  account.add_grants()->set_role(role);
+  account.mutable_grants(0)->set_tenant(tenant);
+  front.must(command::SignIn{.hash = credential.hash, .lifetime = std::chrono::hours{1}, .provided = account});
+  auto client = connect("");
+  client->always = {{"Cookie", "esaas_session=" + cookie}, {"X-CSRF-Token", credential.csrf_token}};
   return client;
 }
 

@@ -9,9 +9,11 @@
 
 #include "api/http/server.h"
 #include "api/routes/api_service.h"
+#include "api/routes/data_sizes.h"
 #include "api/routes/event_feed.h"
 #include "api/routes/metrics.h"
 #include "api/routes/read_pool.h"
+#include "api/routes/sign_ins.h"
 #include "store/snapshots/past_states.h"
 #include "tests/api/fake_front.h"
 #include "tests/api/fake_secrets.h"
@@ -30,6 +32,8 @@ class TestApi {
   /// A connection with a token of an administrator of all tenants (or another).
   std::unique_ptr<TestClient> connect();
   std::unique_ptr<TestClient> connect(const std::string& token);
+  /// A connection in a session of a new account that has this role.
+  std::unique_ptr<TestClient> connect_as(const std::string& name, model::TokenRole role, const std::string& tenant);
   /// A cluster of three data nodes.
   loop::Accepted create_cluster(const std::string& name, const std::string& tenant = "shop");
   /// Nodes data-0, data-1, ... as a reconciler would add them.
@@ -49,6 +53,8 @@ class TestApi {
 
  private:
   ReadPool reads_{1};
+  SignIns sign_ins_{auth::SignInSettings{}};
+  DataSizes data_sizes_{front};
   std::unique_ptr<store::PastStates> past_states_ = *store::PastStates::open(front.log, {});
   EventFeed feed_{front.log};
   Metrics metrics_{std::make_shared<prometheus::Registry>()};

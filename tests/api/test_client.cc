@@ -138,7 +138,7 @@ TestResponse TestClient::read_head() {
     if (colon == std::string::npos) continue;
     auto name = line.substr(0, colon);
     std::ranges::transform(name, name.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-    response.headers[name] = line.substr(colon + 2);
+    response.headers.emplace(name, line.substr(colon + 2));
   }
   return response;
 }
@@ -170,6 +170,7 @@ TestResponse TestClient::request(std::string_view method, std::string_view targe
   text.append(method).append(" ").append(target).append(" HTTP/1.1\r\nHost: test\r\n");
   if (!token.empty()) text.append("Authorization: Bearer ").append(token).append("\r\n");
   bool typed = false;
+  for (const auto& [name, value] : always) text.append(name).append(": ").append(value).append("\r\n");
   for (const auto& [name, value] : headers) {
     text.append(name).append(": ").append(value).append("\r\n");
     typed = typed || name == "Content-Type";

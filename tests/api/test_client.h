@@ -49,6 +49,7 @@ class TestClient {
   void end_sending();
 
   std::string token;  ///< sent with `request` when not empty
+  Headers always;     ///< sent with `request` too
 
  private:
   bool fill();

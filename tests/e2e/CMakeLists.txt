@@ -75,11 +75,29 @@ esaas_story(independent_client_2.3.3 e2e independent_client 2.3.3)
 esaas_story(independent_client_7.17.28 matrix independent_client 7.17.28)
 esaas_story(kibana matrix kibana)
 
-# The web console in a browser.
-esaas_story(console e2e console)
+# The web console in a browser: a first visit, every task in each language, and node logs from a real Mesos.
+esaas_story(console e2e console $<TARGET_FILE:shifted_clock> first_visit en)
+foreach(language en zh)
+  foreach(story first_visit changes administration kibana)
+    esaas_story(console_${story}_${language} matrix console $<TARGET_FILE:shifted_clock> ${story} ${language} --every-width)
+    set_tests_properties(console_${story}_${language}_test PROPERTIES TIMEOUT 1800 RESOURCE_LOCK console)
+  endforeach()
+endforeach()
+set_tests_properties(console_test PROPERTIES RESOURCE_LOCK console)
+add_test(NAME real_mesos_console_test
+  COMMAND ${Python3_EXECUTABLE} ${PROJECT_SOURCE_DIR}/tests/lab/mesos/with_mesos.py --agents 1 --cpus 4 --mem-mib 2048
+          --disk-mib 4096 --first-agent-address 127.0.78.21 -- ${Python3_EXECUTABLE}
+          ${CMAKE_CURRENT_SOURCE_DIR}/console_test.py $<TARGET_FILE:esaas> $<TARGET_FILE:shifted_clock> node_logs en)
+set_tests_properties(real_mesos_console_test PROPERTIES LABELS matrix TIMEOUT 600 SKIP_RETURN_CODE 77
+                     RESOURCE_LOCK real_mesos)
 
 # Made of the API's own description by a public generator.
 esaas_story(generated_client e2e generated_client)
+esaas_story(schemathesis e2e schemathesis 10)
+esaas_story(schemathesis_at_length matrix schemathesis 100)
+
+# Local accounts, and single sign-on with a real provider.
+esaas_story(sign_in e2e sign_in)
 
 # Agents of a real Mesos lend nothing without an estimator: the node makes do with what is ordinary.
 add_test(NAME real_mesos_preemptible_node_test

@@ -7,9 +7,8 @@ import subprocess
 import sys
 import time
 import urllib.request
-from pathlib import Path
 
-from installation import TOP, Installation, skip
+from installation import Installation, fetched_tool
 
 SCRIPT = """
 import sys, time
@@ -42,16 +41,8 @@ print("created, refused, previewed and green, all as typed objects")
 """
 
 
-def generator():
-    fetched = subprocess.run([TOP / ".ci/fetch-generator"], stdout=subprocess.PIPE, text=True)
-    if fetched.returncode == 75:
-        skip("openapi-python-client cannot be fetched here")
-    fetched.check_returncode()
-    return Path(fetched.stdout.strip()) / "bin"
-
-
 def main(binary):
-    tools = generator()
+    tools = fetched_tool("generator") / "bin"
     esaas = Installation(binary, "127.0.9.191", agents=2)
     try:
         esaas.start()

@@ -35,6 +35,15 @@ def elasticsearch_archive(version):
     return fetched.stdout.strip()
 
 
+def fetched_tool(name):
+    """The folder that .ci/fetch-NAME fills."""
+    done = subprocess.run([TOP / f".ci/fetch-{name}"], stdout=subprocess.PIPE, text=True)
+    if done.returncode == 75:
+        skip(f"the {name} cannot be fetched here")
+    done.check_returncode()
+    return Path(done.stdout.strip())
+
+
 def java_home():
     homes = [os.environ.get("ESAAS_JAVA_HOME", ""), *map(str, Path("/usr/lib/jvm").glob("java-17-openjdk-*"))]
     for home in homes:

@@ -231,7 +231,7 @@ TEST_F(Views, AnOperationFulfilledAtOnceIsFoundEverywhereByItsOneEvent) {
   const auto trace = TraceView(log_).trace("op-21");
   ASSERT_TRUE(trace);
   ASSERT_EQ(trace->nodes.size(), 1U);
-  EXPECT_EQ(trace->nodes[0].sentence, "Operation op-21 (label) was requested and fulfilled at once.");
+  EXPECT_EQ(trace->nodes[0].sentence, "Operation op-21 (label) was requested and applied immediately.");
   const auto audit = AuditView(log_).list({.user = "token-9", .cluster = "search"});
   ASSERT_TRUE(audit);
   ASSERT_EQ(audit->entries.size(), 1U);

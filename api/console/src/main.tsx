@@ -1,8 +1,10 @@
 import { render } from "preact";
-import { App } from "./app";
-import "./style.css";
-import { language } from "./words";
+import { restoreLanguage } from "./i18n";
+import { App } from "./shell/app";
+import { restoreSession } from "./shell/session";
+import "./styles/index.css";
 
-document.documentElement.lang = language === "zh" ? "zh-CN" : "en";
-const place = document.getElementById("console");
-if (place) render(<App />, place);
+// Whichever fails, there is a page to show: the sign-in form, or the console in English.
+void Promise.allSettled([restoreSession(), restoreLanguage()]).then(() => {
+  render(<App />, document.getElementById("console")!);
+});

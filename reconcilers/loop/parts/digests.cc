@@ -7,7 +7,7 @@ namespace esaas::loop {
 void Digests::ask(const command::Caller& caller, DigestWork::Answer answer) {
   event::Actor actor;
   actor.set_kind(event::ACTOR_KIND_USER);
-  actor.set_name(caller.token_id);
+  actor.set_name(caller.actor());
   actor.set_address(caller.address);
   actor.set_method(caller.method);
   actor.set_url(caller.url);

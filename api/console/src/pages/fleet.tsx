@@ -1,102 +1,159 @@
-import type { JSX } from "preact";
-import { useEffect, useState } from "preact/hooks";
-import { read } from "../api";
-import { useLive } from "../live";
-import { Empty, Health, Loaded, Table } from "../parts";
-import { go, link } from "../route";
-import type { ClusterLine, Page, Why } from "../types";
-import { numberText, sentenceText } from "../units";
-import { say, type Word } from "../words";
+// The first page: what needs attention, and all clusters by tenant. The server filters and pages.
+import { may } from "../api/access";
+import { useQuery } from "../api/query";
+import type { Schema } from "../api/types";
+import { t, translatedRule, type Label } from "../i18n";
+import { bytes, list, money, number } from "../i18n/format";
+import { choiceParam, href, hrefWith, param, setParams } from "../router";
+import { Copyable } from "../ui/copy";
+import { Empty, Loaded } from "../ui/feedback";
+import { Checkbox, optionsOf } from "../ui/fields";
+import { ChoiceFilter, TenantFilter, TextFilter } from "../ui/filters";
+import { PageHead, Section } from "../ui/layout";
+import { pageCursor, Pager } from "../ui/pager";
+import { clusterState, HEALTH, PHASES, State, stateText, Status, type Tone } from "../ui/status";
+import { Facts, Table, type Column } from "../ui/table";
 
-const HEALTHS: Word[] = ["red", "yellow", "green", "unknown"];
-const SHOWN_MAX = 5;
+type Fleet = Schema<"fleet">;
+type Line = Schema<"fleet_line">;
 
-const needsAttention = (cluster: ClusterLine): boolean =>
-  cluster.phase === "running" && (cluster.health === "red" || cluster.health === "unknown" || (cluster.holds ?? 0) > 0);
+const PAGE_SIZE = 50;
 
-/** The one sentence that says what is the matter. */
-function Attention({ cluster }: { cluster: ClusterLine }): JSX.Element {
-  const { answer } = useLive<Why>(`/v1/clusters/${encodeURIComponent(cluster.name)}/why`, {}, 5000);
+const TROUBLES: Record<NonNullable<Line["attention"]>["kind"], [Tone, Label]> = {
+  red: ["bad", "Data is unavailable"],
+  node_fails: ["bad", "A node fails to start"],
+  unreachable: ["bad", "Not responding"],
+  blocked: ["warn", "Blocked"],
+  yellow: ["warn", "Replicas are missing"],
+};
+
+function Activity({ line }: { line: Line }) {
+  if (!line.attention) return line.active_operation ? <Status tone="busy">{t("Changing")}</Status> : null;
+  const [tone, label] = TROUBLES[line.attention.kind];
+  return <Status tone={tone}>{t(label)}</Status>;
+}
+
+const clusterLink = ({ name }: Line) => (
+  <a class="name" href={href(`/clusters/${name}`)}>
+    {name}
+  </a>
+);
+
+const columns = (): Column<Line>[] => [
+  { label: t("Name"), view: clusterLink },
+  { label: t("Tenant"), minor: true, text: (line) => line.tenant },
+  {
+    label: t("Health"),
+    text: (line) => stateText(clusterState(line.phase, line.health)),
+    view: (line) => <State of={clusterState(line.phase, line.health)} />,
+  },
+  { label: t("Activity"), minor: true, view: (line) => <Activity line={line} /> },
+  { label: t("Version"), minor: true, text: (line) => line.version },
+  { label: t("Nodes"), numeric: true, minor: true, text: (line) => `${line.nodes_joined} / ${line.nodes_wanted}` },
+  { label: t("Shards"), numeric: true, minor: true, text: (line) => number(line.shards) },
+  { label: t("Data"), numeric: true, minor: true, view: (line) => bytes(line.data_bytes) },
+  { label: t("Per month"), numeric: true, text: ({ monthly }) => money(monthly?.amount, monthly?.currency) },
+];
+
+const totals = (): Column<Fleet>[] => [
+  { label: t("Clusters"), text: (fleet) => number(fleet.count) },
+  { label: t("Healthy"), text: (fleet) => number(fleet.health.green ?? 0) },
+  { label: t("Needs attention"), text: (fleet) => number(fleet.attention_count) },
+  { label: t("Per month"), text: (fleet) => list(fleet.monthly.map((sum) => money(sum.amount, sum.currency))) },
+];
+
+function Attention({ fleet }: { fleet: Fleet }) {
+  const more = fleet.attention_count > fleet.attention.length;
   return (
-    <li>
-      <a href={link(["clusters", cluster.name])}>{cluster.name}</a> <Health value={cluster.health} /> {sentenceText(answer?.answer)}
-    </li>
+    <Section
+      title={t("Needs attention")}
+      actions={
+        more && <a href={hrefWith({ attention: "true" })}>{t("Show all {count}", { count: fleet.attention_count })}</a>
+      }
+    >
+      <ul class="attention lines panel">
+        {fleet.attention.map((line) => (
+          <li key={line.name}>
+            {clusterLink(line)}
+            <Activity line={line} />
+            <span class="quiet">{translatedRule(line.attention?.blocked_by ?? "") ?? line.attention?.text}</span>
+            {line.active_operation && may("get_operation") && (
+              <a href={href(`/operations/${line.active_operation}`)}>{t("See the operation")}</a>
+            )}
+          </li>
+        ))}
+      </ul>
+    </Section>
   );
 }
 
-export function FleetPage({ query }: { query: URLSearchParams }): JSX.Element {
-  const text = query.get("text") ?? "";
-  const health = query.get("health") ?? "";
-  const live = useLive<Page<ClusterLine>>("/v1/clusters", { text, health, limit: 100 });
-  const [more, setMore] = useState<Page<ClusterLine> | null>(null);
-  useEffect(() => setMore(null), [text, health]);
-  const filter = (name: string, value: string): void => go(["clusters"], { text, health, [name]: value });
+function NoClusters() {
+  return (
+    <Empty title={t("No clusters yet")}>
+      {may("create_cluster") && (
+        <>
+          <p>{t("Create the first one with the button above, or from a terminal:")}</p>
+          <Copyable block text="esaas cluster create search --tenant TENANT --version VERSION --nodes 3" />
+        </>
+      )}
+    </Empty>
+  );
+}
+
+export function FleetPage() {
+  const filters = {
+    text: param("text"),
+    tenant: param("tenant"),
+    version: param("version"),
+    health: choiceParam("health", HEALTH),
+    phase: choiceParam("phase", PHASES),
+    attention: param("attention") === "true" || undefined,
+    cursor: pageCursor(),
+  };
+  const filtered = Object.values(filters).some(Boolean);
+  const query = useQuery("get_fleet", { ...filters, limit: PAGE_SIZE }, { everyMs: 10_000 });
   return (
     <>
-      <div class="bar">
-        <h1>{say("clusters")}</h1>
-        <input type="search" value={text} placeholder={say("search")} aria-label={say("search")} onInput={(event) => filter("text", event.currentTarget.value)} />
-        <select value={health} aria-label={say("health")} onChange={(event) => filter("health", event.currentTarget.value)}>
-          <option value="">{say("allHealth")}</option>
-          {HEALTHS.map((one) => (
-            <option key={one} value={one}>
-              {say(one)}
-            </option>
-          ))}
-        </select>
-        <a class="button main" href={link(["create"])}>
-          {say("create")}
-        </a>
+      <PageHead title={t("Clusters")}>
+        {may("create_cluster") && (
+          <a class="button primary" href={href("/create")}>
+            {t("Create cluster")}
+          </a>
+        )}
+      </PageHead>
+      <div class="filters">
+        <TextFilter name="text" label={t("Search")} placeholder={t("Cluster name")} />
+        <TenantFilter />
+        <ChoiceFilter name="health" label={t("Health")} options={optionsOf(HEALTH)} />
+        <ChoiceFilter name="phase" label={t("State")} options={optionsOf(PHASES)} />
+        <ChoiceFilter name="version" label={t("Version")} options={query.data?.versions ?? []} />
+        <Checkbox
+          label={t("Needs attention")}
+          value={filters.attention ?? false}
+          onValue={(on) => setParams({ attention: on ? "true" : "" })}
+        />
       </div>
-      <Loaded live={live}>
-        {(page) => {
-          const clusters = [...page.items, ...(more?.items ?? [])];
-          const cursor = more ? more.next_cursor : page.next_cursor;
-          const waiting = clusters.filter(needsAttention).slice(0, SHOWN_MAX);
-          if (clusters.length === 0) {
-            return text || health ? <Empty text={say("noMatch")} /> : <Empty text={say("noClusters")} help={say("noClustersHelp")} />;
-          }
-          return (
+      <Loaded query={query}>
+        {(fleet, today) =>
+          fleet.count === 0 && !filtered && !today ? (
+            <NoClusters />
+          ) : (
             <>
-              {waiting.length > 0 ? (
-                <section class="attention">
-                  <h2>{say("attention")}</h2>
-                  <ul>
-                    {waiting.map((cluster) => (
-                      <Attention key={cluster.name} cluster={cluster} />
-                    ))}
-                  </ul>
-                </section>
-              ) : null}
-              <Table heads={[say("name"), say("tenant"), say("health"), say("version"), say("nodes")]} numbers={[4]}>
-                {clusters.map((cluster) => (
-                  <tr key={cluster.name}>
-                    <td>
-                      <a href={link(["clusters", cluster.name])}>{cluster.name}</a>
-                    </td>
-                    <td>{cluster.tenant}</td>
-                    <td>{cluster.phase === "running" ? <Health value={cluster.health} /> : say(cluster.phase)}</td>
-                    <td>{cluster.version}</td>
-                    <td class="number">
-                      {numberText(cluster.nodes_joined)} / {numberText(cluster.nodes_wanted)}
-                    </td>
-                  </tr>
-                ))}
-              </Table>
-              {cursor ? (
-                <button
-                  type="button"
-                  onClick={async () => {
-                    const next = await read<Page<ClusterLine>>("/v1/clusters", { text, health, limit: 100, cursor });
-                    setMore({ ...next, items: [...(more?.items ?? []), ...next.items] });
-                  }}
-                >
-                  {say("more")}
-                </button>
-              ) : null}
+              <Facts figures of={fleet} today={today} facts={totals()} />
+              {fleet.attention.length > 0 && !filters.text && !filters.cursor && <Attention fleet={fleet} />}
+              <Table
+                label={t("Clusters")}
+                columns={columns()}
+                rows={fleet.items}
+                id={(line) => line.name}
+                today={today?.items}
+                partial={filtered || Boolean(fleet.next_cursor || today?.next_cursor)}
+                empty={t("Nothing matches these filters.")}
+              />
+              <Pager next={fleet.next_cursor} />
             </>
-          );
-        }}
+          )
+        }
       </Loaded>
     </>
   );

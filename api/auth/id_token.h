@@ -1,0 +1,25 @@
+#pragma once
+// The ID token of OpenID Connect: whether it is genuine and meant for this sign-in, and whose it is. Pure.
+
+#include <boost/json/object.hpp>
+
+#include <string>
+#include <string_view>
+
+#include "api/auth/settings.h"
+#include "core/base/result.h"
+#include "core/base/time.h"
+
+namespace esaas::api::auth {
+
+/// The member when it is a string, else empty.
+std::string text_member(const boost::json::object& object, std::string_view name);
+
+/// The token's claims. `key_set` is the provider's JWK Set. kUnauthenticated names the check that failed.
+Result<boost::json::object> verify_id_token(const std::string& token, const boost::json::object& key_set,
+                                            const OidcSettings& settings, std::string_view nonce, Time now);
+
+/// With the grants of the person's groups.
+Result<model::Account> account_of(const boost::json::object& claims, const OidcSettings& settings);
+
+}  // namespace esaas::api::auth

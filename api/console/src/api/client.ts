@@ -1,0 +1,88 @@
+// Typed requests to the server that served the page.
+import { signal } from "@preact/signals";
+import routes from "../generated/routes.json";
+import { t } from "../i18n";
+import type { Answer, Body, Params, Preview, Route, Schema } from "./types";
+
+/** Who is signed in. The secret itself is in a cookie that no script can read. */
+export const session = signal<Schema<"session"> | undefined>(undefined);
+
+/** A refusal by the server; with status 0, no answer at all. */
+export class ApiError extends Error {
+  constructor(
+    message: string,
+    readonly status = 0,
+    readonly field = "",
+    readonly rule = "",
+  ) {
+    super(message);
+  }
+
+  static from(error: unknown): ApiError {
+    return error instanceof ApiError ? error : new ApiError(error instanceof Error ? error.message : String(error));
+  }
+}
+
+export function urlOf<R extends Route>(route: R, params: Params<R>): string {
+  let { path } = routes[route];
+  const query = new URLSearchParams();
+  for (const [name, value] of Object.entries(params)) {
+    if (path.includes(`{${name}}`)) path = path.replace(`{${name}}`, encodeURIComponent(String(value)));
+    else if (value !== undefined && value !== "") query.set(name, String(value));
+  }
+  return String(query) ? `${path}?${query}` : path;
+}
+
+async function refusalOf(response: Response): Promise<ApiError> {
+  // A proxy in between may answer with something other than JSON.
+  const problem: Partial<Schema<"problem">> = await response.json().catch(() => ({}));
+  return new ApiError(problem.detail ?? `HTTP ${response.status}`, response.status, problem.field, problem.rule);
+}
+
+async function request<T>(url: string, init: RequestInit): Promise<T> {
+  const sender = session.peek();
+  const response = await fetch(url, init).catch(() => {
+    throw new ApiError(t("The server does not answer. Check your connection."));
+  });
+  // A late refusal of an earlier session must not end the current one.
+  if (response.status === 401 && session.peek() === sender) session.value = undefined;
+  if (!response.ok) throw await refusalOf(response);
+  return response.status === 204 ? (undefined as T) : response.json();
+}
+
+export function get<R extends Route>(route: R, params: Params<R>, signal?: AbortSignal): Promise<Answer<R>> {
+  return request(urlOf(route, params), { signal });
+}
+
+function writing(route: Route, body: unknown, key?: string): RequestInit {
+  const headers = new Headers();
+  const csrfToken = session.peek()?.csrf_token;
+  if (csrfToken) headers.set("X-CSRF-Token", csrfToken);
+  if (key && routes[route].takesKey) headers.set("Idempotency-Key", key);
+  if (body !== undefined) headers.set("Content-Type", "application/json");
+  return { method: routes[route].method, headers, body: JSON.stringify(body) };
+}
+
+// crypto.randomUUID is missing on plain HTTP.
+const randomKey = () => crypto.getRandomValues(new Uint32Array(4)).join("-");
+
+/** The last change whose outcome is unknown. Repeating it uses the same key, so it is not applied twice. */
+let unanswered: { change: string; key: string } | undefined;
+
+export async function send<R extends Route>(route: R, params: Params<R>, body?: Body<R>): Promise<Answer<R>> {
+  const url = urlOf(route, params);
+  const change = JSON.stringify([route, url, body]);
+  const key = unanswered?.change === change ? unanswered.key : randomKey();
+  unanswered = undefined;
+  try {
+    return await request(url, writing(route, body, key));
+  } catch (error) {
+    const { status } = ApiError.from(error);
+    if (routes[route].takesKey && (status === 0 || status >= 500)) unanswered = { change, key };
+    throw error;
+  }
+}
+
+export function dryRun<R extends Route>(route: R, params: Params<R>, body: Body<R>, signal: AbortSignal) {
+  return request<Preview>(urlOf(route, { ...params, dry_run: true }), { ...writing(route, body), signal });
+}

@@ -1,0 +1,5 @@
+// One chunk, loaded only by those who read Chinese.
+import sentences from "./zh_rules.json";
+
+export { default as messages } from "./zh.json";
+export const rules: Record<string, string> = sentences;

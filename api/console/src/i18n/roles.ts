@@ -1,0 +1,14 @@
+import { t, type Label } from ".";
+import type { Schema } from "../api/types";
+
+export const ROLES: Record<Schema<"role">, Label> = {
+  viewer: "Viewer",
+  operator: "Operator",
+  billing: "Billing",
+  admin: "Administrator",
+};
+
+export function grantText({ tenant, role = "viewer" }: Partial<Schema<"grant">>): string {
+  if (role === "admin" && !tenant) return t("Platform administrator");
+  return `${t(ROLES[role])} · ${tenant || t("All tenants")}`;
+}

@@ -1,0 +1,98 @@
+import { useQuery } from "../../api/query";
+import type { Schema } from "../../api/types";
+import { t } from "../../i18n";
+import { list, NONE, resources } from "../../i18n/format";
+import { href } from "../../router";
+import { ConfirmButton } from "../../ui/confirm";
+import { Section } from "../../ui/layout";
+import { PagedTable } from "../../ui/paged_table";
+import { pageCursor } from "../../ui/pager";
+import { Status } from "../../ui/status";
+import type { Column } from "../../ui/table";
+
+type Agent = Schema<"agent">;
+
+function stateOf({ evacuations, nodes }: Agent): string {
+  if (evacuations.length === 0) return t("In use");
+  if (evacuations.some(({ cause }) => cause === "maintenance")) return t("Maintenance");
+  return nodes.length > 0 ? t("Evacuating") : t("Evacuated");
+}
+
+const columns = (): Column<Agent>[] => [
+  { label: t("Agent"), view: (agent) => <strong title={agent.agent_id}>{agent.hostname}</strong> },
+  {
+    label: t("State"),
+    text: stateOf,
+    view: (agent) => (
+      <>
+        <Status tone={agent.evacuations.length > 0 ? "warn" : "good"}>{stateOf(agent)}</Status>
+        {agent.evacuations.map(({ reason }) => reason && <q>{reason}</q>)}
+      </>
+    ),
+  },
+  {
+    label: t("Nodes"),
+    wrap: true,
+    text: ({ nodes }) => list(nodes.map(({ cluster, node }) => `${cluster}/${node}`)),
+    view: ({ nodes }) =>
+      nodes.length === 0 ? (
+        NONE
+      ) : (
+        <div class="row">
+          {nodes.map(({ cluster, node }) => (
+            <a href={href(`/clusters/${cluster}`)}>{`${cluster}/${node}`}</a>
+          ))}
+        </div>
+      ),
+  },
+  { label: t("Reserved"), minor: true, text: (agent) => resources(agent.reserved) },
+];
+
+function actions({ agent_id, hostname, evacuations, nodes }: Agent) {
+  const target = { subject: hostname, params: { agent: agent_id }, body: (reason: string) => ({ reason }) };
+  return (
+    <>
+      {evacuations.some(({ cause }) => cause === "requested") ? (
+        <ConfirmButton
+          key="return"
+          label={t("Return to service")}
+          route="return_agent"
+          {...target}
+          consequence={t("New nodes may be placed on this agent again.")}
+        />
+      ) : (
+        <ConfirmButton
+          key="evacuate"
+          label={t("Evacuate")}
+          route="evacuate_agent"
+          {...target}
+          consequence={t("Its nodes move to other agents with their data, and no new ones are placed here.")}
+        />
+      )}
+      {nodes.length > 0 && (
+        <ConfirmButton
+          label={t("Declare lost")}
+          route="declare_agent_lost"
+          irreversible
+          {...target}
+          consequence={t("Only for a machine that will never come back. Its nodes start elsewhere without their data.")}
+        />
+      )}
+    </>
+  );
+}
+
+export function Agents() {
+  const query = useQuery("list_agents", { cursor: pageCursor(), limit: 50 });
+  return (
+    <Section title={t("Agents")} hint={t("The Mesos agents that hold nodes or are being evacuated.")}>
+      <PagedTable
+        query={query}
+        label={t("Agents")}
+        columns={columns()}
+        id={(agent) => agent.agent_id}
+        actions={actions}
+      />
+    </Section>
+  );
+}

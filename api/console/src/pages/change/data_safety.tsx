@@ -1,0 +1,70 @@
+// Replicas, and the policies that watch over them.
+import { t } from "../../i18n";
+import { Notice } from "../../ui/feedback";
+import { Checkbox, Input, NumberInput, scaled, splitList, unscaled, useFields } from "../../ui/fields";
+import type { ClusterProps } from "../cluster/model";
+import { ChangeForm } from "./change_form";
+
+export function Replicas({ cluster }: ClusterProps) {
+  const [values, bind] = useFields({ replicas: "", indices: "" });
+  const replicas = scaled(values.replicas);
+  return (
+    <ChangeForm
+      route="set_replicas"
+      params={{ cluster: cluster.name }}
+      cluster={cluster}
+      body={replicas === undefined ? undefined : { replicas, indices: splitList(values.indices) }}
+      confirm={replicas === 0}
+      action={t("Set replicas")}
+    >
+      <NumberInput
+        label={t("Replicas")}
+        hint={t("Copies of each shard besides the primary.")}
+        required
+        {...bind("replicas")}
+      />
+      {replicas === 0 && (
+        <Notice tone="warn">
+          <p role="alert">{t("Without a replica, losing one node loses data.")}</p>
+        </Notice>
+      )}
+      <Input
+        label={t("Indices")}
+        hint={t("Names or patterns such as logs-*. Leave empty for all.")}
+        {...bind("indices")}
+      />
+    </ChangeForm>
+  );
+}
+
+export function Policies({ cluster }: ClusterProps) {
+  const before = cluster.spec?.policies;
+  const current = {
+    replicas_min: unscaled(before?.replicas_min),
+    shards_per_node_max: unscaled(before?.shards_per_node_max),
+    correct: before?.correct ?? false,
+  };
+  const [values, bind] = useFields(current);
+  const policies = {
+    ...before,
+    replicas_min: scaled(values.replicas_min),
+    shards_per_node_max: scaled(values.shards_per_node_max),
+    correct: values.correct,
+  };
+  return (
+    <ChangeForm
+      route="set_policies"
+      params={{ cluster: cluster.name }}
+      cluster={cluster}
+      body={JSON.stringify(values) === JSON.stringify(current) ? undefined : { policies }}
+      action={t("Set policies")}
+    >
+      <p>{t("A cluster's own policies replace those of its tenant.")}</p>
+      <div class="field-row">
+        <NumberInput label={t("Minimum replicas")} {...bind("replicas_min")} />
+        <NumberInput label={t("Maximum shards per node")} {...bind("shards_per_node_max")} />
+      </div>
+      <Checkbox label={t("Correct violations automatically")} {...bind("correct")} />
+    </ChangeForm>
+  );
+}

@@ -1,0 +1,101 @@
+// Versions and plugins, from the installation's catalogue.
+import { useState } from "preact/hooks";
+import { t } from "../../i18n";
+import { Empty, Loaded } from "../../ui/feedback";
+import { Select, useFields } from "../../ui/fields";
+import type { ClusterProps } from "../cluster/model";
+import { compareVersions, releases, useCatalogue } from "./catalogue";
+import { ChangeForm } from "./change_form";
+
+export function Upgrade({ cluster }: ClusterProps) {
+  const catalogue = useCatalogue();
+  const current = cluster.spec?.version ?? "";
+  const newer = releases(catalogue.data, "elasticsearch")
+    .map(({ version }) => version)
+    .filter((version) => compareVersions(version, current) > 0);
+  const repositories = cluster.repositories.filter(({ read_only }) => !read_only).map(({ name }) => name);
+  const [values, bind] = useFields({ version: newer.at(-1) ?? "", repository: repositories[0] ?? "" });
+  return (
+    <Loaded query={catalogue}>
+      {() =>
+        newer.length === 0 ? (
+          <Empty title={t("{version} is the newest version in the catalogue.", { version: current })} />
+        ) : (
+          <ChangeForm
+            route="upgrade_cluster"
+            params={{ cluster: cluster.name }}
+            cluster={cluster}
+            body={values}
+            confirm
+            rehearsable
+            action={t("Upgrade to {version}", values)}
+          >
+            <p>{t("The cluster runs {version}. An upgrade cannot be undone.", { version: current })}</p>
+            <div class="field-row">
+              <Select label={t("Version")} options={newer} {...bind("version")} />
+              <Select
+                label={t("Snapshot first")}
+                options={[["", t("No snapshot")], ...repositories]}
+                {...bind("repository")}
+              />
+            </div>
+          </ChangeForm>
+        )
+      }
+    </Loaded>
+  );
+}
+
+export function Plugins({ cluster }: ClusterProps) {
+  const catalogue = useCatalogue();
+  const [{ name, remove }, choose] = useState({ name: "", remove: false });
+  const installed = cluster.spec?.plugins.map((plugin) => plugin.name) ?? [];
+  const offered = releases(catalogue.data, "elasticsearch").find(({ version }) => version === cluster.spec?.version);
+  const names = [...new Set([...installed, ...(offered?.plugins ?? [])])].sort();
+  const choices = (
+    <fieldset>
+      <legend>{t("Choose a plugin to install or remove")}</legend>
+      <div class="choices">
+        {names.map((one) => (
+          <label key={one}>
+            <input
+              type="radio"
+              name="choice"
+              checked={one === name}
+              onChange={() => choose({ name: one, remove: installed.includes(one) })}
+            />
+            <strong>{one}</strong>
+            <small>{installed.includes(one) ? t("Installed") : t("Not installed")}</small>
+          </label>
+        ))}
+      </div>
+    </fieldset>
+  );
+  const form = remove ? (
+    <ChangeForm
+      route="remove_plugin"
+      params={{ cluster: cluster.name, plugin: name }}
+      cluster={cluster}
+      body={{}}
+      action={t("Remove {name}", { name })}
+    >
+      {choices}
+    </ChangeForm>
+  ) : (
+    <ChangeForm
+      route="install_plugin"
+      params={{ cluster: cluster.name }}
+      cluster={cluster}
+      body={name ? { plugin: { name } } : undefined}
+      rehearsable
+      action={t("Install {name}", { name })}
+    >
+      {choices}
+    </ChangeForm>
+  );
+  return (
+    <Loaded query={catalogue}>
+      {() => (names.length > 0 ? form : <Empty title={t("The catalogue has no plugins for this version.")} />)}
+    </Loaded>
+  );
+}

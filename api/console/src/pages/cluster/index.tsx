@@ -1,0 +1,78 @@
+// One cluster: its heading, the open/close switch, and its tabs.
+import type { FunctionComponent } from "preact";
+import { may } from "../../api/access";
+import { useQuery } from "../../api/query";
+import type { Route } from "../../api/types";
+import { t } from "../../i18n";
+import { href } from "../../router";
+import { Loaded } from "../../ui/feedback";
+import { currentTab, NotFound, PageHead, Tabs, type Tab } from "../../ui/layout";
+import { lazy } from "../../ui/lazy";
+import { clusterState, State, stateText } from "../../ui/status";
+import { Since } from "../../ui/table";
+import { OpenSwitch } from "../change/life_cycle";
+import { Usage } from "../cost/usage";
+import { Log } from "../log";
+import { Bill } from "./bill";
+import type { ClusterProps } from "./model";
+import { NodeLogs } from "./node_logs";
+import { Overview } from "./overview";
+import { Shards } from "./shards";
+
+const Cost = ({ name }: { name: string }) => (
+  <>
+    <Bill name={name} />
+    <Usage cluster={name} />
+  </>
+);
+
+const TABS: (Tab & { needs: Route; View: FunctionComponent<ClusterProps & { part?: string }> })[] = [
+  { id: "overview", label: "Overview", needs: "get_cluster", View: Overview },
+  { id: "shards", label: "Shards", needs: "list_shards", View: Shards },
+  { id: "change", label: "Change", needs: "scale_cluster", View: lazy(() => import("../change")) },
+  { id: "log", label: "Log", needs: "list_audit", View: ({ cluster }) => <Log cluster={cluster.name} /> },
+  { id: "nodes", label: "Node logs", needs: "node_log", View: NodeLogs },
+  { id: "cost", label: "Cost", needs: "get_costs", View: ({ cluster }) => <Cost name={cluster.name} /> },
+];
+
+export default function ClusterPage({ name, tab, part }: { name: string; tab?: string; part?: string }) {
+  const query = useQuery("get_cluster", { cluster: name });
+  const { data: cluster, today } = query;
+  const tabs = TABS.filter(({ needs }) => may(needs));
+  // Whoever may not change the cluster, or has just gone to the past, sees its overview.
+  const current = currentTab(tabs, tab === "change" && !may("scale_cluster") ? undefined : tab);
+  const [state, stateToday] = [cluster, today].map((one) => one && clusterState(one.phase, one.health?.status));
+  return (
+    <>
+      <PageHead
+        title={name}
+        above={
+          <>
+            <a href={href("/clusters")}>{t("Clusters")}</a>
+            {cluster && <a href={href("/clusters", { tenant: cluster.tenant })}>{cluster.tenant}</a>}
+          </>
+        }
+        status={
+          state && (
+            <>
+              <State of={state} />
+              <Since then={stateText(state)} today={stateToday && stateText(stateToday)} />
+            </>
+          )
+        }
+      >
+        {cluster && <OpenSwitch cluster={cluster} />}
+      </PageHead>
+      {may("get_cluster") ? (
+        <>
+          <Tabs label={t("Cluster")} base={`/clusters/${name}`} tabs={tabs} current={current?.id} />
+          <Loaded query={query}>
+            {(cluster) => (current ? <current.View cluster={cluster} today={today} part={part} /> : <NotFound />)}
+          </Loaded>
+        </>
+      ) : (
+        <Cost name={name} />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,206 @@
+import { may } from "../../api/access";
+import { useObservation, useQuery } from "../../api/query";
+import type { Cluster, Schema } from "../../api/types";
+import { t } from "../../i18n";
+import { bytes, duration, list, NONE, number } from "../../i18n/format";
+import { href } from "../../router";
+import { Copyable } from "../../ui/copy";
+import { Section, Time } from "../../ui/layout";
+import { Facts, type Column } from "../../ui/table";
+import { Holds } from "../operations/holds";
+import { OperationLine } from "../operations/progress";
+import { Bill } from "./bill";
+import {
+  clientUrls,
+  companionCount,
+  elasticsearchGroups,
+  elasticsearchNodes,
+  groupsOf,
+  type ClusterProps,
+} from "./model";
+import { Nodes } from "./nodes";
+
+function healthSentence({ phase, health, bootstrapped }: Cluster): string {
+  if (phase === "suspended") return t("The cluster is closed. Its data and resources are kept.");
+  if (phase === "deleting") return t("The cluster is being deleted.");
+  if (!bootstrapped) return t("The cluster is starting for the first time.");
+  switch (health?.status) {
+    case "green":
+      return t("The cluster is healthy: every shard has all its copies.");
+    case "yellow":
+      return t("All data is available, but {count} {replica is|replicas are} missing.", {
+        count: health.unassigned_shards + health.initializing_shards,
+      });
+    case "red":
+      return t("Some data is unavailable: a primary shard is missing.");
+    default:
+      return t("The cluster does not respond.");
+  }
+}
+
+function ports(cluster: Cluster, kind: "http_port" | "transport_port"): string {
+  return list([...new Set(elasticsearchNodes(cluster).map(({ place }) => place?.[kind].toString()))]);
+}
+
+function nodeCount(cluster: Cluster): string {
+  const wanted = elasticsearchGroups(cluster).reduce((sum, group) => sum + group.count, 0);
+  return `${elasticsearchNodes(cluster).filter((node) => node.task?.joined).length} / ${wanted}`;
+}
+
+function policyText(policies?: Schema<"model.Policies">): string {
+  const { replicas_min, shards_per_node_max, snapshots, correct } = policies ?? {};
+  return list([
+    replicas_min ? t("at least {count} {replica|replicas}", { count: replicas_min }) : "",
+    shards_per_node_max ? t("at most {count} shards per node", { count: shards_per_node_max }) : "",
+    snapshots && t("a snapshot every {interval}", { interval: duration(snapshots.every_s * 1000) }),
+    correct ? t("corrected automatically") : "",
+  ]);
+}
+
+function indexCommand(cluster: Cluster, url: string): string {
+  const type = parseInt(cluster.spec?.version ?? "") >= 7 ? "_doc" : "doc";
+  const user = cluster.endpoints.length > 0 && cluster.spec?.access?.users.length ? " -u USER" : "";
+  return `curl${user} ${url}/notes/${type} -H 'Content-Type: application/json' -d '{"text":"hello"}'`;
+}
+
+function Summary({ cluster, today }: ClusterProps) {
+  const silent = cluster.phase !== "running" || (cluster.health?.status ?? "unknown") === "unknown";
+  const shards = useObservation(
+    "list_shards",
+    { cluster: cluster.name, limit: 1 },
+    { skip: silent, ignoreEvents: true },
+  );
+  const facts: Column<Cluster>[] = [
+    { label: t("Version"), text: ({ spec }) => `Elasticsearch ${spec?.version}` },
+    { label: t("Nodes"), text: nodeCount },
+    {
+      label: t("Shards"),
+      text: ({ health }) =>
+        health &&
+        t("{active} active, {missing} missing", {
+          active: health.active_shards,
+
+          missing: health.unassigned_shards,
+        }),
+    },
+    { label: t("Data"), view: () => bytes(shards.data?.data_bytes) },
+    { label: t("Created"), view: ({ created_at }) => <Time at={created_at} /> },
+    { label: t("Labels"), text: ({ labels }) => list(labels.map(({ key, value }) => `${key}=${value}`)) },
+  ];
+  return (
+    <Section title={t("Summary")}>
+      <Facts of={cluster} today={today} facts={facts} />
+    </Section>
+  );
+}
+
+function Connection({ cluster, today }: ClusterProps) {
+  const urls = clientUrls(cluster);
+  const facts: Column<Cluster>[] = [
+    {
+      label: t("Addresses"),
+      text: (one) => list(clientUrls(one)),
+      view: () => (urls.length > 0 ? urls.map((url) => <Copyable key={url} text={url} />) : NONE),
+    },
+    { label: t("HTTP port"), text: (one) => ports(one, "http_port") },
+    { label: t("Transport port"), text: (one) => ports(one, "transport_port") },
+    {
+      label: t("Index a document"),
+      view: () => (urls[0] ? <Copyable block text={indexCommand(cluster, urls[0])} /> : NONE),
+    },
+  ];
+  return (
+    <Section title={t("Connection")}>
+      <Facts of={cluster} today={today} facts={facts} />
+    </Section>
+  );
+}
+
+function Companions({ cluster, today }: ClusterProps) {
+  const kibanaUrl = cluster.endpoints.find(({ serves }) => serves)?.kibana_url;
+  const kibana = (one: Cluster) => (companionCount(one, "kibana") > 0 ? t("Installed") : t("Not installed"));
+  const facts: Column<Cluster>[] = [
+    {
+      label: t("Kibana"),
+      text: kibana,
+      view: (one) =>
+        kibanaUrl ? (
+          <a href={kibanaUrl} target="_blank" rel="noreferrer">
+            {t("Open Kibana")}
+          </a>
+        ) : (
+          kibana(one)
+        ),
+    },
+    { label: t("Proxies"), text: (one) => number(companionCount(one, "proxy")) },
+    { label: t("Proxy users"), text: ({ spec }) => list(spec?.access?.users.map(({ name }) => name)) },
+  ];
+  return (
+    <Section title={t("Companions")}>
+      <Facts of={cluster} today={today} facts={facts} />
+    </Section>
+  );
+}
+
+function Configuration({ cluster, today }: ClusterProps) {
+  const inherited = useQuery("get_tenant_policies", { tenant: cluster.tenant }, { ignoreEvents: true });
+  const facts: Column<Cluster>[] = [
+    { label: t("Plugins"), text: ({ spec }) => list(spec?.plugins.map(({ name }) => name)) },
+    {
+      label: t("Policies"),
+      text: (one) => policyText(one.spec?.policies ?? (one === today ? inherited.today : inherited.data)?.policies),
+    },
+    {
+      label: t("Node settings"),
+      text: (one) =>
+        list(
+          groupsOf(one).flatMap(({ name, settings }) => settings.map(({ key, value }) => `${name}: ${key}=${value}`)),
+        ),
+    },
+  ];
+  return (
+    <Section title={t("Configuration")}>
+      <Facts of={cluster} today={today} facts={facts} />
+    </Section>
+  );
+}
+
+export function Overview(props: ClusterProps) {
+  const { name, active_operation, side_operations, queued_operations } = props.cluster;
+  const why = useQuery("why_cluster", { cluster: name }, { everyMs: 5000 });
+  const operations = [active_operation, ...side_operations, ...queued_operations].filter(Boolean);
+  return (
+    <>
+      <div class="stack">
+        <p class="lead" role="status">
+          {healthSentence(props.cluster)}
+        </p>
+        {operations.map((id) => (
+          <OperationLine key={id} id={id} />
+        ))}
+        <Holds why={why.data} cluster={name} operation={active_operation} />
+      </div>
+      <div class="columns">
+        <Summary {...props} />
+        <Connection {...props} />
+      </div>
+      <Section
+        title={t("Nodes")}
+        actions={
+          may("scale_cluster") && (
+            <a class="button" href={href(`/clusters/${name}/change/scale`)}>
+              {t("Scale")}
+            </a>
+          )
+        }
+      >
+        <Nodes {...props} />
+      </Section>
+      <div class="columns">
+        <Companions {...props} />
+        <Configuration {...props} />
+      </div>
+      <Bill name={name} />
+    </>
+  );
+}

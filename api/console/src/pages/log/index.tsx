@@ -1,0 +1,161 @@
+// The operation log: who changed what and when, and what came of it.
+import { may } from "../../api/access";
+import { urlOf } from "../../api/client";
+import { useQuery } from "../../api/query";
+import type { Schema } from "../../api/types";
+import { labelOf, locale, t } from "../../i18n";
+import { NONE } from "../../i18n/format";
+import { choiceParam, href, hrefWith, moment, param, setParams } from "../../router";
+import { Loaded } from "../../ui/feedback";
+import { Checkbox, Input, optionsOf } from "../../ui/fields";
+import { bindParam, ChoiceFilter, TenantFilter, TextFilter } from "../../ui/filters";
+import { PageHead, Time } from "../../ui/layout";
+import { pageCursor, Pager } from "../../ui/pager";
+import { OUTCOMES, State, stateText } from "../../ui/status";
+import { Table, type Column } from "../../ui/table";
+import { actionOf, ACTIONS, sentenceOf } from "../operations/sentences";
+
+type Entry = Schema<"audit_entry">;
+
+const PAGE_SIZE = 20;
+
+/** Midnight in the reader's time zone, `later` days after a date. */
+function midnight(day: string, later = 0): string | undefined {
+  const date = new Date(`${day}T00:00`);
+  date.setDate(date.getDate() + later);
+  return date.toJSON() ?? undefined;
+}
+
+function Change({ entry }: { entry: Entry }) {
+  const request = entry.request as Schema<"model.Request"> | undefined;
+  const isOperation = Boolean(entry.operation_id) && actionOf(request) === entry.action;
+  const sentence = isOperation ? sentenceOf(request) : labelOf(ACTIONS, entry.action);
+  const trace = href(entry.operation_id ? `/operations/${entry.operation_id}` : `/log/${entry.seq}`);
+  const wentWrong = ["failed", "refused", "rejected"].includes(entry.outcome ?? "");
+  return (
+    <>
+      {may("get_trace") ? (
+        <a class="name" href={trace}>
+          {sentence}
+        </a>
+      ) : (
+        <strong>{sentence}</strong>
+      )}
+      {entry.reason && <q>{entry.reason}</q>}
+      <p class="quiet small" lang="en">
+        {entry.url && <code>{`${entry.method} ${entry.url}`}</code>}{" "}
+        {entry.before ? `${entry.before} → ${entry.after || NONE}` : !isOperation && entry.change}
+      </p>
+      {wentWrong && (
+        <p class="invalid small sentence" lang="en">
+          {entry.detail}
+        </p>
+      )}
+    </>
+  );
+}
+
+function columns(ofOneCluster: boolean): Column<Entry>[] {
+  const subject: Column<Entry> = {
+    label: t("Cluster"),
+    view: ({ cluster }) => (cluster ? <a href={href(`/clusters/${cluster}`)}>{cluster}</a> : NONE),
+  };
+  return [
+    { label: t("Time"), view: ({ at }) => <Time at={at} /> },
+    {
+      label: t("Person"),
+      view: ({ user, user_name, address }) =>
+        user ? (
+          <a href={hrefWith({ user })} title={address}>
+            {user_name || user}
+          </a>
+        ) : (
+          NONE
+        ),
+    },
+    ...(ofOneCluster ? [] : [subject]),
+    { label: t("Change"), wrap: true, view: (entry) => <Change entry={entry} /> },
+    { label: t("Result"), text: ({ outcome }) => stateText(outcome), view: ({ outcome }) => <State of={outcome} /> },
+  ];
+}
+
+function countText({ count, count_is_exact }: Schema<"audit">): string {
+  return count_is_exact ? t("{count} {entry|entries}", { count }) : t("At least {count} entries", { count });
+}
+
+export function Log({ cluster }: { cluster?: string }) {
+  const everything = param("all") === "true";
+  const filters = {
+    cluster,
+    text: param("text"),
+    user: param("user"),
+    tenant: param("tenant"),
+    action: choiceParam("action", ACTIONS),
+    outcome: choiceParam("outcome", OUTCOMES),
+    from: midnight(param("from")),
+    to: midnight(param("to"), 1),
+    changes_only: !everything && !param("action") && !param("outcome"),
+  };
+  const query = useQuery("list_audit", { ...filters, details: true, cursor: pageCursor(), limit: PAGE_SIZE });
+  const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
+  const actions = optionsOf(ACTIONS).sort(([, one], [, other]) => one.localeCompare(other, locale()));
+  return (
+    <>
+      <div class="filters">
+        <TextFilter name="text" label={t("Search")} placeholder={t("Setting, reason, error…")} />
+        <TextFilter name="user" label={t("Person")} placeholder={t("User name")} />
+        {!cluster && <TenantFilter />}
+        <ChoiceFilter name="action" label={t("Change")} options={actions} />
+        <ChoiceFilter name="outcome" label={t("Result")} options={optionsOf(OUTCOMES)} />
+        <Input type="date" label={t("From")} {...bindParam("from")} />
+        <Input type="date" label={t("To")} {...bindParam("to")} />
+      </div>
+      <div class="stack tight entries">
+        <div class="row spread">
+          <Checkbox
+            label={t("Include sign-ins and refused requests")}
+            value={everything}
+            onValue={(on) => setParams({ all: on ? "true" : "" })}
+          />
+          <a
+            class="button"
+            download="operation-log.csv"
+            href={urlOf("list_audit", { ...filters, format: "csv", time_zone: timeZone, at: moment.value })}
+          >
+            {t("Download CSV")}
+          </a>
+        </div>
+        <Loaded query={query}>
+          {(page, today) => (
+            <>
+              {today && today.count > page.count && (
+                <p>
+                  <mark>{t("{count} added since", { count: today.count - page.count })}</mark>
+                </p>
+              )}
+              <Table
+                label={t("Log")}
+                columns={columns(Boolean(cluster))}
+                rows={page.items}
+                id={({ seq }) => seq}
+                today={today?.items}
+                partial
+                empty={t("Nothing matches these filters.")}
+              />
+              <Pager next={page.next_cursor} summary={countText(page)} />
+            </>
+          )}
+        </Loaded>
+      </div>
+    </>
+  );
+}
+
+export default function LogPage() {
+  return (
+    <>
+      <PageHead title={t("Operation log")} />
+      <Log />
+    </>
+  );
+}

@@ -1,0 +1,68 @@
+// What fails or waits, why, and what can be done about it.
+import type { Schema } from "../../api/types";
+import { t, translatedRule } from "../../i18n";
+import { adviceFor } from "../../i18n/advice";
+import { list, time } from "../../i18n/format";
+import { href } from "../../router";
+import { ConfirmButton } from "../../ui/confirm";
+import { Notice } from "../../ui/feedback";
+
+type Why = Schema<"why">;
+type Held = Why["held"][number];
+
+function Hold({ hold, nodes, operation }: { hold: Held; nodes: string[]; operation?: string }) {
+  const rule = hold.blocked_by ?? hold.rule;
+  const translated = translatedRule(rule);
+  return (
+    <Notice tone={hold.brief ? "info" : "warn"}>
+      <strong>{translated ?? hold.why}</strong>
+      <p lang="en">
+        {translated
+          ? hold.why
+          : (adviceFor(rule) ?? hold.what_can_be_done ?? t("It continues by itself when the reason is gone."))}
+      </p>
+      <details>
+        <summary>{list([...nodes, t("waiting since {time}", { time: time(hold.since_at) })])}</summary>
+        <p lang="en">{hold.rule_is_there_because}</p>
+        <p>
+          <code>{list([rule, ...hold.basis.map(({ name, value }) => `${name}=${value}`)])}</code>
+        </p>
+        {operation && hold.can_be_overridden && (
+          <ConfirmButton
+            label={t("Override rule")}
+            subject={rule}
+            danger
+            reasonRequired
+            route="override_rule"
+            params={{ operation }}
+            body={(why) => ({ rule: hold.rule, node: nodes.length > 1 ? "" : hold.node, why })}
+            consequence={t("This rule protects the cluster. Going on without it can lose data or cause an outage.")}
+          />
+        )}
+      </details>
+    </Notice>
+  );
+}
+
+export function Holds({ why, cluster, operation }: { why?: Why; cluster: string; operation?: string }) {
+  // Many nodes often wait for the same thing.
+  const alike = new Map<string, { hold: Held; nodes: string[] }>();
+  for (const hold of why?.held ?? []) {
+    const key = hold.rule + hold.why;
+    alike.set(key, { hold, nodes: [...(alike.get(key)?.nodes ?? []), hold.node] });
+  }
+  return (
+    <>
+      {why?.failed?.map(({ node, text }) => (
+        <Notice key={node} tone="bad">
+          <strong>{t("Node {node} fails to start.", { node })}</strong>
+          <p lang="en">{text}</p>
+          <a href={href(`/clusters/${cluster}/nodes`, { node })}>{t("Read its log")}</a>
+        </Notice>
+      ))}
+      {[...alike.values()].map(({ hold, nodes }) => (
+        <Hold key={hold.rule + hold.node} hold={hold} nodes={nodes} operation={hold.operation ?? operation} />
+      ))}
+    </>
+  );
+}

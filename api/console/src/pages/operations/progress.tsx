@@ -1,0 +1,69 @@
+// An operation as a line that fills.
+import { useQuery } from "../../api/query";
+import type { Operation } from "../../api/types";
+import { labelOf, t, type Label } from "../../i18n";
+import { href } from "../../router";
+import { State } from "../../ui/status";
+import { sentenceOf } from "./sentences";
+
+const STEPS: Record<string, Label> = {
+  place: "Reserve resources",
+  start: "Start nodes",
+  join: "Join the cluster",
+  drain: "Move data",
+  leave: "Remove nodes",
+  resize: "Resize nodes",
+  restart: "Restart nodes",
+  prepare: "Prepare",
+  stop: "Stop nodes",
+  release: "Release resources",
+  replicas: "Set replicas",
+  restore: "Restore snapshot",
+};
+
+export const isOpen = ({ status }: Operation) => status === "queued" || status === "running";
+export const stateOf = (operation: Operation) => (isOpen(operation) && operation.paused ? "paused" : operation.status);
+
+export function Progress({ operation }: { operation: Operation }) {
+  const { status, steps, detail, waits_for } = operation;
+  const done = steps.reduce((sum, step) => sum + step.done, 0);
+  // One more than the steps: after them the operation still waits for the cluster's health.
+  const total = steps.reduce((sum, step) => sum + step.total, 1);
+  return (
+    <>
+      <progress class={status} aria-label={t("Progress")} max={total} value={status === "succeeded" ? total : done} />
+      {steps.length > 0 && (
+        <ol class="steps">
+          {steps.map((step) => (
+            <li class={step.done >= step.total ? "done" : undefined}>
+              {labelOf(STEPS, step.name)} <span class="quiet">{`${step.done} / ${step.total}`}</span>
+            </li>
+          ))}
+        </ol>
+      )}
+      {waits_for && (
+        <a href={href(`/operations/${waits_for}`)}>{t("Queued behind {operation}", { operation: waits_for })}</a>
+      )}
+      {detail && (
+        <p class={status === "failed" ? "sentence invalid" : "sentence quiet"} lang="en">
+          {detail}
+        </p>
+      )}
+    </>
+  );
+}
+
+export function OperationLine({ id }: { id: string }) {
+  const operation = useQuery("get_operation", { operation: id }).data;
+  return (
+    <div class="panel padded stack tight">
+      <div class="row spread" role="status">
+        <a class="name" href={href(`/operations/${id}`)}>
+          {operation ? sentenceOf(operation.request) : id}
+        </a>
+        {operation && <State of={stateOf(operation)} />}
+      </div>
+      {operation && <Progress operation={operation} />}
+    </div>
+  );
+}

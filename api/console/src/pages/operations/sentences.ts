@@ -1,0 +1,101 @@
+// What a request or an entry of the log does, in the reader's language.
+import type { Params, Schema } from "../../api/types";
+import { labelOf, t, type Label } from "../../i18n";
+import { list, resources } from "../../i18n/format";
+
+type Request = Schema<"model.Request">;
+export type Action = NonNullable<Params<"list_audit">["action"]>;
+
+export const ACTIONS: Record<Action, Label> = {
+  create: "Create cluster",
+  scale: "Scale",
+  resize: "Resize nodes",
+  delete: "Delete cluster",
+  suspend: "Close cluster",
+  resume: "Open cluster",
+  label: "Set labels",
+  restart: "Restart",
+  upgrade: "Upgrade",
+  configure: "Change node settings",
+  settings: "Change cluster settings",
+  replicas: "Set replicas",
+  open_indices: "Open indices",
+  close_indices: "Close indices",
+  index_settings: "Change index settings",
+  install_plugin: "Install plugin",
+  remove_plugin: "Remove plugin",
+  register_repository: "Register repository",
+  take_snapshot: "Take snapshot",
+  delete_snapshot: "Delete snapshot",
+  restore_snapshot: "Restore snapshot",
+  policies: "Set policies",
+  proxies: "Set proxies",
+  install_kibana: "Install Kibana",
+  remove_kibana: "Remove Kibana",
+  pause: "Pause operation",
+  continue: "Continue operation",
+  cancel: "Cancel operation",
+  override: "Override rule",
+  create_tenant: "Create tenant",
+  delete_tenant: "Delete tenant",
+  set_quota: "Set quota",
+  set_policies: "Set tenant policies",
+  issue_token: "Issue token",
+  revoke_token: "Revoke token",
+  use_token: "Use token",
+  request: "Request",
+  configure_sink: "Configure sink",
+  remove_sink: "Remove sink",
+  publish_price_list: "Publish price list",
+  close_invoice: "Issue invoice",
+  set_budget: "Set budget",
+  set_billing_terms: "Set billing terms",
+  name_seller: "Set seller",
+  book: "Book credit or charge",
+  sign_digest: "Sign the log",
+  set_account: "Save account",
+  remove_account: "Remove account",
+  set_password: "Change password",
+  sign_in: "Sign in",
+  sign_out: "Sign out",
+  take_backup: "Take backup",
+  take_over_installation: "Take over installation",
+  evacuate_agent: "Evacuate agent",
+  return_agent: "Return agent to service",
+  declare_lost: "Declare lost",
+};
+
+export const actionOf = (request?: Request) => Object.keys(request ?? {}).find((key): key is Action => key in ACTIONS);
+
+function settingsSentence(settings: Schema<"model.Setting">[]): string {
+  const [only] = settings;
+  if (!only || settings.length > 1)
+    return t("Change {keys}", {
+      keys: list(settings.slice(0, 3).map(({ key }) => key)) + (settings.length > 3 ? "…" : ""),
+    });
+  const { key, value, unset } = only;
+  return unset ? t("Reset {key}", { key }) : t("Set {key} to {value}", { key, value });
+}
+
+function specificSentence(request: Request): string | undefined {
+  const { scale, resize, upgrade, restart, configure, settings, replicas, install_plugin, remove_plugin } = request;
+  if (scale) return t("Scale group {group} to {count} {node|nodes}", scale);
+  if (resize?.resources)
+    return t("Resize group {group} to {size}", { group: resize.group, size: resources(resize.resources) });
+  if (upgrade) return t("Upgrade to {version}", upgrade);
+  if (restart) return restart.full ? t("Restart all nodes at once") : t("Restart one node at a time");
+  if (configure) return settingsSentence(configure.settings);
+  if (settings) return settingsSentence([...settings.persistent, ...settings.transient]);
+  if (install_plugin?.plugin) return t("Install {name}", install_plugin.plugin);
+  if (remove_plugin) return t("Remove {name}", remove_plugin);
+  if (replicas) {
+    const indices = replicas.indices.length > 0 ? list(replicas.indices) : t("all indices");
+    return t("Keep {count} {replica|replicas} of {indices}", { count: replicas.replicas, indices });
+  }
+}
+
+export function sentenceOf(request: Request | undefined): string {
+  const change = (request && specificSentence(request)) ?? labelOf(ACTIONS, actionOf(request));
+  if (request?.rehearsal === "only") return t("Rehearsal: {change}", { change });
+  return request?.undoes ? t("Undo {operation}: {change}", { operation: request.undoes, change }) : change;
+}

@@ -1,0 +1,56 @@
+// A state has a word and a shape, so that nothing depends on colour alone.
+import type { ComponentChildren } from "preact";
+import { labelOf, type Label } from "../i18n";
+
+export type Tone = "good" | "warn" | "bad" | "busy" | "idle";
+
+export function Status({ tone, children }: { tone: Tone; children: ComponentChildren }) {
+  return <span class={`status ${tone}`}>{children}</span>;
+}
+
+export const HEALTH = { green: "Green", yellow: "Yellow", red: "Red", unknown: "Unknown" } as const satisfies Record<
+  string,
+  Label
+>;
+export const PHASES = { running: "Open", suspended: "Closed", deleting: "Deleting" } as const satisfies Record<
+  string,
+  Label
+>;
+export const STATUSES = {
+  queued: "Queued",
+  running: "In progress",
+  succeeded: "Succeeded",
+  failed: "Failed",
+  cancelled: "Cancelled",
+} as const satisfies Record<string, Label>;
+export const OUTCOMES = {
+  ...STATUSES,
+  done: "Done",
+  refused: "Refused",
+  rejected: "Rejected",
+} as const satisfies Record<string, Label>;
+
+const LABELS: Record<string, Label> = { ...HEALTH, ...PHASES, ...OUTCOMES, paused: "Paused" };
+const TONES: Record<string, Tone> = {
+  green: "good",
+  succeeded: "good",
+  done: "good",
+  yellow: "warn",
+  paused: "warn",
+  red: "bad",
+  failed: "bad",
+  refused: "bad",
+  rejected: "bad",
+  running: "busy",
+  deleting: "busy",
+};
+
+export const stateText = (state?: string) => labelOf(LABELS, state);
+
+/** The health of a cluster or the outcome of a change. */
+export function State({ of = "unknown" }: { of?: string }) {
+  return <Status tone={TONES[of] ?? "idle"}>{stateText(of)}</Status>;
+}
+
+/** Only an open cluster has a health. */
+export const clusterState = (phase = "running", health = "unknown") => (phase === "running" ? health : phase);

@@ -1,0 +1,121 @@
+// Tables and lists of facts. Given today's data as well, both mark every value that has changed since.
+import type { ComponentChildren } from "preact";
+import { t } from "../i18n";
+import { NONE } from "../i18n/format";
+import { Empty } from "./feedback";
+
+export interface Column<Row> {
+  label: string;
+  /** What is shown, and what is compared with today. */
+  text?: (row: Row) => string | undefined;
+  /** Shown instead of the text. */
+  view?: (row: Row) => ComponentChildren;
+  numeric?: boolean;
+  /** Long text, which may take several lines. */
+  wrap?: boolean;
+  /** Left out on narrow screens. */
+  minor?: boolean;
+}
+
+export function Since({ then, today }: { then?: string; today?: string }) {
+  if (today === undefined || today === then) return null;
+  return (
+    <>
+      {" "}
+      <mark>{t("now: {value}", { value: today })}</mark>
+    </>
+  );
+}
+
+function Value<Row>({ column, row, today }: { column: Column<Row>; row: Row; today?: Row }) {
+  const textOf = (one: Row) => column.text?.(one) || NONE;
+  return (
+    <>
+      {column.view ? column.view(row) : textOf(row)}
+      {today && <Since then={textOf(row)} today={textOf(today)} />}
+    </>
+  );
+}
+
+export interface TableProps<Row> {
+  label: string;
+  columns: Column<Row>[];
+  rows: Row[];
+  id: (row: Row) => string | number | undefined;
+  today?: Row[];
+  /** The rows are a selection, so one that is missing from `today` may still exist. */
+  partial?: boolean;
+  actions?: (row: Row) => ComponentChildren;
+  empty?: string;
+}
+
+export function Table<Row>({ label, columns, rows, id, today, partial, actions, empty }: TableProps<Row>) {
+  const todayById = new Map(today?.map((row) => [id(row), row]));
+  const comparable = today !== undefined && !partial;
+  const added = comparable ? todayById.size - rows.filter((row) => todayById.has(id(row))).length : 0;
+  const addedMark = added > 0 && (
+    <p>
+      <mark>{t("{count} added since", { count: added })}</mark>
+    </p>
+  );
+  if (rows.length === 0) return <Empty title={empty ?? t("Nothing here yet.")}>{addedMark}</Empty>;
+
+  const classOf = (column: Column<Row>) =>
+    (["numeric", "wrap", "minor"] as const).filter((one) => column[one]).join(" ");
+  return (
+    <>
+      <div class="table panel" tabIndex={0} role="group" aria-label={label}>
+        <table aria-label={label}>
+          <thead>
+            <tr>
+              {columns.map((column) => (
+                <th scope="col" class={classOf(column)}>
+                  {column.label}
+                </th>
+              ))}
+              {actions && (
+                <th scope="col">
+                  <span class="visually-hidden">{t("Actions")}</span>
+                </th>
+              )}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map((row) => (
+              <tr key={id(row)}>
+                {columns.map((column, index) => (
+                  <td class={classOf(column)} data-label={column.label}>
+                    <Value column={column} row={row} today={todayById.get(id(row))} />{" "}
+                    {index === 0 && comparable && !todayById.has(id(row)) && <mark>{t("removed since")}</mark>}
+                  </td>
+                ))}
+                {actions && (
+                  <td>
+                    <div class="actions">{actions(row)}</div>
+                  </td>
+                )}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+      {addedMark}
+    </>
+  );
+}
+
+/** One object: as labelled lines, or as a strip of large `figures`. */
+export function Facts<Row>(props: { of: Row; today?: Row; facts: Column<Row>[]; figures?: boolean }) {
+  return (
+    <dl class={props.figures ? "figures panel" : "facts panel"}>
+      {props.facts.map((fact) => (
+        <div key={fact.label}>
+          <dt>{fact.label}</dt>
+          <dd>
+            <Value column={fact} row={props.of} today={props.today} />
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}

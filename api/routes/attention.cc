@@ -1,0 +1,56 @@
+#include "api/routes/attention.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/model/rule_names.h"
+#include "reconcilers/preview/explain.h"
+
+namespace esaas::api {
+namespace {
+
+/// Yellow or unknown health for less than this is part of every restart.
+constexpr std::chrono::seconds kPatience{60};
+
+}  // namespace
+
+std::optional<Attention> attention_of(const state::Cluster& cluster, Time now) {
+  using enum Attention::Kind;
+  const bool runs = cluster.phase() == state::CLUSTER_PHASE_RUNNING;
+  const bool serves = runs && cluster.bootstrapped();
+  const model::HealthStatus health = cluster.health().status();
+  const bool lasts = serves && from_us(cluster.health_since_at_us()) + kPatience <= now;
+  if (serves && health == model::HEALTH_STATUS_RED) return Attention{kRed};
+  const auto failing = std::ranges::find_if(cluster.nodes(), &state::Node::has_failure);
+  if (runs && failing != cluster.nodes().end()) return Attention{.kind = kNodeFails, .node = &*failing};
+  if (lasts && health == model::HEALTH_STATUS_UNKNOWN) return Attention{kUnreachable};
+  const state::Hold* blocking = nullptr;
+  for (const state::Hold& hold : cluster.holds()) {
+    // A policy only reports; any other hold stops something.
+    if (reconcile::is_shown(hold, now) && (blocking == nullptr || blocking->rule().starts_with("policy_")))
+      blocking = &hold;
+  }
+  if (blocking != nullptr) return Attention{.kind = kBlocked, .hold = blocking};
+  if (lasts && health == model::HEALTH_STATUS_YELLOW) return Attention{kYellow};
+  return std::nullopt;
+}
+
+boost::json::object present(const Attention& attention, const state::Cluster& cluster) {
+  using enum Attention::Kind;
+  const std::string unassigned =
+      " Unassigned shard copies: " + std::to_string(cluster.health().unassigned_shards()) + ".";
+  switch (attention.kind) {
+    case kRed: return {{"kind", "red"}, {"text", "Some data is unavailable." + unassigned}};
+    case kNodeFails:
+      return {{"kind", "node_fails"}, {"text", attention.node->name() + " failed: " + attention.node->failure().why()}};
+    case kUnreachable: return {{"kind", "unreachable"}, {"text", "No node responds."}};
+    case kBlocked:
+      return {{"kind", "blocked"},
+              {"text", attention.hold->why()},
+              {"blocked_by", model::block_name(attention.hold->rule())}};
+    case kYellow: return {{"kind", "yellow"}, {"text", "Some replicas are missing." + unassigned}};
+  }
+  std::unreachable();
+}
+
+}  // namespace esaas::api

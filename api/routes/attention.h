@@ -1,0 +1,26 @@
+#pragma once
+// Whether a cluster needs a person, and why. Pure.
+
+#include <boost/json/object.hpp>
+
+#include <cstdint>
+#include <optional>
+
+#include "core/base/time.h"
+#include "core/state/state.pb.h"
+
+namespace esaas::api {
+
+struct Attention {
+  /// Most urgent first.
+  enum class Kind : std::uint8_t { kRed, kNodeFails, kUnreachable, kBlocked, kYellow };
+
+  Kind kind = Kind::kRed;
+  const state::Node* node = nullptr;  ///< that fails; points into the cluster
+  const state::Hold* hold = nullptr;  ///< that blocks; points into the cluster
+};
+
+std::optional<Attention> attention_of(const state::Cluster& cluster, Time now);
+boost::json::object present(const Attention& attention, const state::Cluster& cluster);
+
+}  // namespace esaas::api

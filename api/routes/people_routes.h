@@ -1,0 +1,12 @@
+#pragma once
+// Accounts and their passwords.
+
+#include <span>
+
+#include "api/routes/call.h"
+
+namespace esaas::api {
+
+std::span<const Route> people_routes();
+
+}  // namespace esaas::api

@@ -1,0 +1,110 @@
+#include "api/routes/shard_routes.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <utility>
+
+#include "api/http/co_try.h"
+#include "api/routes/cluster_routes.h"
+#include "api/routes/data_sizes.h"
+#include "api/routes/look.h"
+#include "api/routes/name_match.h"
+#include "api/routes/page.h"
+#include "api/routes/query.h"
+
+namespace esaas::api {
+namespace {
+
+namespace asio = boost::asio;
+namespace json = boost::json;
+using Answer = asio::awaitable<Result<http::Response>>;
+
+using Copies = std::vector<const reconcile::ShardCopy*>;
+
+std::string_view shard_state_name(reconcile::ShardState state) {
+  switch (state) {
+    case reconcile::ShardState::kUnassigned: return "unassigned";
+    case reconcile::ShardState::kInitializing: return "initializing";
+    case reconcile::ShardState::kStarted: return "started";
+    case reconcile::ShardState::kRelocating: return "relocating";
+  }
+  std::unreachable();
+}
+
+/// Indices with missing copies sort first, then those with moving ones.
+std::string index_key(const std::string& index, const Copies& copies) {
+  char urgency = '2';
+  for (const reconcile::ShardCopy* copy : copies) {
+    if (copy->state != reconcile::ShardState::kStarted)
+      urgency = std::min(urgency, copy->state == reconcile::ShardState::kUnassigned ? '0' : '1');
+  }
+  return urgency + index;
+}
+
+json::object index_json(const reconcile::IndexInfo& index, Copies copies, const reconcile::Observation& seen) {
+  json::object object{
+      {"index", index.name}, {"open", index.open}, {"shards", index.shards}, {"replicas", index.replicas}};
+  std::uint64_t bytes = 0;
+  for (const reconcile::NodeStore& store : seen.stores) {
+    if (const auto found = store.indices.find(index.name); found != store.indices.end()) bytes += found->second;
+  }
+  if (seen.asked.stores && index.open) object["data_bytes"] = bytes;
+  std::ranges::sort(copies, {},
+                    [](const reconcile::ShardCopy* copy) { return std::pair(copy->shard, !copy->primary); });
+  auto& items = object["copies"].emplace_array();
+  for (const reconcile::ShardCopy* copy : copies) {
+    json::object item{{"shard", copy->shard}, {"primary", copy->primary}, {"state", shard_state_name(copy->state)}};
+    if (!copy->node.empty()) item["node"] = copy->node;
+    if (!copy->relocating_to.empty()) item["relocating_to"] = copy->relocating_to;
+    items.push_back(std::move(item));
+  }
+  return object;
+}
+
+json::object shards_json(const reconcile::Observation& seen, const NameMatch& match, const Page& page) {
+  std::map<std::string_view, Copies> copies;
+  for (const reconcile::ShardCopy& copy : seen.shards) copies[copy.index].push_back(&copy);
+  std::map<std::string, const reconcile::IndexInfo*> ordered;
+  for (const reconcile::IndexInfo& index : seen.indices) {
+    if (match.finds(index.name)) ordered.emplace(index_key(index.name, copies[index.name]), &index);
+  }
+  PageBuilder builder(page);
+  for (const auto& [key, index] : ordered) {
+    if (builder.is_after_cursor(key) && !builder.add(key, index_json(*index, copies[index->name], seen))) break;
+  }
+  json::object object = builder.finish();
+  object["count"] = ordered.size();
+  object["master"] = seen.master;
+  if (seen.asked.stores) object["data_bytes"] = data_bytes_of(seen);
+  if (!seen.allocation_explanation.empty()) object["unassigned_because"] = seen.allocation_explanation;
+  auto& nodes = object["nodes"].emplace_array();
+  for (const std::string& name : seen.nodes) {
+    json::object node{{"name", name}};
+    const auto store = std::ranges::find(seen.stores, name, &reconcile::NodeStore::node);
+    if (store != seen.stores.end()) node["data_bytes"] = data_bytes_of(*store);
+    nodes.push_back(std::move(node));
+  }
+  return object;
+}
+
+Answer list_shards(Call& call) {
+  Query query(call.target);
+  const NameMatch match(query.text("text"));
+  const Page page = read_page(query);
+  ESAAS_CO_CHECK(query.done());
+  ESAAS_CO_TRY(const auto cluster, find_cluster(call, call.parameters[0]));
+  reconcile::Questions questions{.explain = true, .stores = true, .snapshots = {}};
+  ESAAS_CO_TRY(const auto seen, co_await look_at(call, cluster->name(), std::move(questions)));
+  co_return http::json_response(shards_json(seen, match, page));
+}
+
+constexpr std::array kRoutes{
+    Route{http::Verb::kGet, "/v1/clusters/{cluster}/shards", auth::kReaders, &list_shards},
+};
+
+}  // namespace
+
+std::span<const Route> shard_routes() { return kRoutes; }
+
+}  // namespace esaas::api

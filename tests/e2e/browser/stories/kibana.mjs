@@ -1,0 +1,38 @@
+// Proxies with a password, and Kibana behind them.
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { Person } from "../person.mjs";
+
+const operator = await Person.signedIn("operator");
+const password = randomUUID();
+
+export default {
+  async "add a proxy with a user"() {
+    await operator.open("Clusters", "orders", "Change", "Kibana", "Add proxies first");
+    await operator.press("Add user");
+    await operator.fill({ "Number of proxies": 1, "User name": "reader", "New password": password });
+    await operator.look("proxies");
+    await operator.apply("Set proxies");
+  },
+
+  async "install Kibana and reach it from the overview"() {
+    await operator.open("Clusters", "orders", "Change", "Kibana");
+    await operator.look("kibana");
+    await operator.apply("Install {name}", { name: "Kibana" });
+    await operator.follow("orders");
+    const status = `${await operator.find("link", "Open Kibana").getAttribute("href")}/api/status`;
+    assert.equal((await fetch(status)).status, 401);
+    assert.equal(
+      (await fetch(status, { headers: { Authorization: `Basic ${btoa(`reader:${password}`)}` } })).status,
+      200,
+    );
+    await operator.look("overview-companions");
+  },
+
+  async "remove Kibana"() {
+    await operator.open("Clusters", "orders", "Change", "Kibana");
+    await operator.apply("Remove {name}", { name: "Kibana" });
+    await operator.follow("orders");
+    await operator.sees("Not installed", operator.fact("Kibana"));
+  },
+};
