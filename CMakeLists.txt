@@ -75,6 +75,15 @@ if(NOT ESAAS_SANITIZE_ADDRESS AND NOT ESAAS_SANITIZE_THREAD)
   target_link_libraries(esaas_allocator INTERFACE -Wl,--no-as-needed PkgConfig::JEMALLOC)
 endif()
 
+# As a shared library RocksDB reaches its thread-local counters by a call with each comparison of keys, which costs a sixth of
+# an append. The sanitizers' suppressions know it by the shared library's name.
+add_library(esaas_rocksdb INTERFACE)
+if(ESAAS_SANITIZE_ADDRESS OR ESAAS_SANITIZE_THREAD)
+  target_link_libraries(esaas_rocksdb INTERFACE RocksDB::rocksdb-shared)
+else()
+  target_link_libraries(esaas_rocksdb INTERFACE RocksDB::rocksdb)
+endif()
+
 # esaas_group(VARIABLE NAME SOURCE...): what to compile for the target NAME: the sources, or with ESAAS_UNITY_BUILD files
 # that include several of them each. CMake's own UNITY_BUILD would ask for names that are unique in a whole target.
 if(ESAAS_UNITY_BUILD)

@@ -12,7 +12,7 @@ function(esaas_bench name)
 endfunction()
 
 if(TARGET esaas_store_samples)
-  esaas_bench(append_throughput SOURCES append_throughput.cc DEPS esaas_store_samples RocksDB::rocksdb-shared)
+  esaas_bench(append_throughput SOURCES append_throughput.cc DEPS esaas_store_samples esaas_rocksdb)
   esaas_bench(replay SOURCES replay.cc DEPS esaas_store_samples)
   esaas_bench(past_state SOURCES past_state.cc DEPS esaas_store_samples)
   esaas_bench(trace SOURCES trace.cc DEPS esaas_store_samples)

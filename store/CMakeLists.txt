@@ -63,6 +63,7 @@ esaas_library(esaas_store
     log/tail.cc
     log/user_actions.cc
     log/watermark.cc
+    log/word_set.cc
     log/words.cc
     secrets/references.cc
     secrets/secret_store.cc
@@ -93,4 +94,4 @@ esaas_library(esaas_store
     views/usage_view.cc
     views/user_names.cc
   DEPS esaas_core Threads::Threads
-  PRIVATE_DEPS esaas_store_proto RocksDB::rocksdb-shared PkgConfig::SODIUM PkgConfig::ZSTD ICU::uc)
+  PRIVATE_DEPS esaas_store_proto esaas_rocksdb PkgConfig::SODIUM PkgConfig::ZSTD ICU::uc)

@@ -10,7 +10,7 @@
 //   bytes        on disk an event, indexes with them, PostgreSQL's WAL not: the peer's after VACUUM, ours once RocksDB
 //                has compacted what its own rules ask for
 //   audit        a page of 50, newest first, each with what came of it, and the count up to 1,000: of a user, of a
-//                cluster, of two words
+//                cluster, of two words. Both sides end with the same decoded entries, which is checked
 //   trace        all events of one operation: ours as the finished tree, the peer's rows only
 //   cold start   the log is opened, and the state is there: the newest snapshot and 100,000 events after it
 //
@@ -35,6 +35,7 @@
 #include "bench/smoke.h"
 #include "core/base/assert.h"
 #include "store/log/audit_words.h"
+#include "store/log/big_endian.h"
 #include "store/log/index_entries.h"
 #include "store/log/rocksdb_event_log.h"
 #include "store/log/user_actions.h"
@@ -55,7 +56,8 @@ using Events = std::vector<event::Event>;
 constexpr std::size_t kBatch = 1'000;
 constexpr std::size_t kTurn = 100;      // batches
 constexpr std::size_t kTail = 100'000;  // events after the newest snapshot: the configuration's default
-constexpr std::size_t kQuestions = 500;
+/// Enough that p99 is not the first question about each of the few users, which finds the caches empty: see `max`.
+const std::size_t kQuestions = size_of_run(5'000, 100);
 constexpr std::uint32_t kClustersAtATime = 1'000;
 
 /// Of the processor: RUSAGE_SELF, by all threads of this process; RUSAGE_THREAD, by the one that asks.
@@ -96,8 +98,21 @@ constexpr const char* kInsert = "INSERT INTO inserted VALUES ($1, $2, $3, $4, $5
 /// A page with what came of each entry, and the count to 1,000.
 std::string audit_page(const std::string& filter) {
   return "SELECT e.record, f.record, (SELECT count(*) FROM (SELECT 1 FROM events WHERE action IS NOT NULL AND " +
-         filter + " LIMIT 1001) c) FROM (SELECT operation, record FROM events WHERE action IS NOT NULL AND " + filter +
-         " ORDER BY seq DESC LIMIT 50) e LEFT JOIN events f ON f.ended = e.operation";
+         filter + " LIMIT 1001) c) FROM (SELECT seq, operation, record FROM events WHERE action IS NOT NULL AND " +
+         filter + " ORDER BY seq DESC LIMIT 50) e LEFT JOIN events f ON f.ended = e.operation ORDER BY e.seq DESC";
+}
+
+/// One row of audit_page.
+void add_entry(const std::vector<std::string_view>& row, store::AuditPage& page) {
+  const auto decoded = [](std::string_view record) {
+    event::Event event;
+    const bool is_event = event.ParseFromArray(record.data(), static_cast<int>(record.size()));
+    ESAAS_ASSERT(is_event, "a row holds an event");
+    return event;
+  };
+  store::AuditEntry& entry = page.entries.emplace_back(store::audit_entry_of(decoded(row[0])));
+  if (entry.outcome.empty() && !row[1].empty()) store::add_outcome(decoded(row[1]), entry);
+  page.count = std::min<std::size_t>(store::read_big_endian(row[2]), store::kAuditCountMax);
 }
 
 void add_row(const event::Event& event, CopyRows& rows) {
@@ -140,10 +155,10 @@ struct Times {
 
 void print_times(const std::string& what, Times ours, Times peer, double limit_ms) {
   std::cout << fmt::format(
-      "{:<16} ours p50 {:8.3f} p99 {:8.3f} ms   PostgreSQL p50 {:8.3f} p99 {:8.3f} ms   p99 {:.2f} x, "
-      "limit {} ms: {}\n",
-      what, ours.at(0.5), ours.at(0.99), peer.at(0.5), peer.at(0.99), peer.at(0.99) / ours.at(0.99), limit_ms,
-      ours.at(0.99) <= limit_ms ? "met" : "MISSED");
+      "{:<16} ours p50 {:6.3f} p99 {:6.3f} max {:6.2f} ms   PostgreSQL p50 {:6.3f} p99 {:6.3f} max {:6.2f} ms   "
+      "p99 {:.2f} x, limit {} ms: {}\n",
+      what, ours.at(0.5), ours.at(0.99), ours.at(1), peer.at(0.5), peer.at(0.99), peer.at(1),
+      peer.at(0.99) / ours.at(0.99), limit_ms, ours.at(0.99) <= limit_ms ? "met" : "MISSED");
 }
 
 std::uint64_t bytes_below(const fs::path& folder) {
@@ -342,11 +357,16 @@ class Run {
     for (std::size_t i = 0; i < kQuestions; ++i) {
       const store::AuditQuery query = question();
       const std::string value = parameter(query);
-      std::size_t entries = 0;
-      std::size_t rows = 0;
-      ours.measure([&] { entries = must(view.list(query)).entries.size(); });
-      peer.measure([&] { rows = peer_.execute(statement, {value}); });
-      ESAAS_ASSERT(entries == rows, fmt::format("{} {}: {} and {}", what, value, entries, rows));
+      store::AuditPage page;
+      store::AuditPage theirs;
+      ours.measure([&] { page = must(view.list(query)); });
+      peer.measure([&] { peer_.execute(statement, {value}, [&](const auto& row) { add_entry(row, theirs); }); });
+      // The peer is spared the question whether an open operation is queued or running.
+      for (store::AuditEntry& entry : page.entries) {
+        if (entry.finished_at_us == 0) entry.outcome.clear();
+      }
+      ESAAS_ASSERT(page.entries == theirs.entries && page.count == theirs.count,
+                   fmt::format("{} {}: the pages differ", what, value));
     }
     print_times(what, std::move(ours), std::move(peer), 5);
   }

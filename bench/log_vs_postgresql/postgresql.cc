@@ -75,13 +75,21 @@ void PostgreSql::prepare(const std::string& name, const std::string& sql) {
   PQclear(result);
 }
 
-std::size_t PostgreSql::execute(const std::string& name, const std::vector<std::string>& parameters) {
+std::size_t PostgreSql::execute(const std::string& name, const std::vector<std::string>& parameters,
+                                const TakeRow& take) {
   std::vector<const char*> values;
   for (const std::string& one : parameters) values.push_back(one.c_str());
   PGresult* result = PQexecPrepared(connection_.get(), name.c_str(), static_cast<int>(values.size()), values.data(),
                                     nullptr, nullptr, 1);
   ESAAS_ASSERT(PQresultStatus(result) == PGRES_TUPLES_OK, PQerrorMessage(connection_.get()));
   const auto rows = static_cast<std::size_t>(PQntuples(result));
+  std::vector<std::string_view> columns;
+  for (int row = 0; take && row < PQntuples(result); ++row) {
+    columns.clear();
+    for (int i = 0; i < PQnfields(result); ++i)
+      columns.emplace_back(PQgetvalue(result, row, i), static_cast<std::size_t>(PQgetlength(result, row, i)));
+    take(columns);
+  }
   PQclear(result);
   return rows;
 }

@@ -6,8 +6,10 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace esaas::bench {
@@ -33,8 +35,11 @@ class PostgreSql {
   std::string ask(const std::string& sql);
 
   void prepare(const std::string& name, const std::string& sql);
+  /// NULL is empty.
+  using TakeRow = std::function<void(const std::vector<std::string_view>& columns)>;
   /// In binary; gives the number of rows, all of which were fetched.
-  std::size_t execute(const std::string& name, const std::vector<std::string>& parameters);
+  std::size_t execute(const std::string& name, const std::vector<std::string>& parameters,
+                      const TakeRow& take = nullptr);
 
   /// COPY ... FROM STDIN (FORMAT binary), in a transaction of its own; durable when it returns.
   void copy(const std::string& table, const std::string& rows);

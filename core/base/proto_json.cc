@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "core/base/encoding.h"
+#include "core/base/fields.h"
 #include "core/base/hash.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
@@ -499,20 +500,18 @@ std::string_view habit_at(std::string_view text, std::size_t offset) {
 
 json::object to_json(const Message& message) {
   json::object object;
-  const Descriptor& type = *message.GetDescriptor();
-  for (int i = 0; i < type.field_count(); ++i) {
-    const FieldDescriptor& field = *type.field(i);
-    if (!is_shown(message, field)) continue;
+  for_each_field(message, *message.GetReflection(), [&](const FieldDescriptor& field) {
+    if (!is_shown(message, field)) return;
     if (!field.is_repeated()) {
       object.emplace(json_name(field), scalar_to_json(message, field, -1));
-      continue;
+      return;
     }
     json::array array;
     const int size = message.GetReflection()->FieldSize(message, &field);
     array.reserve(static_cast<std::size_t>(size));
     for (int item = 0; item < size; ++item) array.push_back(scalar_to_json(message, field, item));
     object.emplace(json_name(field), std::move(array));
-  }
+  });
   return object;
 }
 

@@ -38,6 +38,7 @@ std::size_t character_size(std::string_view text) {
 }  // namespace
 
 bool is_valid_utf8(std::string_view text) {
+  if (std::ranges::all_of(text, [](unsigned char c) { return c < 0x80; })) return true;
   while (!text.empty()) {
     const std::size_t size = character_size(text);
     if (size == 0) return false;

@@ -164,7 +164,8 @@ Result<Events> decide(const state::FleetState& state, const SubmitOperation& com
   }
   ESAAS_CHECK(check_plugins(cluster, command.request, context));
   const std::string id = model::operation_id(context.next_seq);
-  Events events{requested(command, id)};
+  Events events;
+  events.push_back(requested(command, id));
   if (is_fulfilled_at_once(command.request)) {
     ESAAS_TRY(*events.front().mutable_operation_requested()->mutable_fulfilment(), fulfil(*cluster, command.request));
     attribute(events, id, cluster->tenant(), cluster->name(), context);

@@ -2,8 +2,9 @@
 
 #include <google/protobuf/descriptor.h>
 
-#include <vector>
+#include <string>
 
+#include "core/base/fields.h"
 #include "core/base/text.h"
 
 namespace esaas::event {
@@ -13,8 +14,7 @@ using google::protobuf::FieldDescriptor;
 using google::protobuf::Message;
 using google::protobuf::Reflection;
 
-void mend_text(Message& message, const FieldDescriptor& field) {
-  const Reflection& reflection = *message.GetReflection();
+void mend_text(Message& message, const Reflection& reflection, const FieldDescriptor& field) {
   std::string scratch;
   if (!field.is_repeated()) {
     const std::string& text = reflection.GetStringReference(message, &field, &scratch);
@@ -29,21 +29,16 @@ void mend_text(Message& message, const FieldDescriptor& field) {
 
 void mend(Message& message) {
   const Reflection& reflection = *message.GetReflection();
-  std::vector<const FieldDescriptor*> fields;
-  reflection.ListFields(message, &fields);
-  for (const FieldDescriptor* field : fields) {
-    if (field->type() == FieldDescriptor::TYPE_STRING) {
-      mend_text(message, *field);
-    } else if (field->cpp_type() == FieldDescriptor::CPPTYPE_MESSAGE) {
-      if (!field->is_repeated()) {
-        mend(*reflection.MutableMessage(&message, field));
-        continue;
-      }
-      for (int i = 0; i < reflection.FieldSize(message, field); ++i) {
-        mend(*reflection.MutableRepeatedMessage(&message, field, i));
-      }
+  for_each_field(message, reflection, [&](const FieldDescriptor& field) {
+    if (field.type() == FieldDescriptor::TYPE_STRING) mend_text(message, reflection, field);
+    if (field.type() != FieldDescriptor::TYPE_MESSAGE) return;
+    if (field.is_repeated()) {
+      for (int i = reflection.FieldSize(message, &field); i-- > 0;)
+        mend(*reflection.MutableRepeatedMessage(&message, &field, i));
+    } else if (reflection.HasField(message, &field)) {
+      mend(*reflection.MutableMessage(&message, &field));
     }
-  }
+  });
 }
 
 }  // namespace

@@ -48,7 +48,9 @@ const event::Event& Sequencer::sequence(event::Event event, Time now) {
 
 void Sequencer::note_change(const event::Event& event) {
   if (!event.cluster().empty()) pending_.clusters.insert(event.cluster());
-  if (!event.operation_id().empty()) pending_.operations.insert(event.operation_id());
+  // A request that is fulfilled at once is never an open operation.
+  if (!event.operation_id().empty() && !event.operation_requested().has_fulfilment())
+    pending_.operations.insert(event.operation_id());
   if (event.cluster().empty() || event.has_orphan_release_intended()) pending_.head_changed = true;
   if (!store::sets_clock(event)) return;
   // The moments of all of them have moved.

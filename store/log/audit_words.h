@@ -6,13 +6,14 @@
 #include <vector>
 
 #include "core/events/event.pb.h"
+#include "store/log/word_set.h"
 
 namespace esaas::store {
 
 /// Of a user action, sorted, none twice. A token's hash is not among them.
 std::vector<std::string> words_of_action(const event::Event& event);
 
-/// Of an operation's end: the words of its detail, sorted, none twice.
-std::vector<std::string> words_of_outcome(const event::OperationFinished& finished);
+/// The same words, for the append path.
+void add_words_of_action(const event::Event& event, WordSet& words);
 
 }  // namespace esaas::store

@@ -3,7 +3,6 @@
 // a new number, and kIndexVersion is counted up, so that the events before it are indexed anew (index_rebuild.h).
 
 #include <cstddef>
-#include <deque>
 #include <string>
 #include <string_view>
 
@@ -25,25 +24,10 @@ const PayloadSet& metering_payloads();
 /// digest, signing_key, backup, restore, price_list, invoice, budget_alert: what is listed by itself; empty: nothing.
 std::string_view book_of(const event::Event& event);
 
-/// Keeps the values of entries that no event holds.
-class IndexTexts {
- public:
-  /// Lives until `clear`.
-  std::string_view keep(std::string text) {
-    if (used_ == texts_.size()) texts_.emplace_back();
-    return texts_[used_++] = std::move(text);
-  }
-  void clear() { used_ = 0; }
-
- private:
-  std::deque<std::string> texts_;  // the first used_ are live
-  std::size_t used_ = 0;
-};
-
 /// Calls `sink(IndexKind, std::string_view value, std::uint64_t seq)` for each entry. The seq is the event's own, but
-/// for the kinds that say what came of an earlier one. The values live as long as the event and `texts`.
+/// for the kinds that say what came of an earlier one. A value lives during the call; `words` is scratch space.
 template <typename Sink>
-void for_each_index_entry(const event::Event& event, IndexTexts& texts, Sink&& sink) {
+void for_each_index_entry(const event::Event& event, WordSet& words, Sink&& sink) {
   const auto own = [&](IndexKind kind, std::string_view value) { sink(kind, value, event.seq()); };
   // A request that was fulfilled at once is the operation's one event, and its id says where it is.
   const bool whole_operation = event.operation_requested().has_fulfilment();
@@ -57,7 +41,9 @@ void for_each_index_entry(const event::Event& event, IndexTexts& texts, Sink&& s
     if (!event.actor().name().empty()) own(IndexKind::kUserAudit, event.actor().name());
     own(IndexKind::kActionAudit, action_of(event));
     if (const auto outcome = outcome_at_once(event); !outcome.empty()) own(IndexKind::kOutcomeAtOnce, outcome);
-    for (std::string& word : words_of_action(event)) own(IndexKind::kActionWord, texts.keep(std::move(word)));
+    words.clear();
+    add_words_of_action(event, words);
+    for (const std::string_view word : words.words()) own(IndexKind::kActionWord, word);
   }
   if (event.has_operation_finished()) {
     const auto& finished = event.operation_finished();
@@ -66,9 +52,9 @@ void for_each_index_entry(const event::Event& event, IndexTexts& texts, Sink&& s
       if (const auto outcome = outcome_of(finished.status()); !outcome.empty()) {
         sink(IndexKind::kOutcomeLater, outcome, *requested);
       }
-      for (std::string& word : words_of_outcome(finished)) {
-        sink(IndexKind::kOutcomeWord, texts.keep(std::move(word)), *requested);
-      }
+      words.clear();
+      words.add_words_of(finished.detail());
+      for (const std::string_view word : words.words()) sink(IndexKind::kOutcomeWord, word, *requested);
     }
   }
   if (const auto book = book_of(event); !book.empty()) own(IndexKind::kBook, book);

@@ -18,11 +18,7 @@ constexpr std::size_t kWorthAThread = 256;
 IndexTail::IndexTail(std::size_t events_max)
     : events_max_(events_max), thread_([this](const std::stop_token& stop) { run(stop); }) {}
 
-bool IndexTail::is_full() const {
-  if (events_ >= events_max_) return true;
-  const std::shared_lock lock(table_mutex_);
-  return table_.postings().size() >= kPostingsMax;
-}
+bool IndexTail::is_full() const { return events_ >= events_max_ || postings_ >= kPostingsMax; }
 
 void IndexTail::add(Events events) {
   last_seq_ = events.back().seq();
@@ -55,6 +51,7 @@ void IndexTail::catch_up() const {
     queued_ = 0;
   }
   for (const Events& events : batches) table_.add(events);
+  postings_ = table_.postings().size();
 }
 
 void IndexTail::for_each_posting(const std::function<void(std::string_view key, std::string_view distances)>& sink) {
@@ -72,6 +69,7 @@ void IndexTail::for_each_posting(const std::function<void(std::string_view key, 
 void IndexTail::forget() {
   const std::lock_guard lock(table_mutex_);
   table_.clear();
+  postings_ = 0;
   stored_through_ = last_seq_;
   events_ = 0;
 }
@@ -96,7 +94,7 @@ Result<IndexTail::Found> IndexTail::find(const IndexQuery& query, std::uint64_t 
     }
   }
   std::erase_if(seqs, [&](std::uint64_t seq) { return seq < query.from_seq || seq > last; });
-  std::ranges::sort(seqs);
+  if (!std::ranges::is_sorted(seqs)) std::ranges::sort(seqs);
   const auto repeated = std::ranges::unique(seqs);
   seqs.erase(repeated.begin(), repeated.end());
   if (query.newest_first) std::ranges::reverse(seqs);

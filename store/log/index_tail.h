@@ -8,6 +8,7 @@
 //
 // Thread-safety: `find` from any thread; everything else is the appender's.
 
+#include <atomic>
 #include <condition_variable>
 #include <cstddef>
 #include <cstdint>
@@ -69,6 +70,7 @@ class IndexTail {
   // Taken before queue_mutex_.
   mutable std::shared_mutex table_mutex_;
   mutable PostingTable table_;
+  mutable std::atomic<std::size_t> postings_ = 0;  // of table_: the appender reads it without waiting for the indexer
   std::uint64_t stored_through_ = 0;
 
   mutable std::mutex queue_mutex_;

@@ -32,7 +32,6 @@ void PostingTable::collect(std::span<const event::Event> events, IndexKind from)
 
 void PostingTable::add(std::span<const event::Event> events, IndexKind from) {
   for (const auto& event : events) {
-    texts_.clear();
     for_each_index_entry(event, texts_, [&](IndexKind kind, std::string_view value, std::uint64_t seq) {
       if (kind >= from) add(kind, value, seq, seq != event.seq());
     });

@@ -55,7 +55,7 @@ class PostingTable {
   std::vector<Posting> postings_;  // the first used_ are live, the others keep their buffers
   std::size_t used_ = 0;
   TextArena values_;
-  IndexTexts texts_;
+  WordSet texts_;
   std::vector<std::uint32_t> slots_;  // open addressing; 1 + position in postings_, 0 for free
 };
 

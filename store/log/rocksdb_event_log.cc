@@ -434,7 +434,10 @@ Result<std::vector<std::uint64_t>> RocksDbEventLog::read_stored_index(const Inde
     return entry->Valid() && entry->key().size() == prefix.size() + kBigEndianBytes && entry->key().starts_with(prefix);
   };
   // The posting that holds a seq is the one whose first seq is the greatest not above it.
-  const bool is_from_begin = !query.newest_first && query.from_seq <= 1;
+  // Seeking backwards costs several times as much, and the few postings of one operation are read as quickly as
+  // skipped.
+  const bool is_of_one_operation = query.kind == IndexKind::kOperation || query.kind == IndexKind::kOperationEnd;
+  const bool is_from_begin = !query.newest_first && (query.from_seq <= 1 || is_of_one_operation);
   if (!is_from_begin) entry->SeekForPrev(prefix + seq_key(query.newest_first ? query.to_seq : query.from_seq));
   if (!query.newest_first && !is_ours()) entry->Seek(prefix);
   std::vector<std::uint64_t> seqs;
@@ -448,6 +451,7 @@ Result<std::vector<std::uint64_t>> RocksDbEventLog::read_stored_index(const Inde
     for (const std::uint64_t seq : posting) {
       if (seq >= query.from_seq && seq <= last && seqs.size() < query.limit) seqs.push_back(seq);
     }
+    if (seqs.size() == query.limit) break;
     query.newest_first ? entry->Prev() : entry->Next();
   }
   if (!entry->status().ok()) {

@@ -41,6 +41,8 @@ rocksdb::DBOptions database_options(const RocksDbLogOptions& options, bool fresh
   db.max_background_jobs = 2;
   db.allow_concurrent_memtable_write = false;  // there is one appender
   db.enable_write_thread_adaptive_yield = false;
+  // Pages of the audit read the same recent events again and again.
+  db.row_cache = rocksdb::NewLRUCache(8U << 20U);
   db.keep_log_file_num = 3;
   db.max_log_file_size = 4U << 20U;
   db.info_log_level = rocksdb::InfoLogLevel::WARN_LEVEL;
@@ -93,10 +95,9 @@ rocksdb::ColumnFamilyOptions events_options(const Cache& cache) {
   family.soft_pending_compaction_bytes_limit = 0;
   family.hard_pending_compaction_bytes_limit = 0;
   // By level, because a table that is the only one counts as the deepest, and would only be moved.
-  family.compression_per_level = {rocksdb::kLZ4Compression, rocksdb::kZSTD};
-  family.compression_opts = cold_compression();
+  // A flushed table lives for seconds and is not worth compressing; the level below takes bottommost_compression_opts.
+  family.compression_per_level = {rocksdb::kNoCompression, rocksdb::kZSTD};
   family.bottommost_compression = rocksdb::kDisableCompressionOption;
-  family.bottommost_compression_opts = {};
   return family;
 }
 

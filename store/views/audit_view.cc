@@ -177,17 +177,14 @@ Result<bool> AuditView::matches(const AuditQuery& query, const AuditEntry& entry
 }
 
 Result<void> AuditView::join_outcome(AuditEntry& entry) const {
-  // There is one, or none. Where it can be, and that the newest is asked for, leaves less to look at.
-  ESAAS_TRY(const auto end, log_.read_index({.kind = IndexKind::kOperationEnd,
-                                             .value = entry.operation_id,
-                                             .from_seq = entry.seq + 1,
-                                             .newest_first = true,
-                                             .limit = 1}));
+  // There is one, or none. Where it can be leaves less to look at.
+  ESAAS_TRY(
+      const auto end,
+      log_.read_index(
+          {.kind = IndexKind::kOperationEnd, .value = entry.operation_id, .from_seq = entry.seq + 1, .limit = 1}));
   if (!end.empty()) {
     ESAAS_TRY(const event::Event event, log_.read_one(end.front()));
-    entry.outcome = name_of(event.operation_finished().status());
-    entry.detail = event.operation_finished().detail();
-    entry.finished_at_us = event.time_at_us();
+    add_outcome(event, entry);
     return {};
   }
   entry.outcome = "queued";
@@ -202,7 +199,13 @@ Result<void> AuditView::join_outcome(AuditEntry& entry) const {
   return {};
 }
 
-Result<AuditEntry> AuditView::entry(const event::Event& event) const {
+void add_outcome(const event::Event& finished, AuditEntry& entry) {
+  entry.outcome = name_of(finished.operation_finished().status());
+  entry.detail = finished.operation_finished().detail();
+  entry.finished_at_us = finished.time_at_us();
+}
+
+AuditEntry audit_entry_of(const event::Event& event) {
   AuditEntry entry;
   entry.seq = event.seq();
   entry.at_us = event.time_at_us();
@@ -213,12 +216,14 @@ Result<AuditEntry> AuditView::entry(const event::Event& event) const {
   entry.cluster = event.cluster();
   entry.operation_id = event.operation_id();
   entry.outcome = outcome_at_once(event);
-  entry.finished_at_us = event.time_at_us();
+  entry.finished_at_us = entry.outcome.empty() ? 0 : event.time_at_us();
   fill_request(event, entry);
-  if (entry.outcome.empty()) {
-    entry.finished_at_us = 0;
-    ESAAS_CHECK(join_outcome(entry));
-  }
+  return entry;
+}
+
+Result<AuditEntry> AuditView::entry(const event::Event& event) const {
+  AuditEntry entry = audit_entry_of(event);
+  if (entry.outcome.empty()) ESAAS_CHECK(join_outcome(entry));
   return entry;
 }
 
@@ -252,7 +257,9 @@ Result<void> AuditView::count(const AuditQuery& query, Range range, AuditPage& p
     page.count = page.entries.size();
     return {};
   }
-  CommonSeqs seqs = candidates(query, range);
+  AuditQuery forwards = query;  // the order does not matter to a count, and this one is cheaper
+  forwards.newest_first = query.newest_first && !range.is_indexed;
+  CommonSeqs seqs = candidates(forwards, range);
   for (std::size_t scanned = 0;; ++scanned) {
     ESAAS_TRY(const auto seq, seqs.next());
     if (!seq) return {};

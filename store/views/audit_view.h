@@ -54,7 +54,14 @@ struct AuditEntry {
                                     ///< refused, or rejected for its token
   std::string detail;               ///< why it failed, was refused or was cancelled
   std::int64_t finished_at_us = 0;  ///< 0 while it is open
+
+  friend bool operator==(const AuditEntry&, const AuditEntry&) = default;
 };
+
+/// Of a user action. An operation that takes time has no outcome yet.
+AuditEntry audit_entry_of(const event::Event& event);
+/// Takes the outcome from the operation's OperationFinished.
+void add_outcome(const event::Event& finished, AuditEntry& entry);
 
 /// So many are counted.
 inline constexpr std::size_t kAuditCountMax = 1'000;

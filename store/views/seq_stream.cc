@@ -11,7 +11,7 @@ namespace {
 
 /// Small at first: of a frequent word only what the rarer filter asks for is read.
 constexpr std::size_t kPageMin = 16;
-constexpr std::size_t kPageMax = 512;
+constexpr std::size_t kPageMax = 1024;
 
 /// `left` comes before `right`.
 bool is_before(std::uint64_t left, std::uint64_t right, Direction direction) {
@@ -38,7 +38,7 @@ class PostingStream final : public SeqStream {
     (query_.newest_first ? query_.to_seq : query_.from_seq) = seq;
     ESAAS_TRY(page_, log_.read_index(query_));
     is_last_ = page_.size() < query_.limit;
-    query_.limit = std::min(2 * query_.limit, kPageMax);
+    query_.limit = std::min(4 * query_.limit, kPageMax);
     position_ = 0;
     return within_page(seq);
   }

@@ -21,9 +21,9 @@ esaas_test(usage_properties_test SOURCES usage_properties_test.cc DEPS esaas_sto
 esaas_test(digests_test
   SOURCES digest_test.cc hash_window_test.cc log_verifier_test.cc merkle_test.cc proof_test.cc record_header_test.cc
           signer_test.cc tampering.cc
-  DEPS esaas_store_samples RocksDB::rocksdb-shared
+  DEPS esaas_store_samples esaas_rocksdb
   TIMEOUT 300)
-esaas_test(backup_test SOURCES backup_test.cc log_export_test.cc DEPS esaas_store_samples RocksDB::rocksdb-shared)
+esaas_test(backup_test SOURCES backup_test.cc log_export_test.cc DEPS esaas_store_samples esaas_rocksdb)
 esaas_test(secret_store_test SOURCES secret_store_test.cc DEPS esaas_store)
 
 # Logs that were stored by programs before this one.
@@ -36,14 +36,14 @@ add_executable(store_crash_writer crash_writer.cc)
 target_link_libraries(store_crash_writer PRIVATE esaas_store_samples esaas_warnings)
 esaas_test(event_log_fault_test
   SOURCES rocksdb_event_log_test.cc damage_test.cc crash_test.cc index_rebuild_test.cc index_rebuild_failure_test.cc read_only_log_test.cc fault_file_system.cc
-  DEPS esaas_store_samples RocksDB::rocksdb-shared
+  DEPS esaas_store_samples esaas_rocksdb
   TIMEOUT 300)
 target_compile_definitions(event_log_fault_test PRIVATE ESAAS_CRASH_WRITER="$<TARGET_FILE:store_crash_writer>")
 add_dependencies(event_log_fault_test store_crash_writer)
 
 esaas_test(event_log_property_test
   SOURCES log_property_test.cc fault_file_system.cc
-  DEPS esaas_store_samples RocksDB::rocksdb-shared rapidcheck)
+  DEPS esaas_store_samples esaas_rocksdb rapidcheck)
 
 # A trace that readers of others take: tests/readers.
 add_executable(otlp_writer otlp_writer.cc)

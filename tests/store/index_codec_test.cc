@@ -43,7 +43,7 @@ TEST(PostingTable, GroupsABatchByValueAndIsReusable) {
     table.collect(events);
     std::map<std::pair<IndexKind, std::string>, std::vector<std::uint64_t>> want;
     std::size_t of_earlier_events = 0;
-    IndexTexts texts;
+    WordSet texts;
     for (const auto& event : events) {
       for_each_index_entry(event, texts, [&](IndexKind kind, std::string_view value, std::uint64_t seq) {
         if (seq != event.seq()) ++of_earlier_events;

@@ -115,7 +115,7 @@ class IndexRebuildTest : public ::testing::Test {
   /// Every value of every kind that any event has.
   void expect_complete(const EventLog& log) {
     std::set<std::pair<IndexKind, std::string>> values;
-    IndexTexts texts;
+    WordSet texts;
     for (std::uint64_t seq = 1; seq <= reference_.last_seq(); ++seq) {
       const auto event = reference_.read_one(seq);
       ASSERT_TRUE(event);

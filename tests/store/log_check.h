@@ -17,7 +17,7 @@ namespace esaas::store::testing {
 /// the first error; kDataLoss when an index disagrees.
 inline Result<std::uint64_t> check_log(const EventLog& log) {
   std::map<std::pair<IndexKind, std::string>, std::set<std::uint64_t>> index;
-  IndexTexts texts;
+  WordSet texts;
   ESAAS_TRY(const auto cursor, log.read(1, {.verify_chain = true}));
   std::uint64_t events = 0;
   for (;;) {

@@ -1,5 +1,8 @@
 // What the words of a text are, and of an event of the audit.
 
+#include <set>
+
+#include "store/log/word_set.h"
 #include "store/log/words.h"
 
 #include <gmock/gmock.h>
@@ -28,6 +31,21 @@ TEST(Words, AreRunsOfLettersAndDigitsWhateverTheCase) {
               ElementsAre("scale", "data", "to", "5", "cpus", "milli", "2000"));
   EXPECT_THAT(words(""), IsEmpty());
   EXPECT_THAT(words(" -_. "), IsEmpty());
+}
+
+TEST(WordSet, HasEachWordOfATextOnce) {
+  std::string many;
+  for (int i = 0; i < 2000; ++i) many += std::to_string(i % 700) + static_cast<char>(i % 128);
+  WordSet set;
+  for (const std::string& text :
+       std::vector<std::string>{many, "a A b_a", std::string(99, 'X') + " y", "Über 集群 über", ""}) {
+    set.clear();
+    set.add_words_of(text);
+    const std::vector<std::string> all = words(text);
+    std::vector<std::string> found(set.words().begin(), set.words().end());
+    std::ranges::sort(found);
+    EXPECT_THAT(found, ::testing::ElementsAreArray(std::set<std::string>(all.begin(), all.end())));
+  }
 }
 
 TEST(Words, FoldCaseBeyondAscii) { EXPECT_THAT(words("ÜBER Straße ΣΟΦΙΑ"), ElementsAre("über", "straße", "σοφια")); }

@@ -1,0 +1,33 @@
+#pragma once
+// WordSet: the words of texts (words.h), each once. It keeps its memory, so indexing an event allocates nothing. Not
+// thread-safe.
+
+#include <cstdint>
+#include <span>
+#include <string_view>
+#include <vector>
+
+#include "store/log/text_arena.h"
+
+namespace esaas::store {
+
+class WordSet {
+ public:
+  void add_words_of(std::string_view text);
+  /// In the order of their first occurrence. They live until `clear`.
+  [[nodiscard]] std::span<const std::string_view> words() const { return words_; }
+  void clear();
+
+ private:
+  static constexpr std::size_t kSlotsMin = 128;
+
+  void add(std::string_view word);
+  [[nodiscard]] std::uint32_t& slot_of(std::string_view word);
+
+  TextArena texts_;
+  std::vector<std::string_view> words_;
+  std::vector<std::uint32_t> slots_ =
+      std::vector<std::uint32_t>(kSlotsMin);  // open addressing; 1 + position in words_, 0 for free
+};
+
+}  // namespace esaas::store
