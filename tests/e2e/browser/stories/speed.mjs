@@ -21,6 +21,8 @@ function watchForTable() {
 async function load(storageState, rate) {
   const context = await browser.newContext({ storageState, locale: setup.language });
   const page = await context.newPage();
+  // A new window loads scripts of the browser itself, which would compete with the page for the processor.
+  await page.waitForTimeout(2000);
   const devtools = await context.newCDPSession(page);
   await devtools.send("Network.enable");
   await devtools.send("Network.emulateNetworkConditions", NETWORK);
