@@ -19,7 +19,7 @@ from pathlib import Path
 
 import kibana_test
 import plugin_archives
-from installation import TOP, Installation, skip
+from installation import TOP, Installation, fetched_tool, skip
 
 DAY_US = 86_400_000_000
 ACCOUNTS = {
@@ -35,11 +35,7 @@ PRICES = {"cpu_hour_nanos": 40_000_000, "memory_gib_hour_nanos": 10_000_000, "st
 def driver():
     if not Path("/usr/bin/chromium").exists() or not shutil.which("node"):
         skip("Chromium or Node.js is missing")
-    fetched = subprocess.run([TOP / ".ci/fetch-browser-driver"], stdout=subprocess.PIPE, text=True)
-    if fetched.returncode == 75:
-        skip("the driver of the browser cannot be fetched here")
-    fetched.check_returncode()
-    return fetched.stdout.strip()
+    return str(fetched_tool("browser-driver"))
 
 
 def configure(esaas, story):

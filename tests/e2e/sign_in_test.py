@@ -9,6 +9,7 @@ import sys
 import urllib.parse
 import urllib.request
 
+from console_test import driver
 from installation import TOP, Installation, fetched_tool, free_port
 
 CLIENT_SECRET = "an example secret: with + and %"
@@ -119,6 +120,8 @@ def single_sign_on(esaas):
     assert person["grants"] == [{"tenant": "", "role": "billing"}, {"tenant": "shop", "role": "operator"}], person
     assert Browser(esaas).sign_on("1", "//elsewhere.example").startswith("/#")
     assert Browser(esaas).sign_in("operator@example.com", "any").status == 401
+    story = {"story": "single_sign_on", "driver": driver(), "server": browser.base, "subject": "1", "display_name": "运维"}
+    subprocess.run(["node", TOP / "tests/e2e/browser/run.mjs"], input=json.dumps(story), text=True, check=True)
     cluster_names_are_private(esaas, browser)
 
     provide("2", "admin", "shop-team")

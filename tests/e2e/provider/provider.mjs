@@ -13,6 +13,11 @@ const provider = new Provider(`https://127.0.0.1:${port}`, {
   pkce: { required: () => true },
   findAccount: (_, sub) => ({ accountId: sub, claims: () => ({ sub, ...JSON.parse(read("accounts.json"))[sub] }) }),
 });
+// Its sign-in page would load a font from another host.
+provider.use((context, next) => {
+  context.set("Content-Security-Policy", "default-src 'self' 'unsafe-inline'");
+  return next();
+});
 createServer({ key: read("provider.key"), cert: read("provider.pem") }, provider.callback()).listen(Number(port), "127.0.0.1", () =>
   console.log("listening"),
 );
