@@ -39,7 +39,7 @@ constexpr auth::Access kFleetAccountants{.roles = {model::TOKEN_ROLE_BILLING, mo
 
 template <typename T>
 asio::awaitable<Result<T>> read(const Call& call, std::function<Result<T>()> what) {
-  co_return co_await call.foundation.reads.run<T>(call.exchange, std::move(what));
+  co_return co_await call.foundation.reads.run<T>(call.exchange, std::move(what), ReadKind::kScan);
 }
 
 /// With the amounts as decimals beside the exact integers.

@@ -78,7 +78,8 @@ Answer get_costs(Call& call) {
     ESAAS_TRY(const store::CostReport report, store::cost_report(log, range, zone));
     return costs_json(report, range);
   };
-  ESAAS_CO_TRY(auto object, co_await call.foundation.reads.run<json::object>(call.exchange, std::move(read)));
+  ESAAS_CO_TRY(auto object,
+               co_await call.foundation.reads.run<json::object>(call.exchange, std::move(read), ReadKind::kScan));
   co_return http::json_response(std::move(object));
 }
 

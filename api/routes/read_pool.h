@@ -9,6 +9,7 @@
 #include <boost/asio/thread_pool.hpp>
 
 #include <atomic>
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <stop_token>
@@ -18,9 +19,13 @@
 
 namespace esaas::api {
 
+/// A scan reads the whole log, for use and bills. Scans have threads of their own, so that no page waits behind them.
+enum class ReadKind : std::uint8_t { kLookUp, kScan };
+
 class ReadPool {
  public:
-  explicit ReadPool(std::size_t threads, std::size_t waiting_max = 256) : waiting_max_(waiting_max), pool_(threads) {}
+  explicit ReadPool(std::size_t threads, std::size_t waiting_max = 256)
+      : waiting_max_(waiting_max), look_ups_(threads), scans_(threads) {}
   ~ReadPool() { finish(); }
   ReadPool(const ReadPool&) = delete;
   ReadPool& operator=(const ReadPool&) = delete;
@@ -31,22 +36,25 @@ class ReadPool {
   /// Asks the reads to end, and waits until they have; what waits is not begun. Nothing may be run from then on.
   void finish() {
     stop_.request_stop();
-    pool_.join();
+    look_ups_.threads.join();
+    scans_.threads.join();
   }
 
   /// Runs `read` on the pool and gives its result. kResourceExhausted when too many wait; kDeadlineExceeded when it
   /// took too long (it then runs to its end unheard); kUnavailable when the pool ends before it was begun.
   template <typename T>
-  boost::asio::awaitable<Result<T>> run(std::shared_ptr<http::Exchange> exchange, std::function<Result<T>()> read) {
-    if (waiting_.fetch_add(1) >= waiting_max_) {
-      waiting_.fetch_sub(1);
+  boost::asio::awaitable<Result<T>> run(std::shared_ptr<http::Exchange> exchange, std::function<Result<T>()> read,
+                                        ReadKind kind = ReadKind::kLookUp) {
+    Lane& lane = kind == ReadKind::kScan ? scans_ : look_ups_;
+    if (lane.waiting.fetch_add(1) >= waiting_max_) {
+      lane.waiting.fetch_sub(1);
       co_return fail(ErrorCode::kResourceExhausted, "too many pending reads", "", "reads_waiting_max");
     }
-    std::function<void(std::function<void(Result<T>)>)> start = [this, read = std::move(read)](
+    std::function<void(std::function<void(Result<T>)>)> start = [this, &lane, read = std::move(read)](
                                                                     std::function<void(Result<T>)> answer) {
-      boost::asio::post(pool_, [this, read, answer = std::move(answer)] {
+      boost::asio::post(lane.threads, [this, &lane, read, answer = std::move(answer)] {
         answer(stop_.stop_requested() ? Result<T>(fail(ErrorCode::kUnavailable, "the server is stopping")) : read());
-        waiting_.fetch_sub(1);
+        lane.waiting.fetch_sub(1);
       });
     };
     auto result = co_await exchange->ask<Result<T>>(std::move(start), exchange->limits.answer_timeout);
@@ -55,10 +63,16 @@ class ReadPool {
   }
 
  private:
+  struct Lane {
+    explicit Lane(std::size_t count) : threads(count) {}
+    std::atomic<std::size_t> waiting = 0;
+    boost::asio::thread_pool threads;
+  };
+
   const std::size_t waiting_max_;
-  std::atomic<std::size_t> waiting_ = 0;
   std::stop_source stop_;
-  boost::asio::thread_pool pool_;
+  Lane look_ups_;
+  Lane scans_;
 };
 
 /// The pool, and what the reads of one call stand on besides what outlives the pool: it is kept until they end, however
@@ -71,10 +85,10 @@ class Reads {
 
   /// As ReadPool::run.
   template <typename T>
-  boost::asio::awaitable<Result<T>> run(std::shared_ptr<http::Exchange> exchange,
-                                        std::function<Result<T>()> read) const {
+  boost::asio::awaitable<Result<T>> run(std::shared_ptr<http::Exchange> exchange, std::function<Result<T>()> read,
+                                        ReadKind kind = ReadKind::kLookUp) const {
     if (kept_ != nullptr) read = [kept = kept_, inner = std::move(read)] { return inner(); };
-    co_return co_await pool_->run<T>(std::move(exchange), std::move(read));
+    co_return co_await pool_->run<T>(std::move(exchange), std::move(read), kind);
   }
 
  private:

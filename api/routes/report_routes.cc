@@ -220,8 +220,8 @@ Answer get_usage(Call& call) {
                                                                     by_tenant = usage.group == "tenant"] {
       return store::UsageView(log).totals(query, by_tenant);
     };
-    ESAAS_CO_TRY(totals,
-                 co_await call.foundation.reads.run<std::vector<store::UsageTotal>>(call.exchange, std::move(read)));
+    ESAAS_CO_TRY(totals, co_await call.foundation.reads.run<std::vector<store::UsageTotal>>(
+                             call.exchange, std::move(read), ReadKind::kScan));
   }
   response.stream = make_totals_stream(usage.query, usage.format, std::move(totals));
   co_return response;

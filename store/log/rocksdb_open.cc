@@ -105,6 +105,10 @@ rocksdb::ColumnFamilyOptions index_options(const Cache& cache) {
   auto family = family_options(8U << 20U, 8U << 10U, cache);
   // Every table of the first level costs each question a look; there is so little to write that they may be few.
   family.level0_file_num_compaction_trigger = 2;
+  // Unlike events, these tables are rewritten again and again.
+  family.bottommost_compression_opts = {};
+  family.bottommost_compression_opts.enabled = true;
+  family.bottommost_compression_opts.level = 1;
   return family;
 }
 

@@ -119,6 +119,8 @@ Result<void> add_changes_of_operation(const EventLog& log, const AuditEntry& ent
   for (int looked_at = 0; looked_at < kFirstEvents; ++looked_at) {
     ESAAS_TRY(const event::Event* event, walk.next());
     if (event == nullptr) break;
+    // What a later request adds to the operation, as a cancel that takes the change back, is not what this one changed.
+    if (event->actor().kind() == event::ACTOR_KIND_USER && event->time_at_us() != entry.at_us) continue;
     if (changes_what_is_wanted(*event)) add_changes(payload_of(*event), {}, details);
   }
   return {};

@@ -13,6 +13,8 @@ namespace {
 constexpr std::uint64_t kStretch = 500'000;
 /// Metered events between two looks at the clock.
 constexpr std::uint64_t kLook = 64;
+/// One event read by itself costs as much as passing over so many.
+constexpr std::uint64_t kLookUpCost = 64;
 
 }  // namespace
 
@@ -44,11 +46,33 @@ bool MeteringWalk::shall_pause() {
 
 Result<const event::Event*> MeteringWalk::next() {
   if (ahead_ == nullptr) {
-    ESAAS_TRY(ahead_, next_logged());
+    ESAAS_TRY(ahead_, cluster_seqs_ ? next_of_cluster() : next_logged());
   }
   const bool is_late_end_due =
       late_end_ < late_ends_.size() && (ahead_ == nullptr || late_ends_[late_end_].time_at_us() < ahead_->time_at_us());
   return is_late_end_due ? &late_ends_[late_end_++] : std::exchange(ahead_, nullptr);
+}
+
+Result<void> MeteringWalk::narrow_to(const std::string& cluster) {
+  const std::size_t most = to_seq_ / kLookUpCost;
+  if (most == 0 || pace_ != nullptr) return {};
+  ESAAS_TRY(
+      auto seqs,
+      log_->read_index(
+          {.kind = IndexKind::kCluster, .value = cluster, .to_seq = to_seq_, .newest_first = true, .limit = most}));
+  if (seqs.size() < most) cluster_seqs_ = std::move(seqs);
+  return {};
+}
+
+Result<const event::Event*> MeteringWalk::next_of_cluster() {
+  while (cluster_seqs_ && !cluster_seqs_->empty()) {
+    ESAAS_TRY(event::Event event, log_->read_one(cluster_seqs_->back()));
+    cluster_seqs_->pop_back();
+    if (!payloads_->test(static_cast<std::size_t>(event.payload_case()))) continue;
+    cluster_event_ = std::make_unique<event::Event>(std::move(event));
+    return cluster_event_.get();
+  }
+  return nullptr;
 }
 
 Result<const event::Event*> MeteringWalk::next_logged() {

@@ -8,6 +8,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
+#include <string>
 #include <vector>
 
 #include "core/base/result.h"
@@ -28,7 +30,11 @@ class MeteringWalk {
   /// The next event, or null at the end. It lives until the next call.
   Result<const event::Event*> next();
 
+  /// Before the first `next`: the events of other clusters may be left out. They are when the index makes that quicker.
+  Result<void> narrow_to(const std::string& cluster);
+
  private:
+  Result<const event::Event*> next_of_cluster();
   MeteringWalk(const EventLog& log, std::uint64_t to_seq, const Pace* pace, const PayloadSet& payloads)
       : log_(&log), to_seq_(to_seq), pace_(pace), payloads_(&payloads) {}
   Result<void> find_late_ends(Time to);
@@ -45,6 +51,8 @@ class MeteringWalk {
   const event::Event* ahead_ = nullptr;  // read, and not given out yet
   std::vector<event::Event> late_ends_;  // by when they happened, which is their time
   std::size_t late_end_ = 0;             // the next of them
+  std::optional<std::vector<std::uint64_t>> cluster_seqs_;  // still to be read, newest first
+  std::unique_ptr<event::Event> cluster_event_;
 };
 
 }  // namespace esaas::store

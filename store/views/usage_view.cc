@@ -55,6 +55,7 @@ Result<UsageCursor> UsageView::intervals(const UsageQuery& query) const {
   }
   // What is closed after the range is still open within it.
   ESAAS_TRY(MeteringWalk walk, MeteringWalk::open(log_, query.to, query.pace));
+  if (!query.cluster.empty()) ESAAS_CHECK(walk.narrow_to(query.cluster));
   return UsageCursor(query, std::move(walk));
 }
 

@@ -66,6 +66,15 @@ TEST_F(FleetRoutes, QuotesAClusterAndAChangeOfIt) {
   EXPECT_EQ(preview("logs/suspend", "").at_pointer("/cost/after/hourly"), "0.103");
 }
 
+TEST_F(FleetRoutes, TheLogShowsWhatAChangeDidWithoutWhatItsCancelTookBack) {
+  const auto scaled = client_->request("POST", "/v1/clusters/logs/scale", R"({"group":"data","count":5})").json();
+  api_.front.later = std::chrono::seconds{1};
+  ASSERT_EQ(client_->request("POST", "/v1/operations/" + std::string(scaled.at("operation_id").as_string()) + "/cancel")
+                .status,
+            202U);
+  EXPECT_EQ(get("/v1/audit?action=scale&details=true", "/items/0/after"), "count 5");
+}
+
 TEST_F(FleetRoutes, PagesByTenantAndSumsOverAllPages) {
   const auto first = get("/v1/fleet?limit=1");
   EXPECT_EQ(first.at_pointer("/items/0/name"), "web-logs");
@@ -135,6 +144,9 @@ TEST_F(FleetRoutes, CostsFollowTheDaysOfATimeZoneAndEqualTheBill) {
   EXPECT_EQ(costs.at_pointer("/days/21/amount"), "2.50");
   EXPECT_EQ(costs.at("clusters").as_array().size(), 1U);
   EXPECT_EQ(costs.at_pointer("/totals/0/amount"), get("/v1/bills", "/items/0/total"));
+  api_.add_noise(1000);  // one cluster is read by its index now
+  api_.ahead = api_.front.later + std::chrono::seconds{1};
+  EXPECT_EQ(get("/v1/costs?cluster=logs"), get("/v1/costs"));
   EXPECT_EQ(client_->request("GET", "/v1/costs?from=2010-01-01").problem_rule(), "range");
 }
 
