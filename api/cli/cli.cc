@@ -90,6 +90,10 @@ int report(const CLI::App& app, const CLI::ParseError& error) {
     last = last->get_subcommands().front();
     path += " " + last->get_name();
   }
+  if (last != &app && last->get_require_subcommand_min() > 0) {
+    std::cerr << "\nCommands:";
+    for (const CLI::App* command : last->get_subcommands(nullptr)) std::cerr << " " << command->get_name();
+  }
   std::cerr << "\nHelp: " << path << " --help\n";
   return kUsage;
 }

@@ -9,6 +9,7 @@
 #include "api/cli/commands.h"
 #include "api/config/secret_file.h"
 #include "api/http/target.h"
+#include "core/base/text.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -45,12 +46,19 @@ Result<json::object> account_body(const PersonOptions& options) {
   if (options.password_file.empty()) return body;
   ESAAS_TRY(body["password"], options.password_file == "-" ? config::read_secret(std::cin, "standard input")
                                                            : config::read_secret(options.password_file));
-  return body;
+  if (is_valid_utf8(body["password"].as_string())) return body;
+  return fail(ErrorCode::kInvalidArgument, options.password_file + " is not UTF-8 text: save it as UTF-8");
 }
 
 int send_person(const Session& session, const PersonOptions& options, const PersonRequest& request) {
   auto body = account_body(options);
-  if (!body) return print_error(body.error());
+  if (body && body->empty() && request.method == "PATCH")
+    body = fail(ErrorCode::kInvalidArgument,
+                "nothing to change: give --full-name, --role, --password-file, --disable or --enable");
+  if (!body) {
+    print_error(body.error());
+    return kUsage;
+  }
   std::string target = "/v1/people";
   if (request.method == "POST") {
     (*body)["name"] = options.name;
@@ -110,7 +118,8 @@ void add_person_commands(CLI::App& app, Session& session, Action& action) {
     command->add_option("--full-name", options->display_name, "Name shown in the console and the audit log");
     command
         ->add_option("--role", options->roles,
-                     "ROLE:TENANT or 'ROLE:*', with viewer, operator, billing or admin; repeat it for each role")
+                     "ROLE:TENANT or 'ROLE:*', with viewer, operator, billing or admin; repeat it for each role. "
+                     "Replaces all roles")
         ->allow_extra_args(false)
         ->required(command == create);
     command
@@ -124,7 +133,7 @@ void add_person_commands(CLI::App& app, Session& session, Action& action) {
          "--enable", [options] { options->disabled = false; }, "Allow sign-ins again")
       ->excludes(disable);
   add("sign-out", "End all sessions of a person", {"DELETE", "/sessions", "signed out"});
-  add("remove", "Remove an account with its sessions and personal tokens", {"DELETE", "", "removed"});
+  add("remove", "Remove an account with its sessions and personal tokens", {"DELETE", "", "removed"})->alias("delete");
 }
 
 }  // namespace esaas::api::cli

@@ -23,6 +23,15 @@ bool is_dry_run(const http::Target& target) {
   return found != target.query.end() && found->second != "false";
 }
 
+std::string needed_for(const auth::Access& access) {
+  std::string text;
+  for (const auto role :
+       {model::TOKEN_ROLE_VIEWER, model::TOKEN_ROLE_OPERATOR, model::TOKEN_ROLE_BILLING, model::TOKEN_ROLE_ADMIN}) {
+    if (access.roles.contains(role)) text.append(text.empty() ? "" : " or ").append(auth::name_of(role));
+  }
+  return text + (access.all_tenants ? " of all tenants" : "");
+}
+
 }  // namespace
 
 ApiService::ApiService(Foundation foundation)
@@ -98,7 +107,8 @@ asio::awaitable<Result<http::Response>> ApiService::dispatch(std::shared_ptr<htt
     if (!auth::allows(route.access, call.caller)) {
       co_return fail(ErrorCode::kPermissionDenied,
                      "the role " + std::string(auth::name_of(call.caller.role)) +
-                         (call.caller.tenant.empty() ? "" : " of one tenant") + " may not do this",
+                         (call.caller.tenant.empty() ? "" : " of one tenant") + " may not do this: it needs " +
+                         needed_for(route.access),
                      "", "role_allows_route");
     }
   }

@@ -8,6 +8,7 @@
 
 #include "api/http/co_try.h"
 #include "api/routes/audit_text.h"
+#include "api/routes/name_match.h"
 #include "api/routes/present.h"
 #include "api/routes/query.h"
 #include "api/routes/read_pool.h"
@@ -54,6 +55,20 @@ std::vector<std::string> changing_actions() {
   return actions;
 }
 
+/// People filter by the name that they see: a full name, or that of a token's service.
+std::vector<std::string> users_called(const std::string& name, const state::Fleet& head) {
+  const NameMatch match(name);
+  std::vector<std::string> users;
+  const auto consider = [&](const std::string& user) {
+    if (std::min(match.rank(user), match.rank(store::current_user_name(head, user).value_or(""))) ==
+        NameMatch::Rank::kWhole)
+      users.push_back(user);
+  };
+  for (const state::Person& person : head.people()) consider(person.account().name());
+  for (const state::Token& token : head.tokens()) consider(token.token_id());
+  return users;
+}
+
 std::unexpected<Error> from_is_not_before_to() {
   return fail(ErrorCode::kInvalidArgument, "from: must be before to", "from", "from_before_to");
 }
@@ -71,6 +86,7 @@ Result<AuditRequest> read_audit_request(const Call& call) {
   const bool is_csv = query.choice("format", "json|csv") == "csv";
   const std::string zone = query.text("time_zone");
   audit.user = query.text("user");
+  if (!audit.user.empty()) audit.other_users = users_called(audit.user, *call.foundation.front.head());
   audit.action = query.optional_choice("action", audit_actions());
   if (query.flag("changes_only")) audit.any_action = changing_actions();
   request.with_details = query.flag("details");

@@ -207,7 +207,7 @@ std::string to_text(const Answered& answered) {
   for (const auto& [name, count] : answered.left_out) {
     text += "  " + std::to_string(count) + " more of: " + std::string(name) + "\n";
   }
-  if (!answered.lately.empty()) text += "lately\n";
+  if (!answered.lately.empty()) text += "recent events\n";
   for (const auto& one : answered.lately) {
     text += "  " + to_rfc3339(from_us(one.at_us)) + " " + one.text + " (event " + std::to_string(one.seq) + ")\n";
   }

@@ -68,7 +68,7 @@ constexpr std::array kRules{
               "Every write waits for other nodes, so nodes stay in the region of the first node, or of the master, "
               "unless a constraint on @region says otherwise.",
               is_elsewhere, nullptr, nullptr, ""},
-    OfferRule{"agent_under_maintenance", "A new node would must be drained, or be unavailable, within a day.",
+    OfferRule{"agent_under_maintenance", "A new node would have to be drained, or be unavailable, within a day.",
               is_under_maintenance, nullptr, nullptr, ""},
     OfferRule{"agent_is_evacuated", "The agent is being evacuated.",
               [](const OfferSubject& subject) { return subject.offer.is_evacuated; }, nullptr, nullptr, ""},

@@ -244,7 +244,7 @@ void add_holds(const WhyInput& input, Explanation& why, const Matches& matches) 
                         .meaning = meaning_of_rule(hold->rule()),
                         .operation = std::string(operation_of(*hold)),
                         .remedy = remedy_for(*hold, input.cluster, why.failed)});
-    why.next.push_back({fmt::format("{}{} is tried again.", model::block_name(hold->rule()),
+    why.next.push_back({fmt::format("Rule {}{} will be checked again.", model::block_name(hold->rule()),
                                     hold->node().empty() ? "" : " on " + hold->node()),
                         if_ahead(hold->next_check_at_us(), input.now)});
   }
@@ -402,7 +402,7 @@ Explanation explain_cluster(const WhyInput& input) {
   } else if (!why.held.empty()) {
     why.answer = "It is as requested, but a policy is violated: " + why.held.front().hold->why();
   } else {
-    why.answer = "It is as requested, and nothing is held.";
+    why.answer = "It is as requested, and nothing is blocked.";
   }
   if (cluster.phase() == state::CLUSTER_PHASE_RUNNING) why.answer += " " + health_of(cluster);
   return why;
@@ -526,8 +526,8 @@ std::string to_text(const Explanation& why) {
   }
   head(!why.next.empty(), "next");
   for (const Next& one : why.next) {
-    text += fmt::format("  {} {}\n", one.text,
-                        one.at_us == 0 ? "When the state next changes." : "At " + moment(one.at_us) + ".");
+    text +=
+        fmt::format("  {} {}\n", one.text, one.at_us == 0 ? "(at the next change)" : "(at " + moment(one.at_us) + ")");
   }
   return text;
 }

@@ -134,17 +134,21 @@ CommonSeqs AuditView::candidates(const AuditQuery& query, Range range) const {
     both.push_back(posting(right, value));
     return any_of(std::move(both), direction);
   };
+  const auto any_value = [&](IndexKind kind, const std::vector<std::string>& values) {
+    if (values.size() == 1) return posting(kind, values.front());
+    std::vector<std::unique_ptr<SeqStream>> streams;
+    streams.reserve(values.size());
+    for (const std::string& value : values) streams.push_back(posting(kind, value));
+    return any_of(std::move(streams), direction);
+  };
   if (!query.cluster.empty()) filters.push_back(posting(IndexKind::kClusterAudit, query.cluster));
   if (range.is_indexed) {
-    if (!query.user.empty()) filters.push_back(posting(IndexKind::kUserAudit, query.user));
+    std::vector<std::string> users = query.other_users;
+    users.push_back(query.user);
+    if (!query.user.empty()) filters.push_back(any_value(IndexKind::kUserAudit, users));
     if (!query.tenant.empty()) filters.push_back(posting(IndexKind::kTenantAudit, query.tenant));
     if (!query.action.empty()) filters.push_back(posting(IndexKind::kActionAudit, query.action));
-    if (!query.any_action.empty()) {
-      std::vector<std::unique_ptr<SeqStream>> actions;
-      actions.reserve(query.any_action.size());
-      for (const std::string& action : query.any_action) actions.push_back(posting(IndexKind::kActionAudit, action));
-      filters.push_back(any_of(std::move(actions), direction));
-    }
+    if (!query.any_action.empty()) filters.push_back(any_value(IndexKind::kActionAudit, query.any_action));
     if (is_open(query.outcome)) {
       filters.push_back(fixed_stream(query.open_requests, direction));
     } else if (!query.outcome.empty()) {
@@ -162,9 +166,9 @@ Result<bool> AuditView::matches(const AuditQuery& query, const AuditEntry& entry
   const auto is_wanted = [](std::string_view wanted, std::string_view value) {
     return wanted.empty() || wanted == value;
   };
-  if (!is_wanted(query.user, entry.user) || !is_wanted(query.tenant, entry.tenant) ||
-      !is_wanted(query.cluster, entry.cluster) || !is_wanted(query.action, entry.action) ||
-      !is_wanted(query.outcome, entry.outcome)) {
+  const bool is_user = is_wanted(query.user, entry.user) || std::ranges::count(query.other_users, entry.user) > 0;
+  if (!is_user || !is_wanted(query.tenant, entry.tenant) || !is_wanted(query.cluster, entry.cluster) ||
+      !is_wanted(query.action, entry.action) || !is_wanted(query.outcome, entry.outcome)) {
     return false;
   }
   if (!query.any_action.empty() && std::ranges::count(query.any_action, entry.action) == 0) return false;

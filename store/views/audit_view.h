@@ -34,6 +34,7 @@ struct AuditQuery {
   /// For an outcome of queued or running: the seqs of the requests that have it.
   std::vector<std::uint64_t> open_requests = {};
   std::vector<std::string> any_action = {};  ///< the action is one of these
+  std::vector<std::string> other_users = {};  ///< match as `user` does
 };
 
 struct AuditEntry {

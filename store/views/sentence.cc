@@ -25,7 +25,7 @@ std::string lower_name(const Name& name, std::string_view prefix) {
 }
 
 std::string size_of(const model::Resources& resources) {
-  return to_string(resources.cpus_milli()) + " milli-cpus, " + to_string(resources.mem_mib()) + " MiB of memory and " +
+  return to_string(resources.cpus_milli()) + "m CPU, " + to_string(resources.mem_mib()) + " MiB of memory and " +
          to_string(resources.disk_mib()) + " MiB of disk";
 }
 
@@ -59,7 +59,7 @@ std::string amounts_of(const model::Quantities& quantities) {
   const auto add = [&](bool given, std::uint64_t amount, std::string_view unit) {
     if (given) text += (text.empty() ? "" : ", ") + to_string(amount) + std::string(unit);
   };
-  add(quantities.has_cpus_milli(), quantities.cpus_milli(), " milli-cpus");
+  add(quantities.has_cpus_milli(), quantities.cpus_milli(), "m CPU");
   add(quantities.has_mem_mib(), quantities.mem_mib(), " MiB of memory");
   add(quantities.has_disk_mib(), quantities.disk_mib(), " MiB of disk");
   return text.empty() ? "nothing" : text;
@@ -117,7 +117,7 @@ std::string say(const event::OperationStepChanged& e) {
 }
 std::string say(const event::OperationFinished& e) {
   return "Operation " + e.id() + " ended: " + std::string(name_of(e.status())) +
-         (e.detail().empty() ? "." : ", " + e.detail());
+         (e.detail().empty() ? "." : ". " + e.detail());
 }
 std::string say(const event::OperationPaused& e) { return "Operation " + e.id() + " was paused."; }
 std::string say(const event::OperationContinued& e) { return "Operation " + e.id() + " was continued."; }
@@ -224,7 +224,7 @@ std::string say(const event::PlaceAdopted& e) {
          " again" + because(e.why());
 }
 std::string say(const event::TaskLaunchIntended& e) {
-  return "Task " + e.task_id() + " of node " + e.node() + " is to be launched.";
+  return "Task " + e.task_id() + " of node " + e.node() + " is being launched.";
 }
 std::string say(const event::TaskStatusChanged& e) {
   return "Task " + e.task_id() + (e.node().empty() ? "" : " of node " + e.node()) + " is " +

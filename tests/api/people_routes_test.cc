@@ -81,6 +81,12 @@ TEST_F(PeopleRoutes, ANewPasswordEndsTheLockOutAndAllSessions) {
   EXPECT_EQ(attempt("operator", "another example password").status, 200U);
 }
 
+TEST_F(PeopleRoutes, APasswordIsWhatItLooksLike) {
+  EXPECT_EQ(change(R"({"password":"an example password "})").problem_rule(), "password_is_visible");
+  ASSERT_EQ(change(R"({"password":"an example\u00a0cafe\u0301"})").status, 202U);
+  EXPECT_EQ(attempt("operator", "an example caf\u00e9").status, 200U);
+}
+
 TEST_F(PeopleRoutes, AnAddressThatTriesManyNamesIsLocked) {
   for (int i = 0; i < 30; ++i) ASSERT_EQ(attempt("name-" + std::to_string(i), "wrong").status, 401U);
   EXPECT_EQ(attempt("operator", kPassword).problem_rule(), "sign_in_locked");
@@ -223,7 +229,7 @@ TEST_F(PeopleRoutes, ReportsShowNamesAndNoSecret) {
                                 "/v1/operations/" + id, "/v1/operations/" + id + "/why"}) {
     EXPECT_THAT(admin_->request("GET", target).body, HasSubstr("Shop Operator")) << target;
   }
-  const auto changes = admin_->request("GET", "/v1/audit?user=operator&changes_only=true&details=true").json();
+  const auto changes = admin_->request("GET", "/v1/audit?user=shop+operator&changes_only=true&details=true").json();
   ASSERT_EQ(changes.at("count"), 1);
   EXPECT_TRUE(changes.at("items").at(0).at("change").as_string().starts_with("create: name logs"));
   const std::string last = std::to_string(api_.front.log.last_seq());

@@ -72,7 +72,7 @@ TEST_F(Why, OfAClusterNamesWhoWantsWhatAndWhichRuleHolds) {
 
 TEST_F(Why, OfAnIdleClusterSaysWhatWasLast) {
   const auto answer = why("/v1/clusters/search");
-  EXPECT_TRUE(answer.at("answer").as_string().starts_with("It is as requested, and nothing is held."));
+  EXPECT_TRUE(answer.at("answer").as_string().starts_with("It is as requested, and nothing is blocked."));
   EXPECT_NE(json::serialize(answer.at("wanted")).find("(create) succeeded"), std::string::npos);
   EXPECT_TRUE(answer.at("held").as_array().empty());
 }

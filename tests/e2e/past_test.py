@@ -60,7 +60,7 @@ def check_death(esaas, task):
     [root] = esaas.json("trace", launch)["roots"]
     [death] = [event for event in below(root) if event["kind"] == "task_status_changed" and "failed" in event["sentence"]]
     told = esaas.run("trace", str(death["seq"])).stdout
-    assert "> " in told and "is to be launched" in told.split("> ")[0], told
+    assert "> " in told and "is being launched" in told.split("> ")[0], told
     assert "so far" not in told and ", failed" not in told, f"it had joined, and the operation was over:\n{told}"
     assert not re.search(r"reservation of node \S+ failed", told), told
     print(told, flush=True)

@@ -299,9 +299,9 @@ TEST_F(Views, TraceHangsEachEventBelowItsCause) {
   EXPECT_EQ(to_text(*trace),
             "+0us  Operation op-1 was requested.  (10.0s, started after 1.0s)  #1\n"
             "+1.0s    Operation op-1 started.  (9.0s)  #2\n"
-            "+2.0s      Task  of node data-0 is to be launched.  (7.0s)  #3\n"
+            "+2.0s      Task  of node data-0 is being launched.  (7.0s)  #3\n"
             "+9.0s        Node data-0 joined the cluster.  #5\n"
-            "+3.0s      Task  of node data-1 is to be launched.  (7.0s so far)  #4\n"
+            "+3.0s      Task  of node data-1 is being launched.  (7.0s so far)  #4\n"
             "+10.0s      Operation op-1 ended: unknown.  #6\n");
   EXPECT_EQ(TraceView(log_).trace("op-2").error().code, ErrorCode::kNotFound);
 }

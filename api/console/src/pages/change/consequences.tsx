@@ -45,6 +45,7 @@ export function Consequences({ preview }: { preview: Preview }) {
           ))}
         </dl>
       )}
+      {cost && !cost.after.currency && <p class="quiet">{t("No price list applies.")}</p>}
       <ul class="bullets quiet" lang="en">
         {[...changes, ...consequences.filter((sentence) => !listsRules(sentence))].map((sentence) => (
           <li class="sentence">{sentence}</li>

@@ -1,7 +1,7 @@
 import { useList } from "../../api/query";
 import type { Resources, Schema } from "../../api/types";
 import { t, type Label } from "../../i18n";
-import { cores, mebibytes } from "../../i18n/format";
+import { resources } from "../../i18n/format";
 import { href } from "../../router";
 import { Empty, Loaded, Problem } from "../../ui/feedback";
 import { Checkbox, Input, NumberInput, Select, useFields, type Binding } from "../../ui/fields";
@@ -33,9 +33,7 @@ function Sizes({ value, onValue }: Binding<SizeFields>) {
           <label>
             <input type="radio" name="size" checked={isSize(value, size)} onChange={() => onValue(sizeFields(size))} />
             <strong>{t(label)}</strong>
-            <small>
-              {cores(size.cpus_milli)} · {mebibytes(size.mem_mib)}
-            </small>
+            <small>{resources(size)}</small>
           </label>
         ))}
       </div>

@@ -49,7 +49,7 @@ function Charges({ bill, today }: { bill: Invoice; today?: Invoice }) {
       title={title}
       actions={
         <strong>
-          {t("Total {amount}", { amount: total(bill) })}
+          {bill.currency ? t("Total {amount}", { amount: total(bill) }) : t("No price list applies.")}
           <Since then={total(bill)} today={today && total(today)} />
         </strong>
       }

@@ -2,7 +2,7 @@
 import type { Schema } from "../../api/types";
 import { t, translatedRule } from "../../i18n";
 import { adviceFor } from "../../i18n/advice";
-import { list, time } from "../../i18n/format";
+import { cores, list, mebibytes, time } from "../../i18n/format";
 import { href } from "../../router";
 import { ConfirmButton } from "../../ui/confirm";
 import { Notice } from "../../ui/feedback";
@@ -10,12 +10,25 @@ import { Notice } from "../../ui/feedback";
 type Why = Schema<"why">;
 type Held = Why["held"][number];
 
+/** What agents lack, and the most that one of them has. */
+function shortages({ basis }: Held): string[] {
+  return basis.flatMap(({ name, value }) => {
+    if (name === "lacks_cpus_best_milli") return t("Not enough CPU: at most {free} is free.", { free: cores(+value) });
+    const free = mebibytes(+value);
+    if (name === "lacks_mem_best_mib") return t("Not enough memory: at most {free} is free.", { free });
+    return name === "lacks_disk_best_mib" ? t("Not enough disk: at most {free} is free.", { free }) : [];
+  });
+}
+
 function Hold({ hold, nodes, operation }: { hold: Held; nodes: string[]; operation?: string }) {
   const rule = hold.blocked_by ?? hold.rule;
   const translated = translatedRule(rule);
   return (
     <Notice tone={hold.brief ? "info" : "warn"}>
       <strong>{translated ?? hold.why}</strong>
+      {shortages(hold).map((sentence) => (
+        <p>{sentence}</p>
+      ))}
       <p lang="en">
         {translated
           ? hold.why
