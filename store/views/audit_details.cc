@@ -116,11 +116,13 @@ json::object payload_of(const event::Event& event) {
 
 Result<void> add_changes_of_operation(const EventLog& log, const AuditEntry& entry, AuditDetails& details) {
   IndexWalk walk(log, {.kind = IndexKind::kOperation, .value = entry.operation_id, .from_seq = entry.seq + 1});
+  bool has_later_request = false;
   for (int looked_at = 0; looked_at < kFirstEvents; ++looked_at) {
     ESAAS_TRY(const event::Event* event, walk.next());
     if (event == nullptr) break;
     // What a later request adds to the operation, as a cancel that takes the change back, is not what this one changed.
-    if (event->actor().kind() == event::ACTOR_KIND_USER && event->time_at_us() != entry.at_us) continue;
+    has_later_request = has_later_request || !event->actor().url().empty();
+    if (has_later_request && event->actor().kind() == event::ACTOR_KIND_USER) continue;
     if (changes_what_is_wanted(*event)) add_changes(payload_of(*event), {}, details);
   }
   return {};

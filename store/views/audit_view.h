@@ -33,7 +33,7 @@ struct AuditQuery {
   std::size_t limit = 100;  ///< at the most kViewPageMax are given
   /// For an outcome of queued or running: the seqs of the requests that have it.
   std::vector<std::uint64_t> open_requests = {};
-  std::vector<std::string> any_action = {};  ///< the action is one of these
+  std::vector<std::string> any_action = {};   ///< the action is one of these
   std::vector<std::string> other_users = {};  ///< match as `user` does
 };
 

@@ -45,12 +45,12 @@ class MeteringWalk {
   std::uint64_t to_seq_;
   const Pace* pace_;
   const PayloadSet* payloads_;
-  std::uint64_t next_seq_ = 1;           // behind what the cursor reads
-  std::uint64_t given_ = 0;              // events, since the clock was looked at
-  std::unique_ptr<Cursor> cursor_;       // null between two stretches
-  const event::Event* ahead_ = nullptr;  // read, and not given out yet
-  std::vector<event::Event> late_ends_;  // by when they happened, which is their time
-  std::size_t late_end_ = 0;             // the next of them
+  std::uint64_t next_seq_ = 1;                              // behind what the cursor reads
+  std::uint64_t given_ = 0;                                 // events, since the clock was looked at
+  std::unique_ptr<Cursor> cursor_;                          // null between two stretches
+  const event::Event* ahead_ = nullptr;                     // read, and not given out yet
+  std::vector<event::Event> late_ends_;                     // by when they happened, which is their time
+  std::size_t late_end_ = 0;                                // the next of them
   std::optional<std::vector<std::uint64_t>> cluster_seqs_;  // still to be read, newest first
   std::unique_ptr<event::Event> cluster_event_;
 };
