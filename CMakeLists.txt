@@ -201,7 +201,7 @@ configure_file(${PROJECT_BINARY_DIR}/empty.cc.in ${PROJECT_BINARY_DIR}/empty.cc 
 function(esaas_precompile set)
   cmake_parse_arguments(ARG "" "" "HEADERS;DEPS" ${ARGN})
   foreach(name esaas_${set}_headers esaas_${set}_test_headers)
-    add_library(${name} OBJECT ${PROJECT_BINARY_DIR}/empty.cc)
+    add_library(${name} OBJECT EXCLUDE_FROM_ALL ${PROJECT_BINARY_DIR}/empty.cc)
     target_link_libraries(${name} PRIVATE esaas_warnings esaas_core_proto ${ARG_DEPS})
     target_precompile_headers(${name} PRIVATE ${ARG_HEADERS})
   endforeach()
@@ -221,6 +221,7 @@ set(edge_headers <boost/asio/awaitable.hpp> <boost/asio/co_spawn.hpp> <boost/asi
 esaas_precompile(common HEADERS ${common_headers})
 esaas_precompile(wire HEADERS ${common_headers} ${wire_headers} DEPS esaas_mesos_wire)
 esaas_precompile(edge HEADERS ${common_headers} ${edge_headers} DEPS Boost::headers Boost::json)
+esaas_precompile(cli HEADERS ${common_headers} <CLI/CLI.hpp> <boost/json.hpp> DEPS Boost::headers Boost::json)
 
 # Reads and writes the description of the API. Debian's has PyYAML where another one that comes first may lack it.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)

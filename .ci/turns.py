@@ -36,6 +36,8 @@ SUBJECTS = {
     "mesos": MESOS, "master": MESOS, "installations": MESOS, "preemptible": MESOS,
     "operations": CLUSTERS, "chain": CLUSTERS, "rehearsal": CLUSTERS, "ways_out": CLUSTERS, "task_logs": CLUSTERS, "undo": CLUSTERS,
     "life_cycle": CLUSTERS, "repositories": REQUESTS, "settings": REQUESTS,
+    "cop": ["reconcilers/following/", "reconcilers/effects/copy/", "reconcilers/loop/copy_runner", *PROXIES],
+    "container": ["reconcilers/embedded/runner/", "reconcilers/loop/container", "reconcilers/placement/containerizer"],
     "export": BILLS, "year": BILLS, "workbook": BILLS, "past": ["store/views/", "store/snapshots/"],
 }
 

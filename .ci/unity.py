@@ -19,9 +19,11 @@ NAMESPACE = re.compile(r"(?:inline )?namespace(?P<name> [\w:]+)?$")
 NESTED = re.compile(r"<[^<>]*>|\[[^\[\]]*\]")
 # A member of something else cannot be mistaken for a name of a namespace.
 WORD = re.compile(r"(?:(?<!\.)(?<!->)(?<!std::))\b[A-Za-z_]\w*")
+# Every file of routes has a table of this name, and no header knows it: in a group each gets a name of its own.
+RENAMED = "kRoutes"
 
 
-def declared(statement, private):
+def declared(statement: str, private: bool) -> set[str]:
     """The names that a declaration at the level of a namespace (up to its body or semicolon) keeps within its source."""
     if statement.startswith(("using ", "namespace ")):
         return {statement}
@@ -45,9 +47,11 @@ def declared(statement, private):
     return {name[2]} if name and not name[1] else set()
 
 
-def private_names(text):
+def private_names(text: str) -> set[str]:
     """Walks over the declarations of namespaces and skips what is inside of them."""
-    names, spaces, begin, depth = set(), [], 0, 0
+    names: set[str] = set()
+    spaces: list[bool] = []
+    begin, depth = 0, 0
     for mark in re.finditer(r"[{};()]", text):
         here = mark[0]
         if depth:
@@ -75,7 +79,7 @@ def private_names(text):
 
 
 class Source:
-    def __init__(self, path):
+    def __init__(self, path: Path) -> None:
         self.path = path
         text = NOISE.sub(" ", path.read_text())
         self.macros = {found[2] for found in DIRECTIVE.finditer(text) if found[1] == "define"}
@@ -84,8 +88,14 @@ class Source:
         self.words = set(WORD.findall(text)) | {name for name in self.private if name.endswith("_Test")}
         self.introduced = {name for name in self.private if name.startswith(("using ", "namespace "))}
         self.private -= self.introduced
+        self.renames = RENAMED in self.private
+        self.private.discard(RENAMED)
 
-    def hides_from(self, other):
+    def inclusion(self) -> str:
+        line = f'#include "{self.path.relative_to(TOP)}"\n'
+        return f"#define {RENAMED} {RENAMED}_{self.path.stem}\n{line}#undef {RENAMED}\n" if self.renames else line
+
+    def hides_from(self, other: "Source") -> bool:
         """Whether `other` could mean something else behind this source."""
         if self.private & other.words:
             return True
@@ -93,13 +103,13 @@ class Source:
                    for line in self.introduced - other.introduced)
 
     @staticmethod
-    def means(line):
+    def means(line: str) -> set[str]:
         alias = re.match(r"(?:using|namespace) (\w+) ?=", line)
         return {alias[1] if alias else re.findall(r"\w+", line)[-1]}
 
 
-def grouped(sources, size):
-    groups = []
+def grouped(sources: list[Source], size: int) -> list[list[Source]]:
+    groups: list[list[Source]] = []
     for source in sources:
         for group in groups:
             if len(group) < size and not any(source.hides_from(one) or one.hides_from(source) for one in group):
@@ -110,14 +120,15 @@ def grouped(sources, size):
     return groups
 
 
-def main(folder, size, paths):
-    result, kept = [], set()
+def main(folder: Path, size: int, paths: list[Path]) -> None:
+    result = []
+    kept: set[Path] = set()
     for group in grouped([Source(path) for path in paths], size):
         if len(group) == 1:
             result.append(group[0].path)
             continue
         path = folder / f"unity_{len(kept)}.cc"
-        text = "".join(f'#include "{source.path.relative_to(TOP)}"\n' for source in group)
+        text = "".join(source.inclusion() for source in group)
         if not path.is_file() or path.read_text() != text:
             folder.mkdir(parents=True, exist_ok=True)
             path.write_text(text)

@@ -250,6 +250,120 @@ paths:
         '200': {$ref: '#/components/responses/preview'}
         '202': {$ref: '#/components/responses/accepted'}
         default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/security:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+    get:
+      operationId: get_security
+      summary: Get the cluster's certificate authority and users
+      x-roles: VOA
+      x-no-at: the certificate is in the secret store, which has no past
+      responses:
+        '200': {description: Security of the cluster, content: {application/json: {schema: {$ref: '#/components/schemas/cluster_security'}}}}
+        default: {$ref: '#/components/responses/problem'}
+    put:
+      operationId: set_security
+      summary: Turn TLS and users on or off, by a full restart
+      x-roles: OA
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/Reason'
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/set_security'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/accepted'}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/users/{user}:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+      - {name: user, in: path, required: true, schema: {type: string}}
+    put:
+      operationId: set_user
+      summary: Add a user to a secured cluster, or change role or password
+      x-roles: OA
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/Reason'
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/put_user'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/accepted'}
+        default: {$ref: '#/components/responses/problem'}
+    delete:
+      operationId: remove_user
+      summary: Remove a user from a secured cluster
+      x-roles: OA
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/Reason'
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/only_reason'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/accepted'}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/copy:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+    post:
+      operationId: copy_cluster
+      summary: Copy another cluster into this empty one, then switch to it or keep it as a standby
+      x-roles: OA
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/Reason'
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/copy'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/accepted'}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/switch:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+    post:
+      operationId: switch_cluster
+      summary: Move the source's address to this follower
+      x-roles: OA
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/Reason'
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/switch_over'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/accepted'}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/release:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+    post:
+      operationId: release_cluster
+      summary: Delete a follower's nodes and keep its address, or detach it
+      x-roles: OA
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/Reason'
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/release'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/accepted'}
+        default: {$ref: '#/components/responses/problem'}
   /v1/clusters/{cluster}/upgrade:
     parameters:
       - $ref: '#/components/parameters/Cluster'
@@ -1197,7 +1311,7 @@ paths:
   /v1/catalogue:
     get:
       operationId: get_catalogue
-      summary: List the available versions of Elasticsearch and Kibana, with plugins
+      summary: List the available versions of Elasticsearch, OpenSearch and Kibana, with plugins
       x-roles: VOA
       x-no-at: it tells what is in the configuration, which is not in the log
       responses:
@@ -1995,7 +2109,7 @@ components:
     IfMatch: {name: If-Match, in: header, description: 'ETag from a previous response; 412 if the cluster has changed since', schema: {type: string}}
     Reason: {name: X-Reason, in: header, description: 'Reason for the change, kept in the audit log; can also be sent as "reason" in the body', schema: {type: string, maxLength: 500}}
     LastEventId: {name: Last-Event-ID, in: header, description: 'Number of the last event received', schema: {type: integer}}
-    action: {name: action, in: query, schema: {type: string, enum: [create, scale, resize, delete, suspend, resume, label, restart, upgrade, configure, settings, replicas, open_indices, close_indices, index_settings, install_plugin, remove_plugin, register_repository, take_snapshot, delete_snapshot, restore_snapshot, policies, proxies, install_kibana, remove_kibana, pause, continue, cancel, override, create_tenant, delete_tenant, set_quota, set_policies, issue_token, revoke_token, use_token, request, configure_sink, remove_sink, publish_price_list, close_invoice, set_budget, set_billing_terms, name_seller, book, sign_digest, set_account, remove_account, set_password, sign_in, sign_out, take_backup, take_over_installation, evacuate_agent, return_agent, declare_lost]}}
+    action: {name: action, in: query, schema: {type: string, enum: [create, scale, resize, delete, suspend, resume, label, restart, upgrade, configure, settings, replicas, open_indices, close_indices, index_settings, install_plugin, remove_plugin, register_repository, take_snapshot, delete_snapshot, restore_snapshot, policies, proxies, install_kibana, remove_kibana, security, set_user, remove_user, copy, switch_over, release, pause, continue, cancel, override, create_tenant, delete_tenant, set_quota, set_policies, issue_token, revoke_token, use_token, request, configure_sink, remove_sink, publish_price_list, close_invoice, set_budget, set_billing_terms, name_seller, book, sign_digest, set_account, remove_account, set_password, sign_in, sign_out, take_backup, take_over_installation, evacuate_agent, return_agent, declare_lost]}}
     at: {name: at, in: query, description: 'Point in time: an event number or an RFC 3339 time between the first and the newest event. The response header ESaaS-Seq has the number of the last event before it', schema: {type: string}}
     moment_from: {name: from, in: query, description: Event number or time, schema: {type: string}}
     moment_to: {name: to, in: query, description: 'Event number or time; default: now', schema: {type: string}}
@@ -2752,7 +2866,7 @@ components:
         name: {type: string}
         roles:
           type: array
-          items: {type: string, enum: [master, data, coordinating, proxy, kibana]}
+          items: {type: string, enum: [master, data, hot, warm, cold, coordinating, proxy, kibana]}
           description: >-
             coordinating stands alone: such nodes are neither master nor data. They take requests, keep nothing, and
             have transient places, which nothing is reserved for and which end with their task. So do proxy and kibana:
@@ -2787,6 +2901,7 @@ components:
           properties:
             version: {type: string}
             node_groups: {type: array, items: {$ref: '#/components/schemas/node_group'}}
+            security: {type: boolean, description: 'TLS, users and roles; default: on if the engine has them'}
             plugins: {type: array, maxItems: 32, items: {$ref: '#/components/schemas/plugin'}}
             access: {type: object}
             policies: {$ref: '#/components/schemas/policies'}
@@ -3085,6 +3200,69 @@ components:
         rehearsal: {type: string, enum: [only, none]}
         install_kibana: {$ref: '#/components/schemas/install_kibana'}
         remove_kibana: {$ref: '#/components/schemas/asked.RemoveKibana'}
+        security: {$ref: '#/components/schemas/set_security'}
+        set_user: {$ref: '#/components/schemas/asked.ClusterUser'}
+        remove_user: {$ref: '#/components/schemas/asked.RemoveUser'}
+        copy: {$ref: '#/components/schemas/copy'}
+        switch_over: {$ref: '#/components/schemas/switch_over'}
+        release: {$ref: '#/components/schemas/release'}
+    set_security:
+      type: object
+      additionalProperties: false
+      required: [enabled]
+      properties:
+        enabled: {type: boolean}
+        confirm: {type: string, description: The cluster's name}
+        reason: {type: string, maxLength: 500}
+    put_user:
+      type: object
+      additionalProperties: false
+      properties:
+        role: {type: string, enum: [reader, writer, admin], description: Required for a new user}
+        password: {type: string, minLength: 8, maxLength: 72, description: Printable ASCII; required for a new user}
+        reason: {type: string, maxLength: 500}
+    copy:
+      type: object
+      additionalProperties: false
+      required: [source]
+      properties:
+        source: {type: string, description: A cluster of the same tenant}
+        standby: {type: boolean, description: Keep following instead of switching}
+        failover: {type: boolean, description: The follower takes over when its source loses all data nodes}
+        queries: {type: array, maxItems: 100, description: Compared besides the recorded ones, items: {$ref: '#/components/schemas/asked.SearchQuery'}}
+        accept_differences: {type: boolean, description: Switch although queries are answered differently}
+        reason: {type: string, maxLength: 500}
+    switch_over:
+      type: object
+      additionalProperties: false
+      properties:
+        force: {type: boolean, description: Without the source; writes since the last pass are lost}
+        confirm: {type: string, description: The cluster's name}
+        queries: {type: array, maxItems: 100, description: Compared besides the recorded ones, items: {$ref: '#/components/schemas/asked.SearchQuery'}}
+        accept_differences: {type: boolean, description: Switch although queries are answered differently}
+        reason: {type: string, maxLength: 500}
+    release:
+      type: object
+      additionalProperties: false
+      required: [confirm]
+      properties:
+        confirm: {type: string, description: The cluster's name}
+        detach: {type: boolean, description: Keep the data as an independent cluster}
+        reason: {type: string, maxLength: 500}
+    cluster_security:
+      type: object
+      required: [enabled, users]
+      properties:
+        enabled: {type: boolean}
+        ca_certificate: {type: string, description: PEM; absent before the first node starts}
+        users:
+          type: array
+          items:
+            type: object
+            required: [name, role]
+            properties:
+              name: {type: string}
+              role: {type: string, enum: [reader, writer, admin]}
     known_setting:
       type: object
       required: [key, value]
@@ -3101,10 +3279,11 @@ components:
             type: object
             required: [product, version, plugins, has_repositories, default_for]
             properties:
-              product: {type: string, enum: [elasticsearch, kibana]}
+              product: {type: string, enum: [elasticsearch, opensearch, kibana]}
               version: {type: string}
               plugins: {type: array, items: {type: string}, description: That can be installed}
               has_repositories: {type: boolean, description: 'Snapshots can use a shared file system'}
+              has_security: {type: boolean, description: New clusters have TLS and users}
               default_for: {type: string, description: "Kibana: the version of Elasticsearch that gets it when none is named"}
     operation_request:
       type: object

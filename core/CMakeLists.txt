@@ -8,9 +8,10 @@ esaas_library(esaas_base
 
 esaas_library(esaas_core
   SOURCES billing/bill_kind.cc billing/budget.cc billing/calendar.cc billing/currency.cc billing/money.cc billing/month.cc billing/price_book.cc billing/written.cc events/codec.cc events/event_kind.cc events/storable.cc model/figure.cc model/ids.cc model/labels.cc model/mesos_operation_state.cc
-          model/request.cc model/resources.cc model/rule_names.cc model/web_url.cc model/task_state.cc model/version.cc state/fleet_state.cc state/fleet_codec.cc state/evolve.cc state/evolve_cluster.cc state/evolve_node.cc
+          model/request.cc model/resources.cc model/rule_names.cc model/web_url.cc model/task_state.cc model/version.cc model/engine.cc model/upgrade_path.cc state/fleet_state.cc state/fleet_codec.cc state/evolve.cc state/evolve_cluster.cc state/evolve_node.cc
           state/evolve_agents.cc state/evolve_books.cc state/evolve_clock.cc state/evolve_elasticsearch.cc state/evolve_operation.cc state/evolve_rehearsal.cc
-          state/launch_inputs.cc state/log_clock.cc state/node_facts.cc state/people.cc
+          state/launch_inputs.cc state/log_clock.cc state/node_facts.cc state/people.cc state/following.cc state/security.cc
+          commands/cluster_security.cc commands/copies.cc commands/engines.cc
           commands/accounts.cc commands/admission.cc commands/agents.cc commands/attribution.cc commands/begin.cc commands/begin_cluster.cc commands/begin_companions.cc commands/begin_nodes.cc
           commands/begin_side.cc commands/billing_terms.cc commands/books.cc commands/cancel.cc commands/checks.cc commands/control_operation.cc commands/decide.cc commands/decide_operation.cc commands/fulfil.cc commands/kafka_sink.cc commands/kibana_versions.cc commands/kinds.cc
           commands/official_plugins.cc commands/operation_holds.cc commands/operation_queue.cc commands/overridable.cc commands/set_policies.cc commands/set_quota.cc commands/sinks.cc commands/tenants.cc commands/validate.cc

@@ -12,12 +12,12 @@ esaas_library(esaas_reconcilers
     facts/returning.cc facts/shard_limits.cc facts/votes.cc
     rules/launch_rules.cc rules/operation_rules.cc rules/rollout_rules.cc rules/rule.cc rules/stop_rules.cc
     placement/constraint_rules.cc placement/group_constraints.cc placement/own_offers.cc placement/placement.cc
-    placement/waiting.cc placement/zone_spread.cc
+    placement/containerizer.cc placement/waiting.cc placement/zone_spread.cc
     proxies/companions.cc proxies/servers.cc proxies/shielding.cc
     masters/minimum_master_nodes.cc masters/voting.cc
     rollout/allocation.cc rollout/full_restart.cc rollout/plugins.cc rollout/recovery_guard.cc rollout/rehearsal.cc
     rollout/rollout.cc rollout/setting_changes.cc rollout/take_back.cc rollout/upgrade.cc
-    rollout/upgrade_obstacles.cc
+    rollout/upgrade_obstacles.cc rollout/renewal.cc
     reservations/adoption.cc reservations/evacuation.cc reservations/ledger.cc reservations/maintenance.cc
     reservations/release.cc
     nodes/exclusions.cc nodes/growth.cc nodes/launching.cc nodes/leaving.cc nodes/node_set.cc nodes/phase.cc
@@ -25,7 +25,8 @@ esaas_library(esaas_reconcilers
     policies/policies.cc policies/policy_runs.cc policies/policy_shards.cc policies/policy_snapshots.cc
     operations/goal.cc operations/progress.cc operations/side_indices.cc operations/side_operation.cc
     operations/side_operations.cc operations/side_replicas.cc operations/side_settings.cc
-    operations/side_snapshots.cc
+    operations/side_snapshots.cc operations/side_users.cc
+    following/following.cc following/released.cc following/stage_events.cc
     observe.cc reconcile.cc
     preview/consequences.cc preview/data_moved.cc preview/explain.cc preview/plan_since.cc preview/standing_plan.cc
     preview/what_if.cc preview/what_if_policies.cc

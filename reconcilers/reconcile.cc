@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <array>
 
+#include "core/state/following.h"
+#include "reconcilers/following/following.h"
+#include "reconcilers/following/released.h"
 #include "reconcilers/masters/minimum_master_nodes.h"
 #include "reconcilers/masters/voting.h"
 #include "reconcilers/nodes/exclusions.h"
@@ -28,6 +31,7 @@
 #include "reconcilers/rollout/plugins.h"
 #include "reconcilers/rollout/recovery_guard.h"
 #include "reconcilers/rollout/rehearsal.h"
+#include "reconcilers/rollout/renewal.h"
 #include "reconcilers/rollout/rollout.h"
 #include "reconcilers/rollout/take_back.h"
 #include "reconcilers/rollout/upgrade.h"
@@ -43,7 +47,24 @@ bool ends_operation(const Draft& draft) {
   return std::ranges::any_of(kEnds, [&](std::string_view name) { return draft.has_action(name); });
 }
 
+void reconcile_address(const View& view, Draft& draft) {
+  reconcile_steps(view, draft);
+  reconcile_recovery(view, draft);
+  if (reconcile_released(view, draft)) {
+    reconcile_node_set(view, draft);
+    reconcile_growth(view, draft);
+    reconcile_leaving(view, draft);
+    reconcile_rollout(view, draft);
+    reconcile_release(view, draft);
+  }
+  reconcile_launches(view, draft, choose_places(view, draft));
+  reconcile_servers(view, draft);
+  reconcile_companions(view, draft);
+  reconcile_outcome(view, draft);
+}
+
 void reconcile_running(const View& view, Draft& draft) {
+  if (state::is_released(view.cluster())) return reconcile_address(view, draft);
   reconcile_steps(view, draft);
   reconcile_node_set(view, draft);
   reconcile_recovery(view, draft);
@@ -67,6 +88,8 @@ void reconcile_running(const View& view, Draft& draft) {
   if (!ends_operation(draft)) reconcile_outcome(view, draft);
   reconcile_side_operations(view, draft);
   reconcile_policies(view, draft);
+  reconcile_renewal(view, draft);
+  reconcile_following(view, draft);
 }
 
 void reconcile_suspended(const View& view, Draft& draft) {
@@ -79,6 +102,7 @@ void reconcile_suspended(const View& view, Draft& draft) {
   reconcile_release(view, draft);
   reconcile_outcome(view, draft);
   reconcile_side_operations(view, draft);
+  reconcile_following(view, draft);
 }
 
 void reconcile_deleting(const View& view, Draft& draft) {

@@ -65,6 +65,7 @@ esaas_library(esaas_store
     log/watermark.cc
     log/word_set.cc
     log/words.cc
+    secrets/cluster_secret.cc
     secrets/references.cc
     secrets/secret_store.cc
     snapshots/durable_file.cc

@@ -26,7 +26,8 @@ struct ClusterOptions {
   std::string tenant, version = "2.3.3", file, group = "data", confirm, phase, health, label, text, disk_type;
   std::uint32_t nodes = 3, masters = 0, coordinating = 0, count = 0, cpus_milli = 0, mem_mib = 0, disk_mib = 0;
   std::vector<std::string> labels, constraints;
-  bool preemptible = false;
+  std::uint32_t warm = 0, cold = 0;
+  bool preemptible = false, no_security = false;
   std::size_t limit = 0;
 };
 using Options = std::shared_ptr<ClusterOptions>;
@@ -103,10 +104,12 @@ Result<json::object> create_body(const ClusterOptions& options) {
   json::array groups;
   const json::object small{{"cpus_milli", 500}, {"mem_mib", 512}, {"disk_mib", 1024}};
   if (options.masters > 0) groups.push_back(group_of("master", {"master"}, options.masters, small));
-  json::array roles{"data"};
-  if (options.masters == 0) roles = {"master", "data"};
+  json::array roles{options.warm + options.cold == 0 ? "data" : "hot"};
+  if (options.masters == 0) roles.insert(roles.begin(), "master");
   groups.push_back(group_of("data", std::move(roles), options.nodes, resources_of(options)));
   if (!options.disk_type.empty()) groups.back().get_object()["disk_type"] = options.disk_type;
+  if (options.warm > 0) groups.push_back(group_of("warm", {"warm"}, options.warm, resources_of(options)));
+  if (options.cold > 0) groups.push_back(group_of("cold", {"cold"}, options.cold, resources_of(options)));
   if (options.coordinating > 0) {
     groups.push_back(group_of("coordinating", {"coordinating"}, options.coordinating, small));
     groups.back().get_object()["preemptible"] = options.preemptible;
@@ -115,6 +118,7 @@ Result<json::object> create_body(const ClusterOptions& options) {
   json::object body{{"name", options.cluster}, {"labels", std::move(labels)}};
   if (!options.tenant.empty()) body["tenant"] = options.tenant;
   body["spec"] = json::object{{"version", options.version}, {"node_groups", std::move(groups)}};
+  if (options.no_security) body["spec"].get_object()["security"] = false;
   return body;
 }
 
@@ -125,7 +129,9 @@ void add_create(CLI::App& parent, Session& session, Action& action) {
   options->disk_mib = 10'240;
   auto* command = add(parent, options, "create", "Create a cluster", true);
   command->add_option("--tenant", options->tenant, "Owner; default: the token's tenant");
-  command->add_option("--version", options->version, "Elasticsearch version from `esaas catalogue`")
+  command
+      ->add_option("--version", options->version,
+                   "Engine from `esaas catalogue`: 8.19.0 is Elasticsearch, opensearch-2.19.4 is OpenSearch")
       ->capture_default_str();
   command
       ->add_option("--nodes", options->nodes,
@@ -133,6 +139,10 @@ void add_create(CLI::App& parent, Session& session, Action& action) {
       ->capture_default_str();
   command->add_option("--masters", options->masters,
                       "Number of additional dedicated master nodes (0.5 cores, 512 MiB)");
+  command->add_option("--warm", options->warm, "Number of additional warm nodes; the data nodes are then the hot tier");
+  command->add_option("--cold", options->cold, "Number of additional cold nodes");
+  command->add_flag("--no-security", options->no_security,
+                    "Plain HTTP without users, although the engine has security");
   auto* coordinating = command->add_option("--coordinating", options->coordinating,
                                            "Number of additional coordinating-only nodes (0.5 cores, 512 MiB)");
   command->add_flag("--preemptible", options->preemptible, "Run the coordinating nodes on revocable resources")
@@ -205,6 +215,8 @@ void add_reads(CLI::App& parent, Session& session, Action& action) {
       return session.print_object(cluster_path(shown->cluster), {{"name", "name"},
                                                                  {"tenant", "tenant"},
                                                                  {"version", "spec.version"},
+                                                                 {"security", "spec.security"},
+                                                                 {"follows", "following.source"},
                                                                  {"phase", "phase"},
                                                                  {"health", "health.status"},
                                                                  {"nodes", "health.nodes"},
@@ -341,6 +353,8 @@ void add_cluster_commands(CLI::App& app, Session& session, Action& action) {
   add_rollout_commands(*cluster, session, action);
   add_elasticsearch_commands(*cluster, session, action);
   add_companion_commands(*cluster, session, action);
+  add_security_commands(*cluster, session, action);
+  add_copy_commands(*cluster, session, action);
 }
 
 }  // namespace esaas::api::cli

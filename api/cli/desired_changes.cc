@@ -9,6 +9,7 @@
 
 #include "api/cli/settings_text.h"
 #include "core/base/proto_json.h"
+#include "core/model/engine.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -60,6 +61,9 @@ class Comparison {
     if (has("access")) {
       return std::unexpected(unchangeable("spec.access", "set passwords with: esaas cluster proxies"));
     }
+    if (has("security") && wanted_.spec().security() != now_.spec().security()) {
+      return std::unexpected(unchangeable("spec.security", "it needs a full restart: use esaas cluster security"));
+    }
     compare_version();
     if (has("node_groups")) ESAAS_CHECK(compare_groups());
     if (has("plugins")) compare_plugins();
@@ -74,7 +78,7 @@ class Comparison {
   model::Request& add(std::string what) { return changes_.emplace_back(std::move(what), model::Request()).request; }
 
   void compare_version() {
-    const std::string& version = wanted_.spec().version();
+    const std::string version = model::engine_name(wanted_.spec().version());
     if (version.empty() || version == now_.spec().version()) return;
     add("version " + version + ", now " + now_.spec().version()).mutable_upgrade()->set_version(version);
   }
@@ -234,7 +238,7 @@ Result<std::vector<DesiredChange>> desired_changes(json::object wanted, const js
   std::vector<DesiredChange> changes;
   if (now == nullptr) {
     DesiredChange& change =
-        changes.emplace_back("is created with Elasticsearch " + read.spec().version(), model::Request());
+        changes.emplace_back("is created with " + model::engine_title(read.spec().version()), model::Request());
     *change.request.mutable_create() = std::move(read);
     return changes;
   }

@@ -61,6 +61,7 @@ void add_installation_commands(CLI::App& app, Session& session, Action& action) 
                                                                      {"VERSION", "version"},
                                                                      {"PLUGINS", "plugins"},
                                                                      {"SNAPSHOTS", "has_repositories"},
+                                                                     {"SECURITY", "has_security"},
                                                                      {"DEFAULT FOR", "default_for"}});
     };
   });

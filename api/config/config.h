@@ -86,6 +86,10 @@ struct ArtifactConfig {
   bool allow_root = false;
   std::string repository_root;  ///< with the tenant's name the nodes' path.repo; empty: no shared file system
   std::vector<PluginConfig> plugins;
+  std::string image = {};  ///< in place of `uri`
+  std::string java_uri = {};
+  std::string java_sha256 = {};
+  bool security = true;
 };
 
 /// One version of Kibana that may be installed.
@@ -119,6 +123,7 @@ struct Config {
   MesosConfig mesos;
   std::vector<ArtifactConfig> artifacts;
   std::string haproxy_program = "haproxy";  ///< on the agents
+  std::string haproxy_image;
   std::vector<KibanaConfig> kibanas;
   LogConfig log;
   BackupConfig backup;
@@ -127,6 +132,7 @@ struct Config {
   std::uint64_t free_space_reserve_mib = 512;  ///< below it changes are refused
   std::uint64_t queued_commands_max = 16'384;
   bool private_cluster_names = false;
+  std::uint64_t certificate_lifetime_s = 31'536'000;
   std::chrono::seconds budget_check{300};  ///< what tenants have spent is looked at this often
 };
 

@@ -9,7 +9,8 @@
 #include "api/config/sign_in.h"
 #include "api/config/table_reader.h"
 #include "api/http/listening.h"
-#include "core/model/version.h"
+#include "core/model/capabilities.h"
+#include "core/model/upgrade_path.h"
 
 namespace esaas::api::config {
 namespace {
@@ -225,18 +226,38 @@ void read_mesos(const toml::table* table, MesosConfig& mesos, Reading& reading) 
   if (mesos.task_user == "root") reader.mistake("task_user", "must not be root: tasks run as another user");
 }
 
-void check_sha256(TableReader& reader, const std::string& sha256) {
+void check_sha256(TableReader& reader, const std::string& sha256, std::string_view key = "sha256") {
   const bool hex = sha256.find_first_not_of("0123456789abcdef") == std::string::npos;
   if (!sha256.empty() && (sha256.size() != 64 || !hex)) {
-    reader.mistake("sha256", "must be 64 lower-case hexadecimal digits");
+    reader.mistake(key, "must be 64 lower-case hexadecimal digits");
   }
 }
 
-void read_plugins(const toml::array* array, ArtifactConfig& artifact, Reading& reading) {
+void check_image(TableReader& reader, const std::string& image) {
+  const auto is_allowed = [](unsigned char c) {
+    return std::isalnum(c) != 0 || std::string_view("._-/:@").contains(static_cast<char>(c));
+  };
+  if (image.starts_with('-') || !std::ranges::all_of(image, is_allowed))
+    reader.mistake("image", "must be a name such as registry/opensearch:2.19.4");
+}
+
+void check_sources(TableReader& reader, const ArtifactConfig& artifact) {
+  if (artifact.uri.empty() && artifact.image.empty())
+    reader.mistake("uri", "is missing: set the URI from which agents fetch the archive");
+  if (!artifact.image.empty() && !(artifact.uri + artifact.sha256).empty())
+    reader.mistake("image", "cannot be combined with uri or sha256: pin an image by its digest");
+  if (artifact.java_uri.empty() != artifact.java_sha256.empty())
+    reader.mistake("java_sha256", "and java_uri must be given together");
+  check_image(reader, artifact.image);
+  check_sha256(reader, artifact.sha256);
+  check_sha256(reader, artifact.java_sha256, "java_sha256");
+}
+
+void read_plugins(const toml::array* array, const std::string& product, ArtifactConfig& artifact, Reading& reading) {
   if (array == nullptr) return;
   std::set<std::string> names;
   for (const auto& node : *array) {
-    TableReader reader(node.as_table(), "elasticsearch.plugins.", reading.mistakes);
+    TableReader reader(node.as_table(), product + ".plugins.", reading.mistakes);
     PluginConfig plugin;
     reader.text("name", plugin.name);
     reader.text("uri", plugin.uri);
@@ -252,24 +273,32 @@ void read_plugins(const toml::array* array, ArtifactConfig& artifact, Reading& r
   }
 }
 
-void read_artifacts(const toml::array* array, Config& config, Reading& reading) {
+void read_artifacts(const toml::array* array, const std::string& product, Config& config, Reading& reading) {
   if (array == nullptr) return;
   std::set<std::string> versions;
   for (const auto& node : *array) {
-    TableReader reader(node.as_table(), "elasticsearch.", reading.mistakes);
+    TableReader reader(node.as_table(), product + ".", reading.mistakes);
     ArtifactConfig artifact;
     reader.text("version", artifact.version);
     reader.text("uri", artifact.uri);
     reader.text("sha256", artifact.sha256);
     reader.text("directory", artifact.directory);
     reader.text("java_home", artifact.java_home);
+    reader.text("image", artifact.image);
+    reader.text("java_uri", artifact.java_uri);
+    reader.text("java_sha256", artifact.java_sha256);
+    reader.flag("security", artifact.security);
     std::string profile = "production";
     reader.text("profile", profile);
     reader.flag("allow_root", artifact.allow_root);
     reader.text("repository_root", artifact.repository_root);
-    read_plugins(reader.tables("plugins"), artifact, reading);
+    read_plugins(reader.tables("plugins"), product, artifact, reading);
     reader.done();
-    if (artifact.allow_root && !artifact.version.starts_with("2.")) {
+    if (product == "opensearch" && model::parse_version(artifact.version)) artifact.version.insert(0, "opensearch ");
+    artifact.version = model::engine_name(artifact.version);
+    if (model::engine_product(artifact.version) != product)
+      reader.mistake("version", "must be three numbers of a release of " + product);
+    if (artifact.allow_root && !can::kRunAsRoot.contains(artifact.version)) {
       reader.mistake("allow_root", "applies only to 2.x: later versions never run as root");
     }
     if (!artifact.repository_root.empty() && !artifact.repository_root.starts_with('/')) {
@@ -278,8 +307,7 @@ void read_artifacts(const toml::array* array, Config& config, Reading& reading) 
     artifact.small = profile == "small";
     if (profile != "small" && profile != "production") reader.mistake("profile", "must be production or small");
     if (artifact.version.empty()) reader.mistake("version", "is missing: set a version such as \"2.3.3\"");
-    if (artifact.uri.empty()) reader.mistake("uri", "is missing: set the URI from which agents fetch the archive");
-    check_sha256(reader, artifact.sha256);
+    check_sources(reader, artifact);
     if (!artifact.version.empty() && !versions.insert(artifact.version).second) {
       reader.mistake("version", "is in the catalogue twice");
     }
@@ -355,11 +383,14 @@ Config read_all(const toml::table& table, Reading& reading) {
   read_http(reader.table("http"), config.http, reading);
   config.sign_in = read_sign_in(reader.table("sign_in"), config.http, reading.directory, reading.mistakes);
   read_mesos(reader.table("mesos"), config.mesos, reading);
-  read_artifacts(reader.tables("elasticsearch"), config, reading);
+  for (const char* product : {"elasticsearch", "opensearch"})
+    read_artifacts(reader.tables(product), product, config, reading);
   TableReader haproxy(reader.table("haproxy"), "haproxy.", reading.mistakes);
   haproxy.text("program", config.haproxy_program);
   if (config.haproxy_program.empty())
     haproxy.mistake("program", "is empty: set a command on the agents' PATH, or a path");
+  haproxy.text("image", config.haproxy_image);
+  check_image(haproxy, config.haproxy_image);
   haproxy.done();
   read_kibanas(reader.tables("kibana"), config, reading);
   read_log(reader.table("log"), config.log, reading);
@@ -374,6 +405,8 @@ Config read_all(const toml::table& table, Reading& reading) {
   TableReader controller(reader.table("controller"), "controller.", reading.mistakes);
   config.queued_commands_max = controller.number("queued_commands_max", config.queued_commands_max, 1, 1'000'000);
   controller.flag("private_cluster_names", config.private_cluster_names);
+  config.certificate_lifetime_s =
+      controller.number("certificate_lifetime_s", config.certificate_lifetime_s, 60, 315'360'000);
   const auto batch_max = config.http.limits.batch_operations_max;
   if (config.queued_commands_max < batch_max) {
     controller.mistake("queued_commands_max", "is below http.limits.batch_operations_max (" +

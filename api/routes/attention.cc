@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/model/rule_names.h"
+#include "core/state/following.h"
 #include "reconcilers/preview/explain.h"
 
 namespace esaas::api {
@@ -17,7 +18,7 @@ constexpr std::chrono::seconds kPatience{60};
 std::optional<Attention> attention_of(const state::Cluster& cluster, Time now) {
   using enum Attention::Kind;
   const bool runs = cluster.phase() == state::CLUSTER_PHASE_RUNNING;
-  const bool serves = runs && cluster.bootstrapped();
+  const bool serves = runs && cluster.bootstrapped() && !state::is_released(cluster);
   const model::HealthStatus health = cluster.health().status();
   const bool lasts = serves && from_us(cluster.health_since_at_us()) + kPatience <= now;
   if (serves && health == model::HEALTH_STATUS_RED) return Attention{kRed};

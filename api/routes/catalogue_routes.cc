@@ -19,6 +19,7 @@ Result<http::Response> get_catalogue(Call& call) {
                                  {"version", offering.version},
                                  {"plugins", json::array(offering.plugins.begin(), offering.plugins.end())},
                                  {"has_repositories", offering.has_repositories},
+                                 {"has_security", offering.has_security},
                                  {"default_for", offering.default_for}});
   }
   return http::json_response(json::object{{"items", std::move(items)}});

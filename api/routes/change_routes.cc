@@ -63,9 +63,11 @@ Result<void> take_from_path(std::string& member, const std::string& in_path, con
   return {};
 }
 
-Answer remove_plugin(Call& call) {
+/// Of a plugin or a user that the path names.
+template <auto kMutable>
+Answer remove_named(Call& call) {
   model::Request request;
-  auto& remove = *request.mutable_remove_plugin();
+  auto& remove = *(request.*kMutable)();
   ESAAS_CO_TRY(auto change, read_change(call, remove));
   ESAAS_CO_CHECK(take_from_path(*remove.mutable_name(), call.parameters[1], "name"));
   co_return co_await submit_change(call, std::move(change), std::move(request));
@@ -98,7 +100,8 @@ constexpr std::array kRoutes{
     Route{Verb::kPut, "/v1/clusters/{cluster}/replicas", auth::kOperators, &change_cluster<&Request::mutable_replicas>},
     Route{Verb::kPost, "/v1/clusters/{cluster}/plugins", auth::kOperators,
           &change_cluster<&Request::mutable_install_plugin>},
-    Route{Verb::kDelete, "/v1/clusters/{cluster}/plugins/{plugin}", auth::kOperators, &remove_plugin},
+    Route{Verb::kDelete, "/v1/clusters/{cluster}/plugins/{plugin}", auth::kOperators,
+          &remove_named<&Request::mutable_remove_plugin>},
     Route{Verb::kPost, "/v1/clusters/{cluster}/repositories", auth::kOperators,
           &change_cluster<&Request::mutable_register_repository>},
     Route{Verb::kPost, "/v1/clusters/{cluster}/snapshots", auth::kOperators,
@@ -108,6 +111,13 @@ constexpr std::array kRoutes{
     Route{Verb::kPost, "/v1/clusters/{cluster}/snapshots/{repository}/{snapshot}/restore", auth::kOperators,
           &change_snapshot<&Request::mutable_restore_snapshot>},
     Route{Verb::kPut, "/v1/clusters/{cluster}/policies", auth::kOperators, &change_cluster<&Request::mutable_policies>},
+    Route{Verb::kPut, "/v1/clusters/{cluster}/security", auth::kOperators, &change_cluster<&Request::mutable_security>},
+    Route{Verb::kDelete, "/v1/clusters/{cluster}/users/{user}", auth::kOperators,
+          &remove_named<&Request::mutable_remove_user>},
+    Route{Verb::kPost, "/v1/clusters/{cluster}/copy", auth::kOperators, &change_cluster<&Request::mutable_copy>},
+    Route{Verb::kPost, "/v1/clusters/{cluster}/switch", auth::kOperators,
+          &change_cluster<&Request::mutable_switch_over>},
+    Route{Verb::kPost, "/v1/clusters/{cluster}/release", auth::kOperators, &change_cluster<&Request::mutable_release>},
 };
 
 template <std::size_t... kIndex>

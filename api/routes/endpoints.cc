@@ -27,8 +27,8 @@ json::array endpoints_of(const state::Cluster& cluster) {
   json::array endpoints;
   for (const state::Node& node : cluster.nodes()) {
     if (!has_role(cluster, node, state::is_proxy) || node.place_status() == state::PLACE_STATUS_NONE) continue;
-    const std::string url =
-        "http://" + model::address_of(node.place()) + ":" + std::to_string(node.place().http_port());
+    const std::string url = (cluster.spec().security() ? "https://" : "http://") + model::address_of(node.place()) +
+                            ":" + std::to_string(node.place().http_port());
     json::object endpoint{{"node", node.name()}, {"url", url}};
     if (has_kibana) endpoint["kibana_url"] = url + std::string(haproxy::kKibanaPath);
     // What was last heard of one that is out of sight says nothing.

@@ -14,7 +14,7 @@ namespace json = boost::json;
 
 json::object present(const state::Cluster& cluster) {
   auto object = esaas::to_json(cluster);
-  for (const char* bookkeeping : {"next_ordinals", "restart_seqs"}) object.erase(bookkeeping);
+  for (const char* bookkeeping : {"next_ordinals", "restart_seqs", "followers"}) object.erase(bookkeeping);
   object["endpoints"] = endpoints_of(cluster);
   return object;
 }

@@ -24,6 +24,7 @@
 #include "api/routes/people_routes.h"
 #include "api/routes/report_routes.h"
 #include "api/routes/search_routes.h"
+#include "api/routes/security_routes.h"
 #include "api/routes/session_routes.h"
 #include "api/routes/settings_routes.h"
 #include "api/routes/shard_routes.h"
@@ -45,7 +46,7 @@ std::vector<Route> all_routes() {
         digest_routes(),    backup_routes(),       sink_routes(),         admin_routes(),     tenant_routes(),
         health_routes(),    installation_routes(), agent_routes(),        terms_routes(),     console_routes(),
         catalogue_routes(), settings_routes(),     session_routes(),      oidc_routes(),      people_routes(),
-        fleet_routes(),     search_routes(),       shard_routes(),        cost_routes()}) {
+        fleet_routes(),     search_routes(),       shard_routes(),        cost_routes(),      security_routes()}) {
     routes.insert(routes.end(), part.begin(), part.end());
   }
   return routes;

@@ -7,6 +7,7 @@
 #include "api/config/layout.h"
 #include "api/config/secret_file.h"
 #include "api/serve/recovered_state.h"
+#include "core/model/capabilities.h"
 
 namespace esaas::api {
 namespace {
@@ -45,6 +46,10 @@ es::Catalogue catalogue_of(const config::Config& config) {
     artifact.sha256 = entry.sha256;
     artifact.directory = entry.directory;
     artifact.java_home = entry.java_home;
+    artifact.image = entry.image;
+    artifact.java_uri = entry.java_uri;
+    artifact.java_sha256 = entry.java_sha256;
+    artifact.has_security = entry.security;
     artifact.profile = entry.small ? es::Profile::kSmall : es::Profile::kProduction;
     artifact.allow_root = entry.allow_root;
     artifact.repository_root = entry.repository_root;
@@ -71,12 +76,16 @@ kibana::Catalogue kibanas_of(const config::Config& config) {
 std::vector<Offering> offerings_of(const config::Config& config) {
   std::vector<Offering> offerings;
   for (const auto& [version, artifact] : catalogue_of(config).artifacts) {
-    Offering& offering = offerings.emplace_back("elasticsearch", version);
+    Offering& offering = offerings.emplace_back();
+    offering.product = model::engine_product(version);
+    offering.version = version;
+    offering.has_security = artifact.has_security && can::kSecurity.contains(version);
     for (const auto& [plugin, archive] : artifact.plugins) offering.plugins.push_back(plugin);
     offering.has_repositories = !artifact.repository_root.empty();
   }
   for (const auto& [version, artifact] : kibanas_of(config).artifacts) {
-    offerings.emplace_back("kibana", version).default_for = artifact.elasticsearch;
+    offerings.push_back(
+        {.product = "kibana", .version = version, .plugins = {}, .default_for = artifact.elasticsearch});
   }
   return offerings;
 }
@@ -114,6 +123,8 @@ loop::HostConfig host_config_of(const config::Config& config, const MesosSecrets
   host.now = system_now;
   host.controller.settings.catalogue = catalogue_of(config);
   host.controller.settings.haproxy.program = config.haproxy_program;
+  host.controller.settings.haproxy.image = config.haproxy_image;
+  host.controller.settings.certificate_lifetime = std::chrono::seconds(config.certificate_lifetime_s);
   host.controller.settings.kibana = kibanas_of(config);
   host.controller.version = version;
   host.controller.principal = secrets.credentials ? secrets.credentials->principal : kDefaultPrincipal;

@@ -268,7 +268,8 @@ class Reader {
     const EnumDescriptor& type = *field.enum_type();
     std::vector<std::string> names;
     for (int i = 0; i < type.value_count(); ++i) {
-      if (is_unspecified(*type.value(i))) continue;  // is what is not given
+      // It is what is not given, unless the field tells the two apart.
+      if (is_unspecified(*type.value(i)) && !field.has_presence()) continue;
       names.push_back(enumerator_name(*type.value(i)));
       if (names.back() != given) continue;
       const Reflection& reflection = *message.GetReflection();

@@ -7,7 +7,7 @@
 #include "core/commands/validate.h"
 #include "core/commands/validate_settings.h"
 #include "core/model/task_state.h"
-#include "core/model/version.h"
+#include "core/model/upgrade_path.h"
 
 namespace esaas::command {
 namespace {
@@ -43,8 +43,12 @@ bool is_of_elasticsearch(const state::Cluster& cluster, const state::Node& node)
 /// Elasticsearch looks at its plugins and settings before it writes to its data. A node that got further, although it
 /// joined nobody, leaves files that the major version before refuses to read (seen with 5.6, 6.8 and 7.17).
 bool has_left_its_data_alone(const state::Node& node) {
-  constexpr std::string_view kSaidBefore[] = {"unknown setting [", "Failed to parse value", " for setting [",
-                                              "is incompatible with version", "was built for Elasticsearch version"};
+  constexpr std::string_view kSaidBefore[] = {"unknown setting [",
+                                              "Failed to parse value",
+                                              " for setting [",
+                                              "is incompatible with version",
+                                              "was built for Elasticsearch version",
+                                              "was built for OpenSearch version"};
   const bool is_explained = node.failure().task_id() == node.task().task_id();
   return model::is_terminal(node.task().state()) && is_explained &&
          std::ranges::any_of(kSaidBefore, [&](std::string_view said) { return node.failure().why().contains(said); });

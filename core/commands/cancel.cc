@@ -8,7 +8,6 @@
 #include "core/commands/corrections.h"
 #include "core/commands/operation_holds.h"
 #include "core/model/request.h"
-#include "core/model/version.h"
 #include "core/state/launch_inputs.h"
 
 namespace esaas::command {
@@ -168,6 +167,8 @@ Events specification_back(const state::Cluster& cluster, const model::ClusterSpe
     *payload.mutable_before() = now.plugins();
     *payload.mutable_after() = before.plugins();
   }
+  if (now.security() != before.security())
+    events.emplace_back().mutable_security_changed()->set_enabled(before.security());
   if (now.access().SerializeAsString() != before.access().SerializeAsString()) {
     event::ProxyAccessChanged& payload = *events.emplace_back().mutable_proxy_access_changed();
     *payload.mutable_before() = now.access();
@@ -205,6 +206,7 @@ std::string told(const event::Event& event) {
       return "The settings of group " + event.node_group_configured().group() + " are as they were before.";
     case event::Event::kPluginsChanged: return "The plugins are as they were before.";
     case event::Event::kProxyAccessChanged: return "Access through the proxies is as it was before.";
+    case event::Event::kSecurityChanged: return "Security is as it was before.";
     case event::Event::kPoliciesChanged: return "The policies are as they were before.";
     case event::Event::kClusterVersionChanged:
       return "The version is " + event.cluster_version_changed().after() + " again.";

@@ -281,6 +281,8 @@ struct Context {
   const Kibanas* kibanas = nullptr;  ///< of the configuration; null: any version is accepted
   const RepositoryRoots* repository_roots = nullptr;  ///< of the configuration; null: any location is accepted
   bool private_cluster_names = false;                 ///< names of new clusters begin with their tenant's
+  /// Versions whose build has security; null: all whose engine can have it.
+  const std::set<std::string>* secured = nullptr;
 };
 
 /// The events that the command leads to: payload, actor, tenant, cluster, operation id and cause are set; seq, times,

@@ -3,6 +3,9 @@
 #include "core/commands/admission.h"
 #include "core/commands/attribution.h"
 #include "core/commands/checks.h"
+#include "core/commands/cluster_security.h"
+#include "core/commands/copies.h"
+#include "core/commands/engines.h"
 #include "core/commands/fulfil.h"
 #include "core/commands/kibana_versions.h"
 #include "core/commands/kinds.h"
@@ -129,24 +132,7 @@ event::Event requested(const SubmitOperation& command, const std::string& id) {
   return event;
 }
 
-}  // namespace
-
-bool may_see(const Caller& caller, std::string_view tenant) { return caller.tenant.empty() || caller.tenant == tenant; }
-
-void attribute(Events& events, const std::string& operation_id, const std::string& tenant, const std::string& cluster,
-               const Context& context) {
-  for (std::size_t i = 0; i < events.size(); ++i) {
-    event::Event& event = events[i];
-    const bool other = event.has_operation_finished() && event.operation_finished().id() != operation_id;
-    event.set_operation_id(other ? event.operation_finished().id() : operation_id);
-    event.set_tenant(tenant);
-    event.set_cluster(cluster);
-    if (i > 0) event.set_cause_seq(context.next_seq);
-    attribute(event, context);
-  }
-}
-
-Result<Events> decide(const state::FleetState& state, const SubmitOperation& command, const Context& context) {
+Result<Events> decide_settled(const state::FleetState& state, const SubmitOperation& command, const Context& context) {
   ESAAS_CHECK(validate_request(command.request, context));
   if (command.reason.size() > kReasonLengthMax) {
     return fail(ErrorCode::kInvalidArgument,
@@ -159,9 +145,12 @@ Result<Events> decide(const state::FleetState& state, const SubmitOperation& com
   } else {
     ESAAS_TRY(cluster, find_visible(state, command, context));
     ESAAS_CHECK(check_existing(*cluster, command));
+    ESAAS_CHECK(check_following(state, *cluster, command.request));
+    ESAAS_CHECK(check_security(*cluster, command.request));
     ESAAS_CHECK(check_kibana(state, *cluster, command.request, context));
     ESAAS_CHECK(check_repository(state, *cluster, command.request, context));
   }
+  ESAAS_CHECK(check_engine(cluster, command.request, context));
   ESAAS_CHECK(check_plugins(cluster, command.request, context));
   const std::string id = model::operation_id(context.next_seq);
   Events events;
@@ -180,6 +169,30 @@ Result<Events> decide(const state::FleetState& state, const SubmitOperation& com
   attribute(events, id, create ? command.request.create().tenant() : cluster->tenant(),
             create ? command.request.create().name() : cluster->name(), context);
   return events;
+}
+
+}  // namespace
+
+bool may_see(const Caller& caller, std::string_view tenant) { return caller.tenant.empty() || caller.tenant == tenant; }
+
+void attribute(Events& events, const std::string& operation_id, const std::string& tenant, const std::string& cluster,
+               const Context& context) {
+  for (std::size_t i = 0; i < events.size(); ++i) {
+    event::Event& event = events[i];
+    const bool other = event.has_operation_finished() && event.operation_finished().id() != operation_id;
+    event.set_operation_id(other ? event.operation_finished().id() : operation_id);
+    event.set_tenant(tenant);
+    event.set_cluster(cluster);
+    if (i > 0) event.set_cause_seq(context.next_seq);
+    attribute(event, context);
+  }
+}
+
+Result<Events> decide(const state::FleetState& state, const SubmitOperation& command, const Context& context) {
+  if (!command.request.has_create() && !command.request.has_upgrade()) return decide_settled(state, command, context);
+  SubmitOperation settled = command;
+  settle_engine(settled.request, context);
+  return decide_settled(state, settled, context);
 }
 
 }  // namespace esaas::command

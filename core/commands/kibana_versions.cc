@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/commands/checks.h"
-#include "core/model/version.h"
+#include "core/model/upgrade_path.h"
 
 namespace esaas::command {
 namespace {
@@ -18,7 +18,7 @@ std::string chosen(const std::string& named, const std::string& elasticsearch, c
 }
 
 std::string both(const std::string& kibana, const std::string& elasticsearch) {
-  return "Kibana " + kibana + " does not work with Elasticsearch " + elasticsearch;
+  return "Kibana " + kibana + " does not work with " + model::engine_title(elasticsearch);
 }
 
 /// Of Elasticsearch, once what is under way or waits is done.
@@ -45,7 +45,7 @@ Result<void> check_install(const std::string& named, const std::string& elastics
   const std::string kibana = chosen(named, elasticsearch, kibanas);
   if (kibana.empty()) {
     return refuse("version",
-                  named.empty() ? "the configuration has no Kibana for Elasticsearch " + elasticsearch
+                  named.empty() ? "the configuration has no Kibana for " + model::engine_title(elasticsearch)
                                 : "the configuration has no Kibana " + named,
                   "version_in_catalogue");
   }

@@ -8,6 +8,8 @@
 #include <set>
 
 #include "core/commands/checks.h"
+#include "core/commands/cluster_security.h"
+#include "core/commands/copies.h"
 #include "core/commands/validate.h"
 
 namespace esaas::command {
@@ -134,6 +136,13 @@ std::optional<Kind> find_kind(const Request& request) {
     case Request::kDeleteSnapshot: return Kind{valid<&Request::delete_snapshot>, asking, kGone};
     case Request::kRestoreSnapshot:
       return Kind{valid<&Request::restore_snapshot>, asking, "delete or close the indices that were restored"};
+    case Request::kSecurity:
+      return Kind{valid<&Request::security>, begun<&Request::security>, "turn security on or off again instead"};
+    case Request::kSetUser: return Kind{valid<&Request::set_user>, asking, "set or remove the user instead"};
+    case Request::kRemoveUser: return Kind{valid<&Request::remove_user>, asking, "add the user again instead"};
+    case Request::kCopy: return Kind{valid<&Request::copy>, asking, "switch back to the source, or release the copy"};
+    case Request::kSwitchOver: return Kind{valid<&Request::switch_over>, asking, "switch to the other cluster instead"};
+    case Request::kRelease: return Kind{nullptr, asking, "copy into a new cluster instead"};
     case Request::KIND_NOT_SET: break;
   }
   return std::nullopt;

@@ -3,75 +3,80 @@
 #include <algorithm>
 #include <array>
 
-#include "core/model/version.h"
+#include "core/model/engine.h"
 
 namespace esaas::command {
 namespace {
 
-/// From one major version to another, both included; there was none between 2 and 5.
+using model::kAllVersions;
+using model::since;
+
 struct Official {
   std::string_view name;
-  unsigned from;
-  unsigned to;
+  model::Engines engines;
 };
 
 constexpr std::array kOfficial{
-    Official{"analysis-icu", 2, 7},
-    Official{"analysis-kuromoji", 2, 7},
-    Official{"analysis-nori", 6, 7},
-    Official{"analysis-phonetic", 2, 7},
-    Official{"analysis-smartcn", 2, 7},
-    Official{"analysis-stempel", 2, 7},
-    Official{"analysis-ukrainian", 5, 7},
-    Official{"cloud-aws", 2, 2},
-    Official{"cloud-azure", 2, 2},
-    Official{"cloud-gce", 2, 2},
-    Official{"delete-by-query", 2, 2},
-    Official{"discovery-azure-classic", 5, 7},
-    Official{"discovery-ec2", 5, 7},
-    Official{"discovery-file", 5, 6},
-    Official{"discovery-gce", 5, 7},
-    Official{"discovery-multicast", 2, 2},
-    Official{"graph", 2, 2},
-    Official{"ingest-attachment", 5, 7},
-    Official{"ingest-geoip", 5, 6},
-    Official{"ingest-user-agent", 5, 6},
-    Official{"lang-javascript", 2, 5},
-    Official{"lang-python", 2, 5},
-    Official{"license", 2, 2},
-    Official{"mapper-annotated-text", 6, 7},
-    Official{"mapper-attachments", 2, 5},
-    Official{"mapper-murmur3", 2, 7},
-    Official{"mapper-size", 2, 7},
-    Official{"marvel-agent", 2, 2},
-    Official{"repository-azure", 5, 7},
-    Official{"repository-gcs", 5, 7},
-    Official{"repository-hdfs", 5, 7},
-    Official{"repository-s3", 5, 7},
-    Official{"shield", 2, 2},
-    Official{"store-smb", 5, 7},
-    Official{"transport-nio", 7, 7},
-    Official{"watcher", 2, 2},
-    Official{"x-pack", 5, 6},
+    Official{"analysis-icu", {since({2}), kAllVersions}},
+    Official{"analysis-kuromoji", {since({2}), kAllVersions}},
+    Official{"analysis-nori", {since({6}), kAllVersions}},
+    Official{"analysis-phonetic", {since({2}), kAllVersions}},
+    Official{"analysis-smartcn", {since({2}), kAllVersions}},
+    Official{"analysis-stempel", {since({2}), kAllVersions}},
+    Official{"analysis-ukrainian", {since({5}), kAllVersions}},
+    Official{"cloud-aws", {{{2}, {3}}}},
+    Official{"cloud-azure", {{{2}, {3}}}},
+    Official{"cloud-gce", {{{2}, {3}}}},
+    Official{"delete-by-query", {{{2}, {3}}}},
+    Official{"discovery-azure-classic", {since({5}), kAllVersions}},
+    Official{"discovery-ec2", {since({5}), kAllVersions}},
+    Official{"discovery-file", {{{5}, {7}}}},
+    Official{"discovery-gce", {since({5}), kAllVersions}},
+    Official{"discovery-multicast", {{{2}, {3}}}},
+    Official{"graph", {{{2}, {3}}}},
+    Official{"ingest-attachment", {{{5}, {8, 4}}, kAllVersions}},
+    Official{"ingest-geoip", {{{5}, {7}}}},
+    Official{"ingest-user-agent", {{{5}, {7}}}},
+    Official{"lang-javascript", {{{2}, {6}}}},
+    Official{"lang-python", {{{2}, {6}}}},
+    Official{"license", {{{2}, {3}}}},
+    Official{"mapper-annotated-text", {since({6}), kAllVersions}},
+    Official{"mapper-attachments", {{{2}, {6}}}},
+    Official{"mapper-murmur3", {since({2}), kAllVersions}},
+    Official{"mapper-size", {since({2}), kAllVersions}},
+    Official{"marvel-agent", {{{2}, {3}}}},
+    Official{"repository-azure", {{{5}, {8}}, kAllVersions}},
+    Official{"repository-gcs", {{{5}, {8}}, kAllVersions}},
+    Official{"repository-hdfs", {since({5}), kAllVersions}},
+    Official{"repository-s3", {{{5}, {8}}, kAllVersions}},
+    Official{"shield", {{{2}, {3}}}},
+    Official{"store-smb", {since({5}), kAllVersions}},
+    Official{"transport-nio", {{{7}, {8}}, model::before({3})}},
+    Official{"watcher", {{{2}, {3}}}},
+    Official{"x-pack", {{{5}, {7}}}},
 };
 
-/// From that version on it is a part of the distribution.
+/// It is a part of these distributions.
 struct Included {
   std::string_view name;
-  model::Version since;
+  model::Engines engines;
 };
 
 constexpr std::array kIncluded{
-    Included{"ingest-geoip", {.major = 6, .minor = 7, .patch = 0}},
-    Included{"ingest-user-agent", {.major = 6, .minor = 7, .patch = 0}},
-    Included{"x-pack", {.major = 6, .minor = 3, .patch = 0}},
+    Included{"ingest-geoip", {since({6, 7}), kAllVersions}},
+    Included{"ingest-user-agent", {since({6, 7}), kAllVersions}},
+    Included{"x-pack", {since({6, 3})}},
+    Included{"ingest-attachment", {since({8, 4})}},
+    Included{"repository-azure", {since({8})}},
+    Included{"repository-gcs", {since({8})}},
+    Included{"repository-s3", {since({8})}},
 };
 
 }  // namespace
 
-bool is_official_plugin(std::string_view name, unsigned major) {
+bool is_official_plugin(std::string_view name, std::string_view version) {
   const auto found = std::ranges::find(kOfficial, name, &Official::name);
-  return found != kOfficial.end() && major >= found->from && major <= found->to;
+  return found != kOfficial.end() && found->engines.contains(version);
 }
 
 bool is_official_plugin(std::string_view name) {
@@ -80,8 +85,7 @@ bool is_official_plugin(std::string_view name) {
 
 bool is_included(std::string_view name, std::string_view version) {
   const auto found = std::ranges::find(kIncluded, name, &Included::name);
-  const auto parsed = model::parse_version(version);
-  return found != kIncluded.end() && parsed && *parsed >= found->since;
+  return found != kIncluded.end() && found->engines.contains(version);
 }
 
 google::protobuf::RepeatedPtrField<model::Plugin> without_included(

@@ -7,9 +7,9 @@
 
 namespace esaas::command {
 
-/// That a version of that major, 2 to 7, does. From each release's plugins.txt (5 to 7) and PluginManager (2); what
+/// That this version does. From each release's plugins.txt and PluginManager (2); what
 /// Elastic released beside it (x-pack, license, shield, watcher, marvel-agent, graph) as its guides name it.
-bool is_official_plugin(std::string_view name, unsigned major);
+bool is_official_plugin(std::string_view name, std::string_view version);
 
 /// That some version does.
 bool is_official_plugin(std::string_view name);

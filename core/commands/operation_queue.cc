@@ -5,6 +5,8 @@
 
 #include "core/commands/admission.h"
 #include "core/commands/begin.h"
+#include "core/commands/cluster_security.h"
+#include "core/commands/copies.h"
 #include "core/commands/corrections.h"
 #include "core/commands/kinds.h"
 #include "core/model/request.h"
@@ -61,6 +63,13 @@ Result<Events> begin_in_place_of(const state::Operation* active, const state::Cl
   return events;
 }
 
+Result<void> check_still_fits(const state::FleetState& state, const state::Cluster& cluster,
+                              const model::Request& request) {
+  ESAAS_CHECK(check_following(state, cluster, request));
+  ESAAS_CHECK(check_security(cluster, request));
+  return admit(state, &cluster, request);
+}
+
 /// What the controller does for an operation that was queued.
 void attribute(Events& events, const state::Cluster& cluster, const state::Operation& operation, Time now) {
   for (event::Event& event : events) {
@@ -90,7 +99,7 @@ Result<Events> begin_operation(const state::Cluster* cluster, const std::string&
 }
 
 std::string why_waits(const state::FleetState& state, const state::Cluster& cluster, const model::Request& request) {
-  if (request.has_delete_()) return {};
+  if (request.has_delete_() || request.switch_over().force()) return {};
   if (!model::runs_alongside(request)) {
     if (cluster.active_operation().empty()) return {};
     const state::Operation* active = active_of(state, cluster);
@@ -141,7 +150,7 @@ Events start_next_operation(const state::FleetState& state, const state::Cluster
     const state::Operation* operation = state.find_operation(id);
     if (!may_start(now, operation)) continue;
     const model::Request& request = operation->request();
-    const Result<void> admitted = admit(state, &cluster, request);
+    const Result<void> admitted = check_still_fits(state, cluster, request);
     auto begun = admitted ? begin_in_place_of(active_of(after, now), now, id, request, stuck)
                           : std::unexpected(admitted.error());
     // What does not fit beside what the stuck one has changed may fit when that is over.

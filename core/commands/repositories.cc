@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/commands/checks.h"
+#include "core/model/engine.h"
 
 namespace esaas::command {
 namespace {
@@ -109,8 +110,8 @@ Result<void> check_location(const state::Cluster& cluster, const model::Register
   const std::string folder = repositories_folder(cluster, roots);
   if (folder.empty()) {
     return refuse("location",
-                  "the nodes of cluster " + cluster.name() + " cannot write to any repository: Elasticsearch " +
-                      cluster.spec().version() + " has no repository_root in the configuration",
+                  "the nodes of cluster " + cluster.name() + " cannot write to any repository: " +
+                      model::engine_title(cluster.spec().version()) + " has no repository_root in the configuration",
                   "below_repository_root");
   }
   if (is_within(wanted_location(cluster, request, roots), folder)) return {};

@@ -86,7 +86,8 @@ Result<void> validate_roles(const model::NodeGroup& group, const std::string& fi
   std::set<int> seen;
   for (const int role : group.roles()) {
     if (role == model::NODE_ROLE_UNSPECIFIED || !model::NodeRole_IsValid(role)) {
-      return refuse(field, "may contain only master, data, coordinating, proxy and kibana", "known_values");
+      return refuse(field, "may contain only master, data, hot, warm, cold, coordinating, proxy and kibana",
+                    "known_values");
     }
     if (!seen.insert(role).second) return refuse(field, "names a role twice", "unique");
   }
@@ -96,6 +97,9 @@ Result<void> validate_roles(const model::NodeGroup& group, const std::string& fi
   }
   if (seen.contains(model::NODE_ROLE_PROXY) || seen.contains(model::NODE_ROLE_KIBANA)) {
     return refuse(field, "proxy and kibana cannot be combined with another role", "companion_stands_alone");
+  }
+  if (seen.size() - seen.count(model::NODE_ROLE_MASTER) > 1) {
+    return refuse(field, "may contain only one of data, hot, warm and cold", "one_tier");
   }
   return {};
 }

@@ -9,7 +9,7 @@
 #include "core/commands/checks.h"
 #include "core/commands/official_plugins.h"
 #include "core/commands/validate.h"
-#include "core/model/version.h"
+#include "core/model/engine.h"
 
 namespace esaas::command {
 namespace {
@@ -81,17 +81,16 @@ std::optional<Misfit> misfit_of(const model::Plugin& plugin, const std::string& 
   if (plugin.uri().empty()) {
     if (catalogue.contains({version, plugin.name()})) return std::nullopt;
     if (is_included(plugin.name(), version)) {
-      return Misfit{plugin.name() + " is included in Elasticsearch " + version, ": there is nothing to install",
+      return Misfit{plugin.name() + " is included in " + model::engine_title(version), ": there is nothing to install",
                     "plugin_is_included"};
     }
-    const auto parsed = model::parse_version(version);
-    if (parsed && is_official_plugin(plugin.name(), parsed->major)) return std::nullopt;
-    return Misfit{plugin.name() + " is not an official plugin of Elasticsearch " + version +
+    if (is_official_plugin(plugin.name(), version)) return std::nullopt;
+    return Misfit{plugin.name() + " is not an official plugin of " + model::engine_title(version) +
                       ", and the catalogue has none of that name for it",
                   ": specify the URI of its archive", "plugin_has_a_source"};
   }
   const std::string built_for = version_in(plugin);
-  if (built_for.empty() || built_for == version) return std::nullopt;
+  if (built_for.empty() || built_for == model::engine_number(version)) return std::nullopt;
   return Misfit{"plugin " + plugin.name() + " is built for Elasticsearch " + built_for + ", and not for " + version, "",
                 "plugin_version_matches"};
 }

@@ -139,6 +139,10 @@ void visit(const Event& event, Visitor&& visitor) {
     case Event::kPasswordSet: return std::forward<Visitor>(visitor)(event.password_set());
     case Event::kSignedIn: return std::forward<Visitor>(visitor)(event.signed_in());
     case Event::kSignedOut: return std::forward<Visitor>(visitor)(event.signed_out());
+    case Event::kSecurityChanged: return std::forward<Visitor>(visitor)(event.security_changed());
+    case Event::kClusterUserChanged: return std::forward<Visitor>(visitor)(event.cluster_user_changed());
+    case Event::kFollowingChanged: return std::forward<Visitor>(visitor)(event.following_changed());
+    case Event::kFollowerAdded: return std::forward<Visitor>(visitor)(event.follower_added());
     case Event::PAYLOAD_NOT_SET: return;
   }
 }

@@ -32,6 +32,10 @@ std::string kind_names() {
 
 bool is_rehearsal_only(const Request& request) { return request.rehearsal() == REHEARSAL_ONLY; }
 
+bool is_about_following(const Request& request) {
+  return request.has_copy() || request.has_switch_over() || request.has_release();
+}
+
 std::optional<ActiveKind> active_kind_of(const Request& request) {
   switch (request.kind_case()) {
     case Request::kCreate: return ActiveKind::kCreate;
@@ -49,6 +53,7 @@ std::optional<ActiveKind> active_kind_of(const Request& request) {
     case Request::kProxies: return ActiveKind::kProxies;
     case Request::kInstallKibana: return ActiveKind::kInstallKibana;
     case Request::kRemoveKibana: return ActiveKind::kRemoveKibana;
+    case Request::kSecurity: return ActiveKind::kSecurity;
     case Request::kSettings:
     case Request::kReplicas:
     case Request::kIndexSettings:
@@ -59,6 +64,11 @@ std::optional<ActiveKind> active_kind_of(const Request& request) {
     case Request::kDeleteSnapshot:
     case Request::kRestoreSnapshot:
     case Request::kPolicies:
+    case Request::kSetUser:
+    case Request::kRemoveUser:
+    case Request::kCopy:
+    case Request::kSwitchOver:
+    case Request::kRelease:
     case Request::KIND_NOT_SET: break;
   }
   return std::nullopt;
@@ -111,6 +121,7 @@ std::vector<std::string> things_of(const Request& request) {
       break;
     case Request::kInstallKibana:
     case Request::kRemoveKibana: return {count_of("kibana")};
+    case Request::kSecurity: return {"security"};
     case Request::kCreate:
     case Request::kDelete:
     case Request::kLabel:
@@ -122,6 +133,11 @@ std::vector<std::string> things_of(const Request& request) {
     case Request::kTakeSnapshot:
     case Request::kDeleteSnapshot:
     case Request::kRestoreSnapshot:
+    case Request::kSetUser:
+    case Request::kRemoveUser:
+    case Request::kCopy:
+    case Request::kSwitchOver:
+    case Request::kRelease:
     case Request::KIND_NOT_SET: break;
   }
   return things;

@@ -20,6 +20,9 @@ std::string kind_names();
 /// It only tries its configuration on a throwaway node, and changes nothing.
 bool is_rehearsal_only(const Request& request);
 
+/// A copy, a switch or a release.
+bool is_about_following(const Request& request);
+
 /// Kinds of which one at a time has hold of a cluster: what they change, a running task may be made from.
 enum class ActiveKind : std::uint8_t {
   kCreate,
@@ -37,6 +40,7 @@ enum class ActiveKind : std::uint8_t {
   kProxies,
   kInstallKibana,
   kRemoveKibana,
+  kSecurity,
 };
 /// Nothing: it runs beside those.
 std::optional<ActiveKind> active_kind_of(const Request& request);

@@ -15,8 +15,10 @@
 #include "core/state/evolve_operation.h"
 #include "core/state/evolve_rehearsal.h"
 #include "core/state/fleet_state.h"
+#include "core/state/following.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/people.h"
+#include "core/state/security.h"
 
 namespace esaas::state {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/model/version.h"
+#include "core/model/capabilities.h"
 #include "core/state/fleet_state.h"
 
 namespace esaas::state {
@@ -35,8 +35,7 @@ void forget_flush(Cluster& cluster, const std::string& node) {
 
 /// Then a value has to stay in place of ours.
 bool takes_no_setting_away(const Cluster& cluster) {
-  const auto version = model::parse_version(cluster.spec().version());
-  return version && !model::takes_settings_away(*version);
+  return model::parse_engine(cluster.spec().version()) && !can::kUnsetSettings.contains(cluster.spec().version());
 }
 
 void give_back_exclusions(Cluster& cluster) {

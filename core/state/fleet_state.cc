@@ -70,7 +70,15 @@ const model::NodeGroup* find_group(const model::ClusterSpec& spec, std::string_v
 
 bool is_master_eligible(const model::NodeGroup& group) { return has_role(group, model::NODE_ROLE_MASTER); }
 
-bool holds_data(const model::NodeGroup& group) { return has_role(group, model::NODE_ROLE_DATA); }
+bool holds_data(const model::NodeGroup& group) {
+  return has_role(group, model::NODE_ROLE_DATA) || !tier_of(group).empty();
+}
+
+std::string_view tier_of(const model::NodeGroup& group) {
+  if (has_role(group, model::NODE_ROLE_HOT)) return "hot";
+  if (has_role(group, model::NODE_ROLE_WARM)) return "warm";
+  return has_role(group, model::NODE_ROLE_COLD) ? "cold" : "";
+}
 
 bool is_companion(const model::NodeGroup& group) { return is_proxy(group) || is_kibana(group); }
 

@@ -41,6 +41,8 @@ const model::NodeGroup* find_group(const model::ClusterSpec& spec, std::string_v
 /// True when nodes of the group may be elected master (or hold data).
 bool is_master_eligible(const model::NodeGroup& group);
 bool holds_data(const model::NodeGroup& group);
+/// "hot", "warm" or "cold"; empty for a group without a data tier.
+std::string_view tier_of(const model::NodeGroup& group);
 /// True when the group's nodes are no Elasticsearch: proxies, or Kibana.
 bool is_companion(const model::NodeGroup& group);
 bool is_proxy(const model::NodeGroup& group);

@@ -2,8 +2,9 @@
 
 #include <algorithm>
 
-#include "core/model/version.h"
+#include "core/model/upgrade_path.h"
 #include "core/state/fleet_state.h"
+#include "core/state/security.h"
 
 namespace esaas::state {
 namespace {
@@ -47,6 +48,7 @@ model::LaunchInputs wanted_inputs(const Cluster& cluster, const Node& node) {
   *inputs.mutable_settings() = wanted.settings;
   *inputs.mutable_plugins() = wanted.plugins;
   inputs.set_restart_seq(wanted.restart_seq);
+  if (cluster.spec().security()) inputs.set_secure(true);
   return inputs;
 }
 
@@ -55,12 +57,20 @@ bool runs_as_wanted(const Cluster& cluster, const Node& node) {
   const Wanted wanted = wanted_of(cluster, node);
   const model::LaunchInputs& inputs = node.task().inputs();
   return inputs.version() == wanted.version && inputs.restart_seq() == wanted.restart_seq &&
+         inputs.secure() == cluster.spec().security() &&
          std::ranges::equal(inputs.settings(), wanted.settings, kEqual) &&
          std::ranges::equal(inputs.plugins(), wanted.plugins, kEqual);
 }
 
 const std::string& running_version(const Cluster& cluster, const Node& node) {
   return node.task().has_inputs() ? node.task().inputs().version() : cluster.spec().version();
+}
+
+bool needs_full_restart(const Cluster& cluster, const Node& node) {
+  const std::string& runs = running_version(cluster, node);
+  const std::string& wanted = cluster.spec().version();
+  return runs_secured(cluster, node) != cluster.spec().security() ||
+         (runs != wanted && model::upgrade_path(runs, wanted).kind == model::UpgradeKind::kFullRestart);
 }
 
 void settle_inputs(Cluster& cluster) {
@@ -75,8 +85,8 @@ void note_version_joined(Cluster& cluster, const Node& node) {
   const model::NodeGroup* group = find_group(cluster.spec(), node.group());
   if (group == nullptr || is_companion(*group)) return;
   const std::string& runs = node.task().has_inputs() ? node.task().inputs().version() : cluster.spec().version();
-  const auto known = model::parse_version(cluster.version_joined());
-  if (!known || model::parse_version(runs) > known) cluster.set_version_joined(runs);
+  const auto known = model::parse_engine(cluster.version_joined());
+  if (!known || model::parse_engine(runs) > known) cluster.set_version_joined(runs);
 }
 
 void withdraw_restarts(Cluster& cluster, std::uint64_t since_seq) {

@@ -28,4 +28,7 @@ void note_version_joined(Cluster& cluster, const Node& node);
 /// as launched for them, and run on. Says nothing about those that were.
 void withdraw_restarts(Cluster& cluster, std::uint64_t since_seq);
 
+/// The node's task cannot talk to one that is launched now.
+bool needs_full_restart(const Cluster& cluster, const Node& node);
+
 }  // namespace esaas::state

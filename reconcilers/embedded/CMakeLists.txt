@@ -17,7 +17,8 @@ esaas_library(esaas_embedded
   SOURCES durable_file.cc embedded_config.cc main_loop.cc
           front/agent_files.cc front/engine.cc front/event_stream.cc front/http_front.cc front/messages.cc front/routes.cc front/session.cc
           front/state_file.cc
-          runner/command_start.cc runner/fetch.cc runner/loopback_download.cc runner/process_identity.cc
+          runner/command_start.cc runner/container.cc runner/container_plan.cc runner/docker_client.cc
+          runner/fetch.cc runner/loopback_download.cc runner/process_identity.cc
           runner/process_runner.cc runner/sandbox.cc runner/supervisor.cc runner/supervisor_start.cc
           runner/task_end.cc runner/work_folders.cc
   DEPS esaas_embedded_model esaas_supervisor_proto esaas_http_client Boost::headers Threads::Threads

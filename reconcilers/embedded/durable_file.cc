@@ -42,7 +42,8 @@ Result<void> write_all(int fd, std::string_view bytes, const std::filesystem::pa
 }
 
 Result<void> write_synced(const std::filesystem::path& path, std::string_view bytes) {
-  const Descriptor fd(::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644));
+  // The state and the specs of tasks hold their environment, which may contain secrets.
+  const Descriptor fd(::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
   if (fd.get() < 0) return failed("cannot create", path);
   ESAAS_CHECK(write_all(fd.get(), bytes, path));
   if (::fsync(fd.get()) != 0) return failed("cannot sync", path);

@@ -7,7 +7,7 @@
 #include <map>
 #include <ranges>
 
-#include "core/model/version.h"
+#include "core/model/capabilities.h"
 #include "reconcilers/facts/allocation_setting.h"
 #include "reconcilers/facts/group_members.h"
 #include "reconcilers/facts/shard_facts.h"
@@ -267,8 +267,7 @@ std::optional<Refusal> refuse_shards_without_room(const Observation& seen, const
 
 std::optional<Refusal> refuse_full_cluster(const state::Cluster& cluster, const Observation& seen,
                                            const Departure& nodes) {
-  const auto version = model::parse_version(cluster.spec().version());
-  if (!version || version->major < 7 || nodes.staying.empty()) return std::nullopt;
+  if (!can::kLimitShardsPerNode.contains(cluster.spec().version()) || nodes.staying.empty()) return std::nullopt;
   const std::uint64_t limit = count_of(seen, kOpenPerNode).value_or(kOpenPerNodeDefault);
   std::uint64_t open = 0;
   for (const IndexInfo& index : seen.indices) {

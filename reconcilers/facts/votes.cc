@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/base/contains.h"
-#include "core/model/version.h"
+#include "core/model/capabilities.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/facts/master_count.h"
 #include "reconcilers/plan/voter_id.h"
@@ -17,11 +17,9 @@ using state::Node;
 }  // namespace
 
 bool excludes_by_id(const View& view) {
-  constexpr model::Version kFirst{.major = 7, .minor = 8, .patch = 0};
   return std::ranges::all_of(view.cluster().nodes(), [&](const Node& node) {
     if (view.is_companion(node) || !may_run(node)) return true;
-    const auto version = model::parse_version(running_version(view.cluster(), node));
-    return version && *version >= kFirst;
+    return can::kExcludeVotersById.contains(running_version(view.cluster(), node));
   });
 }
 
@@ -30,10 +28,7 @@ const std::vector<std::string>* voters_of(const View& view) {
   return view.fresh()->voting_configuration->empty() ? nullptr : &*view.fresh()->voting_configuration;
 }
 
-bool keeps_voting_configuration(std::string_view version) {
-  const auto parsed = model::parse_version(version);
-  return parsed && parsed->major >= 7;
-}
+bool keeps_voting_configuration(std::string_view version) { return can::kKeepVotes.contains(version); }
 
 bool keeps_voting_configuration(const View& view) {
   return keeps_voting_configuration(view.cluster().spec().version());

@@ -6,10 +6,12 @@ esaas_library(esaas_loop
           parts/cluster_polls.cc parts/companions.cc parts/digests.cc parts/effects.cc parts/elasticsearch_requests.cc
           parts/evacuations.cc parts/failures.cc parts/journal.cc parts/mesos_questions.cc parts/offer_desk.cc
           parts/operation_reports.cc parts/quotas.cc parts/request_keys.cc parts/reservation_audit.cc
-          parts/reserved_places.cc parts/task_reports.cc
+          parts/reserved_places.cc parts/task_reports.cc parts/copies.cc task_container.cc
   DEPS esaas_core esaas_store esaas_reconcilers esaas_mesos_protocol
   PRECOMPILED wire)
 
 esaas_library(esaas_controller_host
-  SOURCES controller_host.cc proxy_orders.cc
-  DEPS esaas_loop esaas_mesos esaas_elasticsearch esaas_haproxy esaas_kibana Threads::Threads)
+  SOURCES cluster_keys.cc controller_host.cc copy_runner.cc proxy_calls.cc proxy_orders.cc
+  DEPS esaas_loop esaas_mesos esaas_elasticsearch esaas_haproxy esaas_kibana esaas_copy esaas_tls Threads::Threads
+  PRIVATE_DEPS OpenSSL::SSL
+  PRECOMPILED edge)

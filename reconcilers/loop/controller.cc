@@ -58,6 +58,7 @@ Controller::Controller(ControllerOptions options, state::FleetState state, const
                        store::LogWriter& writer, PublishedState& published, Ports& ports)
     : options_(std::move(options)),
       versions_(options_.settings.catalogue.versions()),
+      secured_(options_.settings.catalogue.secured()),
       kibanas_(options_.settings.kibana.defaults()),
       repository_roots_{.by_version = options_.settings.catalogue.repository_roots()},
       plugins_(options_.settings.catalogue.plugins()),
@@ -69,6 +70,7 @@ Controller::Controller(ControllerOptions options, state::FleetState state, const
       polls_(options_, journal_, schedule_, ports),
       requests_(journal_, schedule_, polls_, repeats_, ports),
       companions_(journal_, schedule_, ports),
+      copies_(journal_, schedule_, ports),
       effects_(options_, conditions_, journal_, repeats_, requests_, companions_, ports),
       evacuations_(options_, journal_, schedule_, ports,
                    [this](const state::Cluster& cluster, Time now) {
@@ -209,6 +211,7 @@ void Controller::take_offers(const wire::scheduler::Event::Offers& offers, Time 
 void Controller::changed(const std::string& cluster_name, Time now) {
   schedule_.mark_dirty(cluster_name);
   polls_.changed(cluster_name);
+  copies_.changed(cluster_name);
   if (const state::Cluster* cluster = state().find_cluster(cluster_name)) {
     start_queued(*cluster, now);
     return;
@@ -255,7 +258,9 @@ reconcile::Input Controller::input_of(const state::FleetState& state, const stat
           .next_seq = state.seq() + 1,
           .incarnation = conditions_.incarnation,
           .role_refusal = offers_.refusal_of(model::role_of_tenant(cluster.tenant())),
-          .claims = &offers_.claims()};
+          .claims = &offers_.claims(),
+          .fleet_proxies = &companions_.all(),
+          .copy = copies_.report_of(cluster.name())};
 }
 
 bool Controller::reconcile_once(const std::string& name, Time now) {
@@ -276,6 +281,7 @@ bool Controller::reconcile_once(const std::string& name, Time now) {
   if (!plan.actions.empty()) return true;
   append_holds(name, plan, now);
   for (const event::Event& repeat : plan.repeats) effects_.repeat(name, repeat, now);
+  if (plan.copy) copies_.order(name, *plan.copy, now);
   offers_.note_want(name, role, offers, now);
   polls_.plan(name, now);
   return false;

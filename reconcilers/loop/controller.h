@@ -40,6 +40,7 @@
 #include "reconcilers/loop/parts/cluster_polls.h"
 #include "reconcilers/loop/parts/companions.h"
 #include "reconcilers/loop/parts/conditions.h"
+#include "reconcilers/loop/parts/copies.h"
 #include "reconcilers/loop/parts/digests.h"
 #include "reconcilers/loop/parts/effects.h"
 #include "reconcilers/loop/parts/elasticsearch_requests.h"
@@ -96,6 +97,7 @@ class Controller {
   [[nodiscard]] ClusterPolls& polls() { return polls_; }
   [[nodiscard]] ElasticsearchRequests& requests() { return requests_; }
   [[nodiscard]] Companions& companions() { return companions_; }
+  [[nodiscard]] Copies& copies() { return copies_; }
   [[nodiscard]] ReservationAudit& audit() { return audit_; }
   [[nodiscard]] Quotas& quotas() { return quotas_; }
   [[nodiscard]] Failures& failures() { return failures_; }
@@ -135,6 +137,7 @@ class Controller {
 
   const ControllerOptions options_;
   std::set<std::string> versions_;
+  std::set<std::string> secured_;
   command::Kibanas kibanas_;
   command::RepositoryRoots repository_roots_;
   std::set<std::pair<std::string, std::string>> plugins_;
@@ -148,6 +151,7 @@ class Controller {
   ClusterPolls polls_;
   ElasticsearchRequests requests_;
   Companions companions_;
+  Copies copies_;
   Effects effects_;
   Evacuations evacuations_;
   ReservedPlaces places_;

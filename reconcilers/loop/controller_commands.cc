@@ -32,7 +32,8 @@ command::Context Controller::context_of(const command::Caller& caller, Time now)
           .plugins = &plugins_,
           .kibanas = &kibanas_,
           .repository_roots = &repository_roots_,
-          .private_cluster_names = options_.private_cluster_names};
+          .private_cluster_names = options_.private_cluster_names,
+          .secured = &secured_};
 }
 
 Result<std::vector<event::Event>> Controller::decide(const Submission& submission, Time now) {

@@ -15,14 +15,14 @@
 #include "core/state/fleet_state.h"
 #include "reconcilers/effects/elasticsearch/client.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
-#include "reconcilers/effects/haproxy/client.h"
+#include "reconcilers/effects/elasticsearch/security.h"
 #include "reconcilers/effects/kibana/client.h"
 #include "reconcilers/effects/mesos/operator_client.h"
 #include "reconcilers/effects/mesos/sandbox_reader.h"
 #include "reconcilers/loop/command_inbox.h"
+#include "reconcilers/loop/copy_runner.h"
 #include "reconcilers/loop/dropped_secrets.h"
-#include "reconcilers/loop/proxy_certificates.h"
-#include "reconcilers/loop/proxy_orders.h"
+#include "reconcilers/loop/proxy_calls.h"
 #include "store/snapshots/snapshot_codec.h"
 
 namespace esaas::loop {
@@ -35,12 +35,6 @@ constexpr std::size_t kObservationsMax = 64;
 /// Logs that somebody waits for, at once: failed tasks are read on the same way.
 constexpr std::size_t kLogsMax = 32;
 constexpr Duration kFreeSpaceInterval = std::chrono::seconds{5};
-
-es::Target to_target(ClusterAddress address) {
-  es::Target target{.cluster = std::move(address.cluster), .endpoints = {}};
-  for (auto& [host, port] : address.nodes) target.endpoints.push_back({std::move(host), port});
-  return target;
-}
 
 }  // namespace
 
@@ -55,7 +49,6 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
         writer_(store::make_group_commit_writer(log)),
         elasticsearch_(io_, config_.now),
         controller_(config_.controller, std::move(recovered), log, *writer_, published_, *this) {
-    if (config_.proxy_tls != nullptr) proxies_.emplace(io_, *config_.proxy_tls);
     if (config_.secrets != nullptr) {
       published_.on_replaced([this](const PublishedState::Change& replaced) { erase_dropped_secrets(replaced); });
     }
@@ -157,7 +150,7 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
 
   void elasticsearch_observe(ClusterAddress address, reconcile::Questions questions) override {
     std::string name = address.cluster;
-    elasticsearch_.observe(to_target(std::move(address)), std::move(questions), config_.elasticsearch_timeout,
+    elasticsearch_.observe(keys_.target_of(std::move(address)), std::move(questions), config_.elasticsearch_timeout,
                            [this, name = std::move(name)](reconcile::Observation observation) {
                              controller_.polls().answered(name, std::move(observation), config_.now());
                              turn_soon();
@@ -167,7 +160,7 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
   void elasticsearch_put(ClusterAddress address, event::Event intent) override {
     es::SettingRequest request = es::setting_request(intent, address.version);
     std::string name = address.cluster;
-    elasticsearch_.put_setting(to_target(std::move(address)), std::move(request), config_.elasticsearch_timeout,
+    elasticsearch_.put_setting(keys_.target_of(std::move(address)), std::move(request), config_.elasticsearch_timeout,
                                [this, name = std::move(name), intent = std::move(intent)](const Result<void>& outcome) {
                                  controller_.requests().setting_answered(name, intent, outcome, config_.now());
                                  turn_soon();
@@ -176,40 +169,42 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
 
   void elasticsearch_request(ClusterAddress address, event::Event intent) override {
     const auto& payload = intent.elasticsearch_request_intended();
-    std::string name = address.cluster;
-    elasticsearch_.request(to_target(std::move(address)), {payload.method(), payload.path(), payload.body()},
-                           config_.elasticsearch_request_timeout,
-                           [this, name = std::move(name), seq = intent.seq()](const Result<es::RequestAnswer>& answer) {
-                             controller_.requests().answered(name, seq, answer, config_.now());
-                             turn_soon();
-                           });
+    const auto answered = [this, name = address.cluster, seq = intent.seq()](const Result<es::RequestAnswer>& answer) {
+      controller_.requests().answered(name, seq, answer, config_.now());
+      turn_soon();
+    };
+    es::SettingRequest request{payload.method(), payload.path(), payload.body()};
+    if (payload.purpose() == es::kPutUser && !keys_.add_hash(payload.subject(), request.body)) {
+      return post([answered] { answered(es::RequestAnswer{400, "The password is not in the secret store."}); });
+    }
+    elasticsearch_.request(keys_.target_of(std::move(address)), std::move(request),
+                           config_.elasticsearch_request_timeout, answered);
   }
 
   void proxy_follow(CompanionAddress address, model::ProxyAccess access, event::Event intent) override {
-    const std::uint64_t seq = intent.seq();
-    haproxy::Question question{.host = address.host, .port = address.port, .only_asks = seq == 0};
-    question.admit = [this, task = address.task_id](const std::string& fingerprint) {
-      return certificates_.admit(task, fingerprint);
-    };
-    const auto on_missing = [this](const std::string& user, const Error& why) {
-      write_note(Severity::kWarning, "secret_missing", {{"user", user}, {"why", why.detail}});
-    };
-    question.orders = orders_for(address.cluster, access, intent.servers_intended(), config_.secrets, on_missing);
-    auto answered = [this, address = std::move(address), seq](const Result<haproxy::Answer>& answer) {
-      Result<ProxyAnswer> heard = ProxyAnswer{};
-      if (answer) {
-        heard = ProxyAnswer{answer->sessions, answer->up};
-      } else {
-        heard = std::unexpected(answer.error());
-      }
-      controller_.companions().proxy_answered(address.cluster, address.node, seq, heard, config_.now());
-      turn_soon();
-    };
-    if (proxies_) return proxies_->follow(std::move(question), config_.companion_timeout, std::move(answered));
-    asio::post(io_, [answered = std::move(answered)] {
-      answered(fail(ErrorCode::kUnavailable, "The controller has no key to talk to proxies with."));
-    });
+    proxies_.follow(
+        address, access, intent, [this, address, seq = intent.seq()](const Result<haproxy::Answer>& answer) {
+          const auto heard =
+              answer ? Result<ProxyAnswer>({answer->sessions, answer->up}) : std::unexpected(answer.error());
+          controller_.companions().proxy_answered(address.cluster, address.node, seq, heard, config_.now());
+          turn_soon();
+        });
   }
+
+  void add_credentials(const std::string& keys, const model::Place& place, model::LaunchSpec& launch) override {
+    const auto added = keys_.add_credentials(keys, place, launch);
+    if (!added) write_note(Severity::kError, "certificate_not_issued", {{"keys", keys}, {"why", added.error().detail}});
+  }
+
+  void copy_start(CopyJob job) override {
+    const std::string name = job.follower.cluster;
+    auto run = copies_.prepare(name, [this, name](const Result<reconcile::CopyResult>& result) {
+      post([this, name, result] { controller_.copies().answered(name, result, config_.now()); });
+    });
+    proxies_.collect_queries(std::move(job), std::move(run));
+  }
+
+  void copy_stop(const std::string& follower) override { copies_.stop(follower); }
 
   void kibana_ask(CompanionAddress address) override {
     kibana::ask_status(io_, address.host, address.port, config_.companion_timeout,
@@ -372,7 +367,7 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
     }
     ++observations_under_way_;
     elasticsearch_.observe(
-        to_target(std::move(address)), std::move(questions), config_.elasticsearch_timeout,
+        keys_.target_of(std::move(address)), std::move(questions), config_.elasticsearch_timeout,
         [this, name, answer = std::move(answer)](reconcile::Observation observation) {
           --observations_under_way_;
           if (observation.health.status() != model::HEALTH_STATUS_UNKNOWN) {
@@ -406,6 +401,7 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
   void erase_dropped_secrets(const PublishedState::Change& replaced) {
     auto dropped = dropped_secrets(replaced, published_);
     if (dropped.empty()) return;
+    for (const auto& [id, version] : dropped) keys_.forget(id);
     asio::post(snapshot_pool_, [this, dropped = std::move(dropped)] {
       const auto erased = config_.secrets->erase_unless(
           [&](std::string_view id, std::uint32_t version) { return !dropped.contains({std::string(id), version}); });
@@ -523,8 +519,9 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
   asio::thread_pool snapshot_pool_{1};
   std::unique_ptr<store::LogWriter> writer_;
   es::Client elasticsearch_;
-  std::optional<haproxy::Client> proxies_;
-  ProxyCertificates certificates_{config_.secrets};
+  ClusterKeys keys_{config_.secrets, config_.controller.settings.certificate_lifetime};
+  ProxyCalls proxies_{io_, config_, keys_};
+  CopyRunner copies_{keys_};
   std::optional<mesos::Client> client_;
   mesos::OperatorClient operator_{io_, [this] { return leading_master(); }};
   mesos::SandboxReader sandboxes_{io_, operator_, [this] { return leading_master(); }};

@@ -13,6 +13,7 @@
 #include "core/events/event.pb.h"
 #include "reconcilers/effects/mesos/wire/quota.pb.h"
 #include "reconcilers/effects/mesos/wire/scheduler.pb.h"
+#include "reconcilers/plan/copying.h"
 #include "reconcilers/plan/observation.h"
 
 namespace esaas::loop {
@@ -22,6 +23,7 @@ struct ClusterAddress {
   std::string cluster;
   std::string version;  ///< the oldest that runs: what it takes the others take too
   std::vector<std::pair<std::string, std::uint32_t>> nodes;
+  std::string keys = {};  ///< state::keys_id; empty: its nodes speak plain HTTP
 };
 
 /// Where a companion answers the controller: a proxy's control port, Kibana's HTTP port.
@@ -31,6 +33,18 @@ struct CompanionAddress {
   std::string task_id;
   std::string host;
   std::uint32_t port = 0;
+  std::string hostname = {};      ///< of its agent
+  std::string keys = {};          ///< state::keys_id of a secure proxy
+  std::string servers_keys = {};  ///< and of the cluster that it sends requests to
+};
+
+/// The work of one stage of a follower.
+struct CopyJob {
+  model::Following following;
+  reconcile::CopyOrder order;
+  ClusterAddress source;
+  ClusterAddress follower;
+  std::vector<CompanionAddress> proxies;  ///< whose recorded queries are compared
 };
 
 /// A task that failed, whose last words are wanted.
@@ -87,6 +101,14 @@ class Ports {
   virtual void proxy_follow(CompanionAddress address, model::ProxyAccess access, event::Event intent) = 0;
   /// Asks Kibana whether it serves; the answer comes to Companions::kibana_answered.
   virtual void kibana_ask(CompanionAddress address) = 0;
+
+  // ---- Security and copies ----
+  /// Adds a new certificate for the place to a launch that is about to be sent. Without one the task fails and says so.
+  virtual void add_credentials(const std::string& keys, const model::Place& place, model::LaunchSpec& launch) = 0;
+  /// What came of it comes to Copies::answered.
+  virtual void copy_start(CopyJob job) = 0;
+  /// The follower's job sends no further request, and what its passes have learnt is forgotten.
+  virtual void copy_stop(const std::string& follower) = 0;
 
   // ---- The log ----
   /// Completes and signs what DigestWork asks for (store::sign_digest), elsewhere: it reads much. What comes of it

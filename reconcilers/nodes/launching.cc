@@ -2,15 +2,18 @@
 
 #include "core/model/address.h"
 #include "core/model/ids.h"
+#include "core/state/following.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/effects/elasticsearch/launch.h"
 #include "reconcilers/facts/growing.h"
 #include "reconcilers/facts/returning.h"
 #include "reconcilers/facts/votes.h"
 #include "reconcilers/masters/minimum_master_nodes.h"
+#include "reconcilers/placement/containerizer.h"
 #include "reconcilers/placement/own_offers.h"
 #include "reconcilers/proxies/companions.h"
 #include "reconcilers/rollout/rehearsal.h"
+#include "reconcilers/rollout/renewal.h"
 #include "reconcilers/rules/operation_rules.h"
 
 namespace esaas::reconcile {
@@ -50,6 +53,8 @@ es::LaunchInput launch_input(const View& view, const Node& node, const model::La
   input.version = inputs.version();
   input.master_eligible = view.is_master_eligible(node);
   input.holds_data = view.holds_data(node);
+  input.secure = inputs.secure();
+  if (const auto* group = state::find_group(view.cluster().spec(), node.group())) input.tier = state::tier_of(*group);
   input.resources = node.resources();
   input.place = *place_of(node, planned);
   input.zone_aware = true;
@@ -81,6 +86,11 @@ std::optional<event::Event> launch_intended(const View& view, Draft& draft, cons
     draft.hold(view.is_companion(node) ? "companion_can_be_launched" : "version_can_be_launched", node.name(),
                {spec.error().detail, {}});
     return std::nullopt;
+  }
+  if (inputs.secure() && !view.is_companion(node)) inputs.set_renew_at_us(to_us(renewal_due(view)));
+  if (spec->has_container()) {
+    inputs.set_containerizer(choose_containerizer(view.cluster(), node, *place_of(node, planned)));
+    spec->mutable_container()->set_containerizer(inputs.containerizer());
   }
   event::Event event;
   event::TaskLaunchIntended& payload = *event.mutable_task_launch_intended();
@@ -129,7 +139,7 @@ void relaunch(const View& view, Draft& draft, const Node& node, std::span<const 
 
 bool wants_launch(const View& view, const Node& node) {
   if (view.cluster().phase() != state::CLUSTER_PHASE_RUNNING || !is_reserved(node) || !is_stopped(node)) return false;
-  if (keeps_from_launch(node)) return false;
+  if (keeps_from_launch(node) || (state::is_released(view.cluster()) && !view.is_proxy(node))) return false;
   return !node.removing() || must_start_again(view, node);
 }
 

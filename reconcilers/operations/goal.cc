@@ -128,6 +128,7 @@ std::optional<Outcome> outcome_of(const View& view, const state::Operation& oper
       }
       break;
     case Kind::kRestart:
+    case Kind::kSecurity:
     case Kind::kConfigure:
       if (is_converged(view) && is_well_again(view)) return succeeded("Every node was restarted and has joined again.");
       break;

@@ -47,6 +47,11 @@ void SideOperation::hold(std::string_view rule, std::string_view why, std::vecto
       {fmt::format("{} ({}): {}", operation_.id(), model::kind_of(operation_.request()), why), std::move(basis)});
 }
 
+void SideOperation::note(std::string action, event::Event event) {
+  event.set_operation_id(operation_.id());
+  draft_.act(std::move(action), std::move(event));
+}
+
 void SideOperation::succeed(std::string detail) { finish(model::OPERATION_STATUS_SUCCEEDED, std::move(detail)); }
 void SideOperation::fail(std::string detail) { finish(model::OPERATION_STATUS_FAILED, std::move(detail)); }
 

@@ -42,6 +42,8 @@ class SideOperation {
   /// Says how far it is, if that is news.
   void step(std::string_view name, std::size_t done, std::size_t total);
   void hold(std::string_view rule, std::string_view why, std::vector<model::Figure> basis = {});
+  /// Appends a change that the operation has made.
+  void note(std::string action, event::Event event);
   void succeed(std::string detail);
   void fail(std::string detail);
 
@@ -62,5 +64,6 @@ void reconcile_repository(SideOperation& operation);
 void reconcile_take_snapshot(SideOperation& operation);
 void reconcile_delete_snapshot(SideOperation& operation);
 void reconcile_restore(SideOperation& operation);
+void reconcile_user(SideOperation& operation);
 
 }  // namespace esaas::reconcile

@@ -1,6 +1,7 @@
 #include "reconcilers/operations/side_operations.h"
 
 #include "core/commands/kinds.h"
+#include "core/model/request.h"
 #include "reconcilers/operations/side_operation.h"
 #include "reconcilers/rollout/rehearsal.h"
 
@@ -28,11 +29,13 @@ void reconcile_one(const View& view, Draft& draft, SideOperation& operation) {
   }
   // What is wanted from now on is in the state already: nobody has to be asked.
   if (operation.request().has_policies()) return operation.succeed("The policies are set.");
+  if (model::is_about_following(operation.request())) return;  // following/ has them
   if (waits(view, operation)) return;
   const model::Request& request = operation.request();
   const auto kind = command::find_kind(request);
   if (kind && kind->asks != nullptr) return ask_about_indices(operation, kind->asks(request));
   if (request.has_settings()) return reconcile_settings(operation);
+  if (request.has_set_user() || request.has_remove_user()) return reconcile_user(operation);
   if (request.has_replicas()) return reconcile_replicas(operation);
   if (request.has_register_repository()) return reconcile_repository(operation);
   if (request.has_take_snapshot()) return reconcile_take_snapshot(operation);

@@ -34,6 +34,7 @@ class Draft {
   void act(std::string name, std::vector<event::Event> events);
   void act(std::string name, event::Event event);
   void repeat(event::Event intent);
+  void order(CopyOrder order) { plan_.copy = std::move(order); }
   /// `node` empty: the whole cluster. Looks again after the poll interval unless `next_check` says
   /// otherwise.
   void hold(std::string_view rule, std::string_view node, Refusal refusal);

@@ -12,6 +12,7 @@
 #include "core/state/state.pb.h"
 #include "reconcilers/offers/claims.h"
 #include "reconcilers/offers/offer_set.h"
+#include "reconcilers/plan/copying.h"
 #include "reconcilers/plan/ledger_line.h"
 #include "reconcilers/plan/observation.h"
 #include "reconcilers/plan/proxy_observation.h"
@@ -40,6 +41,8 @@ struct Input {
   /// Why the master offers nothing to the tenant's role, in its words; empty: it does.
   std::string_view role_refusal = {};
   const Claims* claims = nullptr;  ///< agents that are kept for clusters which have waited for long; null: none
+  const FleetProxies* fleet_proxies = nullptr;  ///< for the proxies of its followers
+  const CopyReport* copy = nullptr;             ///< the newest of a follower
 };
 
 }  // namespace esaas::reconcile

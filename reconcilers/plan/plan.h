@@ -7,6 +7,7 @@
 
 #include "core/base/time.h"
 #include "core/events/event.pb.h"
+#include "reconcilers/plan/copying.h"
 
 namespace esaas::reconcile {
 
@@ -35,7 +36,8 @@ struct Plan {
   /// level-triggered as all else: whoever performs them skips one that is under way or was sent
   /// less than a few seconds ago (Settings).
   std::vector<event::Event> repeats;
-  std::optional<Time> next_check;  ///< look again by then even if nothing changes
+  std::optional<Time> next_check;      ///< look again by then even if nothing changes
+  std::optional<CopyOrder> copy = {};  ///< skipped while one is under way
 };
 
 }  // namespace esaas::reconcile

@@ -19,5 +19,7 @@ struct ProxyObservation {
 
 /// By the proxy's node name.
 using ProxyObservations = std::map<std::string, ProxyObservation, std::less<>>;
+/// By cluster.
+using FleetProxies = std::map<std::string, ProxyObservations, std::less<>>;
 
 }  // namespace esaas::reconcile

@@ -48,6 +48,8 @@ struct Settings {
   Duration rehearsal_patience = std::chrono::seconds{5};
   /// How long a throwaway node may take to start.
   Duration rehearsal_max = std::chrono::minutes{3};
+  /// Of nodes and proxies. They are renewed after two thirds of it.
+  Duration certificate_lifetime = std::chrono::days{365};
   /// The versions of Elasticsearch that can be launched.
   es::Catalogue catalogue;
   /// How proxies are started, and the versions of Kibana.

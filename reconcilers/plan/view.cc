@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/state/fleet_state.h"
+#include "core/state/following.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -56,6 +57,15 @@ bool View::is_proxy(const state::Node& node) const {
 bool View::keeps_nothing(const state::Node& node) const {
   const model::NodeGroup* group = state::find_group(cluster().spec(), node.group());
   return group != nullptr && !state::is_master_eligible(*group) && !state::holds_data(*group);
+}
+
+const state::Cluster* View::source() const {
+  return input_.fleet == nullptr ? nullptr : state::source_of(*input_.fleet, cluster());
+}
+
+std::vector<const state::Cluster*> View::followers() const {
+  if (input_.fleet == nullptr) return {};
+  return state::followers_of(*input_.fleet, cluster());
 }
 
 bool View::has_formed() const {

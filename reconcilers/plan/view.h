@@ -4,6 +4,7 @@
 // worked out when it is asked for.
 
 #include <cstdint>
+#include <vector>
 
 #include "core/model/resources.h"
 #include "core/state/node_facts.h"
@@ -51,6 +52,10 @@ class View {
   /// Its group is neither: it may stop at any moment and start elsewhere. So its place is a transient one, but for that
   /// of a proxy, whose address is to last.
   [[nodiscard]] bool keeps_nothing(const state::Node& node) const;
+
+  /// The cluster that this one follows, or null; and those that follow this one.
+  [[nodiscard]] const state::Cluster* source() const;
+  [[nodiscard]] std::vector<const state::Cluster*> followers() const;
 
   /// The cluster has existed as one: from then on masters come and go one at a time.
   [[nodiscard]] bool has_formed() const;

@@ -8,7 +8,7 @@
 #include "core/commands/official_plugins.h"
 #include "core/model/request.h"
 #include "core/model/rule_names.h"
-#include "core/model/version.h"
+#include "core/model/upgrade_path.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/requests/index_replicas.h"
@@ -151,7 +151,7 @@ Sentences of(const state::Cluster& cluster, const model::UpgradeCluster& request
   if (path.kind == model::UpgradeKind::kRefused) return {};
   Sentences sentences =
       path.kind == model::UpgradeKind::kRolling ? rolling(cluster, {}, seen) : all_at_once(nodes_of(cluster));
-  sentences.insert(sentences.begin(), fmt::format("Elasticsearch {} becomes {}: {}.", cluster.spec().version(),
+  sentences.insert(sentences.begin(), fmt::format("{} becomes {}: {}.", model::engine_title(cluster.spec().version()),
                                                   request.version(), path.why));
   for (const model::Plugin& plugin : cluster.spec().plugins()) {
     if (!command::is_included(plugin.name(), request.version())) continue;
@@ -213,7 +213,7 @@ Sentences of(const state::Cluster& cluster, const model::SetProxies& request) {
                                          request.count(), request.count() == 1 ? "y" : "ies"));
   if (request.count() == 1) add(sentences, "With a single proxy, clients lose access when its agent is lost.");
   const model::ProxyAccess& access = request.has_access() ? request.access() : cluster.spec().access();
-  if (access.users().empty()) add(sentences, "No password is required.");
+  if (access.users().empty() && !cluster.spec().security()) add(sentences, "No password is required.");
   if (access.allowed().empty()) add(sentences, "Every network may reach it.");
   return sentences;
 }
@@ -226,6 +226,34 @@ Sentences of(const state::Cluster& cluster, const model::DeleteCluster&) {
 Sentences of(const state::Cluster& cluster, const model::SuspendCluster&) {
   return told(fmt::format("All {} stop; the cluster is unavailable until it is resumed.", nodes(nodes_of(cluster))),
               "Reservations and data are kept, and are still billed.");
+}
+
+Sentences of(const state::Cluster& cluster, const model::SetSecurity& request) {
+  Sentences sentences = all_at_once(nodes_of(cluster));
+  add(sentences, request.enabled() ? "Afterwards clients need https, the cluster's CA certificate and a user."
+                                   : "Afterwards the nodes answer anyone who reaches them, over plain HTTP.");
+  return sentences;
+}
+
+Sentences of_following(const state::Cluster& cluster, const model::Request& request) {
+  const std::string& source = request.has_copy() ? request.copy().source() : cluster.following().source();
+  if (request.release().detach()) return told("It keeps its data, and its address no longer leads to " + source + ".");
+  if (request.has_release()) {
+    return told("Its nodes and their data are deleted; its proxies stay as an address of " + source + ".",
+                std::string(kNoWayBack));
+  }
+  Sentences sentences;
+  if (request.has_copy())
+    add(sentences, "The indices of " + source + " are copied while it takes writes. This cluster must have no index.");
+  add(sentences,
+      "Only clients of proxies are moved by a switch: writes that reach a follower's nodes directly are overwritten.");
+  if (request.copy().standby()) return sentences;
+  add(sentences, request.switch_over().force()
+                     ? "Writes since the last pass are lost; they are counted when " + source + " answers again."
+                     : "Recorded queries are compared; then " + source + " refuses writes during the last pass.");
+  add(sentences,
+      fmt::format("The address of {0} then leads to {1}, and {0} follows it as the way back.", source, cluster.name()));
+  return sentences;
 }
 
 Sentences of_active(model::ActiveKind kind, const state::Cluster& cluster, const model::Request& request,
@@ -241,6 +269,7 @@ Sentences of_active(model::ActiveKind kind, const state::Cluster& cluster, const
     case Kind::kRemovePlugin: return rolling(cluster);
     case Kind::kProxies: return of(cluster, request.proxies());
     case Kind::kInstallKibana: return told("1 node of Kibana starts; no Elasticsearch node restarts.");
+    case Kind::kSecurity: return of(cluster, request.security());
     case Kind::kSuspend: return of(cluster, request.suspend());
     case Kind::kDelete: return of(cluster, request.delete_());
     case Kind::kCreate:
@@ -263,6 +292,7 @@ std::vector<std::string> consequences(const state::Cluster* before, const model:
   if (before == nullptr) return {};
   const state::Cluster& cluster = *before;
   if (const auto kind = model::active_kind_of(request)) return of_active(*kind, cluster, request, seen);
+  if (model::is_about_following(request)) return of_following(cluster, request);
   if (request.has_settings()) return of(cluster, request.settings());
   if (request.has_replicas()) return of(cluster, request.replicas());
   if (request.has_close_indices()) return of(cluster, request.close_indices());
@@ -292,7 +322,7 @@ NodeChanges node_changes(const state::Cluster* before, const state::Cluster& aft
     if (!model::runs_alongside(request) && (is_resized || is_outdated || is_of_all)) changes.restarted += kept;
   }
   changes.all_at_once =
-      request.restart().full() ||
+      request.restart().full() || request.has_security() ||
       (request.has_upgrade() &&
        model::upgrade_path(old.spec().version(), request.upgrade().version()).kind != model::UpgradeKind::kRolling);
   return changes;

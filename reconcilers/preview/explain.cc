@@ -6,9 +6,11 @@
 #include <span>
 
 #include "core/commands/operation_holds.h"
+#include "core/model/engine.h"
 #include "core/model/request.h"
 #include "core/model/rule_names.h"
 #include "core/state/fleet_state.h"
+#include "core/state/following.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/facts/votes.h"
 #include "reconcilers/plan/mesos_answer.h"
@@ -65,7 +67,7 @@ std::string specification(const Cluster& cluster) {
     if (group.count() == 0) continue;
     groups += fmt::format("{}{} {}", groups.empty() ? "" : ", ", group.count(), group.name());
   }
-  return fmt::format("Elasticsearch {} should run on these nodes: {}.", cluster.spec().version(), groups);
+  return fmt::format("{} should run on these nodes: {}.", model::engine_title(cluster.spec().version()), groups);
 }
 
 std::vector<std::string> steps_of(const Operation& operation) {
@@ -380,6 +382,11 @@ Explanation explain_cluster(const WhyInput& input) {
     why.wanted.push_back(wanted_by(input, *input.latest, "Last operation: " + ended(*input.latest)));
   }
   why.wanted.push_back({.text = specification(cluster)});
+  if (cluster.has_following()) {
+    why.wanted.push_back(
+        {.text = (state::is_released(cluster) ? "It is released, and only an address of " : "It is a follower of ") +
+                 cluster.following().source() + "."});
+  }
   add_doing(cluster, why.doing);
   add_moves(input, "", why.doing);
   add_requests(cluster, "", why.doing);

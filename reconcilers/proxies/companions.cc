@@ -52,6 +52,7 @@ Result<model::LaunchSpec> render_proxy(const View& view, const Node& node, const
   input.node = node.name();
   input.resources = node.resources();
   input.place = place;
+  input.secure = view.cluster().spec().security();
   return haproxy::render_launch(input, view.settings().haproxy);
 }
 
@@ -89,9 +90,10 @@ bool waits_for_proxies(const View& view) {
 /// Somebody waits for what the companions say.
 bool is_awaited(const View& view) {
   if (!servers_are_followed(view) || waits_for_proxies(view)) return true;
+  const auto is_shielded = [](const Node& node) { return node.shielded_at_us() != 0 && may_run(node); };
+  if (view.source() != nullptr && std::ranges::any_of(view.source()->nodes(), is_shielded)) return true;
   return std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
-    const bool is_shielded = node.shielded_at_us() != 0 && may_run(node);
-    return is_shielded || (view.is_companion(node) && runs(node) && !is_joined(node));
+    return is_shielded(node) || (view.is_companion(node) && runs(node) && !is_joined(node));
   });
 }
 

@@ -82,7 +82,7 @@ bool is_asked_for(const View& view) {
 }  // namespace
 
 std::vector<event::ProxyServer> wanted_servers(const View& view) {
-  const state::Cluster& cluster = view.cluster();
+  const state::Cluster& cluster = view.source() == nullptr ? view.cluster() : *view.source();
   std::vector<event::ProxyServer> coordinating, data, kibana;
   for (const Node& node : cluster.nodes()) {
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
@@ -99,12 +99,14 @@ std::vector<event::ProxyServer> wanted_servers(const View& view) {
   if (kibana.size() > kKibanasMax) kibana.resize(kKibanasMax);
   servers.insert(servers.end(), kibana.begin(), kibana.end());
   std::ranges::sort(servers, {}, &event::ProxyServer::node);
+  for (event::ProxyServer& server : servers) server.set_node(server_name(view.cluster(), server.node()));
   return servers;
 }
 
 void reconcile_servers(const View& view, Draft& draft) {
   const state::Cluster& cluster = view.cluster();
-  if (!has_proxies(cluster)) return;
+  // A preview of one cluster does not know the nodes of its source.
+  if (!has_proxies(cluster) || (cluster.has_following() && view.source() == nullptr)) return;
   const auto wanted = wanted_servers(view);
   if (!std::ranges::equal(wanted, cluster.servers(), is_same) || cluster.servers_seq() == 0 || is_asked_for(view)) {
     event::Event event;
@@ -140,6 +142,18 @@ bool kibana_is_served(const View& view) {
     }
   }
   return is_served;
+}
+
+bool has_moved_its_address(const state::Cluster& cluster) {
+  if (!has_proxies(cluster)) return true;
+  const std::string prefix = server_name(cluster, "");
+  const auto is_new = [&](const event::ProxyServer& server) {
+    return server.node().substr(0, server.node().find('/') + 1) == prefix;
+  };
+  const auto lags = [&](const Node& node) {
+    return node.servers_applied_seq() != 0 && serves(node) && node.servers_applied_seq() < cluster.servers_seq();
+  };
+  return std::ranges::all_of(cluster.servers(), is_new) && std::ranges::none_of(cluster.nodes(), lags);
 }
 
 bool servers_are_followed(const View& view) {

@@ -2,6 +2,7 @@
 // Where the cluster's proxies send requests: every node of Elasticsearch that runs and is a member, but no dedicated
 // master; coordinating nodes alone while one of them can serve. A node that is about to stop (NodeShielded) gets
 // nothing new, nor does one that leaves while another can serve. Kibana is among them, for the path that is its own.
+// A follower's proxies send requests to the nodes of its source.
 
 #include <vector>
 
@@ -19,6 +20,9 @@ void reconcile_servers(const View& view, Draft& draft);
 /// Every proxy that is joined follows the newest list, and, of an operation that changes the proxies, one that was made
 /// after it had started.
 bool servers_are_followed(const View& view);
+
+/// After a switch: every proxy that serves sends requests to the cluster's source, or to its own nodes if it has none.
+bool has_moved_its_address(const state::Cluster& cluster);
 
 /// Every Kibana that is joined was found well by every proxy that is, and some proxy is; or there are no proxies.
 bool kibana_is_served(const View& view);

@@ -19,21 +19,36 @@ bool is_proxy(const state::Cluster& cluster, const Node& node) {
 
 Time patience_ends(const Node& node) { return from_us(node.shielded_at_us()) + kPatience; }
 
+/// The clusters whose proxies send requests to this one's nodes.
+std::vector<const state::Cluster*> fronts_of(const View& view) {
+  std::vector<const state::Cluster*> fronts = view.followers();
+  if (!view.cluster().has_following()) fronts.push_back(&view.cluster());
+  std::erase_if(fronts, [](const state::Cluster* front) { return !has_proxies(*front); });
+  return fronts;
+}
+
+const ProxyObservations* observations_of(const View& view, const state::Cluster& front) {
+  if (&front == &view.cluster()) return view.input().proxies;
+  const FleetProxies* all = view.input().fleet_proxies;
+  return all == nullptr || !all->contains(front.name()) ? nullptr : &all->at(front.name());
+}
+
 /// The list that the proxies follow lets nothing new to the node.
 bool is_drained_in_list(const state::Cluster& cluster, const Node& node) {
   return std::ranges::none_of(cluster.servers(), [&](const event::ProxyServer& server) {
-    return server.node() == node.name() && !server.drained();
+    return server.node() == server_name(cluster, node.name()) && !server.drained();
   });
 }
 
 /// Requests to the node that the proxy has under way; nothing while that is not known.
-std::optional<std::uint32_t> requests_through(const View& view, const Node& proxy, const Node& node) {
-  if (proxy.servers_applied_seq() < view.cluster().servers_seq()) return std::nullopt;
-  const ProxyObservations* proxies = view.input().proxies;
+std::optional<std::uint32_t> requests_through(const View& view, const state::Cluster& front, const Node& proxy,
+                                              const Node& node) {
+  if (proxy.servers_applied_seq() < front.servers_seq()) return std::nullopt;
+  const ProxyObservations* proxies = observations_of(view, front);
   if (proxies == nullptr) return std::nullopt;
   const auto seen = proxies->find(proxy.name());
   if (seen == proxies->end() || to_us(seen->second.observed_at) <= node.shielded_at_us()) return std::nullopt;
-  const auto sessions = seen->second.sessions.find(node.name());
+  const auto sessions = seen->second.sessions.find(server_name(front, node.name()));
   return sessions == seen->second.sessions.end() ? 0 : sessions->second;
 }
 
@@ -44,16 +59,20 @@ bool has_proxies(const state::Cluster& cluster) {
                              [&](const Node& node) { return may_run(node) && is_proxy(cluster, node); });
 }
 
+bool is_behind_proxies(const View& view) { return !fronts_of(view).empty(); }
+
+std::string server_name(const state::Cluster& front, const std::string& node) {
+  return front.has_following() ? front.following().source() + "/" + node : node;
+}
+
 bool is_drained_by_proxies(const View& view, const Node& node) {
-  const state::Cluster& cluster = view.cluster();
-  if (!has_proxies(cluster)) return true;
-  if (node.shielded_at_us() == 0) return false;
-  if (view.now() >= patience_ends(node)) return true;
-  if (!is_drained_in_list(cluster, node)) return false;
-  return std::ranges::all_of(cluster.nodes(), [&](const Node& proxy) {
-    // One that is not joined was told of no node, or answers nobody.
-    if (!is_proxy(cluster, proxy) || !is_joined(proxy)) return true;
-    return requests_through(view, proxy, node) == 0U;
+  return std::ranges::all_of(fronts_of(view), [&](const state::Cluster* front) {
+    if (node.shielded_at_us() == 0) return false;
+    if (view.now() >= patience_ends(node)) return true;
+    return is_drained_in_list(*front, node) && std::ranges::all_of(front->nodes(), [&](const Node& proxy) {
+             // One that is not joined was told of no node, or answers nobody.
+             return !is_proxy(*front, proxy) || !is_joined(proxy) || requests_through(view, *front, proxy, node) == 0U;
+           });
   });
 }
 

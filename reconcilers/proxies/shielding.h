@@ -14,6 +14,10 @@ inline constexpr std::string_view kWaitsForRequests = "requests_end_first";
 
 /// Some proxy of the cluster may run.
 bool has_proxies(const state::Cluster& cluster);
+/// Proxies send requests to the cluster's nodes: its own, or those of a follower.
+bool is_behind_proxies(const View& view);
+/// What the proxies of `front` call a node that they send requests to.
+std::string server_name(const state::Cluster& front, const std::string& node);
 
 /// Nothing goes through a proxy to the node any more: there is no proxy that serves, or each has said, after it was
 /// told to send the node nothing new, that none of its requests is under way there, or the node has been shielded for

@@ -4,7 +4,7 @@
 #include <ranges>
 #include <set>
 
-#include "core/model/version.h"
+#include "core/model/capabilities.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
 
 namespace esaas::reconcile {
@@ -87,10 +87,7 @@ std::vector<std::string> wanted_names(const state::Cluster& cluster, const Obser
   return names;
 }
 
-bool forgets_filters(const state::Cluster& cluster) {
-  const auto version = model::parse_version(cluster.spec().version());
-  return version && version->major >= 6;
-}
+bool forgets_filters(const state::Cluster& cluster) { return can::kForgetFilters.contains(cluster.spec().version()); }
 
 const model::Setting* filter_before(const state::Cluster& cluster, std::string_view key) {
   if (!borrows_exclusions(cluster)) return nullptr;

@@ -4,7 +4,7 @@
 #include <array>
 #include <utility>
 
-#include "core/model/version.h"
+#include "core/model/capabilities.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -32,10 +32,7 @@ constexpr std::array<Settings2x, 13> kDefaultsOf2x = {{
 
 }  // namespace
 
-bool can_unset_settings(std::string_view version) {
-  const auto parsed = model::parse_version(version);
-  return parsed && model::takes_settings_away(*parsed);
-}
+bool can_unset_settings(std::string_view version) { return can::kUnsetSettings.contains(version); }
 
 std::optional<std::string_view> default_of_2x(std::string_view key) {
   // Of an allocation filter the empty value is none.

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/model/version.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/plan/held.h"
 #include "reconcilers/rollout/allocation.h"
@@ -46,7 +45,7 @@ bool is_over(const View& view, std::int64_t since_at_us) {
 bool is_flushed(const View& view, Draft& draft) {
   const auto* flush = find_flush(view.cluster(), "", view.cluster().full_restart().seq());
   if (flush == nullptr) {
-    draft.act("flush_all", flush_intended(""));
+    draft.act("flush_all", flush_intended(view, ""));
     return false;
   }
   if (flush->answered() || is_over(view, flush->intended_at_us())) return true;
@@ -123,11 +122,9 @@ void wait_for_all(const View& view, Draft& draft) {
 }
 
 bool is_needed(const View& view) {
-  const std::string& wanted = view.cluster().spec().version();
   return std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
     if (view.is_companion(node) || !may_run(node)) return false;
-    const std::string& runs = running_version(view.cluster(), node);
-    return runs != wanted && model::upgrade_path(runs, wanted).kind == model::UpgradeKind::kFullRestart;
+    return state::needs_full_restart(view.cluster(), node);
   });
 }
 
@@ -135,8 +132,9 @@ bool is_needed(const View& view) {
 void begin_if_needed(const View& view, Draft& draft) {
   if (!is_needed(view)) return;
   if (view.is_paused()) return hold_paused(view, draft);
+  if (!is_tried(view) || draft.has_action("take_back")) return draft.check_soon();
   if (auto refusal = refusal_of(view)) return draft.hold(refusal->rule, "", std::move(refusal->refusal));
-  draft.act("begin_full_restart", full_restart_began(view, "The versions do not work together."));
+  draft.act("begin_full_restart", full_restart_began(view, "Running nodes and new ones do not work together."));
 }
 
 }  // namespace

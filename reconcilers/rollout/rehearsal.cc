@@ -13,6 +13,7 @@
 #include "core/state/launch_inputs.h"
 #include "reconcilers/effects/elasticsearch/launch.h"
 #include "reconcilers/offers/disks.h"
+#include "reconcilers/placement/containerizer.h"
 #include "reconcilers/placement/group_constraints.h"
 #include "reconcilers/placement/placement.h"
 #include "reconcilers/plan/held.h"
@@ -41,7 +42,8 @@ bool has_same_program(const model::LaunchInputs& a, const model::LaunchInputs& b
 /// A restart that was asked for is no part of a configuration.
 bool is_same_configuration(const model::LaunchInputs& a, const model::LaunchInputs& b) {
   constexpr auto kBytes = [](const auto& item) { return item.SerializeAsString(); };
-  return a.version() == b.version() && std::ranges::equal(a.settings(), b.settings(), {}, kBytes, kBytes) &&
+  return a.version() == b.version() && a.secure() == b.secure() &&
+         std::ranges::equal(a.settings(), b.settings(), {}, kBytes, kBytes) &&
          std::ranges::equal(a.plugins(), b.plugins(), {}, kBytes, kBytes);
 }
 
@@ -54,6 +56,7 @@ model::LaunchInputs inputs_of(const View& view, const model::ClusterSpec& spec, 
   inputs.set_version(spec.version());
   *inputs.mutable_settings() = group.settings();
   *inputs.mutable_plugins() = spec.plugins();
+  if (spec.security()) inputs.set_secure(true);
   inputs.set_program(es::program_of(view.settings().catalogue, spec.version()));
   return inputs;
 }
@@ -150,6 +153,7 @@ es::LaunchInput launch_input(const View& view, const Trial& trial, const std::st
   input.initial_master_nodes = {name};
   input.settings.assign(trial.inputs.settings().begin(), trial.inputs.settings().end());
   input.plugins.assign(trial.inputs.plugins().begin(), trial.inputs.plugins().end());
+  input.secure = trial.inputs.secure();
   input.is_rehearsal = true;
   return input;
 }
@@ -202,6 +206,10 @@ void begin(const View& view, Draft& draft, const state::Operation& operation, co
   *launch.mutable_launch() = std::move(*spec);
   launch.set_offer_id(offer.id);
   *launch.mutable_inputs() = trial.inputs;
+  if (launch.launch().has_container()) {
+    launch.mutable_inputs()->set_containerizer(choose_containerizer(view.cluster(), Node::default_instance(), place));
+    launch.mutable_launch()->mutable_container()->set_containerizer(launch.inputs().containerizer());
+  }
   *payload.mutable_place() = std::move(place);
   draft.use(*chosen);
   draft.act("rehearse", std::move(event));
@@ -229,8 +237,8 @@ Outcome outcome_of(const Node& node) {
   const std::string why = !node.failure().why().empty() ? node.failure().why()
                           : !task.message().empty()     ? task.message()
                                                     : "its task ended as " + std::string(model::name_of(task.state()));
-  const bool is_its_own =
-      task.state() == model::TASK_STATE_FAILED && !task.kill_intended() && !is_of_the_throwaway(node);
+  const bool is_its_own = task.state() == model::TASK_STATE_FAILED && !task.kill_intended() &&
+                          !is_of_the_throwaway(node) && !lacked_containerizer(task);
   return {is_its_own ? event::REHEARSAL_OUTCOME_FAILED : event::REHEARSAL_OUTCOME_UNKNOWN, why};
 }
 

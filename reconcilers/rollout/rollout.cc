@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <tuple>
 
+#include "core/model/capabilities.h"
 #include "core/state/evolve_elasticsearch.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/security.h"
 #include "reconcilers/facts/allocation_setting.h"
 #include "reconcilers/facts/growing.h"
 #include "reconcilers/plan/held.h"
@@ -46,6 +48,7 @@ std::string why_outdated(const View& view, const Node& node) {
   if (runs.version() != wanted.version()) {
     return "It runs version " + runs.version() + " and should run " + wanted.version() + ".";
   }
+  if (runs.secure() != wanted.secure()) return wanted.secure() ? "Security is turned on." : "Security is turned off.";
   if (runs.restart_seq() != wanted.restart_seq()) return "Its restart was requested.";
   model::LaunchInputs settings = runs;
   *settings.mutable_settings() = wanted.settings();
@@ -96,7 +99,7 @@ bool is_flushed(const View& view, Draft& draft, const Node& node) {
   if (!view.holds_data(node)) return true;
   const auto* flush = find_flush(view.cluster(), node.name(), node.restart().seq());
   if (flush == nullptr) {
-    draft.act("flush_node", flush_intended(node.name()));
+    draft.act("flush_node", flush_intended(view, node.name()));
     return false;
   }
   if (flush->answered() || is_over(view, flush->intended_at_us())) return true;
@@ -112,7 +115,7 @@ bool prepare(const View& view, Draft& draft, const Node& node) {
     draft.check_soon();
     return false;
   }
-  if (has_proxies(view.cluster()) && node.shielded_at_us() == 0) {
+  if (is_behind_proxies(view) && node.shielded_at_us() == 0) {
     event::Event event;
     event.mutable_node_shielded()->set_node(node.name());
     draft.act("shield_node", std::move(event));
@@ -192,6 +195,12 @@ bool is_quiet(const Draft& draft) {
 void begin(const View& view, Draft& draft, const Node& node) {
   if (view.is_paused()) return hold_paused(view, draft);
   if (!is_rehearsed(view, node.group())) return draft.check_soon();  // rehearsal.h holds it
+  // Nodes change their security all at once, and proxies follow when that has begun.
+  const auto is_unchanged = [&](const Node& other) {
+    return !view.is_companion(other) && may_run(other) &&
+           state::runs_secured(view.cluster(), other) != view.cluster().spec().security();
+  };
+  if (std::ranges::any_of(view.cluster().nodes(), is_unchanged)) return draft.check_soon();
   const auto rules = rules_to_begin(view, node);
   if (auto refusal = first_refusal(rules, view, node)) {
     return draft.hold(refusal->rule, node.name(), std::move(refusal->refusal));
@@ -218,13 +227,13 @@ void begin_next(const View& view, Draft& draft, bool companions) {
 
 }  // namespace
 
-event::Event flush_intended(const std::string& node) {
+event::Event flush_intended(const View& view, const std::string& node) {
   event::Event event;
   event::ElasticsearchRequestIntended& payload = *event.mutable_elasticsearch_request_intended();
   payload.set_purpose(std::string(state::kFlush));
   payload.set_node(node);
   payload.set_method("POST");
-  payload.set_path("/_flush/synced");
+  payload.set_path(can::kSyncedFlush.contains(view.cluster().spec().version()) ? "/_flush/synced" : "/_flush");
   return event;
 }
 

@@ -35,7 +35,7 @@ namespace esaas::reconcile {
 void reconcile_rollout(const View& view, Draft& draft);
 
 /// The request that flushes all that is on a node, or for an empty name everything.
-event::Event flush_intended(const std::string& node);
+event::Event flush_intended(const View& view, const std::string& node);
 /// The newest flush since `since_seq`; null when there is none.
 const state::ElasticsearchRequest* find_flush(const state::Cluster& cluster, const std::string& node,
                                               std::uint64_t since_seq);

@@ -6,7 +6,7 @@
 #include <array>
 #include <optional>
 
-#include "core/model/version.h"
+#include "core/model/capabilities.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
 #include "reconcilers/requests/policy_requests.h"
 
@@ -22,26 +22,34 @@ constexpr std::string_view kArchived = "archived.";
 /// One that a running cluster can change, and the first major version without it. By what 5.6.16, 6.8.23 and 7.17.28
 /// list with include_defaults.
 struct Old {
-  std::uint32_t major;
+  model::Engines target;
   std::string_view key;
 };
+constexpr model::Engines kTo6{{{6}, {7}}};
+constexpr model::Engines kTo7{{{7}, {8}}, {{1}, {2}}};
+constexpr model::Engines kTo8{{{8}, {9}}, {{2}, {3}}};
 
 constexpr std::array kOldOfClusters{
-    Old{6, "cluster.routing.allocation.snapshot.relocation_enabled"},
-    Old{6, "gateway.initial_shards"},
-    Old{6, "indices.store.throttle.max_bytes_per_sec"},
-    Old{6, "indices.store.throttle.type"},
-    Old{6, "indices.ttl.interval"},
-    Old{6, "ingest.new_date_format"},
+    Old{kTo6, "cluster.routing.allocation.snapshot.relocation_enabled"},
+    Old{kTo6, "gateway.initial_shards"},
+    Old{kTo6, "indices.store.throttle.max_bytes_per_sec"},
+    Old{kTo6, "indices.store.throttle.type"},
+    Old{kTo6, "indices.ttl.interval"},
+    Old{kTo6, "ingest.new_date_format"},
+    Old{kTo8, "discovery.zen.commit_timeout"},
+    Old{kTo8, "discovery.zen.minimum_master_nodes"},
+    Old{kTo8, "discovery.zen.no_master_block"},
+    Old{kTo8, "discovery.zen.publish_diff.enable"},
+    Old{kTo8, "discovery.zen.publish_timeout"},
 };
 
 constexpr std::array kOldOfIndices{
-    Old{6, "index.recovery.initial_shards"},
-    Old{6, "index.shared_filesystem.recover_on_any_node"},
-    Old{6, "index.store.throttle.max_bytes_per_sec"},
-    Old{6, "index.store.throttle.type"},
-    Old{7, "index.merge.policy.reclaim_deletes_weight"},
-    Old{7, "index.ttl.disable_purge"},
+    Old{kTo6, "index.recovery.initial_shards"},
+    Old{kTo6, "index.shared_filesystem.recover_on_any_node"},
+    Old{kTo6, "index.store.throttle.max_bytes_per_sec"},
+    Old{kTo6, "index.store.throttle.type"},
+    Old{kTo7, "index.merge.policy.reclaim_deletes_weight"},
+    Old{kTo7, "index.ttl.disable_purge"},
 };
 
 model::Setting setting(std::string key, std::optional<std::string> value = {}) {
@@ -85,26 +93,26 @@ WantedRequest request_for(std::string_view purpose, const Removal& persistent, c
 
 // ---- Before ----
 
-Removal old_ones(std::uint32_t major, std::string_view scope, const Settings& seen) {
+Removal old_ones(std::string_view target, std::string_view scope, const Settings& seen) {
   Removal removal;
   for (const model::Setting& found : seen) {
     const auto old = std::ranges::find(kOldOfClusters, found.key(), &Old::key);
-    if (old == kOldOfClusters.end() || old->major != major) continue;
+    if (old == kOldOfClusters.end() || !old->target.contains(target)) continue;
     removal.settings.push_back(setting(found.key()));
     removal.remove(scope, found);
   }
   return removal;
 }
 
-bool remove_from_cluster(const View& view, Draft& draft, const state::Operation& operation, std::uint32_t major) {
+bool remove_from_cluster(const View& view, Draft& draft, const state::Operation& operation, std::string_view target) {
   WantedRequest request;
   if (find_request(view.cluster(), operation.id(), kRemoveOld) == nullptr) {
     if (!sees_all_answers(view) || !view.fresh()->transient_settings) {
       draft.check_soon();
       return false;
     }
-    const Removal persistent = old_ones(major, "persistent", *view.fresh()->persistent_settings);
-    const Removal transient = old_ones(major, "transient", *view.fresh()->transient_settings);
+    const Removal persistent = old_ones(target, "persistent", *view.fresh()->persistent_settings);
+    const Removal transient = old_ones(target, "transient", *view.fresh()->transient_settings);
     if (persistent.settings.empty() && transient.settings.empty()) return true;
     request = request_for(kRemoveOld, persistent, transient);
   }
@@ -114,10 +122,10 @@ bool remove_from_cluster(const View& view, Draft& draft, const state::Operation&
 }
 
 /// Whether an index has such a setting is not looked at: a pattern removes what it fits, and nothing is no error.
-WantedRequest index_request(const state::Operation& operation, std::uint32_t major, std::string_view indices) {
+WantedRequest index_request(const state::Operation& operation, std::string_view target, std::string_view indices) {
   std::string body = R"({"archived.*":null)";
   for (const Old& old : kOldOfIndices) {
-    if (old.major == major) body += fmt::format(R"(,"{}*":null)", old.key);
+    if (old.target.contains(target)) body += fmt::format(R"(,"{}*":null)", old.key);
   }
   WantedRequest request;
   request.operation = operation.id();
@@ -131,14 +139,14 @@ WantedRequest index_request(const state::Operation& operation, std::uint32_t maj
 
 /// Indices that nobody may change (read-only ones) make Elasticsearch refuse the request for all. Then each is asked
 /// for alone, a few at a time, and those are left as they are.
-bool remove_from_indices(const View& view, Draft& draft, const state::Operation& operation, std::uint32_t major) {
+bool remove_from_indices(const View& view, Draft& draft, const state::Operation& operation, std::string_view target) {
   constexpr int kAtOnce = 20;
   if (view.fresh()->indices.empty()) return true;
-  const RequestAnswered all = ask(view, draft, index_request(operation, major, "_all"));
+  const RequestAnswered all = ask(view, draft, index_request(operation, target, "_all"));
   if (all.progress != RequestProgress::kRefused) return all.progress == RequestProgress::kAccepted;
   int waiting = 0;
   for (const IndexInfo& index : view.fresh()->indices) {
-    const RequestAnswered one = ask(view, draft, index_request(operation, major, index.name));
+    const RequestAnswered one = ask(view, draft, index_request(operation, target, index.name));
     if (one.progress == RequestProgress::kWaits && ++waiting == kAtOnce) return false;
   }
   return waiting == 0;
@@ -167,12 +175,11 @@ Removal archived_ones(std::string_view scope, const std::optional<Settings>& see
 }  // namespace
 
 bool remove_old_settings(const View& view, Draft& draft, const state::Operation& operation) {
-  const auto from = model::parse_version(view.cluster().spec().version());
-  const auto to = model::parse_version(operation.request().upgrade().version());
+  const std::string& from = view.cluster().spec().version();
+  const std::string& to = operation.request().upgrade().version();
   // 2.x can remove no setting, and what restarts all at once archives all.
-  if (!from || !to || from->major < 5 || from->major == to->major) return true;
-  return remove_from_cluster(view, draft, operation, to->major) &&
-         remove_from_indices(view, draft, operation, to->major);
+  if (!can::kUnsetSettings.contains(from) || model::is_same_major(from, to)) return true;
+  return remove_from_cluster(view, draft, operation, to) && remove_from_indices(view, draft, operation, to);
 }
 
 void remove_archived_settings(const View& view, Draft& draft) {

@@ -35,6 +35,8 @@ std::vector<event::Event> changes_back(const View& view, const model::ClusterSpe
     *payload.mutable_after() = before.plugins();
     payload.set_why(why);
   }
+  if (before.security() != now.security())
+    events.emplace_back().mutable_security_changed()->set_enabled(before.security());
   if (before.version() != now.version()) {
     event::ClusterVersionChanged& payload = *events.emplace_back().mutable_cluster_version_changed();
     payload.set_before(now.version());

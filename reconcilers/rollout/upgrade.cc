@@ -7,7 +7,7 @@
 #include <chrono>
 
 #include "core/commands/official_plugins.h"
-#include "core/model/version.h"
+#include "core/model/upgrade_path.h"
 #include "reconcilers/requests/repository_writers.h"
 #include "reconcilers/requests/requests.h"
 #include "reconcilers/rollout/full_restart.h"

@@ -7,7 +7,8 @@
 #include <charconv>
 #include <map>
 
-#include "core/model/version.h"
+#include "core/model/capabilities.h"
+#include "core/model/upgrade_path.h"
 #include "core/state/fleet_state.h"
 
 namespace esaas::reconcile {
@@ -17,17 +18,12 @@ namespace {
 constexpr std::uint64_t kShardsPerNode = 1000;
 constexpr std::string_view kShardsPerNodeSetting = "cluster.max_shards_per_node";
 
-std::uint32_t major_of(std::string_view version) {
-  const auto parsed = model::parse_version(version);
-  return parsed ? parsed->major : 0;
-}
-
 /// Named by the version that created them, the oldest first.
 void add_old_indices(const Observation& seen, const std::string& target, std::vector<std::string>& obstacles) {
   std::map<std::uint32_t, std::vector<std::string>> old;
   bool is_one_closed = false;
   for (const IndexInfo& index : seen.indices) {
-    if (index.created_version == 0 || can_open(target, index.created_version)) continue;
+    if (index.created_version == 0 || model::can_open(target, index.created_version)) continue;
     old[index.created_version].push_back(index.open ? index.name : index.name + " (closed)");
     is_one_closed = is_one_closed || !index.open;
   }
@@ -35,13 +31,15 @@ void add_old_indices(const Observation& seen, const std::string& target, std::ve
   std::string text;
   for (const auto& [version, names] : old) {
     text +=
-        fmt::format("{}{} {} created by Elasticsearch {}", text.empty() ? "" : "; ",
+        fmt::format("{}{} {} created by {}", text.empty() ? "" : "; ",
                     names.size() == 1 ? "Index " + names.front() : fmt::format("Indices {}", fmt::join(names, ", ")),
-                    names.size() == 1 ? "was" : "were", version_of_id(version));
+                    names.size() == 1 ? "was" : "were", model::creator_of(version));
   }
-  obstacles.push_back(fmt::format("{}: {} cannot read {}. Reindex each into a new index, or delete it{}.", text, target,
-                                  old.size() == 1 && old.begin()->second.size() == 1 ? "it" : "them",
-                                  is_one_closed ? "; a closed one must be opened first" : ""));
+  obstacles.push_back(
+      fmt::format("{}: {} cannot read {}. Reindex each into a new index, or delete it{}. `esaas cluster copy` "
+                  "reindexes a whole cluster.",
+                  text, target, old.size() == 1 && old.begin()->second.size() == 1 ? "it" : "them",
+                  is_one_closed ? "; a closed one must be opened first" : ""));
 }
 
 std::uint64_t shards_per_node(const Observation& seen) {
@@ -57,7 +55,7 @@ std::uint64_t shards_per_node(const Observation& seen) {
 }
 
 void add_too_many_shards(const Observation& seen, const std::string& target, std::vector<std::string>& obstacles) {
-  if (major_of(target) < 7 || seen.health.data_nodes() == 0) return;
+  if (!can::kLimitShardsPerNode.contains(target) || seen.health.data_nodes() == 0) return;
   std::uint64_t shards = 0;
   for (const IndexInfo& index : seen.indices) {
     if (index.open) shards += std::uint64_t{index.shards} * (index.replicas + 1);
@@ -71,20 +69,6 @@ void add_too_many_shards(const Observation& seen, const std::string& target, std
 }
 
 }  // namespace
-
-std::string version_of_id(std::uint32_t id) {
-  return std::to_string(id / 1'000'000) + "." + std::to_string(id / 10'000 % 100) + "." +
-         std::to_string(id / 100 % 100);
-}
-
-bool can_open(std::string_view target, std::uint32_t created_version) {
-  const auto version = model::parse_version(target);
-  if (!version) return false;
-  const std::uint32_t created = created_version / 1'000'000;
-  // There is no major version 3 or 4: 5 reads what 2 created.
-  const std::uint32_t oldest = version->major == 5 ? 2 : version->major - std::min(version->major, 1U);
-  return created >= oldest && created <= version->major;
-}
 
 std::string index_without_version(const Observation& seen) {
   for (const IndexInfo& index : seen.indices) {
@@ -102,10 +86,15 @@ std::vector<std::string> upgrade_obstacles(const state::Cluster& cluster, const 
   std::vector<std::string> obstacles;
   add_old_indices(seen, target, obstacles);
   add_too_many_shards(seen, target, obstacles);
-  if (cluster.name() == "nodes" && major_of(target) == 6) {
+  if (cluster.name() == "nodes" && can::kRefuseClusterNamedNodes.contains(target)) {
     obstacles.emplace_back(
         "Elasticsearch 6.x does not start in a cluster named \"nodes\". Restore a snapshot into a cluster of another "
         "name.");
+  }
+  const auto has_x_pack = [](const NodeInfo& node) { return node.attributes.contains("xpack.installed"); };
+  if (!can::kFollowXPack.contains(target) && std::ranges::any_of(seen.node_infos, has_x_pack)) {
+    obstacles.emplace_back(
+        "OpenSearch succeeds only the OSS build of Elasticsearch, and this one has X-Pack. Use `esaas cluster copy`.");
   }
   return obstacles;
 }

@@ -20,10 +20,4 @@ std::vector<std::string> upgrade_obstacles(const state::Cluster& cluster, const 
 /// The name of an index of which the observation does not tell the version that created it; empty: there is none.
 std::string index_without_version(const Observation& seen);
 
-/// Elasticsearch's own id of a version as people write it: 2030399 is "2.3.3".
-std::string version_of_id(std::uint32_t id);
-
-/// A cluster of version `target` opens an index that was created by the version with this id.
-bool can_open(std::string_view target, std::uint32_t created_version);
-
 }  // namespace esaas::reconcile

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "core/model/engine.h"
 #include "core/model/task_state.h"
-#include "core/model/version.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/facts/master_count.h"
 #include "reconcilers/facts/votes.h"
@@ -27,7 +27,7 @@ std::optional<Refusal> version_is_known(const View& view, const LaunchSubject& s
   if (view.is_companion(subject.node)) return std::nullopt;  // it has a version of its own, or none (companions.h)
   const std::string& version = view.cluster().spec().version();
   if (view.settings().catalogue.find(version) != nullptr) return std::nullopt;
-  return Refusal{"The artifact catalogue has no Elasticsearch " + version + ".", {}};
+  return Refusal{"The artifact catalogue has no " + model::engine_title(version) + ".", {}};
 }
 
 std::optional<Refusal> all_masters_have_places(const View& view, const LaunchSubject& subject) {
@@ -57,11 +57,9 @@ std::optional<Refusal> stateful_nodes_have_places(const View& view, const Launch
 
 /// The new version is in the log, and the full restart that it needs perhaps not yet.
 bool runs_what_does_not_work_together(const View& view) {
-  const std::string& wanted = view.cluster().spec().version();
   return std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
     if (!may_run(node) || view.is_companion(node)) return false;
-    const std::string& runs = running_version(view.cluster(), node);
-    return runs != wanted && model::upgrade_path(runs, wanted).kind == model::UpgradeKind::kFullRestart;
+    return state::needs_full_restart(view.cluster(), node);
   });
 }
 

@@ -7,7 +7,7 @@
 #include <set>
 #include <utility>
 
-#include "core/model/version.h"
+#include "core/model/upgrade_path.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/effects/elasticsearch/launch.h"
@@ -318,9 +318,7 @@ bool could_take(const View& view, const Placement& shard, const Node& node) {
   // A copy is never allocated to a node that is older than its primary's.
   const Node* primary = state::find_node(view.cluster(), shard.primary_on);
   if (primary == nullptr) return true;
-  const auto from = model::parse_version(running_version(view.cluster(), *primary));
-  const auto to = model::parse_version(running_version(view.cluster(), node));
-  return !from || !to || *from <= *to;
+  return !model::is_older(running_version(view.cluster(), node), running_version(view.cluster(), *primary));
 }
 
 }  // namespace

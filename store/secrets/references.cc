@@ -1,5 +1,7 @@
 #include "store/secrets/references.h"
 
+#include "core/state/security.h"
+
 namespace esaas::store {
 namespace {
 
@@ -24,12 +26,17 @@ std::string proxy_certificate_id(std::string_view task_id) { return "proxy-certi
 void add_secrets_of(const state::Cluster& cluster, SecretReferences& references) {
   add(cluster.spec().access(), references);
   add_certificates(cluster, references);
+  if (cluster.spec().has_security()) references.emplace(state::keys_id(cluster), 1);
+  for (const model::ClusterUser& user : cluster.users().items())
+    references.emplace(user.secret_id(), user.secret_version());
 }
 
 void add_secrets_of(const state::Operation& operation, SecretReferences& references) {
   add(operation.request().proxies().access(), references);
   add(operation.request().create().spec().access(), references);
   add(operation.spec_before().access(), references);  // a cancel gives them back
+  const model::ClusterUser& user = operation.request().set_user();
+  if (operation.request().has_set_user()) references.emplace(user.secret_id(), user.secret_version());
 }
 
 void add_secrets_of(const state::Fleet& head, SecretReferences& references) {

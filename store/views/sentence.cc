@@ -2,6 +2,7 @@
 
 #include "core/billing/money.h"
 #include "core/events/visit.h"
+#include "core/model/engine.h"
 #include "core/model/rule_names.h"
 #include "core/model/task_state.h"
 #include "store/views/operation_view.h"
@@ -124,7 +125,7 @@ std::string say(const event::OperationContinued& e) { return "Operation " + e.id
 
 // Clusters.
 std::string say(const event::ClusterCreated& e) {
-  return "Cluster " + e.name() + " was created with Elasticsearch " + e.spec().version() + ".";
+  return "Cluster " + e.name() + " was created with " + model::engine_title(e.spec().version()) + ".";
 }
 std::string say(const event::NodeGroupScaled& e) {
   return "Group " + e.group() + " should have " + count(e.count_after(), "node") + " instead of " +
@@ -391,13 +392,15 @@ std::string say(const event::NodeGroupConfigured& e) {
          " in addition to the managed ones.";
 }
 std::string say(const event::NodeGroupAdded& e) { return "Group " + e.group().name() + " was added."; }
-std::string say(const event::RestartRequested& e) { return "Nodes of " + list(e.groups()) + " should be restarted."; }
+std::string say(const event::RestartRequested& e) {
+  return "Nodes of " + list(e.groups()) + " should be restarted" + because(e.why());
+}
 std::string say(const event::FullRestartBegan& e) { return "All nodes are to be restarted at once" + because(e.why()); }
 std::string say(const event::FullRestartPrepared&) { return "The cluster is ready to be stopped."; }
 std::string say(const event::FullRestartStopped&) { return "Every node has stopped; they start again."; }
 std::string say(const event::FullRestartEnded& e) { return "The full restart has ended" + because(e.why()); }
 std::string say(const event::ClusterVersionChanged& e) {
-  return "The cluster should run Elasticsearch " + e.after() + " instead of " + e.before() +
+  return "The cluster should run " + model::engine_title(e.after()) + " instead of " + e.before() +
          (e.full_restart() ? ", by a restart of all nodes at once." : ", one node after the other.");
 }
 std::string say(const event::PluginsChanged& e) {
@@ -437,6 +440,15 @@ std::string say(const event::ElasticsearchRequestAnswered& e) {
   return "Elasticsearch " + std::string(e.accepted() ? "did" : "refused") + " what was asked (" + e.purpose() + ")" +
          because(e.why());
 }
+std::string say(const event::SecurityChanged& e) {
+  return e.enabled() ? "Security was turned on." : "Security was turned off.";
+}
+std::string say(const event::ClusterUserChanged& e) {
+  if (!e.has_after()) return "User " + e.before().name() + " was removed from the cluster.";
+  return "User " + e.after().name() + (e.has_before() ? " of the cluster was changed." : " was added to the cluster.");
+}
+std::string say(const event::FollowingChanged& e) { return e.why().empty() ? "The copy changed its stage." : e.why(); }
+std::string say(const event::FollowerAdded& e) { return "Cluster " + e.follower() + " became a follower."; }
 std::string say(const event::ProxyAccessChanged&) { return "Access to the cluster through its proxies was changed."; }
 std::string say(const event::ServersIntended& e) {
   return "The proxies should send requests to " + count(static_cast<std::uint32_t>(e.servers_size()), "server") + ".";

@@ -6,8 +6,8 @@
 
 #include "core/commands/kinds.h"
 #include "core/commands/validate.h"
+#include "core/model/engine.h"
 #include "core/model/request.h"
-#include "core/model/version.h"
 #include "core/state/fleet_state.h"
 #include "store/views/index_walk.h"
 #include "store/views/operation_view.h"
@@ -358,6 +358,7 @@ Result<std::vector<Request>> inverse_of(const state::Operation& operation, const
     }
     case Kind::kCreate:
     case Kind::kDelete:
+    case Kind::kSecurity:
     case Kind::kRestart: break;
   }
   return refuse("there is no inverse", "has_an_inverse");

@@ -159,6 +159,7 @@ TEST(OpenApi, EveryReadIsOfAnyMomentOrSaysWhyNot) {
                                  "/v1/backups",
                                  "/v1/catalogue",
                                  "/v1/clusters/{cluster}/settings",
+                                 "/v1/clusters/{cluster}/security",
                                  "/healthz",
                                  "/readyz",
                                  "/v1/openapi.yaml",

@@ -150,6 +150,8 @@ std::set<std::string> all_rules() {
   for (const char* name : {"address_is_reachable",
                            "companion_can_be_launched",
                            "companion_does_not_answer",
+                           "copy_is_stalled",
+                           "source_is_down",
                            "growing_node_must_have_joined",
                            "index_versions_are_known",
                            "leaving_node_must_join_to_be_drained",

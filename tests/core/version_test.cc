@@ -1,5 +1,5 @@
 // Which version may follow which.
-#include "core/model/version.h"
+#include "core/model/upgrade_path.h"
 
 #include <gtest/gtest.h>
 
@@ -39,7 +39,7 @@ INSTANTIATE_TEST_SUITE_P(Table, UpgradePath,
                                          Case{"6.8.23", "7.17.28", UpgradeKind::kRolling, ""},
                                          Case{"6.7.2", "7.17.28", UpgradeKind::kRefused, "supported_upgrade"},
                                          Case{"7.0.0", "7.17.28", UpgradeKind::kRolling, ""},
-                                         Case{"7.17.28", "8.10.2", UpgradeKind::kRefused, "supported_upgrade"},
+                                         Case{"7.17.28", "9.2.0", UpgradeKind::kRefused, "supported_upgrade"},
                                          Case{"1.7.6", "2.4.6", UpgradeKind::kRefused, "supported_upgrade"},
                                          Case{"2.4.6", "2.3.3", UpgradeKind::kRefused, "no_downgrade"},
                                          Case{"7.17.28", "6.8.23", UpgradeKind::kRefused, "no_downgrade"},

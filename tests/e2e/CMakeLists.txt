@@ -78,7 +78,7 @@ esaas_story(kibana matrix kibana)
 # The web console in a browser: a first visit, every task in each language, and node logs from a real Mesos.
 esaas_story(console e2e console $<TARGET_FILE:shifted_clock> first_visit en)
 foreach(language en zh)
-  foreach(story first_visit changes administration kibana)
+  foreach(story first_visit changes administration kibana engines)
     esaas_story(console_${story}_${language} matrix console $<TARGET_FILE:shifted_clock> ${story} ${language} --every-width)
     set_tests_properties(console_${story}_${language}_test PROPERTIES TIMEOUT 1800 RESOURCE_LOCK console)
   endforeach()
@@ -166,3 +166,6 @@ set_tests_properties(side_by_side_test PROPERTIES PROCESSORS 2 TIMEOUT 1500)
 
 # An old backup restored beside a fleet that went on, with kills of the server that backs up and of the restore.
 esaas_story(served_backup e2e backup)
+
+include(containers.cmake)
+include(engines.cmake)

@@ -2,7 +2,10 @@
 
 import time
 
-from documents import HealthWatch, Writer, ask
+from documents import HealthWatch, Secured, Writer, ask
+from engines import document_type
+
+USER, PASSWORD = "tester", "a-password-for-tests"
 
 
 class ClusterStory:
@@ -13,6 +16,8 @@ class ClusterStory:
         self.known = []
         self.began = time.monotonic()
         self.writer = self.watch = None
+        self.authority = None  # of a secured cluster
+        self.kind = document_type(esaas.version)
 
     def report(self, what):
         print(f"{time.monotonic() - self.began:6.1f} s  {what}", flush=True)
@@ -22,9 +27,19 @@ class ClusterStory:
     def addresses(self):
         return list(self.known)
 
+    def reach(self, address):
+        return Secured(address, self.authority, USER, PASSWORD) if self.authority else address
+
+    def endpoint(self):
+        return self.reach(self.esaas.json("cluster", "endpoints", self.name)[0]["url"].split("://")[1])
+
+    def versions(self):
+        """Of each node, as it says."""
+        return [node["version"] for node in ask(self.known[0], "/_nodes/plugins", timeout=20)["nodes"].values()]
+
     def learn_addresses(self):
         nodes = self.esaas.nodes(self.name).values()
-        self.known = [f"{n['place']['hostname']}:{n['place']['http_port']}" for n in nodes
+        self.known = [self.reach(f"{n['place']['hostname']}:{n['place']['http_port']}") for n in nodes
                       if n.get("task", {}).get("joined") and not n["removing"]
                       and self.data_group in (None, n["group"])]
 
@@ -42,17 +57,38 @@ class ClusterStory:
 
     # --- what happens ---
 
-    def create_three(self):
+    def do(self, verb, *words, check=True):
+        """An operation on the cluster, to its end."""
+        return self.esaas.run("cluster", *verb.split(), self.name, *words, "--wait", "--timeout", "600", check=check, timeout=630)
+
+    def set_user(self, name, role, password=PASSWORD):
+        file = self.esaas.root / "password"
+        file.write_text(password + "\n")
+        self.do("user set", name, "--role", role, "--password-file", file)
+
+    def sign_in(self):
+        """Makes a user for the test if the cluster is secured."""
+        self.authority = None
+        if self.esaas.cluster(self.name)["spec"].get("security"):
+            self.set_user(USER, "admin")
+            self.authority = self.esaas.run("cluster", "ca", self.name).stdout
+        self.learn_addresses()
+
+    def create_of(self, version, nodes, *words, tenant="shop"):
+        self.do("create", "--tenant", tenant, "--version", version, "--nodes", str(nodes), "--cpus-milli", "500",
+                "--mem-mib", "512", "--disk-mib", "1024", "--reason", "test", *words)
+        self.sign_in()
+        return self
+
+    def create_three(self, *words):
         self.esaas.run("tenant", "create", "shop")
-        self.esaas.run("cluster", "create", self.name, "--tenant", "shop", "--version", self.esaas.version, "--nodes", "3",
-                       "--cpus-milli", "500", "--mem-mib", "512", "--disk-mib", "1024", "--reason", "test", "--wait",
-                       "--timeout", "180")
+        self.create_of(self.esaas.version, 3, *words)
         self.wait_whole(3, "created")
         self.learn_addresses()
 
     def begin_writing(self):
         """A writer, and from the moment that its index is whole a watch on the health."""
-        self.writer, self.watch = Writer(self.addresses), HealthWatch(self.addresses)
+        self.writer, self.watch = Writer(self.addresses, kind=self.kind), HealthWatch(self.addresses)
         self.writer.start()
         self.esaas.wait("documents are written", lambda: self.writer.acknowledged > 100)
         self.wait_whole(3, "with an index")

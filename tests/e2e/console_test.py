@@ -43,6 +43,8 @@ def configure(esaas, story):
     if story == "changes":
         plugin = plugin_archives.published(esaas.version)
         more = f'[[elasticsearch.plugins]]\nname = "delete-by-query"\nuri = "file://{plugin}"\n' + esaas.artifact("2.4.6")
+    if story == "engines":
+        more = esaas.artifact("8.19.0") + esaas.artifact("opensearch 2.19.4")
     if story == "kibana":
         more = (f'[[kibana]]\nversion = "5.1.1"\nuri = "file://{kibana_test.kibana_archive()}"\nnode = "node/bin/node"\n'
                 f'elasticsearch = "{esaas.version}"\n')

@@ -1,22 +1,36 @@
 """Clients of a managed cluster: one that writes all the time and remembers what was acknowledged, one that checks all the time
 that it is there, and a watch on the cluster's health."""
 
+import base64
 import http.client
 import json
 import random
+import ssl
 import threading
 import time
 import urllib.error
 import urllib.request
 
 
+class Secured(str):
+    """An address of a secured cluster, with what a client needs there."""
+
+    def __new__(cls, address, authority, user=None, password=None):
+        secured = super().__new__(cls, address)
+        secured.tls = ssl.create_default_context(cadata=authority)
+        secured.tls.verify_flags |= ssl.VERIFY_X509_STRICT
+        secured.headers = {"Authorization": "Basic " + base64.b64encode(f"{user}:{password}".encode()).decode()} if user else {}
+        return secured
+
+
 def ask(address, path, body=None, method=None, timeout=5):
     """OSError when there is no whole answer, or one of another status than 2xx."""
-    request = urllib.request.Request(f"http://{address}{path}", method=method,
-                                     headers={"Content-Type": "application/json"},
+    tls = getattr(address, "tls", None)
+    request = urllib.request.Request(f"{'https' if tls else 'http'}://{address}{path}", method=method,
+                                     headers={"Content-Type": "application/json", **getattr(address, "headers", {})},
                                      data=None if body is None else json.dumps(body).encode())
     try:
-        with urllib.request.urlopen(request, timeout=timeout) as answer:
+        with urllib.request.urlopen(request, timeout=timeout, context=tls) as answer:
             return json.loads(answer.read() or b"{}")
     except http.client.HTTPException as cut_off:  # whoever answered was killed meanwhile
         raise ConnectionError(repr(cut_off)) from cut_off
@@ -38,8 +52,9 @@ class Client(threading.Thread):
 class Writer(Client):
     """Indexes one document after another over whichever address answers."""
 
-    def __init__(self, addresses, index="documents", pause=0.002):
+    def __init__(self, addresses, index="documents", pause=0.002, kind="document"):
         super().__init__()
+        self.kind = kind
         self.addresses = addresses  # a function: the nodes change
         self.index = index
         self.pause = pause  # seconds after each document
@@ -54,7 +69,7 @@ class Writer(Client):
             identifier = f"d{number}"
             try:
                 address = addresses[number % len(addresses)]
-                ask(address, f"/{self.index}/document/{identifier}", {"number": number}, "PUT", timeout=20)
+                self.put(address, identifier, number)
                 self._acknowledged_ids.append(identifier)
                 self.acknowledged += 1
             except (OSError, ValueError, ZeroDivisionError):
@@ -63,6 +78,9 @@ class Writer(Client):
             number += 1
             time.sleep(self.pause)
 
+    def put(self, address, identifier, number):
+        ask(address, f"/{self.index}/{self.kind}/{identifier}", {"number": number}, "PUT", timeout=20)
+
     def sample(self, size):
         """Some of what is acknowledged."""
         known = self.acknowledged
@@ -70,7 +88,7 @@ class Writer(Client):
 
     def get(self, address, identifiers):
         """What the cluster says of each of these documents."""
-        found = ask(address, f"/{self.index}/document/_mget", {"ids": identifiers}, "POST", timeout=30)
+        found = ask(address, f"/{self.index}/{self.kind}/_mget".replace("/_doc/", "/"), {"ids": identifiers}, "POST", timeout=30)
         return found["docs"]
 
     def missing(self, address, begin=0, end=None):

@@ -10,6 +10,7 @@ import sys
 
 from cluster_story import ClusterStory
 from documents import ask
+from engines import CURRENT, OLD, named
 from installation import Installation
 
 DOCUMENTS = 50
@@ -49,7 +50,7 @@ class Operations(ClusterStory):
     def make_index(self, index, replicas):
         self.ask(f"/{index}", {"settings": {"number_of_shards": 2, "number_of_replicas": replicas}}, "PUT")
         for number in range(DOCUMENTS):
-            self.ask(f"/{index}/document/{number}", {"number": number}, "PUT")
+            self.ask(f"/{index}/{self.kind}/{number}", {"number": number}, "PUT")
         self.ask(f"/{index}/_refresh", method="POST")
 
     def settings(self):
@@ -91,7 +92,7 @@ class Operations(ClusterStory):
         self.report(f"replicas changed and taken back; of an index that is not there: {detail}")
 
     def open_and_close(self):
-        self.change("cluster", "indices", "close", self.name, "logs")
+        self.change("cluster", "indices", "close", self.name, "log*")
         assert self.ask("/_cluster/state/metadata")["metadata"]["indices"]["logs"]["state"] == "close"
         self.change("cluster", "indices", "open", self.name, "logs")
         self.wait_whole(3, "with the index open again")
@@ -129,7 +130,7 @@ class Operations(ClusterStory):
         other = ClusterStory(self.esaas, "second")
         self.esaas.run("cluster", "create", "second", "--tenant", "shop", "--version", self.esaas.version, "--nodes", "1",
                        "--cpus-milli", "500", "--mem-mib", "512", "--disk-mib", "1024", "--wait", "--timeout", "180")
-        other.learn_addresses()
+        other.sign_in()
         self.change("cluster", "snapshot", "register", "second", "backup",
                     str(self.esaas.repositories / "shop" / "shared"))
         self.change("cluster", "snapshot", "restore", "second", "backup", "first")
@@ -158,6 +159,12 @@ class Operations(ClusterStory):
             hold for hold in self.esaas.cluster(self.name)["holds"] if hold["rule"].startswith("policy_")])
         self.report("policies: a replica given, a limit kept, a snapshot taken")
 
+    def rehearsal(self):
+        detail = self.refused("cluster", "configure", self.name, "no.such.setting=1")
+        assert "unknown setting [no.such.setting]" in detail, detail
+        assert "no.such.setting" in self.esaas.run("why", "operation", self.newest()["id"]).stdout
+        self.report(f"a wrong node setting fails on a temporary node: {detail}")
+
     def run(self):
         self.esaas.start()
         self.create_three()
@@ -170,6 +177,8 @@ class Operations(ClusterStory):
         self.snapshots()
         self.restore_elsewhere()
         self.policies()
+        if self.esaas.version in CURRENT:
+            self.rehearsal()
         assert self.attempts() == attempts, "no node restarts for any of it"
         self.delete()
         self.esaas.stop()
@@ -178,8 +187,8 @@ class Operations(ClusterStory):
 
 
 def main():
-    version = sys.argv[2] if len(sys.argv) > 2 else "2.3.3"
-    address = "127.0.26.11" if version == "2.3.3" else "127.0.26.31"
+    version = named(sys.argv[2]) if len(sys.argv) > 2 else "2.3.3"
+    address = f"127.0.26.{11 + 10 * (OLD + CURRENT).index(version)}"
     esaas = Installation(sys.argv[1], first_agent_address=address, version=version)
     try:
         Operations(esaas, "search").run()

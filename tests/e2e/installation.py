@@ -15,6 +15,8 @@ import urllib.error
 import urllib.request
 from pathlib import Path
 
+import engines
+
 TOP = Path(__file__).resolve().parents[2]
 SKIPPED = 77
 
@@ -35,16 +37,18 @@ def elasticsearch_archive(version):
     return fetched.stdout.strip()
 
 
-def fetched_tool(name):
+def fetched_tool(name, *arguments):
     """The folder that .ci/fetch-NAME fills."""
-    done = subprocess.run([TOP / f".ci/fetch-{name}"], stdout=subprocess.PIPE, text=True)
+    done = subprocess.run([TOP / f".ci/fetch-{name}", *arguments], stdout=subprocess.PIPE, text=True)
     if done.returncode == 75:
         skip(f"the {name} cannot be fetched here")
     done.check_returncode()
     return Path(done.stdout.strip())
 
 
-def java_home():
+def java_home(version=None):
+    if version in engines.NEED_NEW_JAVA:
+        return str(fetched_tool("java"))
     homes = [os.environ.get("ESAAS_JAVA_HOME", ""), *map(str, Path("/usr/lib/jvm").glob("java-17-openjdk-*"))]
     for home in homes:
         if home and Path(home, "bin/java").exists():
@@ -104,13 +108,18 @@ task_user = "{user}"
 
     def artifact(self, version):
         """The catalogue's entry."""
-        return f"""[[elasticsearch]]
-version = "{version}"
+        security = ""
+        if version == engines.HAS_SECURITY_PLUGIN:
+            security = f'[[opensearch.plugins]]\nname = "opensearch-security"\nuri = "file://{fetched_tool("plugin", version)}"\n'
+        elif engines.product(version) == "opensearch":
+            security = "security = false\n"
+        return f"""[[{engines.product(version)}]]
+version = "{engines.number(version)}"
 uri = "file://{elasticsearch_archive(version)}"
-java_home = "{java_home()}"
+java_home = "{java_home(version)}"
 profile = "small"
 repository_root = "{self.repositories}"
-"""
+{security}"""
 
     def start(self, ready=True):
         """Until it is ready; or, without `ready`, until it answers that it is not."""

@@ -7,11 +7,12 @@ import hashlib
 import sys
 
 from documents import ask
+from engines import CURRENT, OLD, named
 from installation import Installation
 from plugin_archives import plugin_of
-from under_writes import ANOTHER, CONTROLLER, IN_STEP, ONE_REPLICA, TWO, UnderWrites
+from under_writes import ANOTHER, CONTROLLER, IN_STEP, ONE_REPLICA, TWO, TWO_REPLICAS, UnderWrites
 
-VERSIONS = ["2.3.3", "2.4.6", "5.6.16", "6.8.23", "7.17.28"]
+VERSIONS = OLD + CURRENT
 MOVES = "cluster.routing.allocation.node_concurrent_recoveries"
 SETTING = "indices.fielddata.cache.size"
 
@@ -44,7 +45,7 @@ class OperationsUnderWrites(UnderWrites):
     def plugins(self):
         """Of each node, as it says."""
         nodes = ask(self.known[0], "/_nodes/plugins", timeout=20)["nodes"].values()
-        return [[each["name"] for each in node["plugins"]] for node in nodes]
+        return [[each["name"] for each in node["plugins"] if each["name"] != "opensearch-security"] for node in nodes]
 
     # --- other nodes, more and fewer ---
 
@@ -108,7 +109,7 @@ class OperationsUnderWrites(UnderWrites):
         self.learn_addresses()  # of those that stay
         self.esaas.kill()
         self.by_hand("/_cluster/settings", {"transient": {MOVES: "4"}})
-        self.by_hand("/_all/_settings", {"index.unassigned.node_left.delayed_timeout": "0s"})
+        self.by_hand(f"/{ONE_REPLICA},{TWO_REPLICAS}/_settings", {"index.unassigned.node_left.delayed_timeout": "0s"})
         self.kill_process(leaving)
         self.esaas.wait("the copies are complete", lambda: all(self.says_green(address, 3) for address in self.known))
         self.counts.begin(label, ANOTHER)
@@ -171,6 +172,7 @@ OPERATIONS = {
 
 def main():
     binary, version, *operations = sys.argv[1:]
+    version = named(version)
     esaas = Installation(binary, first_agent_address=f"127.0.{50 + VERSIONS.index(version)}.11", agents=4, version=version)
     try:
         story = OperationsUnderWrites(esaas)

@@ -7,6 +7,7 @@ import tempfile
 import zipfile
 from pathlib import Path
 
+from engines import number, product
 from installation import TOP, elasticsearch_archive, java_home, skip
 
 DESCRIPTOR = """description=Does nothing
@@ -14,9 +15,9 @@ version=1.0
 name=probe
 classname=probe.Probe
 java.version=1.8
-elasticsearch.version={version}
+{product}.version={version}
 """
-SOURCE = "package probe; public class Probe extends org.elasticsearch.plugins.Plugin {}\n"
+SOURCE = "package probe; public class Probe extends org.{product}.plugins.Plugin {{}}\n"
 
 
 def published(version):
@@ -28,16 +29,16 @@ def published(version):
 
 
 def built(version, folder):
-    compiler = Path(java_home(), "bin/javac")
+    compiler = Path(java_home(version), "bin/javac")
     if not compiler.exists():
         skip("there is no javac")
-    archive = Path(folder, f"probe-{version}.zip")
+    archive = Path(folder, f"probe-{number(version)}.zip")
     with tempfile.TemporaryDirectory() as work:
         with tarfile.open(elasticsearch_archive(version)) as tar:
             tar.extractall(work, [m for m in tar.getmembers() if "/lib/" in m.name and m.name.endswith(".jar")])
         libraries = ":".join(map(str, Path(work).glob("*/lib/*.jar")))
-        Path(work, "Probe.java").write_text(SOURCE)
-        subprocess.run([compiler, "-nowarn", "--release", "8", "-cp", libraries, "-d", work, "Probe.java"], cwd=work, check=True,
+        Path(work, "Probe.java").write_text(SOURCE.format(product=product(version)))
+        subprocess.run([compiler, "-nowarn", "-proc:none", "--release", "8", "-cp", libraries, "-d", work, "Probe.java"], cwd=work, check=True,
                        stderr=subprocess.DEVNULL)
         jar = Path(work, "probe.jar")
         with zipfile.ZipFile(jar, "w") as classes:
@@ -45,7 +46,7 @@ def built(version, folder):
         inside = "elasticsearch/" if version.startswith("5.") else ""
         with zipfile.ZipFile(archive, "w") as plugin:
             plugin.write(jar, f"{inside}probe.jar")
-            plugin.writestr(f"{inside}plugin-descriptor.properties", DESCRIPTOR.format(version=version))
+            plugin.writestr(f"{inside}plugin-descriptor.properties", DESCRIPTOR.format(product=product(version), version=number(version)))
     return archive
 
 

@@ -5,7 +5,11 @@ never be red; with one only where another node than the one in step is killed, a
 volumes. Nothing of what was set for an operation may be left behind. Ends with a table of what was counted.
 """
 
+import contextlib
+import time
+
 from documents import HealthWatch, Reader, Writer, ask
+from engines import LOSE_PRIMARY_TERMS
 from killing import Killing
 from write_counts import WriteCounts
 
@@ -99,6 +103,8 @@ class UnderWrites(Killing):
             self.started(third, than=before[third])
             self.listed(3)
         self.kill_process(crashed)
+        if last == TWO and self.esaas.version in LOSE_PRIMARY_TERMS:
+            self.reopen_stuck_primaries()
         self.finish(operation)
         after = self.attempts()
         assert all(after[name] > attempts[name] for name in before), (attempts, after)
@@ -106,12 +112,25 @@ class UnderWrites(Killing):
         self.nothing_is_left_behind()
         self.report(f"{label}: {after}")
 
+    def reopen_stuck_primaries(self):
+        """The remedy that api/manual/engines.md gives for a fault of OpenSearch."""
+        time.sleep(5)  # until the killed node is no longer listed
+        self.listed(3)
+        with contextlib.suppress(AssertionError):
+            return self.esaas.wait("green", lambda: self.says_green(self.known[0], 3), timeout=60)
+        copies = ask(self.known[0], "/_cat/shards?format=json", timeout=20)
+        stuck = {(copy["index"], copy["shard"]) for copy in copies if copy["state"] != "STARTED"}
+        commands = [{"cancel": {"index": copy["index"], "shard": int(copy["shard"]), "node": copy["node"], "allow_primary": True}}
+                    for copy in copies if copy["prirep"] == "p" and (copy["index"], copy["shard"]) in stuck]
+        ask(self.known[0], "/_cluster/reroute", {"commands": commands}, "POST", 60)
+        self.report(f"OpenSearch left these shards stuck, and their primaries were reopened by hand: {stuck}")
+
     # --- the clients ---
 
     def begin_writing(self):
         for index, replicas in ((ONE_REPLICA, 1), (TWO_REPLICAS, 2)):
             ask(self.known[0], f"/{index}", {"settings": {"number_of_shards": 2, "number_of_replicas": replicas}}, "PUT", 30)
-            self.writers[index] = Writer(self.addresses, index, pause=0.02)
+            self.writers[index] = Writer(self.addresses, index, pause=0.2 if self.kind == "_doc" else 0.02, kind=self.kind)
         # The controller may not have seen yet that they are new, and red for a moment.
         ask(self.known[0], "/_cluster/health?wait_for_status=green&timeout=50s", timeout=60)
         self.watch = HealthWatch(self.addresses)

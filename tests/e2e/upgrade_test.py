@@ -8,17 +8,19 @@ killed. Either way a snapshot goes to a repository first, and every node runs on
 
 import sys
 
-from documents import ask
+from engines import document_type, named, number
 from installation import Installation
 from under_writes import CONTROLLER, IN_STEP, UnderWrites
 
-PATHS = {("2.3.3", "2.4.6"): "rolling", ("6.8.23", "7.17.28"): "rolling", ("2.4.6", "5.6.16"): "full"}
+PATHS = {("2.3.3", "2.4.6"): "rolling", ("6.8.23", "7.17.28"): "rolling", ("2.4.6", "5.6.16"): "full",
+         ("7.17.28", "8.19.0"): "rolling", ("6.8.23", "opensearch 1.3.20"): "rolling", ("7.10.2", "opensearch 2.19.4"): "rolling"}
 
 
 class Upgrade(UnderWrites):
     def __init__(self, esaas, to):
         super().__init__(esaas)
         self.to = to
+        self.kind = document_type(to)
         self.is_full = PATHS[(esaas.version, to)] == "full"
         self.confirmation = ["--confirm", self.name] if self.is_full else []
 
@@ -42,8 +44,7 @@ class Upgrade(UnderWrites):
             self.all_at_once("full upgrade", *words)
         else:
             self.rolling("upgrade", *words)
-        versions = {address: ask(address, "/", timeout=20)["version"]["number"] for address in self.addresses()}
-        assert list(versions.values()) == [self.to] * 3, versions
+        assert self.versions() == [number(self.to)] * 3, self.versions()
         self.report(f"every node runs {self.to}")
 
     def all_at_once(self, label, *words):
@@ -62,9 +63,10 @@ class Upgrade(UnderWrites):
 
 
 def main():
-    binary, before, after = sys.argv[1:]
-    number = list(PATHS).index((before, after))
-    esaas = Installation(binary, first_agent_address=f"127.0.{20 + number}.11", version=before, other_versions=[after])
+    binary = sys.argv[1]
+    before, after = map(named, sys.argv[2:])
+    row = list(PATHS).index((before, after))
+    esaas = Installation(binary, first_agent_address=f"127.0.20.{11 + 10 * row}", version=before, other_versions=[after])
     try:
         story = Upgrade(esaas, after)
         # Red while all nodes start is what was announced.

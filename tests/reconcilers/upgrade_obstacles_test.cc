@@ -1,6 +1,7 @@
 // What keeps a cluster from a later version, and that all of it is told at once, before the start and by the dry run.
 
 #include "reconcilers/rollout/upgrade_obstacles.h"
+#include "core/model/upgrade_path.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -50,9 +51,9 @@ state::Cluster cluster_of(const std::string& version) {
 }
 
 TEST(IndexVersions, AreWrittenAsPeopleDo) {
-  EXPECT_EQ(version_of_id(2'030'399), "2.3.3");
-  EXPECT_EQ(version_of_id(k5616), "5.6.16");
-  EXPECT_EQ(version_of_id(7'172'899), "7.17.28");
+  EXPECT_EQ(model::creator_of(2'030'399), "Elasticsearch 2.3.3");
+  EXPECT_EQ(model::creator_of(k5616), "Elasticsearch 5.6.16");
+  EXPECT_EQ(model::creator_of(7'172'899), "Elasticsearch 7.17.28");
 }
 
 TEST(IndexVersions, AreOpenedByTheNextMajorVersionAndNoLater) {
@@ -65,7 +66,7 @@ TEST(IndexVersions, AreOpenedByTheNextMajorVersionAndNoLater) {
        {Row{"5.6.16", 2'030'399, true}, Row{"5.6.16", 1'070'199, false}, Row{"6.8.23", k5616, true},
         Row{"6.8.23", k246, false}, Row{"7.17.28", k6823, true}, Row{"7.17.28", k5616, false},
         Row{"2.4.6", 1'070'199, true}, Row{"6.8.23", 7'172'899, false}, Row{"nonsense", k6823, false}}) {
-    EXPECT_EQ(can_open(row.target, row.created), row.opens) << row.target << " " << row.created;
+    EXPECT_EQ(model::can_open(row.target, row.created), row.opens) << row.target << " " << row.created;
   }
 }
 
@@ -73,9 +74,11 @@ TEST(UpgradeObstacles, AreAllOldIndicesByTheVersionThatCreatedThem) {
   const auto found = upgrade_obstacles(
       cluster_of("5.6.16"), seen({index("a", k246), index("b", k5616), index("c", 2'030'399), index("d", k246, false)}),
       "6.8.23");
-  EXPECT_THAT(found, ElementsAre("Index c was created by Elasticsearch 2.3.3; Indices a, d (closed) were created by "
-                                 "Elasticsearch 2.4.6: 6.8.23 cannot read them. Reindex each into a new index, or "
-                                 "delete it; a closed one must be opened first."));
+  EXPECT_THAT(
+      found,
+      ElementsAre("Index c was created by Elasticsearch 2.3.3; Indices a, d (closed) were created by "
+                  "Elasticsearch 2.4.6: 6.8.23 cannot read them. Reindex each into a new index, or "
+                  "delete it; a closed one must be opened first. `esaas cluster copy` reindexes a whole cluster."));
   EXPECT_THAT(upgrade_obstacles(cluster_of("5.6.16"), seen({index("b", k5616)}), "6.8.23"), IsEmpty());
 }
 

@@ -63,6 +63,10 @@ class ControllerProcess final : public loop::Ports {
   void elasticsearch_request(loop::ClusterAddress address, event::Event intent) override;
   void proxy_follow(loop::CompanionAddress address, model::ProxyAccess access, event::Event intent) override;
   void kibana_ask(loop::CompanionAddress address) override;
+  // The model has neither TLS nor documents.
+  void add_credentials(const std::string&, const model::Place&, model::LaunchSpec&) override {}
+  void copy_start(loop::CopyJob) override {}
+  void copy_stop(const std::string&) override {}
   void digest_sign(event::DigestSigned asked) override;
   void post(std::function<void()> function) override;
   void fatal(const Error& error) override;

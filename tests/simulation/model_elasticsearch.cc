@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/base/assert.h"
+#include "core/model/upgrade_path.h"
 
 namespace esaas::simulation {
 

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <iterator>
 
-#include "core/model/version.h"
 #include "tests/simulation/elasticsearch_launch.h"
 #include "tests/simulation/owners.h"
 #include "tests/simulation/workload.h"

@@ -18,7 +18,8 @@ BANNED_CALLS = [
     ),
     # The embedded Mesos names its master once, at its first start.
     (r"\brandom_device\b", "randomness is passed in as a seed", ["reconcilers/embedded/main_loop.cc"]),
-    (r"\bsleep_(for|until)\b", "a wait is a timer with a deadline", ["reconcilers/embedded/runner/", "api/cli/", "api/serve/embedded_process.cc"]),
+    # The copier blocks by design, away from every event loop.
+    (r"\bsleep_(for|until)\b", "a wait is a timer with a deadline", ["reconcilers/effects/copy/rest.cc", "reconcilers/embedded/runner/", "api/cli/", "api/serve/embedded_process.cc"]),
     (r"\bgetenv\b", "configuration comes from the config file; only the edge reads the environment",
      ["api/cli/", "api/config/", "api/main.cc", "api/serve/failed_commit.cc"]),
     (r"\bstd::j?thread\b", "threads are named in the design: controller, log writer, HTTP shards",
@@ -26,13 +27,14 @@ BANNED_CALLS = [
       "store/log/log_writer.h", "store/log/log_writer.cc", "store/log/index_rebuild.h", "store/log/index_rebuild.cc", "store/log/index_tail.h", "store/digests/work_pool.h", "reconcilers/loop/controller_host.cc", "reconcilers/loop/sinks/", "api/http/",
       "api/serve/", "api/routes/",
       "reconcilers/effects/mesos/", "reconcilers/embedded/"]),
+    (r"(\.|->)major\b", "differences between engines are rows of core/model/capabilities.h", ["core/model/"]),
     (r"\bstrtok\b|\bsprintf\b|\bgets\b", "not bounded or not thread-safe", []),
     (r"\bstd::regex\b", "RE2 has bounds, std::regex recurses on its input", []),
 ]
 
 # The pure reconcilers by question: each folder includes only those before it.
 QUESTIONS = ["offers", "plan", "requests", "facts", "rules", "placement", "proxies", "masters", "rollout", "reservations", "nodes",
-             "policies", "operations"]
+             "policies", "operations", "following"]
 # What a folder may include from this project (prefixes), and what its files may never include.
 ARROWS = [
     ("core/", ["core/"]),

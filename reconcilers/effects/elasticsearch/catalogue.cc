@@ -1,5 +1,7 @@
 #include "reconcilers/effects/elasticsearch/catalogue.h"
 
+#include "core/model/capabilities.h"
+
 namespace esaas::es {
 
 const Artifact* Catalogue::find(std::string_view version) const {
@@ -10,6 +12,14 @@ const Artifact* Catalogue::find(std::string_view version) const {
 std::set<std::string> Catalogue::versions() const {
   std::set<std::string> versions;
   for (const auto& [version, artifact] : artifacts) versions.insert(version);
+  return versions;
+}
+
+std::set<std::string> Catalogue::secured() const {
+  std::set<std::string> versions;
+  for (const auto& [version, artifact] : artifacts) {
+    if (artifact.has_security && can::kSecurity.contains(version)) versions.insert(version);
+  }
   return versions;
 }
 

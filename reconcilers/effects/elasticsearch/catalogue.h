@@ -37,6 +37,10 @@ struct Artifact {
   /// The folder that all nodes share and may write to. Below it each tenant has one of its own name, and in that its
   /// snapshot repositories (`path.repo`). Empty: there is none.
   std::string repository_root;
+  std::string image = {};     ///< a container image, in place of `uri`; `directory` is then a path in it
+  std::string java_uri = {};  ///< a tar.gz of Java, downloaded by agents that have no suitable one
+  std::string java_sha256 = {};
+  bool has_security = true;  ///< the build includes the engine's security module
 };
 
 struct Catalogue {
@@ -46,6 +50,8 @@ struct Catalogue {
   [[nodiscard]] const Artifact* find(std::string_view version) const;
   /// The versions, for `decide`.
   [[nodiscard]] std::set<std::string> versions() const;
+  /// Those that can be secured.
+  [[nodiscard]] std::set<std::string> secured() const;
   /// By version the repository_root, where there is one, for `decide`.
   [[nodiscard]] std::map<std::string, std::string, std::less<>> repository_roots() const;
   /// Versions with the plugins that it has for them, for `decide`.

@@ -31,8 +31,10 @@ constexpr std::uint64_t kBodyBytesMax = std::uint64_t{64} << 20;
 /// kUnavailable, kDeadlineExceeded.
 class Node {
  public:
-  Node(asio::io_context& context, const Endpoint& endpoint, Deadline deadline)
-      : peer_{endpoint.host, static_cast<std::uint16_t>(endpoint.port)}, connection_(context) {
+  Node(asio::io_context& context, const Target& target, const Endpoint& endpoint, Deadline deadline)
+      : peer_{endpoint.host, static_cast<std::uint16_t>(endpoint.port)},
+        authorization_(target.authorization),
+        connection_(context, target.tls.get()) {
     connection_.set_deadline(deadline);
   }
 
@@ -46,6 +48,7 @@ class Node {
   asio::awaitable<Result<http_client::Answer>> request(std::string method, std::string_view target, std::string body) {
     http_client::Request request{std::move(method), std::string(target), {}, std::move(body)};
     if (!request.body.empty()) request.headers.emplace_back("Content-Type", "application/json");
+    if (!authorization_.empty()) request.headers.emplace_back("Authorization", authorization_);
     auto answer = co_await connection_.exchange(std::move(request), kBodyBytesMax);
     if (!answer) co_return failed(answer.error());
     co_return std::move(*answer);
@@ -69,6 +72,7 @@ class Node {
   }
 
   http_client::Peer peer_;
+  std::string authorization_;
   http_client::Connection connection_;
 };
 
@@ -81,6 +85,9 @@ Deadline share_of(Deadline deadline, std::size_t nodes_left) {
 
 asio::awaitable<Result<std::string>> get(Node& node, std::string_view target) {
   auto answer = co_await node.request("GET", target, {});
+  // From 8.x on the root is a module, which small builds lack.
+  if (answer && answer->head.status == 405 && target == kRootPath)
+    answer = co_await node.request("GET", kLocalMasterPath, {});
   if (!answer) co_return std::unexpected(std::move(answer).error());
   if (answer->head.status != 200) {
     co_return fail(ErrorCode::kUnavailable,
@@ -164,7 +171,7 @@ asio::awaitable<void> ask_besides(Node& node, const std::string& cluster, const 
 asio::awaitable<bool> has_no_master(asio::io_context& context, const Target& target, Deadline deadline) {
   std::size_t nodes_left = target.endpoints.size();
   for (const Endpoint& endpoint : target.endpoints) {
-    Node node(context, endpoint, share_of(deadline, nodes_left--));
+    Node node(context, target, endpoint, share_of(deadline, nodes_left--));
     const auto connected = co_await node.connect();
     if (!connected) continue;
     const auto body = co_await get(node, kLocalMasterPath);
@@ -181,7 +188,7 @@ asio::awaitable<void> observe_target(asio::io_context& context, Client::Clock cl
   const Deadline deadline = end - timeout / 10;  // then there is time to ask why
   std::size_t nodes_left = target.endpoints.size();
   for (const Endpoint& endpoint : target.endpoints) {
-    Node node(context, endpoint, share_of(deadline, nodes_left--));
+    Node node(context, target, endpoint, share_of(deadline, nodes_left--));
     auto observation = co_await observe_node(node, target.cluster, clock());
     if (!observation) continue;
     co_await ask_besides(node, target.cluster, questions, *observation);
@@ -216,7 +223,7 @@ asio::awaitable<void> request_target(asio::io_context& context, Target target, S
   std::size_t nodes_left = target.endpoints.size();
   Result<RequestAnswer> outcome = fail(ErrorCode::kUnavailable, "The cluster has no node to ask.");
   for (const Endpoint& endpoint : target.endpoints) {
-    Node node(context, endpoint, share_of(deadline, nodes_left--));
+    Node node(context, target, endpoint, share_of(deadline, nodes_left--));
     auto answer = co_await request_node(node, target.cluster, request);
     // What a node answered says more than that the next one is not there.
     if (answer || !outcome) outcome = std::move(answer);

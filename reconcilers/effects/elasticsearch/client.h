@@ -12,6 +12,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -20,6 +21,10 @@
 #include "reconcilers/effects/elasticsearch/request_answer.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
 #include "reconcilers/plan/observation.h"
+
+namespace boost::asio::ssl {
+class context;
+}
 
 namespace esaas::es {
 
@@ -33,6 +38,8 @@ struct Endpoint {
 struct Target {
   std::string cluster;
   std::vector<Endpoint> endpoints;
+  std::shared_ptr<boost::asio::ssl::context> tls = {};  ///< null: plain HTTP
+  std::string authorization = {};                       ///< the header's value; a secret
 };
 
 class Client {

@@ -179,6 +179,8 @@ bool is_noise(std::string_view line) {
   constexpr std::array kStarts = {std::string_view("Refer to the log for complete error details."),
                                   std::string_view("For complete error details, refer to the log"),
                                   std::string_view("ERROR: Elasticsearch did not exit normally"),
+                                  std::string_view("ERROR: Elasticsearch died while starting up"),
+                                  std::string_view("ERROR: Elasticsearch exited unexpectedly"),
                                   std::string_view("WARNING: "),
                                   std::string_view("at "),
                                   std::string_view("... ")};
@@ -260,6 +262,9 @@ class Errors {
       started_ = true;
       return;
     }
+    // From 8.x on the exception is on the line that announces it.
+    constexpr std::string_view kBooting = "fatal exception while booting Elasticsearch ";
+    if (contains(line, kBooting)) line.remove_prefix(line.find(kBooting) + kBooting.size());
     const bool is_numbered = line.starts_with('[') || line.starts_with("bootstrap check failure [");
     const bool is_check = in_checks_ && is_numbered && contains(line, "]: ");
     in_checks_ = is_check || contains(line, "bootstrap checks failed");

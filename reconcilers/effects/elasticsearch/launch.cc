@@ -1,10 +1,15 @@
 #include "reconcilers/effects/elasticsearch/launch.h"
 
 #include <algorithm>
+#include <array>
 
 #include "core/base/hash.h"
 #include "core/model/address.h"
+#include "core/model/capabilities.h"
+#include "reconcilers/effects/elasticsearch/java.h"
 #include "reconcilers/effects/elasticsearch/launch_dialect.h"
+#include "reconcilers/effects/elasticsearch/security.h"
+#include "reconcilers/effects/elasticsearch/shell_text.h"
 
 namespace esaas::es {
 namespace {
@@ -19,19 +24,6 @@ std::string archive_name(const Artifact& artifact) {
   return is_zip(artifact) ? "elasticsearch.zip" : "elasticsearch.tar.gz";
 }
 
-/// Literal for the shell whatever it holds: names and addresses come from outside.
-std::string quoted(std::string_view value) {
-  std::string text = "'";
-  for (const char c : value) {
-    if (c == '\'') {
-      text += "'\\''";
-    } else {
-      text += c;
-    }
-  }
-  return text + '\'';
-}
-
 std::string option(std::string_view prefix, std::string_view key, std::string_view value) {
   std::string text = " " + std::string(prefix) + std::string(key) + "=";
   for (const std::string_view variable : {kSandbox, kVolume}) {
@@ -40,24 +32,37 @@ std::string option(std::string_view prefix, std::string_view key, std::string_vi
     value.remove_prefix(variable.size());
     if (value.empty()) return text;
   }
-  return text + quoted(value);
+  return text + shell_word(value);
 }
 
 /// The agent unpacks by itself unless the archive is to be checked first.
 std::string unpack(const Artifact& artifact) {
   if (artifact.sha256.empty()) return {};
   const std::string archive = archive_name(artifact);
-  return "echo " + quoted(artifact.sha256 + "  " + archive) + " | sha256sum --check --quiet - && " +
+  return "echo " + shell_word(artifact.sha256 + "  " + archive) + " | sha256sum --check --quiet - && " +
          (is_zip(artifact) ? "unzip -q -o " + archive : "tar --extract --gzip --no-same-owner --file " + archive) +
          " && ";
 }
 
+struct Spoken {
+  model::Engines by;
+  const LaunchDialect& (*dialect)();
+};
+constexpr std::array kDialects{
+    Spoken{{{{2}, {3}}}, launch_dialect_v2},  Spoken{{{{5}, {6}}}, launch_dialect_v5},
+    Spoken{{{{6}, {7}}}, launch_dialect_v6},  Spoken{{{{7}, {8}}}, launch_dialect_v7},
+    Spoken{{{{8}, {10}}}, launch_dialect_v8}, Spoken{{{}, {{1}, {4}}}, launch_dialect_opensearch},
+};
+
 const LaunchDialect* dialect_of(std::string_view version) {
-  if (version.starts_with("2.")) return &launch_dialect_v2();
-  if (version.starts_with("5.")) return &launch_dialect_v5();
-  if (version.starts_with("6.")) return &launch_dialect_v6();
-  if (version.starts_with("7.")) return &launch_dialect_v7();
-  return nullptr;
+  const auto found = std::ranges::find_if(kDialects, [&](const Spoken& one) { return one.by.contains(version); });
+  return found == kDialects.end() ? nullptr : &found->dialect();
+}
+
+std::string home_of(const std::string& version, const Artifact& artifact) {
+  if (!artifact.directory.empty()) return artifact.directory;
+  const std::string product(model::engine_product(version));
+  return artifact.image.empty() ? product + "-" + std::string(model::engine_number(version)) : "/usr/share/" + product;
 }
 
 /// One plugin and where its archive is.
@@ -93,7 +98,9 @@ Result<std::vector<PluginSource>> plugin_sources(const LaunchInput& input, const
     }
     if (source.uri.empty()) source.sha256.clear();
     if (source.uri.starts_with('/')) source.uri.insert(0, "file://");
-    if (!source.sha256.empty()) source.file = "plugin-" + std::to_string(sources.size()) + ".zip";
+    // A container does not see the agent's files.
+    const bool is_out_of_reach = !artifact.image.empty() && source.uri.starts_with("file:");
+    if (!source.sha256.empty() || is_out_of_reach) source.file = "plugin-" + std::to_string(sources.size()) + ".zip";
     sources.push_back(std::move(source));
   }
   return sources;
@@ -111,22 +118,44 @@ constexpr std::string_view kInstallPlugin =
     R"(echo "Plugin $1 is not installed: $words" >&2; [ -z "$failed" ] || return 0; failed=yes; )"
     R"(line=$(printf '%s\n' "$words" | grep -m 1 -E '^ERROR|Exception' || printf '%s\n' "$words" | tail -n 1); )"
     R"(line=$(printf '%s' "$line" | tr -c 'A-Za-z0-9 ._:/()[]-' ' ' | tr -s ' ' | cut -c 1-200); )"
-    R"(echo "@ATTRIBUTE@: \"$1: $line\"" >> conf/elasticsearch.yml; } && )";
+    R"(echo "@ATTRIBUTE@: \"$1: $line\"" >> conf/@PRODUCT@.yml; } && )";
 
-/// Runs what is in brackets before it as `$node`, and looks for a socket of that process that listens on the HTTP port:
-/// neighbours on other addresses of the machine may have the same one. /proc needs no tool that an agent could lack.
+/// Runs what is in brackets before it as `$node`, and looks for a socket of that process, or of its child (8.x on),
+/// that listens on the HTTP port: neighbours on other addresses of the machine may have the same one. /proc needs no
+/// tool that an agent could lack.
 constexpr std::string_view kJudge =
     R"( & node=$!; port=$(printf %04X @PORT@); while kill -0 $node 2>/dev/null; do )"
     R"(for socket in $(sed -n "s/^ *[0-9]*: [0-9A-F]*:$port 0*:0000 0A [^ ]* [^ ]* [^ ]* *[0-9]* *[0-9]* \([0-9]*\) .*/\1/p" )"
     R"(/proc/net/tcp /proc/net/tcp6 2>/dev/null); do )"
-    R"(if ls -l /proc/$node/fd 2>/dev/null | grep -q -F "socket:[$socket]"; then kill -9 $node; exit 0; fi; done; )"
+    R"(for pid in $node $(grep -ls "^PPid:.$node\$" /proc/[0-9]*/status | cut -d/ -f3); do )"
+    R"(if ls -l /proc/$pid/fd 2>/dev/null | grep -q -F "socket:[$socket]"; then kill -9 $node $pid; exit 0; fi; done; done; )"
     R"(sleep 0.1; done; wait $node; status=$?; [ $status != 0 ] || status=1; exit $status)";
 
-std::string replaced(std::string text, std::string_view what, std::string_view by) {
-  for (auto at = text.find(what); at != std::string::npos; at = text.find(what, at + by.size())) {
-    text.replace(at, what.size(), by);
+/// What the agent fetches: the archive or the image, and plugins that are checked.
+void add_sources(const LaunchInput& input, const Artifact& artifact, const std::vector<PluginSource>& plugins,
+                 model::LaunchSpec& spec) {
+  if (artifact.image.empty()) {
+    model::LaunchUri& uri = *spec.add_uris();
+    uri.set_uri(artifact.uri);
+    uri.set_extract(artifact.sha256.empty());
+    if (!artifact.sha256.empty()) uri.set_output_file(archive_name(artifact));
+    uri.set_cache(true);
+  } else {
+    spec.mutable_container()->set_image(artifact.image);
+    spec.mutable_command()->insert(0, "cd \"$MESOS_SANDBOX\" || exit 1; ");
+    if (!artifact.repository_root.empty()) {
+      model::EnvironmentVariable& mounted = *spec.add_environment();
+      mounted.set_name("ESAAS_REPOSITORIES");
+      mounted.set_value(artifact.repository_root + "/" + input.tenant);
+    }
   }
-  return text;
+  for (const PluginSource& plugin : plugins) {
+    if (plugin.file.empty()) continue;
+    model::LaunchUri& archive = *spec.add_uris();
+    archive.set_uri(plugin.uri);
+    archive.set_output_file(plugin.file);
+    archive.set_cache(true);
+  }
 }
 
 /// The group's own settings win over ours. Elasticsearch 5 and later take no setting twice.
@@ -166,7 +195,8 @@ NodeSettings LaunchDialect::awareness_settings(const LaunchInput& input) const {
 }
 
 Result<model::LaunchSpec> LaunchDialect::render(const LaunchInput& input, const Artifact& artifact) const {
-  const std::string home = artifact.directory.empty() ? "elasticsearch-" + input.version : artifact.directory;
+  const std::string home = home_of(input.version, artifact);
+  const std::string product(model::engine_product(input.version));
   ESAAS_TRY(const std::vector<PluginSource> plugins, plugin_sources(input, artifact));
   model::LaunchSpec spec;
   std::string& command = *spec.mutable_command();
@@ -174,29 +204,34 @@ Result<model::LaunchSpec> LaunchDialect::render(const LaunchInput& input, const 
   // manager goes by real paths, so the node is told those.
   if (refuses_root()) {
     command = "if [ \"$(id -u)\" = 0 ]; then echo " +
-              quoted("Elasticsearch " + input.version + " never runs as root: set task_user to another user.") +
+              shell_word(model::engine_title(input.version) + " never runs as root: set task_user to another user.") +
               " >&2; exit 1; fi && ";
   }
   command += unpack(artifact) + (input.place.transient() ? "mkdir -p data && " : "") +
-             "volume=$(readlink -f data) && home=$(readlink -f " + quoted(home) + ") && " + prepare(input, artifact);
+             "volume=$(readlink -f data) && home=$(readlink -f " + shell_word(home) + ") && " +
+             choose_java(input.version, artifact) + prepare(input, artifact);
   if (!plugins.empty()) {
     std::string function = replaced(std::string(kInstallPlugin), "@FOLDER@", plugin_folder());
     function = replaced(function, "@TOOL@", plugin_tool());
+    function = replaced(function, "@PRODUCT@", product);
     command += replaced(function, "@ATTRIBUTE@", std::string(attribute_prefix()) + kPluginFailure);
   }
   for (const PluginSource& plugin : plugins) {
     const std::string& from = !plugin.file.empty() ? plugin.file : plugin.uri.empty() ? plugin.name : plugin.uri;
-    command += "plugin " + quoted(plugin.name) + " " + quoted(from) + " " + quoted(plugin.sha256) + " && ";
+    const char* folder = !plugin.file.empty() && plugin.sha256.empty() ? R"("file://$PWD/")" : "";
+    command += "plugin " + shell_word(plugin.name) + " " + folder + shell_word(from) + " " + shell_word(plugin.sha256) +
+               " && ";
   }
   if (input.is_rehearsal && !plugins.empty()) command += "[ -z \"$failed\" ] && ";
+  command += security(input);
   command += before_start();
-  command += "exec \"$home\"/bin/elasticsearch";
+  command += "exec \"$home\"/bin/" + product;
   NodeSettings own = settings(input, artifact);
   // It elects nobody, and so nobody is waited for.
   if (input.is_rehearsal) own.emplace_back("discovery.initial_state_timeout", "0s");
   drop_overridden(own, input.settings);
   for (const model::Setting& setting : input.settings) {
-    command += " " + std::string(option_prefix()) + quoted(setting.key() + "=" + setting.value());
+    command += " " + std::string(option_prefix()) + shell_word(setting.key() + "=" + setting.value());
   }
   for (const auto& [key, value] : own) command += option(option_prefix(), key, value);
   if (input.is_rehearsal) {
@@ -207,18 +242,7 @@ Result<model::LaunchSpec> LaunchDialect::render(const LaunchInput& input, const 
     variable.set_name(name);
     variable.set_value(value);
   }
-  model::LaunchUri& uri = *spec.add_uris();
-  uri.set_uri(artifact.uri);
-  uri.set_extract(artifact.sha256.empty());
-  if (!artifact.sha256.empty()) uri.set_output_file(archive_name(artifact));
-  uri.set_cache(true);
-  for (const PluginSource& plugin : plugins) {
-    if (plugin.file.empty()) continue;
-    model::LaunchUri& archive = *spec.add_uris();
-    archive.set_uri(plugin.uri);
-    archive.set_output_file(plugin.file);
-    archive.set_cache(true);
-  }
+  add_sources(input, artifact, plugins, spec);
   spec.set_kill_grace_ms(kill_grace_ms());
   return spec;
 }
@@ -232,19 +256,31 @@ std::string program_of(const Catalogue& catalogue, std::string_view version) {
     text += part + '\n';
   }
   text += artifact->profile == Profile::kSmall ? "small" : "production";
+  text += artifact->image + artifact->java_sha256;
   return to_hex(to_bytes(blake2b_256(text))).substr(0, kDigits);
 }
 
 Result<model::LaunchSpec> render_launch(const LaunchInput& input, const Catalogue& catalogue) {
   const Artifact* artifact = catalogue.find(input.version);
   if (artifact == nullptr) {
-    return fail(ErrorCode::kNotFound, "The artifact catalogue has no Elasticsearch " + input.version + ".");
+    return fail(ErrorCode::kNotFound, "The artifact catalogue has no " + model::engine_title(input.version) + ".");
   }
   const LaunchDialect* dialect = dialect_of(input.version);
   if (dialect == nullptr) {
-    return fail(ErrorCode::kUnsupportedVersion, "Starting Elasticsearch " + input.version + " is not supported.");
+    return fail(ErrorCode::kUnsupportedVersion,
+                "Starting " + model::engine_title(input.version) + " is not supported.");
   }
-  return dialect->render(input, *artifact);
+  if (!input.secure) return dialect->render(input, *artifact);
+  if (!artifact->has_security || !can::kSecurity.contains(input.version)) {
+    return fail(ErrorCode::kUnsupportedVersion,
+                "The catalogue's " + model::engine_title(input.version) + " has no security module.");
+  }
+  LaunchInput secured = input;
+  if (artifact->plugins.contains(kSecurityPlugin) &&
+      std::ranges::count(input.plugins, kSecurityPlugin, &model::Plugin::name) == 0) {
+    secured.plugins.emplace_back().set_name(kSecurityPlugin);
+  }
+  return dialect->render(secured, *artifact);
 }
 
 }  // namespace esaas::es

@@ -45,6 +45,8 @@ struct LaunchInput {
   /// other launch; earlier versions do not look at it.
   std::vector<std::string> initial_master_nodes;
   bool is_rehearsal = false;
+  std::string tier = {};  ///< "hot", "warm", "cold", or none
+  bool secure = false;    ///< the task gets the variables of security.h when it is sent to Mesos
 };
 
 /// The node attribute by which a node says which plugin could not be installed, and why, in the tool's own words.

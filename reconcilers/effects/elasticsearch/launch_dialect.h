@@ -54,6 +54,8 @@ class LaunchDialect {
   [[nodiscard]] virtual std::string_view plugin_folder() const = 0;
   /// What the names of the node's own attributes begin with: "node." or "node.attr.".
   [[nodiscard]] virtual std::string_view attribute_prefix() const = 0;
+  /// Shell commands, ending in " && ", that turn security on or off once the plugins are installed; or none.
+  [[nodiscard]] virtual std::string security(const LaunchInput& /*input*/) const { return {}; }
   /// The last words for the shell before the program starts, ending in " && "; or none.
   [[nodiscard]] virtual std::string_view before_start() const { return {}; }
   /// How long a node that is told to stop may take until it is killed: it flushes and closes its shards within seconds,
@@ -71,5 +73,9 @@ const LaunchDialect& launch_dialect_v5();
 const LaunchDialect& launch_dialect_v6();
 /// 7.x.
 const LaunchDialect& launch_dialect_v7();
+/// 8.x and 9.x.
+const LaunchDialect& launch_dialect_v8();
+/// 1.x to 3.x.
+const LaunchDialect& launch_dialect_opensearch();
 
 }  // namespace esaas::es

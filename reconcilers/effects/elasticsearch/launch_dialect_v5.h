@@ -30,6 +30,7 @@ class LaunchDialectV5 : public LaunchDialect {
   [[nodiscard]] virtual bool follows_links() const { return false; }
   /// Shell commands, ending in " && ", that bring a volume into the layout that the version reads; or none.
   [[nodiscard]] virtual std::string arrange_volume(const LaunchInput& input) const;
+  [[nodiscard]] virtual NodeSettings role_settings(const LaunchInput& input) const;
   /// Where the masters are, and how one is elected.
   [[nodiscard]] virtual NodeSettings discovery_settings(const LaunchInput& input, const Artifact& artifact) const;
   /// Of the port between nodes.
@@ -43,6 +44,26 @@ class LaunchDialectV6 : public LaunchDialectV5 {
   std::string_view exports() const override;
   bool follows_links() const override { return true; }
   std::string arrange_volume(const LaunchInput& input) const override;
+};
+
+class LaunchDialectV7 : public LaunchDialectV6 {
+ protected:
+  NodeSettings discovery_settings(const LaunchInput& input, const Artifact& artifact) const override;
+  NodeSettings environment(const LaunchInput& input, const Artifact& artifact) const override;
+  /// Its launcher knows the others, and this one from 7.16 on.
+  std::vector<std::string> own_jvm_options() const override { return {"-Dlog4j2.formatMsgNoLookups=true"}; }
+  std::string_view transport_port_key() const override { return "transport.port"; }
+};
+
+/// What both successors of 7.x share: roles as a list, data tiers, and options that the distribution needs.
+class LaunchDialectAfter7 : public LaunchDialectV7 {
+ protected:
+  NodeSettings role_settings(const LaunchInput& input) const override;
+  std::string prepare(const LaunchInput& input, const Artifact& artifact) const override;
+  std::string arrange_volume(const LaunchInput& /*input*/) const override { return {}; }
+
+  /// Those for master and data.
+  [[nodiscard]] virtual std::vector<std::string> roles(const LaunchInput& input) const = 0;
 };
 
 }  // namespace esaas::es

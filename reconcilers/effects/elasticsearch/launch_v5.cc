@@ -2,6 +2,7 @@
 #include <fmt/ranges.h>
 
 #include "core/model/address.h"
+#include "core/model/capabilities.h"
 #include "reconcilers/effects/elasticsearch/launch_dialect_v5.h"
 
 namespace esaas::es {
@@ -20,7 +21,7 @@ constexpr std::string_view kNoDirectoryLookup =
 /// on a word in the pattern; 5.1 to 6.3 have 2.7 to 2.9, and 5.0 has neither.
 std::string copy_logging(std::string_view version) {
   std::string text = R"(sed 's/m%n/m{nolookups}%n/' "$home"/config/log4j2.properties > conf/log4j2.properties && )";
-  if (version.starts_with("5.0.")) text += kNoDirectoryLookup;
+  if (can::kAlwaysLookUpInLogs.contains(version)) text += kNoDirectoryLookup;
   return text;
 }
 
@@ -45,14 +46,19 @@ NodeSettings LaunchDialectV5::settings(const LaunchInput& input, const Artifact&
   NodeSettings settings = common_settings(input, artifact);
   const NodeSettings awareness = awareness_settings(input);
   settings.insert(settings.end(), awareness.begin(), awareness.end());
-  settings.insert(settings.end(), {{"node.master", std::string(flag(input.master_eligible))},
-                                   {"node.data", std::string(flag(input.holds_data))}});
+  const NodeSettings roles = role_settings(input);
+  settings.insert(settings.end(), roles.begin(), roles.end());
   const NodeSettings configuration = configuration_settings();
   settings.insert(settings.end(), configuration.begin(), configuration.end());
   const NodeSettings discovery = discovery_settings(input, artifact);
   settings.insert(settings.end(), discovery.begin(), discovery.end());
   settings.emplace_back(transport_port_key(), std::to_string(input.place.transport_port()));
   return settings;
+}
+
+NodeSettings LaunchDialectV5::role_settings(const LaunchInput& input) const {
+  return {{"node.master", std::string(flag(input.master_eligible))},
+          {"node.data", std::string(flag(input.holds_data))}};
 }
 
 NodeSettings LaunchDialectV5::configuration_settings() const {
@@ -122,7 +128,8 @@ std::string LaunchDialectV5::prepare(const LaunchInput& input, const Artifact& a
   options.insert(options.end(), own.begin(), own.end());
   // The bootstrap checks ask for as many files as the agent allows at the most.
   std::string text = arrange_volume(input) + R"sh(ulimit -S -n "$(ulimit -H -n)" && mkdir -p conf logs tmp && )sh" +
-                     copy_logging(input.version) + ": > conf/elasticsearch.yml && ";
+                     copy_logging(input.version) +
+                     fmt::format(": > conf/{}.yml && ", model::engine_product(input.version));
   text +=
       fmt::format(R"(printf '%s\n' '{}' "-Djava.io.tmpdir=$PWD/tmp" "-Djna.tmpdir=$PWD/tmp" > conf/jvm.options && )",
                   fmt::join(options, "' '"));

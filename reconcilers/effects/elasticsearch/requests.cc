@@ -7,16 +7,16 @@
 #include <string_view>
 #include <utility>
 
-#include "core/model/version.h"
+#include "core/model/capabilities.h"
 #include "reconcilers/effects/elasticsearch/observation_parser.h"
 #include "reconcilers/plan/voter_id.h"
 
 namespace esaas::es {
 namespace {
 
-/// Of a version that nobody knows: the newest that there could be.
-model::Version parsed(std::string_view version) {
-  return model::parse_version(version).value_or(model::Version{.major = 99, .minor = 0, .patch = 0});
+/// A version that nobody knows is taken for the newest.
+bool has(const model::Engines& capability, std::string_view version) {
+  return !model::parse_engine(version) || capability.contains(version);
 }
 
 std::string joined_ids(const google::protobuf::RepeatedPtrField<std::string>& names) {
@@ -36,7 +36,7 @@ SettingRequest voting_exclusions_request(const event::VotingExclusionsIntended& 
   }
   const std::string names = joined(intent.nodes());
   // Until 7.7 the names are a part of the path.
-  const bool in_query = parsed(version) >= model::Version{.major = 7, .minor = 8, .patch = 0};
+  const bool in_query = has(can::kExcludeVotersById, version);
   return {"POST", path + (in_query ? "?timeout=2s&node_names=" + names : "/" + names + "?timeout=2s"), {}};
 }
 
@@ -63,7 +63,7 @@ std::string excluded_names(const event::ExclusionsIntended& intent) {
 
 std::string exclusions_body(const event::ExclusionsIntended& intent, std::string_view version) {
   const event::OwnersExclusions& owners = intent.owners();
-  const bool can_unset = !version.empty() && parsed(version).major >= 5;
+  const bool can_unset = !version.empty() && has(can::kUnsetSettings, version);
   const bool is_ours = !intent.nodes().empty();
   boost::json::object settings;
   boost::json::value& names = settings["cluster.routing.allocation.exclude._name"];
@@ -87,7 +87,7 @@ std::string allocation_body(const event::AllocationIntended& intent, std::string
     value = intent.enable();
   } else if (!intent.owners().empty()) {
     value = intent.owners();
-  } else if (parsed(version).major < 5) {
+  } else if (!has(can::kUnsetSettings, version)) {
     value = "all";
   }
   return boost::json::serialize(boost::json::value{{"transient", {{"cluster.routing.allocation.enable", value}}}});

@@ -171,6 +171,21 @@ asio::awaitable<Result<Answer>> converse(Conversation& proxy, Question question)
   }
   auto opened = co_await proxy.open(question);
   if (!opened) co_return std::unexpected(opened.error());
+  if (question.asks_for_queries) {
+    const auto recorded = co_await proxy.ask(ask_queries());
+    if (!recorded) co_return std::unexpected(recorded.error());
+    Answer answer;
+    answer.queries = parse_queries(*recorded);
+    co_return answer;
+  }
+  for (const std::string& command : certificate_commands(question.orders)) {
+    const auto answer = co_await proxy.ask(command);
+    if (!answer) co_return std::unexpected(answer.error());
+    if (command.starts_with("commit") && !answer->contains("Success")) {
+      co_return fail(ErrorCode::kUnavailable,
+                     "The proxy did not take its certificate (HAProxy 2.6 or later is needed): " + *answer);
+    }
+  }
   co_return co_await tell(proxy, question.orders, question.only_asks);
 }
 

@@ -34,6 +34,7 @@ using Sessions = std::map<std::string, std::uint32_t, std::less<>>;
 struct Answer {
   Sessions sessions = {};
   std::set<std::string, std::less<>> up = {};  ///< nodes that it found well (nodes_that_are_up)
+  std::set<std::pair<std::string, std::string>> queries = {};  ///< paths and bodies
 };
 
 /// One conversation.
@@ -46,6 +47,7 @@ struct Question {
   /// Whether who shows a certificate with this fingerprint (identity.h) is the proxy; asked before it is told anything.
   /// Without it nobody is.
   std::function<Result<void>(const std::string& fingerprint)> admit = {};
+  bool asks_for_queries = false;  ///< and for nothing else
 };
 
 class Client {

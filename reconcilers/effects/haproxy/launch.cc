@@ -71,40 +71,69 @@ std::string_view defaults_part() {
          "    timeout server 10m\n";
 }
 
+std::string passwords_part(const LaunchInput& input) {
+  // The nodes check them. The list exists all the same, so that every proxy answers the same questions.
+  if (input.secure) return fmt::format("    acl unused str(-),map({}) -m found\n", kUsersFile);
+  return fmt::format(
+      "    http-request auth realm {cluster} unless {{ str(users),map_str({doors},listed) -m str all }} || "
+      "{{ req.hdr(authorization),sha2(256),hex,map({users}) -m found }}\n"
+      "    http-request del-header authorization\n",
+      fmt::arg("cluster", input.cluster), fmt::arg("doors", kDoorsFile), fmt::arg("users", kUsersFile));
+}
+
+/// Keeps a sample of 64 small searches that succeeded, which a copy of the cluster has to answer alike.
+std::string recording_part() {
+  return fmt::format(
+      "    acl declares_the_map str(-),map({0}) -m found\n"
+      "    acl is_sample path_end /_search /_count\n"
+      "    acl is_small req.body_size le 4000\n"
+      "    acl is_special urlp(scroll) -m found\n"
+      "    acl is_special req.hdr(content-encoding) -m found\n"
+      "    http-request set-var-fmt(txn.query) %[pathq,hex]:%[req.body,hex] if only_reads is_sample is_small "
+      "!is_special || posts is_sample is_small !is_special\n"
+      "    http-response set-map({0}) %[rand(64)] %[var(txn.query)] if {{ status 200 }} {{ var(txn.query) -m found "
+      "}}\n",
+      kQueriesFile);
+}
+
+/// OpenSearch is a member before it can check passwords, and says 503 here until then. Elasticsearch says 401.
+std::string_view check_part(bool secure) {
+  return secure ? "    option httpchk GET /_plugins/_security/health\n    http-check expect rstatus ^[1-4]\n"
+                : "    option httpchk GET /\n    http-check expect rstatus ^[1-5]\n";
+}
+
 std::string clients_part(const LaunchInput& input) {
   // Fail closed: a list that nobody filled lets nobody in.
   return fmt::format(
       "frontend clients\n"
-      "    bind {host}:{port}\n"
+      "    bind {host}:{port}{tls}\n"
       "    http-request deny deny_status 403 unless {{ str(networks),map_str({doors},listed) -m str all }} || "
       "{{ src -f {networks} }}\n"
-      "    http-request auth realm {cluster} unless {{ str(users),map_str({doors},listed) -m str all }} || "
-      "{{ req.hdr(authorization),sha2(256),hex,map({users}) -m found }}\n"
-      "    http-request del-header authorization\n"
+      "{passwords}"
       "    use_backend {kibana} if {{ path_beg {path}/ }} || {{ path {path} }}\n"
       "    default_backend {elasticsearch}\n",
       fmt::arg("host", model::address_of(input.place)), fmt::arg("port", input.place.http_port()),
-      fmt::arg("doors", kDoorsFile), fmt::arg("networks", kNetworksFile), fmt::arg("users", kUsersFile),
-      fmt::arg("cluster", input.cluster), fmt::arg("kibana", kKibana), fmt::arg("path", kKibanaPath),
-      fmt::arg("elasticsearch", kElasticsearch));
+      fmt::arg("doors", kDoorsFile), fmt::arg("networks", kNetworksFile), fmt::arg("passwords", passwords_part(input)),
+      fmt::arg("tls", input.secure ? fmt::format(" ssl crt {}", kCertificateFile) : ""), fmt::arg("kibana", kKibana),
+      fmt::arg("path", kKibanaPath), fmt::arg("elasticsearch", kElasticsearch));
 }
 
-std::string servers_part() {
+std::string servers_part(bool secure) {
   // Any answer is a sign of life: while a master is elected Elasticsearch 2.x says 503 and still waits for it on behalf
   // of the requests that it gets. That a node is a member is what the controller sees to. HAProxy tries another
   // server only with a request that it has whole, so a body that comes behind its head is waited for.
   return fmt::format(
       "backend {elasticsearch}\n"
       "    balance leastconn\n"
-      "    option httpchk GET /\n"
-      "    http-check expect rstatus ^[1-5]\n"
+      "{check}"
       "    retry-on conn-failure empty-response\n"
       "    acl only_reads method GET HEAD OPTIONS\n"
       "    acl posts method POST\n"
       "    acl to_search path_end /_search /_msearch /_count /_mget\n"
       "    http-request disable-l7-retry unless only_reads || posts to_search\n"
       "    http-request wait-for-body time 30s if only_reads || posts to_search\n"
-      "    default-server check inter 1s fastinter 500ms downinter 1s fall 3 rise 1\n"
+      "{recording}"
+      "    default-server check inter 1s fastinter 500ms downinter 1s fall 3 rise 1{tls}\n"
       "    server-template es {es_slots} 127.0.0.1:1 disabled\n"
       "backend {kibana}\n"
       "    option httpchk GET /api/status\n"
@@ -113,7 +142,11 @@ std::string servers_part() {
       "    default-server check inter 2s fall 3 rise 1\n"
       "    server-template kibana {kibana_slots} 127.0.0.1:1 disabled\n",
       fmt::arg("elasticsearch", kElasticsearch), fmt::arg("es_slots", kElasticsearchSlots), fmt::arg("kibana", kKibana),
-      fmt::arg("path", kKibanaPath), fmt::arg("kibana_slots", kKibanaSlots));
+      fmt::arg("path", kKibanaPath), fmt::arg("kibana_slots", kKibanaSlots), fmt::arg("check", check_part(secure)),
+      fmt::arg("recording", recording_part()),
+      fmt::arg("tls", secure ? fmt::format(" ssl ssl-min-ver TLSv1.3 crt ./unsent.pem verify required ca-file {}",
+                                           kAuthorityFile)
+                             : ""));
 }
 
 std::string control_part(const LaunchInput& input) {
@@ -132,7 +165,8 @@ std::string control_part(const LaunchInput& input) {
 }  // namespace
 
 std::string render_configuration(const LaunchInput& input) {
-  return global_part(input) + std::string(defaults_part()) + clients_part(input) + servers_part() + control_part(input);
+  return global_part(input) + std::string(defaults_part()) + clients_part(input) + servers_part(input.secure) +
+         control_part(input);
 }
 
 Result<model::LaunchSpec> render_launch(const LaunchInput& input, const Program& program) {
@@ -146,6 +180,10 @@ Result<model::LaunchSpec> render_launch(const LaunchInput& input, const Program&
   model::LaunchSpec spec;
   std::string& command = *spec.mutable_command();
   command = "set -e\numask 077\nPATH=\"$PATH:/usr/local/sbin:/usr/sbin:/sbin\"\nexport PATH\n";
+  if (!program.image.empty()) {
+    spec.mutable_container()->set_image(program.image);
+    command += "cd \"$MESOS_SANDBOX\"\n";
+  }
   command += here_document("haproxy.cfg", render_configuration(input));
   command += here_document("controller.crt", program.controller_certificate);
   command +=
@@ -153,8 +191,17 @@ Result<model::LaunchSpec> render_launch(const LaunchInput& input, const Program&
       "-keyout control.key -out control.crt 2> openssl.log || { cat openssl.log >&2; exit 1; }\n"
       "cat control.crt control.key > control.pem\n"
       "rm control.key\n";
-  for (const std::string_view file : {kUsersFile, kNetworksFile, kDoorsFile}) {
+  for (const std::string_view file : {kUsersFile, kNetworksFile, kDoorsFile, kQueriesFile}) {
     command += fmt::format(": > {}\n", file);
+  }
+  if (input.secure) {
+    // Nobody trusts these two: the controller replaces them before it names a server.
+    command += fmt::format("cp control.pem {}\ncp control.crt {}\n", kCertificateFile, kAuthorityFile);
+    // HAProxy 2.6 gives a new authority only to servers that have a client certificate, and OpenSearch refuses one that
+    // it does not know. TLS 1.3 cannot sign with this curve, so this one is never sent.
+    command +=
+        "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:secp256k1 -nodes -subj /CN=unsent -keyout unsent.pem "
+        "-out unsent.pem\n";
   }
   command += "exec " + quoted(program.program) + " -db -f haproxy.cfg\n";
   spec.set_kill_grace_ms(kKillGraceMs);

@@ -20,6 +20,7 @@ namespace esaas::haproxy {
 struct Program {
   std::string program = "haproxy";     ///< on the agents: a name on the PATH, or a path
   std::string controller_certificate;  ///< PEM; whoever holds its key may tell the proxies. Empty: none can be started
+  std::string image = {};              ///< with the program and openssl; empty: both are on the agents
 };
 
 struct LaunchInput {
@@ -27,6 +28,7 @@ struct LaunchInput {
   std::string node = {};
   model::Resources resources = {};
   model::Place place = {};  ///< clients come to its HTTP port, the controller to its transport port
+  bool secure = false;      ///< TLS on both sides; the nodes check passwords
 };
 
 /// Names that the configuration and the commands to it share.
@@ -35,6 +37,9 @@ inline constexpr std::string_view kKibana = "kibana";                ///< a back
 inline constexpr std::string_view kUsersFile = "./users.map";        ///< digests of who may come in (runtime.h)
 inline constexpr std::string_view kNetworksFile = "./networks.acl";  ///< where from
 inline constexpr std::string_view kDoorsFile = "./doors.map";        ///< "users" and "networks": "all" or "listed"
+inline constexpr std::string_view kQueriesFile = "./queries.map";    ///< recent searches, in memory only
+inline constexpr std::string_view kCertificateFile = "./clients.pem";  ///< what a secure proxy shows to clients
+inline constexpr std::string_view kAuthorityFile = "./nodes.crt";      ///< by which it knows the nodes
 inline constexpr std::uint32_t kElasticsearchSlots = 100;
 inline constexpr std::uint32_t kKibanaSlots = 4;
 /// Where Kibana is, behind the cluster's own address. No index can have such a name.

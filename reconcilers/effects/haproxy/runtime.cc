@@ -178,6 +178,7 @@ void change_access(const Standing& standing, const Orders& orders, std::vector<s
 std::string ask_users() { return fmt::format("show map {}", kUsersFile); }
 std::string ask_networks() { return fmt::format("show acl {}", kNetworksFile); }
 std::string ask_doors() { return fmt::format("show map {}", kDoorsFile); }
+std::string ask_queries() { return fmt::format("show map {}", kQueriesFile); }
 
 Result<std::vector<Slot>> parse_slots(std::string_view answer) {
   const Table table(answer, ' ');
@@ -237,12 +238,44 @@ Result<std::vector<std::pair<std::string, std::string>>> parse_entries(std::stri
   return entries;
 }
 
+std::set<std::pair<std::string, std::string>> parse_queries(std::string_view answer) {
+  const auto decoded = [](std::string_view hex) {
+    std::string bytes;
+    for (std::uint8_t byte = 0; hex.size() >= 2; hex.remove_prefix(2)) {
+      std::from_chars(hex.data(), hex.data() + 2, byte, 16);
+      bytes += static_cast<char>(byte);
+    }
+    return bytes;
+  };
+  std::set<std::pair<std::string, std::string>> queries;
+  const auto entries = parse_entries(answer);
+  if (!entries) return queries;
+  for (const auto& [slot, value] : *entries) {
+    const auto colon = value.find(':');
+    if (colon != std::string::npos) queries.emplace(decoded(value.substr(0, colon)), decoded(value.substr(colon + 1)));
+  }
+  return queries;
+}
+
+std::vector<std::string> certificate_commands(const Orders& orders) {
+  if (orders.certificate.empty()) return {};
+  return {fmt::format("set ssl ca-file {} <<\n{}", kAuthorityFile, orders.authority),
+          fmt::format("commit ssl ca-file {}", kAuthorityFile),
+          fmt::format("set ssl cert {} <<\n{}", kCertificateFile, orders.certificate),
+          fmt::format("commit ssl cert {}", kCertificateFile)};
+}
+
 Result<std::vector<std::string>> commands_for(const Standing& standing, const Orders& orders) {
   std::vector<std::string> commands;
   change_access(standing, orders, commands);
   Seats seats(standing);
   seats.keep(orders.servers);
   std::vector<std::string> arrivals;
+  // A secured node may refuse requests just after it joined. While another one serves, it waits for its first check.
+  const auto serving =
+      orders.certificate.empty() ? std::set<std::string, std::less<>>{} : nodes_that_are_up(standing, orders);
+  const bool checks_first = std::ranges::any_of(
+      orders.servers, [&](const Server& one) { return !one.drained && serving.contains(one.node); });
   for (std::size_t i = 0; i < orders.servers.size(); ++i) {
     const Server& server = orders.servers[i];
     if (!seats.is_seated(i)) {
@@ -254,6 +287,10 @@ Result<std::vector<std::string>> commands_for(const Standing& standing, const Or
           fmt::format("set server {}/{} addr {} port {}", slot.backend, slot.name, server.address, server.port));
     }
     const Slot& slot = seats.slot_of(i);
+    if (checks_first && slot.state == SlotState::kOff) {
+      arrivals.push_back(set_state(slot, SlotState::kDrained));
+      arrivals.push_back(fmt::format("set server {}/{} health down", slot.backend, slot.name));
+    }
     if (slot.state != state_of(server)) arrivals.push_back(set_state(slot, state_of(server)));
   }
   commands.insert(commands.end(), arrivals.begin(), arrivals.end());

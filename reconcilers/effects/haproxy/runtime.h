@@ -30,6 +30,8 @@ struct Orders {
   bool asks_for_users = false;          ///< only who is among `digests` may come in
   std::set<std::string> digests = {};   ///< of their Authorization headers (digest_of)
   std::set<std::string> networks = {};  ///< in CIDR notation, that clients may come from; none: from anywhere
+  std::string certificate = {};         ///< of a secure proxy: PEM with its key, a secret
+  std::string authority = {};           ///< of a secure proxy: PEM, by which it knows its servers
 };
 
 enum class SlotState : std::uint8_t { kOff, kReady, kDrained };
@@ -59,6 +61,7 @@ inline constexpr std::string_view kAskSessions = "show stat -1 4 -1";
 std::string ask_users();
 std::string ask_networks();
 std::string ask_doors();
+std::string ask_queries();
 
 // ---- Answers; kUnavailable when they are not what HAProxy says ----
 Result<std::vector<Slot>> parse_slots(std::string_view answer);
@@ -66,6 +69,12 @@ Result<std::vector<Slot>> parse_slots(std::string_view answer);
 Result<void> parse_sessions(std::string_view answer, std::vector<Slot>& slots);
 /// Keys and values of a map; of a list the values are empty.
 Result<std::vector<std::pair<std::string, std::string>>> parse_entries(std::string_view answer);
+
+/// Paths and bodies of the recorded searches. None from a proxy that records none.
+std::set<std::pair<std::string, std::string>> parse_queries(std::string_view answer);
+
+/// What puts the certificate and the authority of the orders in force; open connections stay.
+std::vector<std::string> certificate_commands(const Orders& orders);
 
 /// What is to be said, in this order, for the proxy to be as wanted. Empty: it is. kResourceExhausted: it has no place
 /// for so many servers.

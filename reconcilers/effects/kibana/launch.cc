@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/model/address.h"
-#include "core/model/version.h"
+#include "core/model/upgrade_path.h"
 
 namespace esaas::kibana {
 namespace {

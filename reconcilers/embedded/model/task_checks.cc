@@ -37,8 +37,21 @@ Result<void> check_command(const wire::TaskInfo& task) {
       return refuse("Environment variable '" + variable.name() + "' of type 'VALUE' must have a value set");
     }
   }
-  if (task.has_container() && task.container().type() != wire::ContainerInfo::MESOS) {
-    return refuse("Only tasks without a container image are supported by the embedded Mesos");
+  return {};
+}
+
+Result<void> check_container(const wire::ContainerInfo& container) {
+  const bool is_docker = container.type() == wire::ContainerInfo::DOCKER;
+  if (!is_docker && !container.mesos().has_image()) return {};
+  if ((is_docker ? container.docker().image() : container.mesos().image().docker().name()).empty()) {
+    return refuse("Task's `ContainerInfo` is invalid: it names no Docker container image");
+  }
+  if (container.docker().network() != wire::ContainerInfo::DockerInfo::HOST || !container.network_infos().empty()) {
+    return refuse("Only the host network is supported by the embedded Mesos");
+  }
+  for (const wire::Volume& volume : container.volumes()) {
+    if (volume.host_path().starts_with('/') && volume.container_path().starts_with('/')) continue;
+    return refuse("Only container volumes with absolute paths are supported by the embedded Mesos");
   }
   return {};
 }
@@ -84,6 +97,7 @@ Result<Resources> check_task(const World& world, const Framework& framework, con
   if (world.tasks.size() >= world.options.tasks_max) return refuse("Too many tasks are known");
   ESAAS_CHECK(check_kill_policy(task));
   ESAAS_CHECK(check_command(task));
+  if (task.has_container()) ESAAS_CHECK(check_container(task.container()));
   auto resources = Resources::parse(task.resources());
   if (!resources) return refuse("Task uses invalid resources: " + resources.error().detail);
   ESAAS_CHECK(check_allocation(task, role));

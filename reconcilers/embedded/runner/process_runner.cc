@@ -48,6 +48,7 @@ class ProcessRunner::Impl : public std::enable_shared_from_this<ProcessRunner::I
     bool told_running = false;
     bool kill_asked = false;
     bool orphaned = false;  ///< watched without its supervisor
+    bool cleaning = false;  ///< a second supervisor was started to remove its container
     std::optional<ProcessId> watched;
     std::unique_ptr<asio::posix::stream_descriptor> watch;
     std::unique_ptr<asio::steady_timer> force;  ///< the grace of an orphan, or the wait for the end of what was killed
@@ -169,8 +170,9 @@ void ProcessRunner::Impl::reap() {
 /// Finds out how a task stands, from its files and its processes.
 void ProcessRunner::Impl::look(const TaskKey& key) {
   Running& task = tasks_.at(key);
-  const auto status = read_status(task.folder);
+  auto status = read_status(task.folder);
   if (status && status->phase() == SupervisorStatus::ENDED) {
+    if (task.cleaning && task.kill_asked) status->set_killed(true);
     finish(key, report_of(*status));
     return;
   }
@@ -197,6 +199,10 @@ void ProcessRunner::Impl::look(const TaskKey& key) {
     return;
   }
   if (status->has_command() && signal_group(status->command(), SIGKILL) > 0) return look_when_ended(key);
+  if (!status->container().empty() && !std::exchange(task.cleaning, true)) {
+    task.orphaned = false;
+    return start(key);
+  }
   finish(key, report_of_vanished(*status, task.kill_asked));
 }
 
@@ -306,7 +312,7 @@ void ProcessRunner::Impl::end_all_but(const std::vector<TaskKey>& known) {
     const auto status = read_status(folder);
     if (!status || status->phase() == SupervisorStatus::ENDED) continue;
     const bool alive = is_running(status->supervisor()) || (status->has_command() && is_running(status->command()));
-    if (!alive) continue;
+    if (!alive && status->container().empty()) continue;
     // Its reports go to an engine that does not know it, and are ignored there.
     tasks_[key].folder = folder;
     tasks_[key].told_running = true;

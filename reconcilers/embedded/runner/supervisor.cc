@@ -22,6 +22,8 @@
 
 #include "reconcilers/embedded/durable_file.h"
 #include "reconcilers/embedded/runner/command_start.h"
+#include "reconcilers/embedded/runner/container.h"
+#include "reconcilers/embedded/runner/container_plan.h"
 #include "reconcilers/embedded/runner/process_identity.h"
 #include "reconcilers/embedded/runner/sandbox.h"
 
@@ -54,6 +56,9 @@ class Supervisor {
   std::optional<siginfo_t> ended(pid_t pid);
   siginfo_t wait_for(pid_t pid, bool polite);
   void sweep(pid_t group);
+  int run_container();
+  void wait_for_container();
+  int end_container();
 
   std::filesystem::path folder_;
   std::filesystem::path sandbox_;
@@ -96,6 +101,7 @@ Result<void> Supervisor::load() {
 Result<void> Supervisor::write_status() { return replace_file(folder_ / "status", status_.SerializeAsString()); }
 
 int Supervisor::end_with(const std::string& failure) {
+  if (!status_.container().empty()) remove_container(status_.container(), folder_);
   status_.set_phase(SupervisorStatus::ENDED);
   status_.set_failure(failure);
   return write_status() ? 0 : 1;
@@ -182,6 +188,10 @@ void Supervisor::sweep(pid_t group) {
 
 Result<void> Supervisor::fetch_all() {
   const std::filesystem::path error_file = folder_ / "fetch_error";
+  if (!image_of(spec_).empty()) {
+    // Cached files are links that would lead out of the container.
+    for (auto& uri : *spec_.mutable_info()->mutable_command()->mutable_uris()) uri.set_cache(false);
+  }
   ESAAS_TRY(const pid_t pid, start_fetch(spec_, user_, sandbox_, error_file));
   const siginfo_t info = wait_for(pid, false);
   sweep(pid);
@@ -192,10 +202,50 @@ Result<void> Supervisor::fetch_all() {
   return fail(ErrorCode::kInternal, text ? *text : "the fetcher exited without a message");
 }
 
+void Supervisor::wait_for_container() {
+  const int process = open_process(status_.command());
+  if (process < 0) return;
+  std::array<pollfd, 2> waits{{{process, POLLIN, 0}, {signals_, POLLIN, 0}}};
+  int sent = 0;
+  while (waits[0].revents == 0) {
+    read_signals();
+    if (kill_at_) {
+      const int due = Clock::now() < *kill_at_ ? SIGTERM : SIGKILL;
+      if (due != sent) send_signal(process, due);
+      sent = due;
+    }
+    ::poll(waits.data(), waits.size(), sent == SIGTERM ? 50 : -1);
+  }
+  ::close(process);
+}
+
+int Supervisor::end_container() {
+  if (status_.phase() != SupervisorStatus::RUNNING) return end_with("its supervisor ended while the container started");
+  if (status_.has_command()) wait_for_container();
+  read_container_end(spec_, status_);
+  return end_with({});
+}
+
+int Supervisor::run_container() {
+  status_.set_container(container_name(folder_));
+  if (!write_status()) return 1;
+  const auto process = start_container(spec_, user_, folder_, [this] {
+    read_signals();
+    return status_.killed();
+  });
+  if (!process) return end_with(process.error().detail);
+  if (*process) *status_.mutable_command() = **process;
+  status_.set_phase(SupervisorStatus::RUNNING);
+  if (const auto written = write_status(); !written) return end_with(written.error().detail);
+  return end_container();
+}
+
 int Supervisor::run() {
   ::umask(022);
   if (!watch_signals() || !take_lock()) return 1;
   if (const auto loaded = load(); !loaded) return end_with(loaded.error().detail);
+  // The first supervisor died and left its container behind.
+  if (status_.phase() != SupervisorStatus::ENDED && !status_.container().empty()) return end_container();
   if (status_.phase() != SupervisorStatus::UNKNOWN) return 0;  // it was started before: never twice
   const auto self = identify(::getpid());
   if (!self) return end_with("/proc is not available");
@@ -211,6 +261,7 @@ int Supervisor::run() {
   }
   read_signals();
   if (status_.killed()) return end_with("killed before it started");
+  if (!image_of(spec_).empty()) return run_container();
   const auto pid = start_command(spec_, user_, sandbox_);
   if (!pid) return end_with(pid.error().detail);
   if (const auto command = identify(*pid)) *status_.mutable_command() = *command;

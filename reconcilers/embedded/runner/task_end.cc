@@ -34,8 +34,15 @@ TaskReport report_of(const SupervisorStatus& status) {
     if (status.killed()) return {wire::TASK_KILLED, status.failure(), {}, 0};
     return launch_failure(status.failure());
   }
-  const std::string text = "Command " + words_for(status);
+  const bool is_known = status.end_unknown().empty();
+  const std::string text = is_known ? "Command " + words_for(status) : "The container ended. " + status.end_unknown();
   if (status.killed()) return {wire::TASK_KILLED, text, {}, 0};
+  if (!is_known) return {wire::TASK_FAILED, text, Reason::REASON_EXECUTOR_TERMINATED, 0};
+  if (status.exceeded_mem_mib() > 0) {
+    const std::string limit = std::to_string(status.exceeded_mem_mib()) + " MiB";
+    return {wire::TASK_FAILED, "Memory limit exceeded: the container needed more than " + limit + " and was killed",
+            Reason::REASON_CONTAINER_LIMITATION_MEMORY, 0};
+  }
   if (status.signal() == 0 && status.exit_code() == 0) return {wire::TASK_FINISHED, text, {}, 0};
   return {wire::TASK_FAILED, text, Reason::REASON_COMMAND_EXECUTOR_FAILED, 0};
 }

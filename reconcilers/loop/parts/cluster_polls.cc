@@ -8,8 +8,9 @@
 #include <variant>
 
 #include "core/model/address.h"
-#include "core/model/version.h"
+#include "core/model/engine.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/security.h"
 #include "reconcilers/facts/shard_limits.h"
 #include "reconcilers/policies/policies.h"
 #include "reconcilers/reconcile.h"
@@ -50,8 +51,7 @@ std::string oldest_version(const state::Cluster& cluster) {
   for (const state::Node& node : cluster.nodes()) {
     if (node.task().state() != model::TASK_STATE_RUNNING || is_companion(cluster, node)) continue;
     const std::string& version = state::running_version(cluster, node);
-    const auto [running, known] = std::pair(model::parse_version(version), model::parse_version(oldest));
-    if (running && known && *running < *known) oldest = version;
+    if (model::is_older(version, oldest)) oldest = version;
   }
   return oldest;
 }
@@ -64,6 +64,7 @@ ClusterAddress address_of(const state::Cluster& cluster) {
     for (const state::Node& node : cluster.nodes()) {
       if (node.task().state() != model::TASK_STATE_RUNNING || node.task().joined() != joined) continue;
       if (is_companion(cluster, node)) continue;
+      if (address.nodes.empty() && state::runs_secured(cluster, node)) address.keys = state::keys_id(cluster);
       address.nodes.emplace_back(model::address_of(node.place()), node.place().http_port());
     }
   }

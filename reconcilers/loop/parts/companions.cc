@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "core/model/address.h"
+#include "core/state/following.h"
+#include "core/state/security.h"
 
 namespace esaas::loop {
 namespace {
@@ -23,6 +25,18 @@ CompanionAddress companion_at(const state::Cluster& cluster, const state::Node& 
 
 }  // namespace
 
+CompanionAddress control_address(const state::FleetState& fleet, const state::Cluster& cluster,
+                                 const state::Node& proxy) {
+  // A proxy's second port is its control port: Elasticsearch's is the transport's.
+  CompanionAddress address = companion_at(cluster, proxy, proxy.place().transport_port());
+  if (!state::runs_secured(cluster, proxy)) return address;
+  const state::Cluster* source = state::source_of(fleet, cluster);
+  address.hostname = proxy.place().hostname();
+  address.keys = state::keys_id(cluster);
+  address.servers_keys = state::keys_id(source == nullptr ? cluster : *source);
+  return address;
+}
+
 void Companions::tell(const state::Cluster& cluster, const event::Event& intent) {
   const bool only_asks = intent.servers_intended().servers().empty();
   event::Event question;
@@ -39,8 +53,7 @@ void Companions::tell(const state::Cluster& cluster, const event::Event& intent)
     const bool follows = node.task().joined() && node.servers_applied_seq() >= intent.seq();
     if (!only_asks && follows) continue;
     companions_[key_of(cluster.name(), node.name())].asked_task = node.task().task_id();
-    // A proxy's second port is its control port: Elasticsearch's is the transport's.
-    ports_.proxy_follow(companion_at(cluster, node, node.place().transport_port()), cluster.spec().access(),
+    ports_.proxy_follow(control_address(journal_.state(), cluster, node), cluster.spec().access(),
                         only_asks ? question : intent);
   }
 }

@@ -22,6 +22,9 @@ struct ProxyAnswer {
   std::set<std::string, std::less<>> up = {};
 };
 
+CompanionAddress control_address(const state::FleetState& fleet, const state::Cluster& cluster,
+                                 const state::Node& proxy);
+
 class Companions {
  public:
   Companions(Journal& journal, ClusterSchedule& schedule, Ports& ports)
@@ -40,6 +43,7 @@ class Companions {
 
   /// What the cluster's proxies said last; null when none has answered.
   [[nodiscard]] const reconcile::ProxyObservations* of(const std::string& cluster) const;
+  [[nodiscard]] const reconcile::FleetProxies& all() const { return proxies_; }
   void forget(const std::string& cluster);
 
  private:
@@ -54,8 +58,8 @@ class Companions {
   Journal& journal_;
   ClusterSchedule& schedule_;
   Ports& ports_;
-  std::map<std::string, Companion> companions_;                               // by cluster and node
-  std::map<std::string, reconcile::ProxyObservations, std::less<>> proxies_;  // by cluster
+  std::map<std::string, Companion> companions_;  // by cluster and node
+  reconcile::FleetProxies proxies_;
 };
 
 }  // namespace esaas::loop

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/state/security.h"
 #include "reconcilers/effects/mesos/calls.h"
 #include "reconcilers/loop/mesos_intents.h"
 
@@ -32,6 +33,21 @@ model::Place place_for(const state::Cluster* cluster, const std::vector<event::E
   return place;
 }
 
+/// The log has the intents without them (law 12).
+std::vector<event::Event> with_credentials(Ports& ports, const state::Cluster* cluster, const model::Place& place,
+                                           std::vector<event::Event> intents) {
+  if (cluster == nullptr) return intents;
+  for (event::Event& intent : intents) {
+    if (intent.task_launch_intended().inputs().has_renew_at_us()) {
+      ports.add_credentials(state::keys_id(*cluster), place, *intent.mutable_task_launch_intended()->mutable_launch());
+    } else if (intent.rehearsal_intended().launch().inputs().secure()) {
+      event::RehearsalIntended& rehearsal = *intent.mutable_rehearsal_intended();
+      ports.add_credentials(state::keys_id(*cluster), rehearsal.place(), *rehearsal.mutable_launch()->mutable_launch());
+    }
+  }
+  return intents;
+}
+
 }  // namespace
 
 void Effects::perform(const std::string& name, const std::vector<event::Event>& intents,
@@ -40,7 +56,8 @@ void Effects::perform(const std::string& name, const std::vector<event::Event>& 
   const state::Cluster* cluster = journal_.state().find_cluster(name);
   if (offer) {
     const WireIdentity identity{.principal = options_.principal, .task_user = options_.task_user};
-    auto call = accept_call(name, place_for(cluster, intents), intents, *offer, identity);
+    const model::Place place = place_for(cluster, intents);
+    auto call = accept_call(name, place, with_credentials(ports_, cluster, place, intents), *offer, identity);
     ports_.mesos_send(call ? std::move(*call) : mesos::calls::decline({offer->view.id}, mesos::calls::Refusal{0}));
   }
   for (const event::Event& intent : intents) {

@@ -19,7 +19,8 @@ void Journal::append_fleet(event::Event event, event::ActorKind actor, Time now)
 
 void Journal::attribute(event::Event& event, const state::Cluster& cluster, event::ActorKind actor,
                         std::uint64_t cause_seq) const {
-  event.set_cluster(cluster.name());
+  // A switch changes several clusters of one tenant at once.
+  if (event.cluster().empty()) event.set_cluster(cluster.name());
   event.set_tenant(cluster.tenant());
   if (event.operation_id().empty() && !is_of_a_policy(event)) event.set_operation_id(cluster.active_operation());
   event.mutable_actor()->set_kind(actor);

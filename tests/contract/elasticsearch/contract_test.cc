@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "core/events/event.pb.h"
+#include "core/model/capabilities.h"
 #include "reconcilers/effects/elasticsearch/observation_parser.h"
 #include "reconcilers/effects/elasticsearch/questions_parser.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
@@ -36,9 +37,29 @@ Result<Observation> observe(Lab& lab, std::uint32_t node) {
   return observation;
 }
 
+/// With its version.
+std::optional<std::pair<std::string, std::unique_ptr<Lab>>>& kept_lab() {
+  static std::optional<std::pair<std::string, std::unique_ptr<Lab>>> kept;
+  return kept;
+}
+
 /// The parameter is a version, of the model or real.
 class ElasticsearchContract : public testing::TestWithParam<const char*> {
  protected:
+  static void TearDownTestSuite() { kept_lab().reset(); }
+
+  /// Nodes of current engines take long to start, so a cluster that is whole after its scenario serves the next one.
+  void TearDown() override {
+    if (!lab_ || HasFailure() || model::is_older(version(), "8.0.0") || !has_three_) return;
+    for (std::uint32_t node = 0; node < 3; ++node) {
+      if (lab_->http(node, "GET", "/").status == 0) lab_->start(node, 3);
+    }
+    lab_->http(0, "DELETE", "/books");
+    lab_->http(0, "DELETE", "/_cluster/voting_config_exclusions?wait_for_removal=false");
+    put_settings(R"({"persistent":{"*":null},"transient":{"*":null}})");
+    kept_lab() = {GetParam(), std::move(lab_)};
+  }
+
   void SetUp() override {
     const std::string which = GetParam();
     if (which.starts_with(kModel)) {
@@ -50,20 +71,27 @@ class ElasticsearchContract : public testing::TestWithParam<const char*> {
     lab_ = std::move(*lab);
   }
 
-  static bool is_7x() {
+  static std::string_view version() {
     const std::string_view which = GetParam();
-    return which.starts_with("7.") || which.starts_with(std::string(kModel) + "7.");
+    return which.substr(which.starts_with(kModel) ? kModel.size() : 0);
   }
+  /// Or later.
+  static bool is_7x() { return can::kKeepVotes.contains(version()); }
   bool is(std::uint32_t node, model::HealthStatus status, std::uint32_t nodes) {
     const auto seen = observe(*lab_, node);
     return seen && seen->health.status() == status && seen->health.nodes() == nodes;
   }
   bool becomes(std::uint32_t node, model::HealthStatus status, std::uint32_t nodes) {
-    return lab_->eventually([&] { return is(node, status, nodes); });
+    return lab_->eventually([&] { return is(node, status, nodes); }, std::chrono::minutes{4});
   }
   void form_three() {
-    for (std::uint32_t node = 0; node < 3; ++node) lab_->start(node, 3);
-    ASSERT_TRUE(becomes(0, model::HEALTH_STATUS_GREEN, 3));
+    if (auto kept = std::exchange(kept_lab(), std::nullopt); kept && kept->first == GetParam()) {
+      lab_ = std::move(kept->second);
+    } else {
+      for (std::uint32_t node = 0; node < 3; ++node) lab_->start(node, 3);
+    }
+    has_three_ = true;
+    for (std::uint32_t node = 0; node < 3; ++node) ASSERT_TRUE(becomes(node, model::HEALTH_STATUS_GREEN, 3));
   }
   /// 2 shards with one replica, and 20 documents.
   void fill_index(const std::string& index) {
@@ -73,7 +101,11 @@ class ElasticsearchContract : public testing::TestWithParam<const char*> {
     ASSERT_EQ(made.status, 200) << made.body;
     ASSERT_TRUE(becomes(0, model::HEALTH_STATUS_GREEN, 3));
     for (int i = 0; i < 20; ++i) {
-      ASSERT_EQ(lab_->http(0, "POST", "/" + index + "/doc?refresh=true", R"({"title":"x"})").status, 201);
+      ASSERT_EQ(lab_->http(0, "POST",
+                           "/" + index + (model::is_older(version(), "8.0.0") ? "/doc" : "/_doc") + "?refresh=true",
+                           R"({"title":"x"})")
+                    .status,
+                201);
     }
   }
   /// At once or soon: 7.x refreshes a copy that nobody has searched for a while only when somebody does.
@@ -90,6 +122,7 @@ class ElasticsearchContract : public testing::TestWithParam<const char*> {
   }
 
   std::unique_ptr<Lab> lab_;
+  bool has_three_ = false;
 };
 
 TEST_P(ElasticsearchContract, FormsAClusterOfThree) {
@@ -191,7 +224,7 @@ TEST_P(ElasticsearchContract, AnswersThatThereIsNoMasterWithoutAQuorum) {
   lab_->kill(2);
   EXPECT_TRUE(lab_->eventually([&] {
     const LabAnswer answer = lab_->http(0, "GET", es::kHealthPath);
-    return answer.status == 503 && es::reason_of_error(answer.body) == "master_not_discovered_exception";
+    return answer.status == 503 && es::reason_of_error(answer.body).ends_with("_not_discovered_exception");
   }));
   EXPECT_EQ(lab_->http(0, "GET", es::kStatePath).status, 503);
   // 2.3.3 waits its 30 s for a master here, whatever it was told: nobody answers before this test gives up.
@@ -357,6 +390,7 @@ std::string name_of(const testing::TestParamInfo<const char*>& tested) {
   std::string name =
       which.starts_with(kModel) ? "Model" + std::string(which.substr(kModel.size())) : "Real" + std::string(which);
   std::ranges::replace(name, '.', '_');
+  std::ranges::replace(name, ' ', '_');
   return name;
 }
 
@@ -364,6 +398,9 @@ INSTANTIATE_TEST_SUITE_P(Both, ElasticsearchContract,
                          testing::Values("model 2.3.3", "model 7.17.28", "2.3.3", "7.17.28"), name_of);
 INSTANTIATE_TEST_SUITE_P(Both, ContractOf2x, testing::Values("model 2.3.3", "2.3.3"), name_of);
 INSTANTIATE_TEST_SUITE_P(Both, ContractOf7x, testing::Values("model 7.17.28", "7.17.28"), name_of);
+constexpr const char* kCurrent[] = {"8.19.0", "9.2.0", "opensearch 1.3.20", "opensearch 2.19.4", "opensearch 3.3.2"};
+INSTANTIATE_TEST_SUITE_P(Current, ElasticsearchContract, testing::ValuesIn(kCurrent), name_of);
+INSTANTIATE_TEST_SUITE_P(Current, ContractOf7x, testing::ValuesIn(kCurrent), name_of);
 INSTANTIATE_TEST_SUITE_P(Real, ContractOfEachVersion, testing::Values("2.4.6", "5.6.16", "6.8.23"), name_of);
 
 }  // namespace

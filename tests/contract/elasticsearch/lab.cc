@@ -18,7 +18,7 @@ model::LaunchSpec Lab::render(std::uint32_t index, std::uint32_t of, const std::
   input.version = version();
   input.master_eligible = true;
   input.holds_data = true;
-  input.resources.set_mem_mib(256);
+  input.resources.set_mem_mib(512);
   const Address own = address_of(index);
   input.place.set_hostname(own.host);
   input.place.set_http_port(own.http_port);

@@ -44,6 +44,18 @@ bool send_all(int socket, std::string_view bytes) {
   return true;
 }
 
+/// From 8.x on answers come in chunks, even over HTTP/1.0.
+std::string without_chunks(std::string_view rest) {
+  std::string body;
+  for (std::size_t line = 0; (line = rest.find("\r\n")) != std::string_view::npos;) {
+    std::size_t size = 0;
+    std::from_chars(rest.data(), rest.data() + line, size, 16);
+    body += rest.substr(line + 2, size);
+    rest.remove_prefix(std::min(rest.size(), line + 2 + size + 2));
+  }
+  return body;
+}
+
 }  // namespace
 
 LabAnswer plain_http(const std::string& host, std::uint32_t port, std::string_view method, std::string_view target,
@@ -74,6 +86,7 @@ LabAnswer plain_http(const std::string& host, std::uint32_t port, std::string_vi
   LabAnswer result;
   std::from_chars(answer.data() + space + 1, answer.data() + answer.size(), result.status);
   result.body = answer.substr(header_end + 4);
+  if (answer.find(": chunked") < header_end) result.body = without_chunks(result.body);
   return result;
 }
 

@@ -14,6 +14,7 @@
 #include <map>
 
 #include "core/base/assert.h"
+#include "core/model/upgrade_path.h"
 #include "tests/contract/elasticsearch/lab.h"
 #include "tests/contract/elasticsearch/plain_http.h"
 #include "tests/support/source_dir.h"
@@ -77,7 +78,8 @@ class RealLab final : public Lab {
   void launch(std::uint32_t index, const model::LaunchSpec& spec) override {
     const fs::path sandbox = folder_ / ("node-" + std::to_string(index));
     fs::create_directories(sandbox / "data");
-    const std::string home = "elasticsearch-" + version_;
+    const std::string home =
+        std::string(model::engine_product(version_)) + "-" + std::string(model::engine_number(version_));
     if (!fs::exists(sandbox / home)) {
       // Hard links: its security manager does not follow symbolic ones.
       fs::copy(folder_ / home, sandbox / home, fs::copy_options::recursive | fs::copy_options::create_hard_links);
@@ -105,7 +107,7 @@ class RealLab final : public Lab {
     };
     give(sandbox);
     for (const auto& entry : fs::directory_iterator(sandbox)) {
-      if (entry.path().filename().string().starts_with("elasticsearch-")) continue;  // shared by all nodes
+      if (entry.path().filename().string().contains("search-")) continue;  // shared by all nodes
       give(entry.path());
       if (!entry.is_directory()) continue;
       for (const auto& below : fs::recursive_directory_iterator(entry)) give(below.path());
@@ -113,6 +115,7 @@ class RealLab final : public Lab {
   }
 
   static void end(pid_t pid) {
+    ::kill(-pid, SIGKILL);  // from 8.x on the server is a child
     ::kill(pid, SIGKILL);
     ::waitpid(pid, nullptr, 0);
   }
@@ -130,8 +133,10 @@ class RealLab final : public Lab {
 
 Result<std::unique_ptr<Lab>> make_real_lab(const std::string& version) {
   const std::string& repository = test::source_dir();
-  ESAAS_TRY(const std::string archive, run(repository + "/.ci/fetch-elasticsearch " + version + " 2>/dev/null"));
-  ESAAS_TRY(const std::string java, run("bash -c '. " + repository + "/.ci/lib.sh && java_home' 2>/dev/null"));
+  ESAAS_TRY(const std::string archive, run(repository + "/.ci/fetch-elasticsearch '" + version + "' 2>/dev/null"));
+  ESAAS_TRY(const std::string java, run(model::java_for(version).oldest > 17
+                                            ? repository + "/.ci/fetch-java"
+                                            : "bash -c '. " + repository + "/.ci/lib.sh && java_home' 2>/dev/null"));
   std::string name = (fs::temp_directory_path() / "esaas-contract-XXXXXX").string();
   if (::mkdtemp(name.data()) == nullptr) return fail(ErrorCode::kUnavailable, "no temporary folder");
   ESAAS_CHECK(run("tar -xzf '" + archive + "' -C '" + name + "' && chmod -R a+rX '" + name + "'"));

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Stands in for Mesos' command executor: runs one command and speaks the v1 executor API to its agent.
+"""Stands in for Mesos' command and Docker executors: runs one command and speaks the v1 executor API to its agent.
 
 It sends STARTING, RUNNING, KILLING and how the command ended, keeps what the agent has not acknowledged and brings it again
 after a reconnection, outlives an agent that is restarted (checkpointing frameworks), and ends with its command.
@@ -17,6 +17,9 @@ import threading
 import time
 import uuid
 
+import mesos_images
+
+FLAGS = dict(word.removeprefix("--").partition("=")[::2] for word in sys.argv[1:])
 PATH = "/slave(1)/api/v1/executor"
 PR_SET_PDEATHSIG = 1
 LIBC = ctypes.CDLL(None)
@@ -106,7 +109,11 @@ class Executor:
         environment = {name: value for name, value in os.environ.items() if not name.startswith("LIBPROCESS_")}
         for variable in command.get("environment", {}).get("variables", []):
             environment[variable["name"]] = variable.get("value", "")
-        if command.get("shell", True):
+        if "docker" in FLAGS:
+            program, words = None, mesos_images.docker_run(FLAGS, task)
+        elif "rootfs" in FLAGS:
+            program, words = None, mesos_images.launch_in_rootfs(FLAGS, task, environment)
+        elif command.get("shell", True):
             program, words = "/bin/sh", ["sh", "-c", command["value"]]
         else:
             program, words = command["value"], command.get("arguments") or [command["value"]]
@@ -146,6 +153,9 @@ class Executor:
         threading.Thread(target=self.end_process, args=(grace,)).start()
 
     def end_process(self, grace):
+        if "docker" in FLAGS:
+            mesos_images.docker_stop(FLAGS, self.process, grace)
+            return
         try:
             os.killpg(self.process.pid, signal.SIGTERM)
             deadline = time.monotonic() + grace

@@ -182,6 +182,11 @@ struct Slave : Opaque<262144> {
         const Option<process::network::internal::Socket<process::network::unix::Address>>& executor_socket,
         const Option<Authorizer*>& authorizer);
 };
+struct NetworkCniIsolatorSetup : Opaque<16384> {
+  NetworkCniIsolatorSetup();
+  flags::FlagsBase* getFlags();  // NOLINT: the library's name
+  int execute();
+};
 struct MesosContainerizerLaunch {
   struct Flags : Opaque<4096> {
     Flags();
@@ -301,10 +306,32 @@ int run_agent() {
   return 0;
 }
 
+/// Gives a container with an image the host's /etc/hosts and /etc/resolv.conf.
+int run_network_setup(int argc, char** argv) {
+  auto* setup = build<slave::NetworkCniIsolatorSetup>();
+  load(setup->getFlags(), "MESOS_CONTAINERIZER_", argc - 1, argv + 1, false);
+  return setup->execute();
+}
+
+/// Mesos makes /proc/sysrq-trigger read-only in an image, and fails on a kernel that was built without it. There the
+/// mount goes to /proc/sys, which Mesos makes read-only as well.
+void allow_kernel_without_sysrq() {
+  constexpr const char* kVariable = "MESOS_CONTAINERIZER_LAUNCH_INFO";
+  constexpr std::string_view kFile = "sysrq-trigger";
+  const char* given = std::getenv(kVariable);
+  if (given == nullptr || ::access("/proc/sysrq-trigger", F_OK) == 0) return;
+  std::string info = given;
+  for (auto at = info.find(kFile); at != std::string::npos; at = info.find(kFile))
+    info.replace(at, kFile.size(), "sys");
+  ::setenv(kVariable, info.c_str(), 1);
+}
+
 /// The subcommand has no exported constructor, so its object is put together in place: the table of virtual functions,
 /// its name, and at kFlags (as the library's own getFlags() has it) the FlagsBase of its flags.
 int run_containerizer(int argc, char** argv) {
-  if (argc < 2 || std::string_view(argv[1]) != "launch") give_up("mesos-containerizer can only `launch` here");
+  if (argc >= 2 && std::string_view(argv[1]) == "network-cni-setup") return run_network_setup(argc, argv);
+  if (argc < 2 || std::string_view(argv[1]) != "launch") give_up("mesos-containerizer lacks this subcommand");
+  allow_kernel_without_sysrq();
   using Launch = slave::MesosContainerizerLaunch;
   constexpr std::size_t kBytes = 16384;
   constexpr std::size_t kFlags = 0x168;

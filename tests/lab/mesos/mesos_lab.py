@@ -164,6 +164,15 @@ def make_file_system(folder, mib):
         raise Unavailable(f"a mount disk cannot be made here: {made.stderr.strip()}")
 
 
+def unmount_below(root):
+    """Mount disks, and what containerizers leave when they are killed. The innermost first."""
+    def mounted():
+        points = [line.split()[1].replace(r"\040", " ") for line in Path("/proc/self/mounts").read_text().splitlines()]
+        return [point for point in points if point.startswith(f"{root.resolve()}/")]
+    while points := mounted():
+        subprocess.run(["umount", "--lazy", max(points, key=len)], check=True)
+
+
 class MesosLab:
     """`agents` is how many, or their AgentSpecs. `switch_user` (default: when the test is root) lets tasks run as the user
     that their framework names; otherwise everything runs as the caller. `machines` (namespaces.py): one for each agent, which
@@ -290,9 +299,7 @@ class MesosLab:
             agent.kill()
         self.end_containers()
         self.master.kill()
-        for agent in self.agents:
-            for folder in filter(os.path.ismount, agent.mounts):
-                subprocess.run(["umount", folder], check=True)
+        unmount_below(self.root)
         if not self.keeps_root:
             shutil.rmtree(self.root, ignore_errors=True)
 

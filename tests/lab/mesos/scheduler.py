@@ -89,11 +89,14 @@ class Scheduler:
         offers = self.wait("OFFERS", lambda body: any(each["hostname"] == address for each in body["offers"]))
         return next(each for each in offers["offers"] if each["hostname"] == address)
 
-    def launch(self, offer, task, command):
+    def launch(self, offer, task, command, environment=None, **more):
+        """`more` is merged into the TaskInfo."""
         allocated = {"allocation_info": {"role": self.role}, "type": "SCALAR"}
         resources = [dict(allocated, name="cpus", scalar={"value": 0.1}), dict(allocated, name="mem", scalar={"value": 32})]
         info = {"name": task, "task_id": {"value": task}, "agent_id": offer["agent_id"], "command": {"value": command},
-                "resources": resources}
+                "resources": resources, **more}
+        if environment:
+            info["command"]["environment"] = {"variables": [{"name": k, "value": v} for k, v in environment.items()]}
         self.call("ACCEPT", accept={"offer_ids": [offer["id"]], "operations": [
             {"type": "LAUNCH", "launch": {"task_infos": [info]}}], "filters": {"refuse_seconds": 0}})
 

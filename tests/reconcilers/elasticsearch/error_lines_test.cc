@@ -44,6 +44,13 @@ TEST(ErrorLines, AnUnknownSettingIsToldOnceHoweverOftenItIsWritten) {
                                                 "[thread_pool.bulk.queue_size]")));
 }
 
+TEST(ErrorLines, TheLauncherOf9xDoesNotHideTheCause) {
+  EXPECT_EQ(why("[2026-12-25T05:51:00,314][ERROR][o.e.b.Elasticsearch      ] [n1] fatal exception while booting "
+                "Elasticsearch java.lang.IllegalArgumentException: unknown setting [a.b]\n"
+                "ERROR: Elasticsearch died while starting up, with exit code 1\n"),
+            "unknown setting [a.b]");
+}
+
 TEST(ErrorLines, AWrongValueOf2xIsBehindItsException) {
   EXPECT_EQ(why(R"([2026-12-19 00:03:47,396][WARN ][env                      ] [n1] max file descriptors [20000] too low
 WARNING: A terminally deprecated method in java.lang.System has been called

@@ -41,7 +41,7 @@ Catalogue catalogue() {
   made.artifacts["5.6.16"].uri = "file:///cache/elasticsearch-5.6.16.tar.gz";
   made.artifacts["6.8.23"].uri = "file:///cache/elasticsearch-6.8.23.tar.gz";
   made.artifacts["7.17.28"].uri = "file:///cache/elasticsearch-7.17.28.tar.gz";
-  made.artifacts["8.10.2"].uri = "file:///cache/elasticsearch-8.10.2.tar.gz";
+  made.artifacts["99.0.0"].uri = "file:///cache/elasticsearch-99.0.0.tar.gz";
   return made;
 }
 
@@ -140,7 +140,7 @@ TEST(LaunchText, RefusesVersionsThatCanNotBeStarted) {
   LaunchInput other = input();
   other.version = "2.4.6";
   EXPECT_EQ(render_launch(other, catalogue()).error().code, ErrorCode::kNotFound);
-  other.version = "8.10.2";
+  other.version = "99.0.0";
   EXPECT_EQ(render_launch(other, catalogue()).error().code, ErrorCode::kUnsupportedVersion);
 }
 
@@ -409,7 +409,7 @@ INSTANTIATE_TEST_SUITE_P(Sizes, HeapSize,
                                          HeapCase{62 * 1024, 31 * 1024}, HeapCase{256 * 1024, 31 * 1024}));
 
 TEST(Catalogue, NamesItsVersions) {
-  EXPECT_THAT(catalogue().versions(), testing::ElementsAre("2.3.3", "5.6.16", "6.8.23", "7.17.28", "8.10.2"));
+  EXPECT_THAT(catalogue().versions(), testing::ElementsAre("2.3.3", "5.6.16", "6.8.23", "7.17.28", "99.0.0"));
   EXPECT_EQ(catalogue().find("1.7.6"), nullptr);
 }
 

@@ -33,6 +33,11 @@ class FakePorts : public Ports {
     followed.emplace_back(std::move(address), std::move(intent));
   }
   void kibana_ask(CompanionAddress address) override { kibanas_asked.push_back(std::move(address)); }
+  void add_credentials(const std::string& keys, const model::Place&, model::LaunchSpec& launch) override {
+    launch.add_environment()->set_name(keys);
+  }
+  void copy_start(CopyJob) override {}
+  void copy_stop(const std::string&) override {}
   void digest_sign(event::DigestSigned asked) override { digests_asked.push_back(std::move(asked)); }
   void post(std::function<void()> function) override { posted.push_back(std::move(function)); }
   void fatal(const Error& error) override { fatal_errors.push_back(error.detail); }

@@ -33,6 +33,8 @@ const ADVICE: Record<string, string> = {
   side_operation_paused: CONTINUE,
   side_operation_waits_for_resume: "Open the cluster.",
   side_operation_waits_for_repository: "Register the repository again.",
+  copy_is_stalled: "The copy is retried automatically. Check that both clusters are open and healthy.",
+  source_is_down: "The standby takes over in a few seconds unless the source comes back.",
   policy_replicas_min: "Raise the number of replicas, or let the policy correct it.",
   policy_shards_per_node_max: "Let the policy correct it, add nodes, or delete indices.",
   policy_snapshots: "Check that the repository is registered and writable.",

@@ -1,5 +1,6 @@
 // The first page: what needs attention, and all clusters by tenant. The server filters and pages.
 import { may } from "../api/access";
+import { engineOptions, engineTitle } from "../api/engines";
 import { useQuery } from "../api/query";
 import type { Schema } from "../api/types";
 import { t, translatedRule, type Label } from "../i18n";
@@ -48,7 +49,7 @@ const columns = (): Column<Line>[] => [
     view: (line) => <State of={clusterState(line.phase, line.health)} />,
   },
   { label: t("Activity"), minor: true, view: (line) => <Activity line={line} /> },
-  { label: t("Version"), minor: true, text: (line) => line.version },
+  { label: t("Version"), minor: true, text: (line) => engineTitle(line.version) },
   { label: t("Nodes"), numeric: true, minor: true, text: (line) => `${line.nodes_joined} / ${line.nodes_wanted}` },
   { label: t("Shards"), numeric: true, minor: true, text: (line) => number(line.shards) },
   { label: t("Data"), numeric: true, minor: true, view: (line) => bytes(line.data_bytes) },
@@ -126,7 +127,7 @@ export function FleetPage() {
         <TenantFilter />
         <ChoiceFilter name="health" label={t("Health")} options={optionsOf(HEALTH)} />
         <ChoiceFilter name="phase" label={t("State")} options={optionsOf(PHASES)} />
-        <ChoiceFilter name="version" label={t("Version")} options={query.data?.versions ?? []} />
+        <ChoiceFilter name="version" label={t("Version")} options={engineOptions(query.data?.versions ?? [])} />
         <Checkbox
           label={t("Needs attention")}
           value={filters.attention ?? false}

@@ -148,7 +148,7 @@ export default {
   async upgrade() {
     await change("Upgrade");
     await operator.look("upgrade");
-    await applyWithName("Upgrade to {version}", { version: "2.4.6" });
+    await applyWithName("Upgrade to {version}", { version: "Elasticsearch 2.4.6" });
     assert.equal((await ask("GET", "/")).version.number, "2.4.6");
   },
 

@@ -3,13 +3,13 @@ import { t } from "../../i18n";
 import { href } from "../../router";
 import { Empty, Loaded } from "../../ui/feedback";
 import { Input, NumberInput, Rows, Select, splitList, useFields } from "../../ui/fields";
-import { companionCount, groupsOf, type ClusterProps } from "../cluster/model";
-import { releases, useCatalogue } from "./catalogue";
+import { companionCount, groupsOf, isSecured, type ClusterProps } from "../cluster/model";
+import { kibanas, useCatalogue } from "./catalogue";
 import { ChangeForm } from "./change_form";
 
 export function Kibana({ cluster }: ClusterProps) {
   const catalogue = useCatalogue();
-  const offered = releases(catalogue.data, "kibana");
+  const offered = kibanas(catalogue.data);
   const fitting = offered.find(({ default_for }) => default_for === cluster.spec?.version) ?? offered[0];
   const [values, bind] = useFields({ version: fitting?.version ?? "" });
   const target = { cluster, params: { cluster: cluster.name } };
@@ -65,21 +65,27 @@ export function Proxies({ cluster }: ClusterProps) {
       body={complete && JSON.stringify(values) !== JSON.stringify(current) ? body : undefined}
       action={t("Set proxies")}
     >
-      <p>{t("Proxies give the cluster stable addresses and can ask for a password.")}</p>
+      <p>
+        {isSecured(cluster)
+          ? t("Proxies give the cluster stable addresses. The nodes check the passwords.")
+          : t("Proxies give the cluster stable addresses and can ask for a password.")}
+      </p>
       <NumberInput label={t("Number of proxies")} required {...bind("count")} />
       <Input
         label={t("Allowed networks")}
         hint={t("Such as 10.0.0.0/8. Leave empty to allow all.")}
         {...bind("allowed")}
       />
-      <Rows label={t("Proxy users")} add={t("Add user")} blank={{ name: "", password: "" }} {...bind("users")}>
-        {(bind) => (
-          <>
-            <Input label={t("User name")} required {...bind("name")} />
-            <Input label={t("New password")} type="password" autocomplete="new-password" {...bind("password")} />
-          </>
-        )}
-      </Rows>
+      {!isSecured(cluster) && (
+        <Rows label={t("Proxy users")} add={t("Add user")} blank={{ name: "", password: "" }} {...bind("users")}>
+          {(bind) => (
+            <>
+              <Input label={t("User name")} required {...bind("name")} />
+              <Input label={t("New password")} type="password" autocomplete="new-password" {...bind("password")} />
+            </>
+          )}
+        </Rows>
+      )}
     </ChangeForm>
   );
 }

@@ -1,3 +1,4 @@
+import { engineOptions } from "../../api/engines";
 import { useList } from "../../api/query";
 import type { Resources, Schema } from "../../api/types";
 import { t, type Label } from "../../i18n";
@@ -6,7 +7,8 @@ import { href } from "../../router";
 import { Empty, Loaded, Problem } from "../../ui/feedback";
 import { Checkbox, Input, NumberInput, Select, useFields, type Binding } from "../../ui/fields";
 import { PageHead } from "../../ui/layout";
-import { releases, useCatalogue } from "./catalogue";
+import { securityText } from "../cluster/connection";
+import { engineNames, findEngine, useCatalogue } from "./catalogue";
 import { ChangeForm } from "./change_form";
 import { isSize, sizeFields, SizeInputs, sizeOf, type SizeFields } from "./size";
 
@@ -23,6 +25,11 @@ const MASTERS: Schema<"asked.NodeGroup"> = {
   count: 3,
   resources: { cpus_milli: 500, mem_mib: 1024, disk_mib: 1024 },
 };
+
+const TIERS = [
+  { role: "warm", count: "Warm nodes", size: "Each warm node" },
+  { role: "cold", count: "Cold nodes", size: "Each cold node" },
+] as const;
 
 function Sizes({ value, onValue }: Binding<SizeFields>) {
   return (
@@ -43,25 +50,41 @@ function Sizes({ value, onValue }: Binding<SizeFields>) {
 
 function CreateForm({ tenants }: { tenants: string[] }) {
   const catalogue = useCatalogue();
-  const versions = releases(catalogue.data, "elasticsearch").map(({ version }) => version);
+  const versions = engineOptions(engineNames(catalogue.data));
   const [values, bind] = useFields({
     name: "",
     tenant: tenants[0] ?? "",
-    version: versions[0] ?? "",
+    version: versions[0]?.[0] ?? "",
     count: "3",
     resources: sizeFields(SMALL),
     disk_type: "",
     masters: false,
+    security: true,
+    warm: "0",
+    cold: "0",
   });
+  const [tierSizes, bindTierSize] = useFields({ warm: values.resources, cold: values.resources });
   const { name, tenant, version, disk_type, masters } = values;
+  const securable = findEngine(catalogue.data, version)?.has_security ?? false;
+  const security = securable && values.security;
+  const tiers = TIERS.filter(({ role }) => Number(values[role]) > 0);
+  const dataRole = tiers.length > 0 ? "hot" : "data";
   const data: Schema<"asked.NodeGroup"> = {
     name: "data",
-    roles: masters ? ["data"] : ["master", "data"],
+    roles: masters ? [dataRole] : ["master", dataRole],
     count: Number(values.count),
     resources: sizeOf(values.resources),
     disk_type,
   };
-  const spec = { version, node_groups: masters ? [data, MASTERS] : [data] };
+  const tierGroups = tiers.map(({ role }) => ({
+    name: role,
+    roles: [role],
+    count: Number(values[role]),
+    resources: sizeOf(tierSizes[role]),
+  }));
+  const spec = { version, security, node_groups: [data, ...tierGroups, ...(masters ? [MASTERS] : [])] };
+  const fieldOf = (group: string, field: string) =>
+    `node_groups[${spec.node_groups.findIndex((one) => one.name === group)}].${field}`;
   return (
     <ChangeForm
       route="create_cluster"
@@ -75,16 +98,35 @@ function CreateForm({ tenants }: { tenants: string[] }) {
       <div class="field-row">
         <Select label={t("Tenant")} options={tenants} {...bind("tenant")} />
         <Select label={t("Version")} options={versions} {...bind("version")} />
-        <NumberInput label={t("Number of nodes")} min={1} required {...bind("count")} />
+        <NumberInput label={t("Number of nodes")} min={1} required {...bind("count")} name={fieldOf("data", "count")} />
       </div>
+      <fieldset>
+        <legend>{t("Security")}</legend>
+        {securable && <Checkbox label={t("Require TLS and passwords")} {...bind("security")} />}
+        <p class="quiet">{securityText(security)}</p>
+      </fieldset>
       <Sizes {...bind("resources")} />
-      <SizeInputs label={t("Each node")} {...bind("resources")} />
+      <SizeInputs label={t("Each node")} {...bind("resources")} name={fieldOf("data", "resources")} />
       <Input
         label={t("Disk type (optional)")}
         hint={t("path, mount, or a disk profile that the agents offer.")}
         {...bind("disk_type")}
       />
       <Checkbox label={t("Add three dedicated masters")} {...bind("masters")} />
+      <fieldset>
+        <legend>{t("Data tiers (optional)")}</legend>
+        <p class="quiet">
+          {t("For older indices, with OpenSearch or Elasticsearch 8 and later. The nodes above become the hot tier.")}
+        </p>
+        <div class="field-row">
+          {TIERS.map(({ role, count }) => (
+            <NumberInput label={t(count)} {...bind(role)} name={fieldOf(role, "count")} />
+          ))}
+        </div>
+      </fieldset>
+      {tiers.map(({ role, size }) => (
+        <SizeInputs key={role} label={t(size)} {...bindTierSize(role)} name={fieldOf(role, "resources")} />
+      ))}
     </ChangeForm>
   );
 }

@@ -1,37 +1,47 @@
 // The tab in which a cluster is changed: one form for each kind of change.
 import type { FunctionComponent } from "preact";
+import type { Cluster } from "../../api/types";
 import { t } from "../../i18n";
 import { currentTab, NotFound, Tabs, type Tab } from "../../ui/layout";
-import type { ClusterProps } from "../cluster/model";
+import { companionCount, isFollower, isReleased, isSecured, type ClusterProps } from "../cluster/model";
 import { Kibana, Proxies } from "./companions";
+import { Copy, Release, Switch } from "./copies";
 import { Policies, Replicas } from "./data_safety";
 import { Delete, Restart } from "./life_cycle";
 import { Scale } from "./scale";
 import { Settings } from "./settings";
 import { Plugins, Upgrade } from "./software";
 
-const FORMS: (Tab & { Form: FunctionComponent<ClusterProps> })[] = [
+const canHaveKibana = (cluster: Cluster) =>
+  companionCount(cluster, "kibana") > 0 || (!isSecured(cluster) && !cluster.following);
+
+/** Without `fits`, a form is for every cluster that is not released. */
+const FORMS: (Tab & { Form: FunctionComponent<ClusterProps>; fits?: (cluster: Cluster) => boolean })[] = [
   { id: "scale", label: "Scale", Form: Scale },
   { id: "settings", label: "Settings", Form: Settings },
   { id: "replicas", label: "Replicas", Form: Replicas },
   { id: "policies", label: "Policies", Form: Policies },
   { id: "plugins", label: "Plugins", Form: Plugins },
-  { id: "kibana", label: "Kibana", Form: Kibana },
-  { id: "proxies", label: "Proxies", Form: Proxies },
+  { id: "kibana", label: "Kibana", Form: Kibana, fits: canHaveKibana },
+  { id: "proxies", label: "Proxies", Form: Proxies, fits: () => true },
   { id: "upgrade", label: "Upgrade", Form: Upgrade },
+  { id: "copy", label: "Copy or standby", Form: Copy, fits: ({ following }) => !following },
+  { id: "switch", label: "Switch", Form: Switch, fits: isFollower },
+  { id: "release", label: "Release", Form: Release, fits: isFollower },
   { id: "restart", label: "Restart", Form: Restart },
-  { id: "delete", label: "Delete", Form: Delete },
+  { id: "delete", label: "Delete", Form: Delete, fits: () => true },
 ];
 
 export default function Changes({ cluster, part }: ClusterProps & { part?: string }) {
-  const current = currentTab(FORMS, part);
+  const forms = FORMS.filter(({ fits }) => fits?.(cluster) ?? !isReleased(cluster));
+  const current = currentTab(forms, part);
   return (
     <div class="with-menu">
       <Tabs
         class="menu"
         label={t("Change")}
         base={`/clusters/${cluster.name}/change`}
-        tabs={FORMS}
+        tabs={forms}
         current={current?.id}
       />
       <div class="stack">{current ? <current.Form cluster={cluster} /> : <NotFound />}</div>

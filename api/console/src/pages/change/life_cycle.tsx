@@ -5,13 +5,13 @@ import { t } from "../../i18n";
 import { Dialog } from "../../ui/dialog";
 import { Notice } from "../../ui/feedback";
 import { Checkbox, Select, useFields } from "../../ui/fields";
-import { elasticsearchGroups, type ClusterProps } from "../cluster/model";
+import { elasticsearchGroups, isReleased, type ClusterProps } from "../cluster/model";
 import { ChangeForm } from "./change_form";
 
 export function OpenSwitch({ cluster }: ClusterProps) {
   // Fixed by the click: the dialog must not turn into its opposite when a colleague is faster.
   const [route, setRoute] = useState<"suspend_cluster" | "resume_cluster">();
-  if (!may("suspend_cluster") || cluster.phase === "deleting") return null;
+  if (!may("suspend_cluster") || cluster.phase === "deleting" || isReleased(cluster)) return null;
   const open = cluster.phase === "running";
   const closing = route === "suspend_cluster";
   const action = closing ? t("Close cluster") : t("Open cluster");
@@ -75,7 +75,11 @@ export function Delete({ cluster }: ClusterProps) {
       confirm
       action={t("Delete cluster")}
     >
-      <Notice tone="warn">{t("This deletes the cluster with all its data. It cannot be undone.")}</Notice>
+      <Notice tone="warn">
+        {isReleased(cluster)
+          ? t("This deletes the proxies. Clients that still use their addresses lose access.")
+          : t("This deletes the cluster with all its data. It cannot be undone.")}
+      </Notice>
     </ChangeForm>
   );
 }

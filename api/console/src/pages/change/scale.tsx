@@ -3,7 +3,7 @@ import { t } from "../../i18n";
 import { param } from "../../router";
 import { NumberInput, Select, useFields } from "../../ui/fields";
 import { bindParam } from "../../ui/filters";
-import { elasticsearchGroups, type ClusterProps } from "../cluster/model";
+import { elasticsearchGroups, holdsData, type ClusterProps } from "../cluster/model";
 import { ChangeForm } from "./change_form";
 import { isSize, sizeFields, SizeInputs, sizeOf } from "./size";
 
@@ -37,8 +37,7 @@ function ScaleGroup({ cluster, group }: ClusterProps & { group: NodeGroup }) {
 
 export function Scale({ cluster }: ClusterProps) {
   const groups = elasticsearchGroups(cluster);
-  const group =
-    groups.find(({ name }) => name === param("group")) ?? groups.find(({ roles }) => roles.includes("data"));
+  const group = groups.find(({ name }) => name === param("group")) ?? groups.find(holdsData);
   if (!group) return null;
   return (
     <>

@@ -1,25 +1,29 @@
 // Versions and plugins, from the installation's catalogue.
 import { useState } from "preact/hooks";
+import { compareVersions, engineOptions, engineTitle, productOf } from "../../api/engines";
 import { t } from "../../i18n";
 import { Empty, Loaded } from "../../ui/feedback";
 import { Select, useFields } from "../../ui/fields";
 import type { ClusterProps } from "../cluster/model";
-import { compareVersions, releases, useCatalogue } from "./catalogue";
+import { engineNames, findEngine, useCatalogue } from "./catalogue";
 import { ChangeForm } from "./change_form";
 
 export function Upgrade({ cluster }: ClusterProps) {
   const catalogue = useCatalogue();
   const current = cluster.spec?.version ?? "";
-  const newer = releases(catalogue.data, "elasticsearch")
-    .map(({ version }) => version)
-    .filter((version) => compareVersions(version, current) > 0);
+  // Which paths are allowed is for the dry run to say.
+  const names = engineNames(catalogue.data).sort(compareVersions);
+  const targets = [
+    ...names.filter((name) => productOf(name) === productOf(current) && compareVersions(name, current) > 0),
+    ...names.filter((name) => productOf(name) !== productOf(current)),
+  ];
   const repositories = cluster.repositories.filter(({ read_only }) => !read_only).map(({ name }) => name);
-  const [values, bind] = useFields({ version: newer.at(-1) ?? "", repository: repositories[0] ?? "" });
+  const [values, bind] = useFields({ version: targets[0] ?? "", repository: repositories[0] ?? "" });
   return (
     <Loaded query={catalogue}>
       {() =>
-        newer.length === 0 ? (
-          <Empty title={t("{version} is the newest version in the catalogue.", { version: current })} />
+        targets.length === 0 ? (
+          <Empty title={t("{version} is the newest version in the catalogue.", { version: engineTitle(current) })} />
         ) : (
           <ChangeForm
             route="upgrade_cluster"
@@ -28,17 +32,22 @@ export function Upgrade({ cluster }: ClusterProps) {
             body={values}
             confirm
             rehearsable
-            action={t("Upgrade to {version}", values)}
+            action={t("Upgrade to {version}", { version: engineTitle(values.version) })}
           >
-            <p>{t("The cluster runs {version}. An upgrade cannot be undone.", { version: current })}</p>
+            <p>{t("The cluster runs {version}. An upgrade cannot be undone.", { version: engineTitle(current) })}</p>
             <div class="field-row">
-              <Select label={t("Version")} options={newer} {...bind("version")} />
+              <Select label={t("Version")} options={engineOptions(targets)} {...bind("version")} />
               <Select
                 label={t("Snapshot first")}
                 options={[["", t("No snapshot")], ...repositories]}
                 {...bind("repository")}
               />
             </div>
+            <p class="quiet">
+              {t(
+                "If there is no upgrade path, create a cluster with the new engine and the same security setting, then use its “Copy or standby” form.",
+              )}
+            </p>
           </ChangeForm>
         )
       }
@@ -50,7 +59,7 @@ export function Plugins({ cluster }: ClusterProps) {
   const catalogue = useCatalogue();
   const [{ name, remove }, choose] = useState({ name: "", remove: false });
   const installed = cluster.spec?.plugins.map((plugin) => plugin.name) ?? [];
-  const offered = releases(catalogue.data, "elasticsearch").find(({ version }) => version === cluster.spec?.version);
+  const offered = findEngine(catalogue.data, cluster.spec?.version);
   const names = [...new Set([...installed, ...(offered?.plugins ?? [])])].sort();
   const choices = (
     <fieldset>

@@ -14,7 +14,7 @@ import { OpenSwitch } from "../change/life_cycle";
 import { Usage } from "../cost/usage";
 import { Log } from "../log";
 import { Bill } from "./bill";
-import type { ClusterProps } from "./model";
+import { isReleased, type ClusterProps } from "./model";
 import { NodeLogs } from "./node_logs";
 import { Overview } from "./overview";
 import { Shards } from "./shards";
@@ -29,6 +29,7 @@ const Cost = ({ name }: { name: string }) => (
 const TABS: (Tab & { needs: Route; View: FunctionComponent<ClusterProps & { part?: string }> })[] = [
   { id: "overview", label: "Overview", needs: "get_cluster", View: Overview },
   { id: "shards", label: "Shards", needs: "list_shards", View: Shards },
+  { id: "security", label: "Security", needs: "get_security", View: lazy(() => import("./security")) },
   { id: "change", label: "Change", needs: "scale_cluster", View: lazy(() => import("../change")) },
   { id: "log", label: "Log", needs: "list_audit", View: ({ cluster }) => <Log cluster={cluster.name} /> },
   { id: "nodes", label: "Node logs", needs: "node_log", View: NodeLogs },
@@ -38,7 +39,8 @@ const TABS: (Tab & { needs: Route; View: FunctionComponent<ClusterProps & { part
 export default function ClusterPage({ name, tab, part }: { name: string; tab?: string; part?: string }) {
   const query = useQuery("get_cluster", { cluster: name });
   const { data: cluster, today } = query;
-  const tabs = TABS.filter(({ needs }) => may(needs));
+  const hidden = cluster && isReleased(cluster) ? ["shards", "security"] : [];
+  const tabs = TABS.filter(({ id, needs }) => may(needs) && !hidden.includes(id));
   // Whoever may not change the cluster, or has just gone to the past, sees its overview.
   const current = currentTab(tabs, tab === "change" && !may("scale_cluster") ? undefined : tab);
   const [state, stateToday] = [cluster, today].map((one) => one && clusterState(one.phase, one.health?.status));

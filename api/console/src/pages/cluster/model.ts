@@ -12,12 +12,26 @@ export interface ClusterProps {
 export const NODE_ROLES: Record<NodeGroup["roles"][number], Label> = {
   master: "master",
   data: "data",
+  hot: "hot",
+  warm: "warm",
+  cold: "cold",
   coordinating: "coordinating",
   proxy: "proxy",
   kibana: "Kibana",
 };
 
 export const groupsOf = (cluster: Cluster) => cluster.spec?.node_groups ?? [];
+
+export const holdsData = ({ roles }: NodeGroup) => roles.some((role) => ["data", "hot", "warm", "cold"].includes(role));
+
+export const isSecured = (cluster: Cluster) => cluster.spec?.security ?? false;
+
+export const usersOf = (cluster: Cluster) => cluster.users?.items ?? [];
+
+/** Only its proxies are left, as an address of its source. */
+export const isReleased = (cluster: Cluster) => cluster.following?.stage === "released";
+
+export const isFollower = (cluster: Cluster) => cluster.following !== undefined && !isReleased(cluster);
 
 export const elasticsearchGroups = (cluster: Cluster) =>
   groupsOf(cluster).filter(({ roles }) => !roles.includes("proxy") && !roles.includes("kibana"));
@@ -40,7 +54,7 @@ export function nodeAddress({ place }: ClusterNode): string | undefined {
 export function clientUrls(cluster: Cluster): string[] {
   if (cluster.endpoints.length > 0) return cluster.endpoints.map(({ url }) => url);
   const serving = elasticsearchNodes(cluster).filter((node) => node.task?.joined && !node.removing);
-  return serving.slice(0, 3).map((node) => `http://${nodeAddress(node)}`);
+  return serving.slice(0, 3).map((node) => `${isSecured(cluster) ? "https" : "http"}://${nodeAddress(node)}`);
 }
 
 export function nodeState({ task, removing, restart, failure, place }: ClusterNode): [Tone, Label] {

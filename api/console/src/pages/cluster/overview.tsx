@@ -1,28 +1,33 @@
 import { may } from "../../api/access";
+import { engineTitle } from "../../api/engines";
 import { useObservation, useQuery } from "../../api/query";
 import type { Cluster, Schema } from "../../api/types";
 import { t } from "../../i18n";
-import { bytes, duration, list, NONE, number } from "../../i18n/format";
+import { bytes, duration, list, number } from "../../i18n/format";
 import { href } from "../../router";
-import { Copyable } from "../../ui/copy";
 import { Section, Time } from "../../ui/layout";
 import { Facts, type Column } from "../../ui/table";
 import { Holds } from "../operations/holds";
 import { OperationLine } from "../operations/progress";
 import { Bill } from "./bill";
+import { Connection } from "./connection";
+import { Following } from "./following";
 import {
-  clientUrls,
   companionCount,
   elasticsearchGroups,
   elasticsearchNodes,
   groupsOf,
+  isReleased,
+  isSecured,
   type ClusterProps,
 } from "./model";
 import { Nodes } from "./nodes";
 
-function healthSentence({ phase, health, bootstrapped }: Cluster): string {
+function healthSentence({ phase, health, bootstrapped, following }: Cluster): string {
   if (phase === "suspended") return t("The cluster is closed. Its data and resources are kept.");
   if (phase === "deleting") return t("The cluster is being deleted.");
+  if (following?.stage === "released")
+    return t("The cluster is released: it has no data and is only an address of {source}.", following);
   if (!bootstrapped) return t("The cluster is starting for the first time.");
   switch (health?.status) {
     case "green":
@@ -36,10 +41,6 @@ function healthSentence({ phase, health, bootstrapped }: Cluster): string {
     default:
       return t("The cluster does not respond.");
   }
-}
-
-function ports(cluster: Cluster, kind: "http_port" | "transport_port"): string {
-  return list([...new Set(elasticsearchNodes(cluster).map(({ place }) => place?.[kind].toString()))]);
 }
 
 function nodeCount(cluster: Cluster): string {
@@ -57,12 +58,6 @@ function policyText(policies?: Schema<"model.Policies">): string {
   ]);
 }
 
-function indexCommand(cluster: Cluster, url: string): string {
-  const type = parseInt(cluster.spec?.version ?? "") >= 7 ? "_doc" : "doc";
-  const user = cluster.endpoints.length > 0 && cluster.spec?.access?.users.length ? " -u USER" : "";
-  return `curl${user} ${url}/notes/${type} -H 'Content-Type: application/json' -d '{"text":"hello"}'`;
-}
-
 function Summary({ cluster, today }: ClusterProps) {
   const silent = cluster.phase !== "running" || (cluster.health?.status ?? "unknown") === "unknown";
   const shards = useObservation(
@@ -71,7 +66,7 @@ function Summary({ cluster, today }: ClusterProps) {
     { skip: silent, ignoreEvents: true },
   );
   const facts: Column<Cluster>[] = [
-    { label: t("Version"), text: ({ spec }) => `Elasticsearch ${spec?.version}` },
+    { label: t("Version"), text: ({ spec }) => engineTitle(spec?.version) },
     { label: t("Nodes"), text: nodeCount },
     {
       label: t("Shards"),
@@ -94,33 +89,14 @@ function Summary({ cluster, today }: ClusterProps) {
   );
 }
 
-function Connection({ cluster, today }: ClusterProps) {
-  const urls = clientUrls(cluster);
-  const facts: Column<Cluster>[] = [
-    {
-      label: t("Addresses"),
-      text: (one) => list(clientUrls(one)),
-      view: () => (urls.length > 0 ? urls.map((url) => <Copyable key={url} text={url} />) : NONE),
-    },
-    { label: t("HTTP port"), text: (one) => ports(one, "http_port") },
-    { label: t("Transport port"), text: (one) => ports(one, "transport_port") },
-    {
-      label: t("Index a document"),
-      view: () => (urls[0] ? <Copyable block text={indexCommand(cluster, urls[0])} /> : NONE),
-    },
-  ];
-  return (
-    <Section title={t("Connection")}>
-      <Facts of={cluster} today={today} facts={facts} />
-    </Section>
-  );
-}
-
 function Companions({ cluster, today }: ClusterProps) {
   const kibanaUrl = cluster.endpoints.find(({ serves }) => serves)?.kibana_url;
   const kibana = (one: Cluster) => (companionCount(one, "kibana") > 0 ? t("Installed") : t("Not installed"));
-  const facts: Column<Cluster>[] = [
-    {
+  const facts: Column<Cluster>[] = [{ label: t("Proxies"), text: (one) => number(companionCount(one, "proxy")) }];
+  if (!isSecured(cluster))
+    facts.push({ label: t("Proxy users"), text: ({ spec }) => list(spec?.access?.users.map(({ name }) => name)) });
+  if (!isSecured(cluster) && !isReleased(cluster))
+    facts.unshift({
       label: t("Kibana"),
       text: kibana,
       view: (one) =>
@@ -131,10 +107,7 @@ function Companions({ cluster, today }: ClusterProps) {
         ) : (
           kibana(one)
         ),
-    },
-    { label: t("Proxies"), text: (one) => number(companionCount(one, "proxy")) },
-    { label: t("Proxy users"), text: ({ spec }) => list(spec?.access?.users.map(({ name }) => name)) },
-  ];
+    });
   return (
     <Section title={t("Companions")}>
       <Facts of={cluster} today={today} facts={facts} />
@@ -168,6 +141,7 @@ function Configuration({ cluster, today }: ClusterProps) {
 export function Overview(props: ClusterProps) {
   const { name, active_operation, side_operations, queued_operations } = props.cluster;
   const why = useQuery("why_cluster", { cluster: name }, { everyMs: 5000 });
+  const released = isReleased(props.cluster);
   const operations = [active_operation, ...side_operations, ...queued_operations].filter(Boolean);
   return (
     <>
@@ -180,14 +154,16 @@ export function Overview(props: ClusterProps) {
         ))}
         <Holds why={why.data} cluster={name} operation={active_operation} />
       </div>
+      <Following {...props} />
       <div class="columns">
-        <Summary {...props} />
+        {released ? <Companions {...props} /> : <Summary {...props} />}
         <Connection {...props} />
       </div>
       <Section
         title={t("Nodes")}
         actions={
-          may("scale_cluster") && (
+          may("scale_cluster") &&
+          !released && (
             <a class="button" href={href(`/clusters/${name}/change/scale`)}>
               {t("Scale")}
             </a>
@@ -196,10 +172,12 @@ export function Overview(props: ClusterProps) {
       >
         <Nodes {...props} />
       </Section>
-      <div class="columns">
-        <Companions {...props} />
-        <Configuration {...props} />
-      </div>
+      {!released && (
+        <div class="columns">
+          <Companions {...props} />
+          <Configuration {...props} />
+        </div>
+      )}
       <Bill name={name} />
     </>
   );

@@ -19,6 +19,9 @@ const STEPS: Record<string, Label> = {
   release: "Release resources",
   replicas: "Set replicas",
   restore: "Restore snapshot",
+  copy: "Copy indices",
+  "same answers": "Queries with the same answer",
+  switch: "Move the address",
 };
 
 export const isOpen = ({ status }: Operation) => status === "queued" || status === "running";

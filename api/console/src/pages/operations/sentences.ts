@@ -1,4 +1,5 @@
 // What a request or an entry of the log does, in the reader's language.
+import { engineTitle } from "../../api/engines";
 import type { Params, Schema } from "../../api/types";
 import { labelOf, t, type Label } from "../../i18n";
 import { list, resources } from "../../i18n/format";
@@ -32,6 +33,12 @@ export const ACTIONS: Record<Action, Label> = {
   proxies: "Set proxies",
   install_kibana: "Install Kibana",
   remove_kibana: "Remove Kibana",
+  security: "Turn security on or off",
+  set_user: "Save cluster user",
+  remove_user: "Remove cluster user",
+  copy: "Copy cluster",
+  switch_over: "Switch to this cluster",
+  release: "Release cluster",
   pause: "Pause operation",
   continue: "Continue operation",
   cancel: "Cancel operation",
@@ -79,15 +86,22 @@ function settingsSentence(settings: Schema<"model.Setting">[]): string {
 
 function specificSentence(request: Request): string | undefined {
   const { scale, resize, upgrade, restart, configure, settings, replicas, install_plugin, remove_plugin } = request;
+  const { security, set_user, remove_user, copy, switch_over, release } = request;
   if (scale) return t("Scale group {group} to {count} {node|nodes}", scale);
   if (resize?.resources)
     return t("Resize group {group} to {size}", { group: resize.group, size: resources(resize.resources) });
-  if (upgrade) return t("Upgrade to {version}", upgrade);
+  if (upgrade) return t("Upgrade to {version}", { version: engineTitle(upgrade.version) });
   if (restart) return restart.full ? t("Restart all nodes at once") : t("Restart one node at a time");
   if (configure) return settingsSentence(configure.settings);
   if (settings) return settingsSentence([...settings.persistent, ...settings.transient]);
   if (install_plugin?.plugin) return t("Install {name}", install_plugin.plugin);
   if (remove_plugin) return t("Remove {name}", remove_plugin);
+  if (security) return security.enabled ? t("Turn security on") : t("Turn security off");
+  if (set_user) return t("Save user {name}", set_user);
+  if (remove_user) return t("Remove user {name}", remove_user);
+  if (copy) return copy.standby ? t("Become a standby of {source}", copy) : t("Copy {source} and switch", copy);
+  if (switch_over?.force) return t("Force the switch");
+  if (release?.detach) return t("Detach cluster");
   if (replicas) {
     const indices = replicas.indices.length > 0 ? list(replicas.indices) : t("all indices");
     return t("Keep {count} {replica|replicas} of {indices}", { count: replicas.replicas, indices });

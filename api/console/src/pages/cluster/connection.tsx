@@ -1,0 +1,99 @@
+// Where and how clients connect.
+import { documentType } from "../../api/engines";
+import { useObservation, useQuery } from "../../api/query";
+import type { Cluster } from "../../api/types";
+import { t } from "../../i18n";
+import { list, NONE } from "../../i18n/format";
+import { href } from "../../router";
+import { Copyable } from "../../ui/copy";
+import { Problem } from "../../ui/feedback";
+import { Section } from "../../ui/layout";
+import { Facts, type Column } from "../../ui/table";
+import { clientUrls, elasticsearchNodes, isReleased, isSecured, usersOf, type ClusterProps } from "./model";
+
+const authorityFile = ({ name }: Cluster) => `${name}-ca.pem`;
+
+function Authority({ cluster }: ClusterProps) {
+  const { data, error, unrecorded } = useObservation("get_security", { cluster: cluster.name });
+  if (unrecorded) return <>{NONE}</>;
+  if (!data) return <Problem error={error} />;
+  if (!data.ca_certificate) return <>{t("Available when the first node starts.")}</>;
+  const file = authorityFile(cluster);
+  return (
+    <a href={`data:application/x-pem-file,${encodeURIComponent(data.ca_certificate)}`} download={file}>
+      {t("Download {file}", { file })}
+    </a>
+  );
+}
+
+export const securityText = (secured: boolean) =>
+  secured ? t("On: clients need TLS and a password.") : t("Off: the nodes answer anyone who reaches them.");
+
+export function securityFacts(cluster: Cluster): Column<Cluster>[] {
+  const state = { label: t("Security"), text: (one: Cluster) => securityText(isSecured(one)) };
+  return isSecured(cluster)
+    ? [state, { label: t("CA certificate"), view: () => <Authority cluster={cluster} /> }]
+    : [state];
+}
+
+/** A follower's proxies have its own certificate, but the engine and the users behind them are those of `serving`. */
+function IndexCommand({ cluster, serving }: ClusterProps & { serving: Cluster }) {
+  const [url] = clientUrls(cluster);
+  const proxied = cluster.endpoints.length > 0;
+  if (cluster.following && !proxied)
+    return <a href={href(`/clusters/${serving.name}`)}>{t("Write to {source} instead", cluster.following)}</a>;
+  if (!url) return <>{NONE}</>;
+  const secured = isSecured(cluster);
+  const proxyUser = proxied ? cluster.spec?.access?.users[0] : undefined;
+  const withRole = (wanted: string) => usersOf(serving).find(({ role }) => role === wanted);
+  const user = secured ? (withRole("writer") ?? withRole("admin")) : proxyUser;
+  if (secured && !user)
+    return <a href={href(`/clusters/${serving.name}/security`)}>{t("First add a user who may write")}</a>;
+  const words = [
+    "curl",
+    secured && `--cacert ${authorityFile(cluster)}`,
+    user && `-u ${user.name}`,
+    `${url}/notes/${documentType(serving.spec?.version ?? "")}`,
+    `-H 'Content-Type: application/json' -d '{"text":"hello"}'`,
+  ];
+  return (
+    <>
+      <Copyable block text={words.filter(Boolean).join(" ")} />
+      {secured && (
+        <p class="quiet small">{t("Run it in the folder with the CA certificate. It asks for the password.")}</p>
+      )}
+    </>
+  );
+}
+
+function ports(cluster: Cluster, kind: "http_port" | "transport_port"): string {
+  return list([...new Set(elasticsearchNodes(cluster).map(({ place }) => place?.[kind].toString()))]);
+}
+
+export function Connection({ cluster, today }: ClusterProps) {
+  const source = useQuery("get_cluster", { cluster: cluster.following?.source ?? "" }, { skip: !cluster.following });
+  const serving = cluster.following ? source.data : cluster;
+  const urls = clientUrls(cluster);
+  const nodePorts: Column<Cluster>[] = [
+    { label: t("HTTP port"), text: (one) => ports(one, "http_port") },
+    { label: t("Transport port"), text: (one) => ports(one, "transport_port") },
+  ];
+  const facts: Column<Cluster>[] = [
+    {
+      label: t("Addresses"),
+      text: (one) => list(clientUrls(one)),
+      view: () => (urls.length > 0 ? urls.map((url) => <Copyable key={url} text={url} />) : NONE),
+    },
+    ...(isReleased(cluster) ? [] : nodePorts),
+    ...securityFacts(cluster),
+    {
+      label: t("Index a document"),
+      view: () => (serving ? <IndexCommand cluster={cluster} serving={serving} /> : NONE),
+    },
+  ];
+  return (
+    <Section title={t("Connection")}>
+      <Facts of={cluster} today={today} facts={facts} />
+    </Section>
+  );
+}

@@ -1,0 +1,99 @@
+#include "core/commands/cluster_security.h"
+
+#include <algorithm>
+#include <array>
+
+#include "core/commands/checks.h"
+#include "core/commands/validate.h"
+#include "core/state/security.h"
+
+namespace esaas::command {
+namespace {
+
+constexpr int kClusterUsersMax = 200;
+constexpr const char* kFitsSecurity = "fits_security";
+constexpr const char* kNoProxyUsers =
+    "the nodes of a secured cluster check passwords themselves: use `esaas cluster user` in place of proxy users";
+constexpr const char* kNoKibana = "Kibana is not supported on a secured cluster";
+
+Result<void> validate_user_name(const std::string& name) {
+  ESAAS_CHECK(validate_word(name, "name", "._@-", 64));
+  if (!is_lower(name.front()) && !is_upper(name.front()) && !is_digit(name.front())) {
+    return refuse("name", "must begin with a letter or a digit", "characters");
+  }
+  constexpr std::array kReserved{"esaas",           "elastic",      "kibana",     "kibana_system",
+                                 "logstash_system", "beats_system", "apm_system", "remote_monitoring_user"};
+  if (std::ranges::find(kReserved, name) == kReserved.end()) return {};
+  return refuse("name", name + " is reserved for the controller or the engine", "reserved");
+}
+
+Result<void> check_user(const state::Cluster& cluster, const model::ClusterUser& user) {
+  const model::ClusterUser* known = state::find_user(cluster, user.name());
+  if (known == nullptr && cluster.users().items_size() >= kClusterUsersMax) {
+    return refuse("name", "the cluster would have more than " + std::to_string(kClusterUsersMax) + " users",
+                  "users_max");
+  }
+  // A user that came with a copy keeps the source's secret.
+  const bool is_kept = known != nullptr && known->secret_id() == user.secret_id();
+  if (is_kept || user.secret_id().starts_with(state::user_secrets_prefix(cluster))) return {};
+  return refuse("secret_id", "is not a secret of cluster " + cluster.name(), "secret_of_the_cluster");
+}
+
+}  // namespace
+
+Result<void> validate(const model::SetSecurity& request) {
+  if (!request.has_enabled()) return refuse("enabled", "is missing", "required");
+  return {};
+}
+
+Result<void> validate(const model::ClusterUser& request) {
+  ESAAS_CHECK(validate_user_name(request.name()));
+  if (request.role() == model::USER_ROLE_UNSPECIFIED)
+    return refuse("role", "must be reader, writer or admin", "required");
+  return validate_word(request.secret_id(), "secret_id", "._/-", 128);
+}
+
+Result<void> validate(const model::RemoveUser& request) { return validate_user_name(request.name()); }
+
+Result<void> check_fits_security(const model::ClusterSpec& spec) {
+  if (!spec.access().users().empty()) return fail(ErrorCode::kConflict, kNoProxyUsers, "", kFitsSecurity);
+  const auto runs_kibana = [](const model::NodeGroup& group) { return state::is_kibana(group) && group.count() > 0; };
+  if (std::ranges::any_of(spec.node_groups(), runs_kibana))
+    return fail(ErrorCode::kConflict, kNoKibana, "", kFitsSecurity);
+  return {};
+}
+
+Result<void> check_security(const state::Cluster& cluster, const model::Request& request) {
+  if (!cluster.spec().security()) {
+    if (!request.has_set_user() && !request.has_remove_user()) return {};
+    return fail(ErrorCode::kConflict,
+                "cluster " + cluster.name() +
+                    " has no security: its nodes answer anyone who reaches them. Turn it on with `esaas cluster "
+                    "security`, or give its proxies users",
+                "", kFitsSecurity);
+  }
+  if (!request.proxies().access().users().empty()) return refuse("access.users", kNoProxyUsers, kFitsSecurity);
+  if (request.has_install_kibana()) return fail(ErrorCode::kConflict, kNoKibana, "", kFitsSecurity);
+  if (request.has_set_user()) return check_user(cluster, request.set_user());
+  if (request.has_remove_user() && state::find_user(cluster, request.remove_user().name()) == nullptr) {
+    return fail(ErrorCode::kNotFound, "cluster " + cluster.name() + " has no user " + request.remove_user().name());
+  }
+  return {};
+}
+
+/// The reconcilers rehearse it, and then find that it needs a full restart.
+Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::SetSecurity& request) {
+  ESAAS_CHECK(must_run(cluster));
+  if (request.enabled() == cluster.spec().security()) {
+    return refuse("enabled", request.enabled() ? "security is already on" : "security is already off",
+                  "changes_something");
+  }
+  if (request.enabled()) ESAAS_CHECK(check_fits_security(cluster.spec()));
+  ESAAS_CHECK(validate_confirm(request.confirm(), cluster.name(),
+                               "all nodes restart at once, and clients must change between http and https"));
+  Events events{started(id)};
+  events.emplace_back().mutable_security_changed()->set_enabled(request.enabled());
+  return events;
+}
+
+}  // namespace esaas::command

@@ -1,0 +1,117 @@
+#include "core/commands/copies.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "core/commands/begin.h"
+#include "core/commands/checks.h"
+#include "core/commands/validate.h"
+#include "core/state/following.h"
+
+namespace esaas::command {
+namespace {
+
+constexpr int kQueriesMax = 100;
+constexpr std::size_t kQueryBytesMax = 8192;
+
+std::unexpected<Error> unfit(std::string why) {
+  return fail(ErrorCode::kConflict, std::move(why), "", "fits_following");
+}
+
+Result<void> validate_queries(const google::protobuf::RepeatedPtrField<model::SearchQuery>& queries) {
+  if (queries.size() > kQueriesMax) {
+    return refuse("queries", fmt::format("has too many entries; the maximum is {}", kQueriesMax), "queries_max");
+  }
+  for (int i = 0; i < queries.size(); ++i) {
+    const std::string field = fmt::format("queries[{}]", i);
+    const std::string_view target = queries[i].path();
+    const std::string_view path = target.substr(0, target.find('?'));
+    const bool is_encoded = std::ranges::all_of(target, [](char c) { return c > ' ' && c <= '~' && c != '#'; });
+    if (!is_encoded || !path.starts_with('/') || (!path.ends_with("/_search") && !path.ends_with("/_count"))) {
+      return refuse(field + ".path", "must be a percent-encoded path such as /INDEX/_search or /INDEX/_count",
+                    "search_path");
+    }
+    if (target.size() + queries[i].body().size() > kQueryBytesMax) {
+      return refuse(field, fmt::format("has more than {} bytes", kQueryBytesMax), "length");
+    }
+  }
+  return {};
+}
+
+Result<void> check_copy(const state::FleetState& state, const state::Cluster& target, const std::string& name) {
+  const state::Cluster* source = state.find_cluster(name);
+  if (source == nullptr || source->tenant() != target.tenant()) {
+    return refuse("source", "tenant " + target.tenant() + " has no cluster " + name, "known_cluster");
+  }
+  if (name == target.name()) return refuse("source", "must be another cluster", "known_cluster");
+  if (source->phase() != state::CLUSTER_PHASE_RUNNING) return unfit("cluster " + name + " is not running");
+  if (source->has_following())
+    return unfit(fmt::format("{0} follows {1}: copy {1} instead", name, source->following().source()));
+  for (const state::Cluster* other : state::followers_of(state, *source)) {
+    if (!state::is_released(*other)) return unfit(other->name() + " already follows " + name + ": release it first");
+  }
+  if (source->spec().security() == target.spec().security()) return {};
+  return unfit(
+      fmt::format("security is {} in {} but not in {}, so the same clients could not use both. Make them equal, and "
+                  "change it after the release",
+                  source->spec().security() ? "on" : "off", name, target.name()));
+}
+
+Result<void> check_follower(const state::Cluster& cluster, const model::Request& request) {
+  const model::CopyStage stage = cluster.following().stage();
+  const std::string& source = cluster.following().source();
+  const std::string follows = cluster.name() + " follows " + source;
+  if (state::is_released(cluster)) {
+    if (request.has_proxies() || request.has_label() || request.has_delete_()) return {};
+    return unfit(fmt::format("{0} is released and only an address of {1}: change {1} instead", cluster.name(), source));
+  }
+  if (request.has_copy() || request.has_security()) return unfit(follows + ": switch to it or release it first");
+  if (request.has_set_user() || request.has_remove_user() || request.has_restore_snapshot()) {
+    return unfit(follows + " and takes its users and indices from there");
+  }
+  if (request.has_install_kibana()) return unfit(follows + ", and its address shows the Kibana from there");
+  const bool blocks_source = stage == model::COPY_STAGE_LAST_PASS || stage == model::COPY_STAGE_UNBLOCKING;
+  if (blocks_source && (request.has_delete_() || request.has_release())) {
+    return unfit("writes to " + source + " are blocked for a switch: wait for its end, or force it");
+  }
+  const bool is_behind = stage == model::COPY_STAGE_COPYING || stage == model::COPY_STAGE_RESCUING;
+  if (is_behind && (request.switch_over().force() || request.release().detach())) {
+    return unfit(cluster.name() + " has no complete copy of " + source + " yet");
+  }
+  if (request.switch_over().force()) {
+    return validate_confirm(request.switch_over().confirm(), cluster.name(), "writes since the last pass are lost");
+  }
+  if (!request.has_release()) return {};
+  ESAAS_CHECK(must_run(cluster));
+  if (!cluster.active_operation().empty())
+    return unfit(cluster.active_operation() + " is in progress: wait for it or cancel it");
+  return validate_confirm(request.release().confirm(), cluster.name(),
+                          request.release().detach() ? "clients of its address no longer reach " + source
+                                                     : "its nodes and their data are deleted");
+}
+
+}  // namespace
+
+Result<void> validate(const model::CopyCluster& request) {
+  ESAAS_CHECK(validate_name(request.source(), "source"));
+  return validate_queries(request.queries());
+}
+
+Result<void> validate(const model::SwitchCluster& request) { return validate_queries(request.queries()); }
+
+Result<void> check_following(const state::FleetState& state, const state::Cluster& cluster,
+                             const model::Request& request) {
+  if (cluster.has_following()) return check_follower(cluster, request);
+  if (request.has_switch_over() || request.has_release()) return unfit(cluster.name() + " follows no other cluster");
+  for (const state::Cluster* follower : state::followers_of(state, cluster)) {
+    // A released address changes its protocol with its source.
+    if (request.has_delete_() || request.has_copy() || (request.has_security() && !state::is_released(*follower))) {
+      return unfit(fmt::format("{0} follows {1}, and its address leads there: {2} {0} first", follower->name(),
+                               cluster.name(), request.has_security() ? "release" : "delete"));
+    }
+  }
+  return request.has_copy() ? check_copy(state, cluster, request.copy().source()) : Result<void>{};
+}
+
+}  // namespace esaas::command

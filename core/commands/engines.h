@@ -1,0 +1,14 @@
+#pragma once
+// What a request asks of an engine, compared with the catalogue and with what the engine can do. Pure.
+
+#include "core/commands/decide.h"
+
+namespace esaas::command {
+
+/// Names the engine of a create or an upgrade as it is stored, and turns security on where that is the default.
+void settle_engine(model::Request& request, const Context& context);
+
+/// `cluster` is null for a create.
+Result<void> check_engine(const state::Cluster* cluster, const model::Request& request, const Context& context);
+
+}  // namespace esaas::command

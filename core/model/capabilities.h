@@ -1,0 +1,78 @@
+#pragma once
+// What engines can do, a row for each difference: first the versions of Elasticsearch, then those of OpenSearch.
+// Code asks `can::kUnsetSettings.contains(version)`. How nodes are started is in the launch dialects.
+
+#include "core/model/engine.h"
+
+namespace esaas::can {
+
+using model::before;
+using model::Engines;
+using model::kAllVersions;
+using model::since;
+
+// ---- Settings ----
+/// A null removes a cluster setting. Otherwise some value has to stay in its place.
+inline constexpr Engines kUnsetSettings{since({5}), kAllVersions};
+/// A change of one exclusion filter drops the others unless the request repeats them.
+inline constexpr Engines kForgetFilters{since({6}), kAllVersions};
+inline constexpr Engines kLimitShardsPerNode{since({7}), kAllVersions};
+/// Opening or closing by a pattern needs action.destructive_requires_name to be off.
+inline constexpr Engines kRefusePatterns{since({8})};
+inline constexpr Engines kSyncedFlush{before({8})};
+
+// ---- Masters ----
+/// The role is called cluster_manager.
+inline constexpr Engines kClusterManager{{}, since({2})};
+/// The cluster keeps a voting configuration, and minimum_master_nodes means nothing.
+inline constexpr Engines kKeepVotes{since({7}), kAllVersions};
+/// Voting exclusions are given in the query, by name or by id.
+inline constexpr Engines kExcludeVotersById{since({7, 8}), kAllVersions};
+
+// ---- Nodes ----
+inline constexpr Engines kRunAsRoot{before({5})};
+inline constexpr Engines kDataTiers{since({8}), kAllVersions};
+/// TLS, users and roles, if the catalogue's build includes them.
+inline constexpr Engines kSecurity{since({8}), since({2})};
+/// Security comes as a plugin with an API of its own.
+inline constexpr Engines kSecurityPlugin{{}, kAllVersions};
+/// It reads the cluster state of a build with X-Pack.
+inline constexpr Engines kFollowXPack{kAllVersions};
+/// Its Log4j has neither a property nor a pattern that turns lookups off.
+inline constexpr Engines kAlwaysLookUpInLogs{{{5}, {5, 1}}};
+/// It mistakes the data folder of a cluster named "nodes" for that of an older version.
+inline constexpr Engines kRefuseClusterNamedNodes{{{6}, {7}}};
+
+// ---- Documents ----
+/// Mappings and documents are addressed by a type.
+inline constexpr Engines kMappingTypes{before({7})};
+inline constexpr Engines kSeveralTypes{before({6})};
+/// A type may be named _doc.
+inline constexpr Engines kTypeNamedDoc{since({6, 2}), kAllVersions};
+/// Fields are text or keyword instead of string.
+inline constexpr Engines kTextAndKeyword{since({5}), kAllVersions};
+inline constexpr Engines kAllField{before({6})};
+inline constexpr Engines kBoostInMappings{before({8}), kAllVersions};
+/// A search can return the sequence numbers of its hits.
+inline constexpr Engines kSequenceNumbers{since({6, 7}), kAllVersions};
+/// The parameter is named stored_fields instead of fields.
+inline constexpr Engines kStoredFields{since({5}), kAllVersions};
+/// The parts of a search preference are joined by "|" instead of ";".
+inline constexpr Engines kBarInPreference{since({5}), kAllVersions};
+/// New indices have more routing shards than shards, which puts documents on other shards.
+inline constexpr Engines kSplitByDefault{since({7}), kAllVersions};
+/// PUT INDEX/_block/write, which waits for writes in flight.
+inline constexpr Engines kAddIndexBlock{since({7, 9}), kAllVersions};
+inline constexpr Engines kHiddenIndices{since({7, 7}), kAllVersions};
+inline constexpr Engines kWriteAliases{since({6, 4}), kAllVersions};
+inline constexpr Engines kPipelines{since({5}), kAllVersions};
+inline constexpr Engines kDefaultPipeline{since({6, 5}), kAllVersions};
+/// A template has a list index_patterns instead of one pattern.
+inline constexpr Engines kTemplatePatterns{since({6}), kAllVersions};
+inline constexpr Engines kComposableTemplates{since({7, 8}), kAllVersions};
+/// index.mapping.total_fields.limit and index.mapping.depth.limit.
+inline constexpr Engines kMappingLimits{since({5}), kAllVersions};
+/// index.max_ngram_diff, index.max_terms_count and similar settings.
+inline constexpr Engines kSearchLimits{since({6, 4}), kAllVersions};
+
+}  // namespace esaas::can

@@ -1,0 +1,40 @@
+#include "core/state/following.h"
+
+#include <algorithm>
+
+namespace esaas::state {
+
+const Cluster* source_of(const FleetState& state, const Cluster& cluster) {
+  const Cluster* source = cluster.has_following() ? state.find_cluster(cluster.following().source()) : nullptr;
+  // A name can be used again, also by another tenant.
+  return source != nullptr && source->created_seq() < cluster.following().seq() ? source : nullptr;
+}
+
+std::vector<const Cluster*> followers_of(const FleetState& state, const Cluster& cluster) {
+  std::vector<const Cluster*> followers;
+  for (const std::string& name : cluster.followers().names()) {
+    const Cluster* other = state.find_cluster(name);
+    if (other == nullptr || other->phase() == CLUSTER_PHASE_DELETING) continue;
+    if (other->following().source() == cluster.name()) followers.push_back(other);
+  }
+  return followers;
+}
+
+bool is_released(const Cluster& cluster) { return cluster.following().stage() == model::COPY_STAGE_RELEASED; }
+
+void apply(Cluster& cluster, const event::FollowingChanged& payload, const event::Event& event) {
+  cluster.clear_following();
+  cluster.set_revision(event.seq());
+  if (!payload.has_after()) return;
+  model::Following& following = *cluster.mutable_following();
+  following = payload.after();
+  following.set_seq(event.seq());
+  following.set_since_at_us(event.time_at_us());
+}
+
+void apply(Cluster& cluster, const event::FollowerAdded& payload, const event::Event&) {
+  auto& names = *cluster.mutable_followers()->mutable_names();
+  if (std::ranges::find(names, payload.follower()) == names.end()) *names.Add() = payload.follower();
+}
+
+}  // namespace esaas::state

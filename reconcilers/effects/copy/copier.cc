@@ -1,0 +1,289 @@
+#include "reconcilers/effects/copy/copier.h"
+
+#include <algorithm>
+#include <charconv>
+
+#include "core/model/capabilities.h"
+#include "reconcilers/effects/copy/definitions.h"
+#include "reconcilers/effects/copy/markers.h"
+#include "reconcilers/effects/copy/mirror.h"
+#include "reconcilers/effects/copy/receipts.h"
+#include "reconcilers/effects/copy/templates.h"
+
+namespace esaas::copy {
+
+struct Followed {
+  Index source;  ///< the two definitions when they were last made equal
+  Index target;
+  IndexActivity target_activity;  ///< after the copier's last write
+  Progress progress;
+  Notes notes;
+  std::int64_t page_max = kPageMax;
+};
+
+struct Knowledge {
+  std::string versions;
+  Inventory source;
+  Inventory target;
+  std::string defined_state;  ///< the source's cluster state whose templates and marker have been read
+  CopiedTemplates templates;
+  std::set<std::string> blocked_for_switch;
+  std::string receipts_uuid;
+  std::string receipts_type;
+  std::map<std::string, Followed> indices;
+};
+
+namespace {
+
+constexpr std::size_t kProgressBytesMax = 128 << 20;
+constexpr std::size_t kNotesMax = 20;
+
+Result<void> check_primaries(const Index& index, const IndexActivity& activity) {
+  if (std::to_string(activity.shards.size()) == text_at(index.settings, {"number_of_shards"})) return {};
+  return fail(ErrorCode::kUnavailable, "not all primary shards of " + index.name + " are started");
+}
+
+/// About 1 MiB on disk, which leaves room for compression below the limit of an answer.
+std::int64_t page_size(const Followed& followed, const IndexActivity& activity) {
+  std::int64_t window = kPageMax;
+  const std::string setting = text_at(followed.source.settings, {"max_result_window"});
+  std::from_chars(setting.data(), setting.data() + setting.size(), window);
+  const std::int64_t by_size = std::max<std::int64_t>(50, (1 << 20) / (activity.bytes_per_document + 1));
+  return std::min({window, by_size, followed.page_max});
+}
+
+/// The same cluster, with a flag that tells the transport's errors from the cluster's.
+Side watched(const Side& side, bool& unanswered) {
+  return {side.version, [&](std::string method, std::string path, std::string body) {
+            auto answer = side.request(std::move(method), std::move(path), std::move(body));
+            unanswered |= !answer;
+            return answer;
+          }};
+}
+
+struct PassRun {
+  const Side& from;
+  const Side& to;
+  const bool& unanswered;
+  Knowledge& known;
+  Pass& pass;
+  Notes notes = {};
+
+  [[nodiscard]] Place receipts() const { return {to, kReceipts, known.receipts_type}; }
+  [[nodiscard]] Definitions definitions(Notes& into) const { return {to, {from.version, to.version, into}}; }
+
+  Result<void> check_source() {
+    if (!known.source.closed.empty())
+      return refuse_index(*known.source.closed.begin(), "it is closed; open or delete it");
+    if (!known.target.closed.empty())
+      return refuse_index(*known.target.closed.begin(), "it is closed on the target; open or delete it there");
+    for (const auto& [name, index] : known.source.indices) {
+      if (!index.data_stream.empty() && !is_system_name(index.data_stream)) {
+        return refuse_index(index.data_stream, "it is a data stream; reindex it into an index, or use a snapshot");
+      }
+      if (!is_system_name(name)) {
+        ESAAS_CHECK(check_copyable(index, to.version));
+      } else if (name != kReceipts) {
+        notes.insert("The system index " + name + " is left out.");
+      }
+    }
+    return {};
+  }
+
+  Result<void> prepare_target() {
+    const auto found = known.target.indices.find(kReceipts);
+    if (found == known.target.indices.end() || found->second.uuid != known.receipts_uuid) {
+      known.indices.clear();
+      ESAAS_TRY(const Place place, open_receipts(to));
+      ESAAS_TRY(const Index index, read_index(to, kReceipts));
+      known.receipts_type = place.type;
+      known.receipts_uuid = index.uuid;
+    }
+    std::erase_if(known.indices, [&](const auto& entry) { return !known.source.indices.contains(entry.first); });
+    for (const auto& [name, index] : known.target.indices) {
+      if (is_system_name(name)) continue;
+      if (!known.source.indices.contains(name)) {
+        ESAAS_CHECK(drop_if_gone(index));
+        continue;
+      }
+      for (const auto& alias : object_at(index.aliases)) {
+        // An index has taken the alias's name.
+        if (known.source.indices.contains(alias.key()))
+          ESAAS_CHECK(ask(to, "DELETE", path_of(name, "/_alias") + path_of(alias.key())));
+      }
+    }
+    return {};
+  }
+
+  /// An index that was closed a moment ago is missing from the list too.
+  Result<void> drop_if_gone(const Index& index) const {
+    const auto original = read_index(from, index.name);
+    if (failed_with(original, ErrorCode::kNotFound)) return drop_index(receipts(), index);
+    ESAAS_CHECK(original);
+    return fail(ErrorCode::kConflict, "index " + index.name + " changed during the pass");
+  }
+
+  /// Adopts, creates or replaces the target's index, and leaves it without blocks.
+  Result<void> define(const Index& source, const Index* existing, Followed& followed) const {
+    followed.notes.clear();
+    const Definitions define = definitions(followed.notes);
+    ESAAS_TRY(const Checkpoint checkpoint, read_checkpoint(receipts(), source.name));
+    Index target;
+    if (existing != nullptr) {
+      const bool recreated = checkpoint.target_uuid == existing->uuid && checkpoint.source_uuid != source.uuid;
+      if (recreated || !define.fits(source, *existing)) {
+        ESAAS_CHECK(drop_index(receipts(), *existing));
+      } else {
+        ESAAS_CHECK(change_blocks(to, source.name, Blocks::of(*existing), {}));
+        target = *existing;
+      }
+    }
+    if (target.name.empty()) {
+      ESAAS_TRY(target, define.create(source));
+      ESAAS_CHECK(check_copyable(target, to.version));  // a template may have added to it
+    }
+    if (checkpoint.target_uuid != target.uuid)
+      ESAAS_CHECK(write_checkpoint(receipts(), source.name, {source.uuid, target.uuid}));
+    if (followed.target.uuid != target.uuid) followed.progress = {};
+    ESAAS_TRY(followed.target, define.update(source, target));
+    followed.source = source;
+    return {};
+  }
+
+  Result<void> update_mappings(Followed& followed) const {
+    ESAAS_TRY(Index now, read_index(from, followed.source.name));
+    if (now.uuid != followed.source.uuid ||
+        object_at(now.mappings).size() != object_at(followed.source.mappings).size()) {
+      return fail(ErrorCode::kConflict, "index " + now.name + " changed during the pass");
+    }
+    if (now.mappings == followed.source.mappings) return {};
+    ESAAS_TRY(followed.target, definitions(followed.notes).update(now, followed.target));
+    followed.source.mappings = std::move(now.mappings);
+    return {};
+  }
+
+  Result<void> copy_documents(Followed& followed, const IndexActivity& activity) {
+    const std::string name = followed.source.name;
+    std::size_t room = kProgressBytesMax + followed.progress.bytes;
+    for (const auto& [other, each] : known.indices) room -= each.progress.bytes;
+    // Where the target has several types, documents keep the name of theirs.
+    const bool renames = object_at(followed.target.mappings).size() <= 1 || !can::kMappingTypes.contains(from.version);
+    const std::string type = renames ? followed.source.sole_type() : "";
+    const Mirror mirror{
+        .source = {from, name, type},
+        .target = {to, name,
+                   renames ? definitions(followed.notes).type_for(type, followed.source, followed.target) : ""},
+        .receipts = receipts(),
+        .page = page_size(followed, activity),
+        .bytes_max = room,
+        .update_mappings = [&] { return update_mappings(followed); }};
+    const auto mirrored = mirror_documents(mirror, activity, followed.progress, pass);
+    // The answer may have been too large. Pages grow back slowly, in case it was.
+    if (unanswered) followed.page_max = std::max<std::int64_t>(1, mirror.page / 8);
+    ESAAS_CHECK(mirrored);
+    followed.page_max = std::min(kPageMax, followed.page_max + followed.page_max / 8 + 1);
+    std::int64_t copied = 0;
+    for (const auto& [number, shard] : activity.shards)
+      copied += can::kSequenceNumbers.contains(from.version) ? shard.checkpoint + 1 : shard.operations;
+    ESAAS_CHECK(write_checkpoint(receipts(), name, {followed.source.uuid, followed.target.uuid, copied}));
+    ESAAS_TRY(auto after, read_activity(to, path_of(name)));
+    followed.target_activity = after[name];
+    return {};
+  }
+
+  Result<void> copy_index(const Index& source, const IndexActivity& activity, const IndexActivity& on_target) {
+    ESAAS_CHECK(check_primaries(source, activity));
+    Followed& followed = known.indices[source.name];
+    const auto found = known.target.indices.find(source.name);
+    const Index* existing = found == known.target.indices.end() ? nullptr : &found->second;
+    if (existing != nullptr) ESAAS_CHECK(check_primaries(*existing, on_target));
+    // Somebody else wrote to the target, or a failed pass did.
+    if (on_target.operations() != followed.target_activity.operations()) followed.progress = {};
+    Blocks blocks;
+    if (existing != nullptr && is_same_definition(source, followed.source) &&
+        is_same_definition(*existing, followed.target)) {
+      blocks = Blocks::of(*existing);
+    } else {
+      ESAAS_CHECK(define(source, existing, followed));
+    }
+    if (!followed.progress.covers(from, activity)) {
+      ESAAS_CHECK(change_blocks(to, source.name, std::exchange(blocks, {}), {}));
+      ESAAS_CHECK(copy_documents(followed, activity));
+    }
+    Blocks wanted = Blocks::of(source);
+    if (wanted == Blocks()) pass.writable.push_back(source.name);
+    wanted.write &= !known.blocked_for_switch.contains(digest_of(source.name));
+    pass.documents += followed.progress.documents;
+    notes.insert(followed.notes.begin(), followed.notes.end());
+    return change_blocks(to, source.name, blocks, wanted);
+  }
+
+  /// Blocks do not count, so that the last pass of a switch skips idle indices.
+  static bool is_same_definition(const Index& one, const Index& other) {
+    const auto settings = [](const Index& index) {
+      Object rest = object_at(index.settings);
+      for (const char* key : {"blocks.write", "blocks.read_only", "verified_read_only"}) rest.erase(key);
+      return rest;
+    };
+    return one.mappings == other.mappings && settings(one) == settings(other);
+  }
+
+  Result<void> run() {
+    ESAAS_CHECK(update_inventory(from, known.source));
+    ESAAS_CHECK(update_inventory(to, known.target));
+    ESAAS_CHECK(check_source());
+    ESAAS_CHECK(prepare_target());
+    const bool is_changed = known.defined_state != known.source.state;
+    if (is_changed) {
+      ESAAS_TRY(known.blocked_for_switch, read_marker(from, kBlockedMarker));
+    }
+    ESAAS_TRY(auto on_source, read_activity(from, ""));
+    ESAAS_TRY(auto on_target, read_activity(to, ""));
+    for (const auto& [name, index] : known.source.indices) {
+      if (!is_system_name(name)) ESAAS_CHECK(copy_index(index, on_source[name], on_target[name]));
+    }
+    // After the indices, so that a template does not shape indices that are older than it.
+    if (is_changed) ESAAS_CHECK(copy_templates(from, to, known.templates));
+    known.defined_state = known.source.state;
+    for (const auto& [path, each] : known.templates) notes.insert(each.notes.begin(), each.notes.end());
+    ESAAS_CHECK(update_inventory(to, known.target));
+    ESAAS_CHECK(definitions(notes).update_aliases(known.source, known.target));
+    pass.notes.assign(notes.begin(), notes.end());
+    if (notes.size() > kNotesMax) {
+      pass.notes.resize(kNotesMax);
+      pass.notes.back() = std::to_string(notes.size() - kNotesMax + 1) + " more notes are not shown.";
+    }
+    return {};
+  }
+};
+
+}  // namespace
+
+struct Copier::Memory {
+  Knowledge known;
+};
+
+Copier::Copier() : memory_(std::make_unique<Memory>()) {}
+Copier::~Copier() = default;
+
+Result<Pass> Copier::pass(const Side& from, const Side& to) {
+  Knowledge& known = memory_->known;
+  if (const std::string versions = from.version + " to " + to.version; versions != known.versions) {
+    known = {};
+    known.versions = versions;
+  }
+  bool unanswered = false;
+  const Side source = watched(from, unanswered);
+  const Side target = watched(to, unanswered);
+  Pass pass;
+  for (int attempt = 1;; ++attempt) {
+    pass = {.written = pass.written, .deleted = pass.deleted};
+    const auto done = PassRun{source, target, unanswered, known, pass}.run();
+    if (done) return pass;
+    // An index was created, deleted or given a type meanwhile.
+    const bool raced = failed_with(done, ErrorCode::kConflict) || failed_with(done, ErrorCode::kNotFound);
+    if (unanswered || !raced || attempt == 3) return std::unexpected(done.error());
+  }
+}
+
+}  // namespace esaas::copy

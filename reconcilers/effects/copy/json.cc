@@ -1,0 +1,99 @@
+#include "reconcilers/effects/copy/json.h"
+
+#include <algorithm>
+
+#include "core/base/contains.h"
+
+namespace esaas::copy {
+namespace {
+
+std::size_t end_of_string(std::string_view text, std::size_t quote) {
+  for (std::size_t i = quote + 1; i < text.size(); ++i) {
+    if (text[i] == '"') return i + 1;
+    if (text[i] == '\\') ++i;
+  }
+  return text.size();
+}
+
+std::size_t end_of_object(std::string_view text, std::size_t brace) {
+  int depth = 0;
+  for (std::size_t i = brace; i < text.size(); ++i) {
+    const char c = text[i];
+    if (c == '"') i = end_of_string(text, i) - 1;
+    if (c == '{') ++depth;
+    if (c == '}' && --depth == 0) return i + 1;
+  }
+  return text.size();
+}
+
+}  // namespace
+
+const Json& at(const Json& value, Words path) {
+  static const Json kNull;
+  const Json* found = &value;
+  for (const std::string_view key : path) {
+    found = found->is_object() ? found->get_object().if_contains(key) : nullptr;
+    if (found == nullptr) return kNull;
+  }
+  return *found;
+}
+
+const Object& object_at(const Json& value, Words path) {
+  static const Object kEmpty;
+  const Json& found = at(value, path);
+  return found.is_object() ? found.get_object() : kEmpty;
+}
+
+const Array& array_at(const Json& value, Words path) {
+  static const Array kEmpty;
+  const Json& found = at(value, path);
+  return found.is_array() ? found.get_array() : kEmpty;
+}
+
+std::string text_at(const Json& value, Words path) {
+  const Json& found = at(value, path);
+  if (found.is_string()) return {found.get_string().data(), found.get_string().size()};
+  return found.is_null() ? "" : serialize(found);
+}
+
+std::int64_t number_at(const Json& value, Words path, std::int64_t otherwise) {
+  const Json& found = at(value, path);
+  return found.is_int64() ? found.get_int64() : otherwise;
+}
+
+bool is_true(const Json& value, Words path) {
+  const Json& found = at(value, path);
+  return found.is_bool() ? found.get_bool() : text_at(found) == "true";
+}
+
+bool is_one_of(std::string_view word, Words words) { return contains(words, word); }
+
+Result<Json> parse_json(std::string_view text) {
+  boost::json::parse_options options;
+  options.max_depth = 256;
+  options.allow_invalid_utf8 = true;
+  boost::system::error_code error;
+  Json value = boost::json::parse(text, error, {}, options);
+  if (error) return fail(ErrorCode::kUnavailable, "a cluster's answer is not JSON: " + error.message());
+  return value;
+}
+
+Result<WithSources> parse_keeping_sources(std::string_view text) {
+  WithSources result;
+  std::string rest;
+  std::size_t copied = 0;
+  for (std::size_t i = text.find('"'); i < text.size(); i = text.find('"', i)) {
+    const bool is_source = text.substr(i).starts_with("\"_source\":");
+    i = end_of_string(text, i);
+    if (!is_source) continue;
+    const std::size_t brace = text.find_first_not_of(": \t\r\n", i);
+    if (brace >= text.size() || text[brace] != '{') continue;
+    rest.append(text.substr(copied, brace - copied)).append(std::to_string(result.sources.size()));
+    copied = i = end_of_object(text, brace);
+    result.sources.emplace_back(text.substr(brace, i - brace));
+  }
+  ESAAS_TRY(result.json, parse_json(rest.append(text.substr(copied))));
+  return result;
+}
+
+}  // namespace esaas::copy

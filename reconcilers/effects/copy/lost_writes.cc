@@ -1,0 +1,129 @@
+// Finds what a former leader took after the last pass, by the receipts that the new leader kept as a follower.
+
+#include <algorithm>
+
+#include "core/base/contains.h"
+#include "core/base/text.h"
+#include "reconcilers/effects/copy/copier.h"
+#include "reconcilers/effects/copy/definitions.h"
+#include "reconcilers/effects/copy/markers.h"
+#include "reconcilers/effects/copy/receipts.h"
+
+namespace esaas::copy {
+namespace {
+
+constexpr char kRescuedMarker[] = "rescued";
+
+struct Rescue {
+  const Side& former;
+  const Place& receipts;
+  const std::string& switch_id;
+  const std::string& name;
+  const Index* on_former;
+  const Index* on_leader;
+
+  Result<std::vector<std::optional<Document>>> look_up_on_leader(const Documents& documents, bool with_source) const {
+    if (on_leader == nullptr || object_at(on_leader->mappings).empty())
+      return std::vector<std::optional<Document>>(documents.size());
+    return look_up({receipts.side, name, on_leader->sole_type()}, documents, with_source);
+  }
+
+  /// The id makes a repeated rescue write the same records. The source is a string, so no mapping can reject it.
+  Result<void> keep(const Documents& lost, std::string_view operation) const {
+    if (lost.empty()) return {};
+    Documents records;
+    for (const Document& document : lost) {
+      Object record{{"switch", switch_id}, {"operation", operation}, {"index", name}, {"id", document.id}};
+      if (!document.type.empty()) record["type"] = document.type;
+      if (!document.routing.empty()) record["routing"] = document.routing;
+      if (!document.source.empty()) record["source"] = to_valid_utf8(document.source);
+      records.push_back({.id = digest_of(switch_id + "/" + name + "/" + document.key()), .source = serialize(record)});
+    }
+    ESAAS_TRY(const Place place, own_index(receipts.side, kLostWrites, "switch"));
+    return write_documents(place, records);
+  }
+
+  Result<void> keep_writes(const Documents& page) const {
+    ESAAS_TRY(const auto suspects, without_receipt(receipts, name, page));
+    // A pass may have ended between a document and its receipt, or the client wrote the document again.
+    ESAAS_TRY(const auto found, look_up_on_leader(suspects, true));
+    Documents lost;
+    for (std::size_t i = 0; i < suspects.size(); ++i) {
+      if (!found[i] || found[i]->content() != suspects[i].content()) lost.push_back(suspects[i]);
+    }
+    return keep(lost, "index");
+  }
+
+  Result<void> keep_deletes(const Documents& page) const {
+    std::vector<std::optional<Document>> kept(page.size());
+    if (on_former != nullptr) {
+      ESAAS_TRY(kept, look_up({former, name}, page, false));
+    }
+    Documents gone;
+    for (std::size_t i = 0; i < page.size(); ++i) {
+      if (!kept[i]) gone.push_back(page[i]);
+    }
+    ESAAS_TRY(const auto found, look_up_on_leader(gone, false));
+    Documents lost;
+    for (std::size_t i = 0; i < gone.size(); ++i) {
+      if (found[i]) lost.push_back(gone[i]);
+    }
+    return keep(lost, "delete");
+  }
+
+  Result<void> run() const {
+    if (on_former != nullptr) {
+      ESAAS_CHECK(refresh({former, name}));
+      Result<void> scanned;
+      // Nothing is remembered between calls, so pages that are too large have to shrink within this one.
+      for (const std::int64_t size : {1000, 30, 1}) {
+        scanned = scan({former, name}, {.page = size}, [&](Documents& page) { return keep_writes(page); });
+        if (scanned) break;
+        ESAAS_CHECK(count_documents({former, name}));
+        ESAAS_CHECK(count_documents(receipts));
+      }
+      ESAAS_CHECK(scanned);
+    }
+    return scan_receipts(receipts, name, [&](Documents& page) { return keep_deletes(page); });
+  }
+};
+
+Result<void> rescue_all(const Side& former, const Side& leader, const std::vector<std::string>& complete,
+                        const std::string& switch_id) {
+  Inventory old;
+  Inventory current;
+  ESAAS_CHECK(update_inventory(former, old));
+  ESAAS_CHECK(update_inventory(leader, current));
+  if (!old.closed.empty())
+    return refuse_index(*old.closed.begin(), "it is closed on the former leader; open or delete it there");
+  ESAAS_TRY(const Place receipts, open_receipts(leader));
+  std::map<std::string, std::pair<const Index*, const Index*>> indices;
+  for (const auto& [name, index] : old.indices) indices[name].first = &index;
+  for (const auto& [name, index] : current.indices) indices[name].second = &index;
+  for (const auto& [name, both] : indices) {
+    if (is_system_name(name) || contains(complete, name)) continue;
+    const Rescue rescue{former, receipts, switch_id, name, both.first, both.second};
+    ESAAS_CHECK(rescue.run());
+  }
+  return {};
+}
+
+}  // namespace
+
+Result<std::uint64_t> rescue_lost_writes(const Side& former, const Side& leader,
+                                         const std::vector<std::string>& complete, const std::string& switch_id) {
+  ESAAS_TRY(auto rescued, read_marker(leader, kRescuedMarker));
+  if (rescued.insert(digest_of(switch_id)).second) {
+    ESAAS_CHECK(rescue_all(former, leader, complete, switch_id));
+    ESAAS_CHECK(write_marker(leader, kRescuedMarker, rescued));
+  }
+  // They are out of date from now on, and engines without hidden indices show them in searches.
+  ESAAS_CHECK(ask_if_there(leader, "DELETE", path_of(kReceipts)));
+  const Place lost{leader, kLostWrites};
+  const auto refreshed = refresh(lost);
+  if (failed_with(refreshed, ErrorCode::kNotFound)) return 0;
+  ESAAS_CHECK(refreshed);
+  return count_documents(lost, Object{{"term", Object{{"switch", switch_id}}}});
+}
+
+}  // namespace esaas::copy

@@ -1,0 +1,81 @@
+#include "reconcilers/effects/copy/receipts.h"
+
+#include "reconcilers/effects/copy/definitions.h"
+
+namespace esaas::copy {
+namespace {
+
+Documents receipts_for(const std::string& index, const Documents& documents) {
+  Documents receipts;
+  for (const Document& document : documents) receipts.push_back(receipt_for(index, document));
+  return receipts;
+}
+
+Document checkpoint_address(const std::string& index) { return {.id = "index:" + index}; }
+
+}  // namespace
+
+Result<Place> open_receipts(const Side& side) { return own_index(side, kReceipts, "copy_index"); }
+
+Document receipt_for(const std::string& index, const Document& document) {
+  const std::string key = document.key();
+  return {.id = digest_of(index + "/" + key),
+          .source = serialize(Object{{"copy_index", index}, {"copy_key", key}, {"copy_digest", document.content()}})};
+}
+
+Result<Documents> without_receipt(const Place& receipts, const std::string& index, const Documents& documents) {
+  const Documents wanted = receipts_for(index, documents);
+  ESAAS_TRY(const auto found, look_up(receipts, wanted, true));
+  Documents lacking;
+  for (std::size_t i = 0; i < wanted.size(); ++i) {
+    if (!found[i] || found[i]->source != wanted[i].source) lacking.push_back(documents[i]);
+  }
+  return lacking;
+}
+
+Result<void> write_receipts(const Place& receipts, const std::string& index, const Documents& documents) {
+  return write_documents(receipts, receipts_for(index, documents));
+}
+
+Result<void> delete_receipts(const Place& receipts, const std::string& index, const Documents& documents) {
+  return delete_documents(receipts, receipts_for(index, documents));
+}
+
+Result<void> scan_receipts(const Place& receipts, const std::string& index,
+                           const std::function<Result<void>(Documents&)>& visit) {
+  ESAAS_CHECK(refresh(receipts));
+  return scan(receipts, {.query = Object{{"term", Object{{"copy_index", index}}}}},
+              [&](Documents& page) -> Result<void> {
+                for (Document& document : page) {
+                  ESAAS_TRY(const Json receipt, parse_json(document.source));
+                  document = Document::from_key(text_at(receipt, {"copy_key"}));
+                }
+                return visit(page);
+              });
+}
+
+Result<void> drop_index(const Place& receipts, const Index& index) {
+  ESAAS_CHECK(scan_receipts(receipts, index.name,
+                            [&](Documents& page) { return delete_receipts(receipts, index.name, page); }));
+  ESAAS_CHECK(change_blocks(receipts.side, index.name, Blocks::of(index), {}));
+  ESAAS_CHECK(ask_if_there(receipts.side, "DELETE", path_of(index.name)));
+  return delete_documents(receipts, {checkpoint_address(index.name)});
+}
+
+Result<Checkpoint> read_checkpoint(const Place& receipts, const std::string& index) {
+  ESAAS_TRY(const auto found, look_up(receipts, {checkpoint_address(index)}, true));
+  if (!found[0]) return Checkpoint();
+  ESAAS_TRY(const Json json, parse_json(found[0]->source));
+  return Checkpoint{text_at(json, {"copy_source"}), text_at(json, {"copy_target"}),
+                    number_at(json, {"copy_operations"}, -1)};
+}
+
+Result<void> write_checkpoint(const Place& receipts, const std::string& index, const Checkpoint& checkpoint) {
+  Document document = checkpoint_address(index);
+  document.source = serialize(Object{{"copy_source", checkpoint.source_uuid},
+                                     {"copy_target", checkpoint.target_uuid},
+                                     {"copy_operations", checkpoint.operations}});
+  return write_documents(receipts, {document});
+}
+
+}  // namespace esaas::copy

@@ -1,0 +1,34 @@
+#pragma once
+// The follower's record of what it got: a receipt for each document and a checkpoint for each index. After a failover
+// it tells lost writes from documents that the new leader has changed since, also without sequence numbers.
+
+#include <functional>
+#include <string>
+
+#include "reconcilers/effects/copy/documents.h"
+
+namespace esaas::copy {
+
+inline constexpr char kReceipts[] = ".esaas-copy";
+
+Result<Place> open_receipts(const Side& side);
+Document receipt_for(const std::string& index, const Document& document);
+/// Those of the documents whose current content has no receipt.
+Result<Documents> without_receipt(const Place& receipts, const std::string& index, const Documents& documents);
+Result<void> write_receipts(const Place& receipts, const std::string& index, const Documents& documents);
+Result<void> delete_receipts(const Place& receipts, const std::string& index, const Documents& documents);
+/// Visits the addresses of the documents that have a receipt.
+Result<void> scan_receipts(const Place& receipts, const std::string& index,
+                           const std::function<Result<void>(Documents&)>& visit);
+/// Deletes an index of the follower with its receipts.
+Result<void> drop_index(const Place& receipts, const Index& index);
+
+struct Checkpoint {
+  std::string source_uuid;
+  std::string target_uuid;
+  std::int64_t operations = -1;  ///< how many of the source's are surely copied; -1 before the first whole pass
+};
+Result<Checkpoint> read_checkpoint(const Place& receipts, const std::string& index);
+Result<void> write_checkpoint(const Place& receipts, const std::string& index, const Checkpoint& checkpoint);
+
+}  // namespace esaas::copy

@@ -1,0 +1,229 @@
+#include "reconcilers/effects/copy/translation.h"
+
+#include <algorithm>
+
+#include "core/model/capabilities.h"
+
+namespace esaas::copy {
+namespace {
+
+struct PortableSetting {
+  std::string_view prefix;
+  model::Engines engines = {model::kAllVersions, model::kAllVersions};
+};
+constexpr PortableSetting kPortableSettings[] = {
+    {"number_of_shards"},
+    {"number_of_replicas"},
+    {"auto_expand_replicas"},
+    {"analysis."},
+    {"similarity."},
+    {"refresh_interval"},
+    {"max_result_window"},
+    {"gc_deletes"},
+    {"query.default_field"},
+    {"mapping.coerce"},
+    {"mapping.ignore_malformed"},
+    {"mapping.nested_fields."},
+    {"mapping.total_fields.limit", can::kMappingLimits},
+    {"mapping.depth.", can::kMappingLimits},
+    {"max_", can::kSearchLimits},
+    {"default_pipeline", can::kDefaultPipeline},
+    {"hidden", can::kHiddenIndices},
+    {"sort.", can::kSplitByDefault},
+    {"number_of_routing_shards", can::kSplitByDefault},
+    {"routing_partition_size", can::kSplitByDefault},
+    {"mapping.nested_objects.", can::kSplitByDefault},
+    {"knn", {.opensearch = model::kAllVersions}},
+};
+
+/// Engines set these themselves, or they are handled elsewhere, so they need no note.
+bool is_bookkeeping(std::string_view name) {
+  return name.ends_with("_tier_preference") ||
+         is_one_of(name.substr(0, name.find('.')), {"uuid", "version", "creation_date", "provided_name", "blocks",
+                                                    "history", "replication", "resize", "verified_read_only"});
+}
+
+void flatten(const Json& value, const std::string& prefix, Object& flat) {
+  for (const auto& entry : object_at(value)) {
+    const std::string name = prefix + std::string(entry.key());
+    if (entry.value().is_object()) {
+      flatten(entry.value(), name + ".", flat);
+    } else {
+      flat[name.starts_with("index.") ? name.substr(6) : name] = entry.value();
+    }
+  }
+}
+
+void erase_keys(Object& object, Words keys) {
+  for (const std::string_view key : keys) object.erase(key);
+}
+
+void to_text_and_keyword(const Json& old, Object& field, Notes& notes) {
+  const std::string index = text_at(old, {"index"});
+  const std::string type = text_at(old, {"type"});
+  if (is_one_of(index, {"analyzed", "not_analyzed"})) field.erase("index");
+  if (index == "no") field["index"] = false;
+  if (at(old, {"norms"}).is_object()) field["norms"] = text_at(old, {"norms", "enabled"}) != "false";
+  if (is_true(old, {"omit_norms"})) field["norms"] = false;
+  if (at(old, {"fielddata"}).is_object()) field.erase("fielddata");
+  erase_keys(field, {"omit_norms", "precision_step", "lat_lon", "geohash", "geohash_prefix", "geohash_precision"});
+  if (type != "string") return;
+  notes.insert("Fields of type string became text (with fielddata, so that they still sort) or keyword.");
+  if (is_one_of(index, {"not_analyzed", "no"})) {
+    field["type"] = "keyword";
+    // Doc values would reject long values that the source only stores.
+    if (index == "no") field.emplace("doc_values", false);
+    erase_keys(field, {"analyzer", "search_analyzer", "search_quote_analyzer", "term_vector", "position_increment_gap",
+                       "fielddata"});
+    return;
+  }
+  field["type"] = "text";
+  if (text_at(old, {"fielddata", "format"}) != "disabled") field.emplace("fielddata", true);
+  if (field.contains("null_value") || field.contains("ignore_above")) {
+    notes.insert("null_value and ignore_above of analyzed strings are left out.");
+  }
+  erase_keys(field, {"doc_values", "null_value", "ignore_above"});
+}
+
+void to_string_fields(const Json& current, Object& field, Notes& notes) {
+  const std::string type = text_at(current, {"type"});
+  erase_keys(field, {"index", "fielddata", "eager_global_ordinals", "index_prefixes", "index_phrases", "meta"});
+  if (is_one_of(type, {"text", "keyword"})) {
+    field["type"] = "string";
+    notes.insert("Fields of type text and keyword became string.");
+  }
+  if (type == "keyword") field["index"] = "not_analyzed";
+  if (text_at(current, {"index"}) == "false") field["index"] = "no";
+  if (field.contains("norms")) field["norms"] = Object{{"enabled", is_true(current, {"norms"})}};
+}
+
+Object translate_field(const Translation& how, const Json& original) {
+  Object field = object_at(original);
+  // An upgraded cluster may still hold old mappings, so the target alone decides.
+  if (can::kTextAndKeyword.contains(how.to)) {
+    to_text_and_keyword(original, field, how.notes);
+  } else if (can::kTextAndKeyword.contains(how.from)) {
+    to_string_fields(original, field, how.notes);
+  }
+  if (!can::kAllField.contains(how.to)) erase_keys(field, {"include_in_all", "_all"});
+  if (!can::kBoostInMappings.contains(how.to) && field.erase("boost") > 0)
+    how.notes.insert("Boosts in mappings are left out.");
+  for (const char* group : {"properties", "fields"}) {
+    for (const auto& child : object_at(original, {group})) {
+      field[group].get_object()[child.key()] = translate_field(how, child.value());
+    }
+  }
+  return field;
+}
+
+}  // namespace
+
+Object mappings_by_type(const Json& mappings, const std::string& version) {
+  if (!can::kMappingTypes.contains(version)) return Object{{"", object_at(mappings)}};
+  Object types = object_at(mappings);
+  types.erase("_default_");
+  return types;
+}
+
+Object flat_settings(const Json& settings) {
+  Object flat;
+  flatten(settings, "", flat);
+  return flat;
+}
+
+Object Translation::mapping(const Json& of_one_type) const {
+  Object result = translate_field(*this, of_one_type);
+  if (can::kAllField.contains(from) && !can::kAllField.contains(to)) notes.insert("The target has no field _all.");
+  Array rules;
+  for (const Json& named : array_at(of_one_type, {"dynamic_templates"})) {
+    for (const auto& entry : object_at(named)) {
+      Object rule = object_at(entry.value());
+      if (Json* field = rule.if_contains("mapping"); field != nullptr && field->is_object()) {
+        if (!can::kTextAndKeyword.contains(from) && text_at(entry.value(), {"match_mapping_type"}) == "string") {
+          field->get_object().emplace("type", "string");
+        }
+        *field = translate_field(*this, *field);
+      }
+      rules.push_back(Object{{entry.key(), rule}});
+    }
+  }
+  if (!rules.empty()) result["dynamic_templates"] = rules;
+  return result;
+}
+
+Object Translation::settings(const Json& flat) const {
+  Object result;
+  for (const auto& entry : object_at(flat)) {
+    const std::string name(entry.key());
+    const auto covers = [&](const PortableSetting& row) {
+      return name.starts_with(row.prefix) && row.engines.contains(to);
+    };
+    const bool is_common_codec = name == "codec" && text_at(entry.value()) == "best_compression";
+    if (is_common_codec || std::ranges::any_of(kPortableSettings, covers)) {
+      result[name] = entry.value();
+    } else if (!is_bookkeeping(name)) {
+      notes.insert("The setting index." + name + " is left out.");
+    }
+  }
+  return result;
+}
+
+Object Translation::aliases(const Json& by_name) const {
+  Object result;
+  for (const auto& entry : object_at(by_name)) {
+    Object alias = object_at(entry.value());
+    if (!can::kHiddenIndices.contains(to)) alias.erase("is_hidden");
+    if (!can::kWriteAliases.contains(to) && alias.erase("is_write_index") > 0) {
+      notes.insert("Alias " + std::string(entry.key()) + " has no write index on the target.");
+    }
+    result[entry.key()] = alias;
+  }
+  return result;
+}
+
+std::string Translation::type(const std::string& name) const {
+  if (!can::kMappingTypes.contains(to)) return "";
+  if (!name.empty() && name != "_doc") return name;
+  return can::kTypeNamedDoc.contains(to) ? "_doc" : "doc";
+}
+
+bool is_static_setting(std::string_view name) {
+  return is_one_of(name.substr(0, name.find('.')),
+                   {"number_of_shards", "analysis", "similarity", "sort", "routing_partition_size"});
+}
+
+bool mappings_conflict(const Json& wanted, const Json& existing) {
+  const auto type = [](const Json& field) {
+    return at(field, {"type"}).is_null() ? "object" : text_at(field, {"type"});
+  };
+  if (existing.is_null()) return false;
+  if (type(wanted) != type(existing)) return true;
+  if (type(wanted) == "string" && at(wanted, {"index"}) != at(existing, {"index"})) return true;
+  for (const char* group : {"properties", "fields"}) {
+    for (const auto& child : object_at(wanted, {group})) {
+      if (mappings_conflict(child.value(), at(existing, {group, child.key()}))) return true;
+    }
+  }
+  return false;
+}
+
+Object missing_fields(const Json& wanted, const Json& existing) {
+  Object missing;
+  for (const auto& child : object_at(wanted, {"properties"})) {
+    const Json& there = at(existing, {"properties", child.key()});
+    if (there.is_null()) {
+      missing[child.key()] = child.value();
+      continue;
+    }
+    // The parameters stay as they are, since most cannot change.
+    Object field = object_at(there);
+    if (Object inner = missing_fields(child.value(), there); !inner.empty()) field["properties"] = inner;
+    Object variants = object_at(there, {"fields"});
+    for (const auto& variant : object_at(child.value(), {"fields"})) variants.emplace(variant.key(), variant.value());
+    if (!variants.empty()) field["fields"] = variants;
+    if (field != object_at(there)) missing[child.key()] = field;
+  }
+  return missing;
+}
+
+}  // namespace esaas::copy

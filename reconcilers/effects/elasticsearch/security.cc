@@ -1,0 +1,38 @@
+#include "reconcilers/effects/elasticsearch/security.h"
+
+#include <fmt/format.h>
+
+#include "core/model/capabilities.h"
+
+namespace esaas::es {
+namespace {
+
+std::string_view role_name(model::UserRole role) {
+  if (role == model::USER_ROLE_ADMIN) return "esaas_admin";
+  return role == model::USER_ROLE_WRITER ? "esaas_writer" : "esaas_reader";
+}
+
+}  // namespace
+
+std::string write_credentials() {
+  return fmt::format(
+      R"sh({{ [ -n "${0}" ] || {{ echo "ERROR: The controller could not issue a certificate: see its log." >&2; exit 1; }}; }} && )sh"
+      R"sh(chmod 700 conf && printf %s "${0}" > conf/node.key && printf %s "${1}" > conf/node.crt && )sh"
+      R"sh(printf %s "${2}" > conf/ca.crt && chmod 600 conf/node.key && unset {0} {1} {2} {3} && )sh",
+      kKeyVariable, kCertificateVariable, kAuthorityVariable, kControllerHashVariable);
+}
+
+std::string secret_subject(const model::ClusterUser& user) {
+  return fmt::format("{}@{}", user.secret_id(), user.secret_version());
+}
+
+SettingRequest user_request(const event::ClusterUserChanged& change, std::string_view version) {
+  const bool is_plugin = can::kSecurityPlugin.contains(version);
+  const std::string users = is_plugin ? "/_plugins/_security/api/internalusers/" : "/_security/user/";
+  if (!change.has_after()) return {"DELETE", users + change.before().name(), {}};
+  return {"PUT", users + change.after().name(),
+          fmt::format(R"({{"{}":"{}","{}":["{}"]}})", is_plugin ? "hash" : "password_hash", kHashPlaceholder,
+                      is_plugin ? "opendistro_security_roles" : "roles", role_name(change.after().role()))};
+}
+
+}  // namespace esaas::es

@@ -1,0 +1,306 @@
+#include "reconcilers/following/following.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <optional>
+
+#include "core/commands/copies.h"
+#include "core/model/request.h"
+#include "core/state/following.h"
+#include "core/state/security.h"
+#include "reconcilers/following/stage_events.h"
+#include "reconcilers/operations/side_operation.h"
+#include "reconcilers/plan/held.h"
+#include "reconcilers/proxies/servers.h"
+#include "reconcilers/proxies/shielding.h"
+
+namespace esaas::reconcile {
+namespace {
+
+constexpr std::string_view kCopyIsStalled = "copy_is_stalled";
+constexpr std::string_view kSourceIsDown = "source_is_down";
+constexpr Duration kFailoverPatience = std::chrono::seconds{3};
+constexpr Duration kRetryPause = std::chrono::seconds{5};
+constexpr std::size_t kFindingsMax = 20;
+
+/// Of several the newest comes first: a forced switch or a release does not wait for a copy.
+const state::Operation* newest_operation(const View& view) {
+  const state::Operation* newest = nullptr;
+  for (const state::Operation* one : view.input().side_operations) {
+    if (model::is_about_following(one->request())) newest = one;
+  }
+  return newest;
+}
+
+bool has_step(const SideOperation& operation, std::string_view name) {
+  return std::ranges::count(operation.record().steps(), name, &state::Step::name) != 0;
+}
+
+std::string summary_of(const CopyResult& result) {
+  return fmt::format("{} of {} queries are answered differently.", result.differences.size(), result.queries);
+}
+
+/// No data node serves, and nothing that was planned explains it.
+bool is_down(const state::FleetState& fleet, const state::Cluster& cluster) {
+  const state::Operation* active = fleet.find_operation(cluster.active_operation());
+  if (cluster.phase() != state::CLUSTER_PHASE_RUNNING || cluster.has_full_restart()) return false;
+  if (active != nullptr && active->request().has_resume()) return false;
+  return std::ranges::none_of(cluster.nodes(), [&](const state::Node& node) {
+    const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
+    return group != nullptr && state::holds_data(*group) && !is_out_of_sight(node) &&
+           (is_joined(node) || node.has_restart() || node.has_growth());
+  });
+}
+
+std::vector<event::ClusterUserChanged> user_changes(const state::Cluster& source, const state::Cluster& follower) {
+  std::vector<event::ClusterUserChanged> changes;
+  if (!follower.spec().security()) return changes;
+  for (const model::ClusterUser& user : source.users().items()) {
+    const model::ClusterUser* own = state::find_user(follower, user.name());
+    if (own != nullptr && own->SerializeAsString() == user.SerializeAsString()) continue;
+    *changes.emplace_back().mutable_after() = user;
+    if (own != nullptr) *changes.back().mutable_before() = *own;
+  }
+  for (const model::ClusterUser& own : follower.users().items()) {
+    if (state::find_user(source, own.name()) == nullptr) *changes.emplace_back().mutable_before() = own;
+  }
+  return changes;
+}
+
+class Follower {
+ public:
+  Follower(const View& view, Draft& draft) : view_(view), draft_(draft), next_(view.cluster().following()) {
+    if (const state::Operation* record = newest_operation(view)) operation_.emplace(view, draft, *record);
+    const CopyReport* report = view.input().copy;
+    if (report != nullptr && report->stage_seq == next_.seq()) report_ = report;
+  }
+
+  void reconcile() {
+    if (!view_.cluster().has_following()) return stand_alone();
+    if (view_.source() == nullptr) return act({following_ended("Its source is gone.")});
+    if (request().has_release() || request().switch_over().force()) return act_at_once();
+    switch (next_.stage()) {
+      case model::COPY_STAGE_COPYING: return copy();
+      case model::COPY_STAGE_FOLLOWING: return follow();
+      case model::COPY_STAGE_COMPARING: return compare();
+      case model::COPY_STAGE_LAST_PASS: return last_pass();
+      case model::COPY_STAGE_UNBLOCKING: return unblock();
+      default: return rescue();
+    }
+  }
+
+ private:
+  [[nodiscard]] const model::Request& request() const {
+    return operation_ ? operation_->request() : model::Request::default_instance();
+  }
+
+  [[nodiscard]] bool wants_switch() const {
+    return operation_ && !request().copy().standby() && !operation_->record().paused();
+  }
+
+  void act(std::vector<event::Event> events) {
+    for (event::Event& event : events) event.set_operation_id(operation_ ? operation_->record().id() : "");
+    draft_.act("change_following", std::move(events));
+  }
+
+  void enter(model::CopyStage stage, std::string why) {
+    act({stage_changed(view_.cluster(), next_, stage, std::move(why))});
+  }
+
+  void keep_findings(const CopyResult& result) {
+    next_.clear_findings();
+    for (const auto* texts : {&result.differences, &result.notes}) {
+      for (std::size_t i = 0; i < std::min(texts->size(), kFindingsMax); ++i) next_.add_findings((*texts)[i]);
+    }
+  }
+
+  /// Orders the stage's work once more, after a pause.
+  void order() {
+    const bool has_failed = report_ != nullptr && !report_->result;
+    if (has_failed) draft_.hold(kCopyIsStalled, "", {report_->result.error().detail, {}});
+    const Time due = report_ == nullptr
+                         ? view_.now()
+                         : report_->ended_at + (has_failed ? kRetryPause : view_.settings().poll_interval);
+    if (view_.now() < due) return draft_.check_at(due);
+    const auto& queries = request().has_copy() ? request().copy().queries() : request().switch_over().queries();
+    draft_.order(
+        {.queries = {queries.begin(), queries.end()}, .users = user_changes(*view_.source(), view_.cluster())});
+    draft_.check_soon();
+  }
+
+  /// Null until the stage's work has succeeded.
+  const CopyResult* work() {
+    if (report_ != nullptr && report_->result) return &*report_->result;
+    order();
+    return nullptr;
+  }
+
+  bool still_fits() {
+    const auto fits = command::check_following(*view_.input().fleet, view_.cluster(), request());
+    if (!fits) operation_->fail(fits.error().detail);
+    return fits.has_value();
+  }
+
+  /// Before a copy, and after a switch.
+  void stand_alone() {
+    if (has_step(*operation_, "switch")) {
+      const auto has_moved = [](const state::Cluster* one) { return has_moved_its_address(*one); };
+      if (!has_moved(&view_.cluster()) || !std::ranges::all_of(view_.followers(), has_moved))
+        return draft_.check_soon();
+      const bool has_address =
+          std::ranges::any_of(view_.followers(), [](const state::Cluster* one) { return has_proxies(*one); });
+      return operation_->succeed(
+          (has_address ? "The address leads to " : "The source has no proxies, so point its clients to ") +
+          view_.cluster().name() + ". The former source follows it until it is released.");
+    }
+    if (has_step(*operation_, "detach")) {
+      // The copier's digests. A refusal means that there are none.
+      const RequestAnswered answer =
+          operation_->ask({.purpose = "end_copy", .method = "DELETE", .path = "/.esaas-copy"});
+      if (answer.progress != RequestProgress::kWaits) operation_->succeed("The cluster stands on its own.");
+      return;
+    }
+    if (has_step(*operation_, "copy")) return operation_->fail("Another operation has ended the copy.");
+    if (!still_fits()) return;
+    if (view_.fresh() == nullptr)
+      return operation_->hold(kSideOperationWaitsForHealth,
+                              "The cluster does not answer; this continues when it does.");
+    const Observation* seen = operation_->seen();
+    if (seen == nullptr) return;
+    for (const IndexInfo& index : seen->indices) {
+      const bool is_internal = index.name.starts_with('.') || index.name.starts_with("top_queries-");
+      if (!is_internal)
+        return operation_->fail("A copy needs an empty cluster, and this one has index " + index.name + ".");
+    }
+    act(copy_began(view_.cluster(), request().copy()));
+    operation_->step("copy", 0, 1);
+  }
+
+  void act_at_once() {
+    if (!still_fits()) return;
+    if (request().release().detach()) {
+      act({following_ended("It is detached from " + next_.source() + ".")});
+      return operation_->step("detach", 1, 1);
+    }
+    if (request().has_release()) return act(cluster_released(view_));
+    if (!view_.is_known_and_not_red())
+      return operation_->fail("The cluster is red or does not answer, so it cannot take over.");
+    take_over(true, "The switch from " + next_.source() + " was forced.");
+  }
+
+  void take_over(bool forced, const std::string& why) {
+    act(switched(view_, forced, why));
+    if (operation_) operation_->step("switch", 1, 1);
+  }
+
+  bool fails_over() {
+    if (!next_.failover() || !is_down(*view_.input().fleet, *view_.source()) || !view_.is_known_and_not_red())
+      return false;
+    const std::string why = "No data node of " + next_.source() + " serves: its standby takes over.";
+    if (held_for(view_, kSourceIsDown) < kFailoverPatience) {
+      draft_.hold(kSourceIsDown, "", {why, {}});
+    } else {
+      take_over(true, why);
+    }
+    return true;
+  }
+
+  void copy() {
+    // After a switch the former source catches up without an operation.
+    if (!operation_ && !next_.has_lost_writes()) return act({following_ended("The copy was cancelled.")});
+    const CopyResult* result = work();
+    if (result == nullptr) return;
+    keep_findings(*result);
+    next_.set_source_uuid(result->source_uuid);
+    enter(model::COPY_STAGE_FOLLOWING, fmt::format("The copy of {1} is complete and follows it (documents: {0}).",
+                                                   result->documents, next_.source()));
+    if (request().has_copy()) operation_->step("copy", 1, 1);
+  }
+
+  void follow() {
+    if (request().copy().standby()) return operation_->succeed("The standby follows " + next_.source() + ".");
+    if (fails_over()) return;
+    if (!wants_switch()) return order();
+    enter(model::COPY_STAGE_COMPARING, "Queries run on both clusters.");
+  }
+
+  /// Otherwise the operation fails, and the follower goes to `fallback`.
+  bool answers_alike(const CopyResult& result, model::CopyStage fallback) {
+    keep_findings(result);
+    operation_->step("same answers", result.queries - result.differences.size(), result.queries);
+    if (result.differences.empty() || request().copy().accept_differences() ||
+        request().switch_over().accept_differences())
+      return true;
+    enter(fallback, summary_of(result));
+    operation_->fail(
+        fmt::format("{} {} The copy keeps following; `esaas cluster switch {} --accept-differences` switches anyway.",
+                    summary_of(result), fmt::join(next_.findings(), " "), view_.cluster().name()));
+    return false;
+  }
+
+  void compare() {
+    if (!wants_switch()) return enter(model::COPY_STAGE_FOLLOWING, "The switch is no longer wanted.");
+    if (fails_over()) return;
+    const CopyResult* result = work();
+    if (result == nullptr || !answers_alike(*result, model::COPY_STAGE_FOLLOWING)) return;
+    next_.mutable_blocked()->Assign(result->writable.begin(), result->writable.end());
+    enter(model::COPY_STAGE_LAST_PASS, "Writes to " + next_.source() + " are blocked for the last pass.");
+  }
+
+  void last_pass() {
+    if (!wants_switch()) return enter(model::COPY_STAGE_UNBLOCKING, "The switch is no longer wanted.");
+    if (report_ == nullptr) return order();
+    if (!report_->result) {
+      enter(model::COPY_STAGE_UNBLOCKING, "The last pass failed.");
+      return operation_->fail("The last pass failed, so the address stays: " + report_->result.error().detail);
+    }
+    const CopyResult& result = *report_->result;
+    if (!result.writable.empty()) {
+      next_.mutable_blocked()->Add(result.writable.begin(), result.writable.end());
+      return enter(model::COPY_STAGE_LAST_PASS, "Indices that were created meanwhile are blocked too.");
+    }
+    if (!answers_alike(result, model::COPY_STAGE_UNBLOCKING)) return;
+    std::string why = fmt::format("The copy of {1} is complete and takes over (documents: {0}). {2}", result.documents,
+                                  next_.source(), summary_of(result));
+    for (const std::string& finding : next_.findings()) why += " " + finding;
+    take_over(false, why);
+  }
+
+  void unblock() {
+    if (!fails_over() && work() != nullptr) enter(model::COPY_STAGE_FOLLOWING, next_.source() + " takes writes again.");
+  }
+
+  void rescue() {
+    // Until every proxy has moved, more writes may arrive here.
+    const auto has_moved = [](const state::Cluster* one) { return has_moved_its_address(*one); };
+    if (!has_moved(view_.source()) ||
+        !std::ranges::all_of(state::followers_of(*view_.input().fleet, *view_.source()), has_moved))
+      return draft_.check_soon();
+    const CopyResult* result = work();
+    if (result == nullptr) return;
+    next_.set_lost_writes(result->lost_writes);
+    next_.clear_blocked();
+    enter(model::COPY_STAGE_COPYING,
+          result->lost_writes == 0
+              ? "The switch lost no write."
+              : fmt::format("Writes lost by the switch: {}. They are kept in index esaas-lost-writes of {}.",
+                            result->lost_writes, next_.source()));
+  }
+
+  const View& view_;
+  Draft& draft_;
+  model::Following next_;
+  std::optional<SideOperation> operation_;
+  const CopyReport* report_ = nullptr;  // of the present stage
+};
+
+}  // namespace
+
+void reconcile_following(const View& view, Draft& draft) {
+  if (view.input().fleet == nullptr || (!view.cluster().has_following() && newest_operation(view) == nullptr)) return;
+  Follower(view, draft).reconcile();
+}
+
+}  // namespace esaas::reconcile

@@ -1,0 +1,55 @@
+#include "reconcilers/following/released.h"
+
+#include "reconcilers/operations/side_operation.h"
+#include "reconcilers/reservations/release.h"
+
+namespace esaas::reconcile {
+namespace {
+
+void remove_node(const View& view, Draft& draft, const state::Node& node) {
+  if (is_stopped(node)) return release_place(view, draft, node);
+  if (node.task().kill_intended()) return;
+  event::Event event;
+  event::TaskKillIntended& kill = *event.mutable_task_kill_intended();
+  kill.set_node(node.name());
+  kill.set_task_id(node.task().task_id());
+  kill.set_why("The cluster is released.");
+  draft.act("stop_released_node", std::move(event));
+}
+
+void mirror_source(const state::Cluster& cluster, const state::Cluster& source, Draft& draft) {
+  std::vector<event::Event> events;
+  if (cluster.health().status() != source.health().status() || cluster.health().nodes() != 0) {
+    event::ClusterHealthChanged& change = *events.emplace_back().mutable_cluster_health_changed();
+    *change.mutable_before() = cluster.health();
+    change.mutable_after()->set_status(source.health().status());
+  }
+  if (cluster.spec().security() != source.spec().security() && source.active_operation().empty()) {
+    events.emplace_back().mutable_security_changed()->set_enabled(source.spec().security());
+  }
+  if (!events.empty()) draft.act("mirror_source", std::move(events));
+}
+
+}  // namespace
+
+bool reconcile_released(const View& view, Draft& draft) {
+  bool is_done = true;
+  for (const state::Node& node : view.cluster().nodes()) {
+    if (view.is_proxy(node)) continue;
+    is_done = false;
+    remove_node(view, draft, node);
+  }
+  for (const state::Operation* record : view.input().side_operations) {
+    SideOperation operation(view, draft, *record);
+    if (!record->request().has_release()) {
+      operation.fail("The cluster is released.");
+    } else if (is_done) {
+      operation.succeed("The nodes and their data are deleted. Its proxies lead to " +
+                        view.cluster().following().source() + "; delete the cluster when no client uses them.");
+    }
+  }
+  if (is_done && view.source() != nullptr) mirror_source(view.cluster(), *view.source(), draft);
+  return is_done;
+}
+
+}  // namespace esaas::reconcile

@@ -1,0 +1,87 @@
+#include "reconcilers/following/stage_events.h"
+
+#include "core/commands/begin.h"
+#include "core/state/following.h"
+
+namespace esaas::reconcile {
+namespace {
+
+event::Event follower_added(const std::string& source, const std::string& follower) {
+  event::Event event;
+  event.set_cluster(source);
+  event.mutable_follower_added()->set_follower(follower);
+  return event;
+}
+
+}  // namespace
+
+event::Event stage_changed(const state::Cluster& cluster, model::Following after, model::CopyStage stage,
+                           std::string why) {
+  after.set_stage(stage);
+  after.clear_seq();
+  after.clear_since_at_us();
+  if (stage == model::COPY_STAGE_FOLLOWING) after.clear_blocked();
+  event::Event event;
+  event.set_cluster(cluster.name());
+  *event.mutable_following_changed()->mutable_after() = std::move(after);
+  event.mutable_following_changed()->set_why(std::move(why));
+  return event;
+}
+
+event::Event following_ended(std::string why) {
+  event::Event event;
+  event.mutable_following_changed()->set_why(std::move(why));
+  return event;
+}
+
+std::vector<event::Event> copy_began(const state::Cluster& cluster, const model::CopyCluster& request) {
+  model::Following following;
+  following.set_source(request.source());
+  following.set_failover(request.failover());
+  return {
+      follower_added(request.source(), cluster.name()),
+      stage_changed(cluster, following, model::COPY_STAGE_COPYING, "The copy of " + request.source() + " has begun.")};
+}
+
+std::vector<event::Event> switched(const View& view, bool forced, const std::string& why) {
+  const state::Cluster& leader = view.cluster();
+  const auto moves = [&](const state::Cluster& from) {
+    return "The address of " + from.name() + " moves to " + leader.name() + ".";
+  };
+  std::vector<event::Event> events{following_ended(why)};
+  const CopyReport* report = view.input().copy;
+  if (report != nullptr && report->complete_at) {
+    *events.back().mutable_following_changed()->add_basis() = figure("complete_at", to_rfc3339(*report->complete_at));
+  }
+  model::Following reversed;
+  reversed.set_source(leader.name());
+  for (const state::Cluster* other : state::followers_of(*view.input().fleet, *view.source())) {
+    if (other->name() == leader.name()) continue;
+    events.push_back(follower_added(leader.name(), other->name()));
+    events.push_back(stage_changed(*other, reversed, model::COPY_STAGE_RELEASED, moves(*other)));
+  }
+  reversed.set_failover(leader.following().failover());
+  reversed.set_forced(forced);
+  *reversed.mutable_blocked() = leader.following().blocked();
+  events.push_back(follower_added(leader.name(), view.source()->name()));
+  events.push_back(stage_changed(*view.source(), reversed, model::COPY_STAGE_RESCUING, moves(*view.source())));
+  return events;
+}
+
+std::vector<event::Event> cluster_released(const View& view) {
+  const state::Cluster& cluster = view.cluster();
+  std::vector<event::Event> events{stage_changed(cluster, cluster.following(), model::COPY_STAGE_RELEASED,
+                                                 "It is released: only its address stays.")};
+  for (const model::NodeGroup& group : cluster.spec().node_groups()) {
+    if (!state::is_proxy(group) && group.count() > 0) events.push_back(command::scaled(group.name(), group.count(), 0));
+  }
+  for (const state::Node& node : cluster.nodes()) {
+    if (view.is_proxy(node) || node.removing()) continue;
+    event::NodeRemovalBegan& removal = *events.emplace_back().mutable_node_removal_began();
+    removal.set_node(node.name());
+    removal.set_why("The cluster is released.");
+  }
+  return events;
+}
+
+}  // namespace esaas::reconcile

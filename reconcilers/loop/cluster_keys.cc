@@ -1,0 +1,125 @@
+#include "reconcilers/loop/cluster_keys.h"
+
+#include <openssl/evp.h>
+#include <openssl/rand.h>
+#include <boost/asio/ssl/context.hpp>
+
+#include <charconv>
+
+#include "core/base/hash.h"
+#include "core/model/address.h"
+#include "reconcilers/effects/elasticsearch/security.h"
+#include "reconcilers/effects/elasticsearch/shell_text.h"
+#include "reconcilers/effects/haproxy/identity.h"
+#include "reconcilers/effects/tls/bcrypt.h"
+#include "store/secrets/cluster_secret.h"
+
+namespace esaas::loop {
+namespace {
+
+constexpr Duration kAuthorityLifetime = std::chrono::days{30 * 365};
+/// 256 random bits need no slow hash.
+constexpr unsigned kLowestCost = 4;
+
+std::string basic_authorization(const std::string& password) {
+  const std::string plain = std::string(es::kControllerName) + ":" + password;
+  std::string encoded((plain.size() + 2) / 3 * 4, '\0');
+  EVP_EncodeBlock(reinterpret_cast<unsigned char*>(encoded.data()),
+                  reinterpret_cast<const unsigned char*>(plain.data()), static_cast<int>(plain.size()));
+  return "Basic " + encoded;
+}
+
+/// Elasticsearch knows the controller by its password, OpenSearch by its certificate.
+Result<es::Target> access_by(const tls::KeyPair& authority, const std::string& password) {
+  ESAAS_TRY(
+      const auto own,
+      tls::issue(authority, {.name = es::kControllerName, .use = tls::Use::kClient, .lifetime = kAuthorityLifetime}));
+  es::Target access;
+  ESAAS_TRY(access.tls, haproxy::client_context({own.certificate, own.key}));
+  boost::system::error_code error;
+  access.tls->add_certificate_authority(boost::asio::buffer(authority.certificate), error);
+  if (!error) access.tls->set_verify_mode(boost::asio::ssl::verify_peer, error);
+  if (error)
+    return fail(ErrorCode::kDataLoss, "The cluster's certificate authority cannot be used: " + error.message());
+  access.authorization = basic_authorization(password);
+  return access;
+}
+
+}  // namespace
+
+Result<const ClusterKeys::Keys*> ClusterKeys::find(const std::string& id) {
+  if (const auto known = known_.find(id); known != known_.end()) return &known->second;
+  if (secrets_ == nullptr) return fail(ErrorCode::kUnavailable, "there is no secret store");
+  ESAAS_TRY(const auto secret, store::get_cluster_secret(*secrets_, id));
+  Keys keys;
+  keys.authority = {secret.authority, secret.authority_key};
+  ESAAS_TRY(keys.password_hash, tls::bcrypt(secret.password, kLowestCost));
+  ESAAS_TRY(keys.access, access_by(keys.authority, secret.password));
+  return &known_.emplace(id, std::move(keys)).first->second;
+}
+
+Result<const ClusterKeys::Keys*> ClusterKeys::find_or_make(const std::string& id) {
+  auto found = find(id);
+  if (found || found.error().code != ErrorCode::kNotFound) return found;
+  ESAAS_TRY(const auto authority, tls::make_authority("ESaaS " + id.substr(id.find('/') + 1), kAuthorityLifetime));
+  std::string random(32, '\0');
+  if (RAND_bytes(reinterpret_cast<unsigned char*>(random.data()), static_cast<int>(random.size())) != 1) {
+    return fail(ErrorCode::kInternal, "OpenSSL has no random bytes");
+  }
+  ESAAS_CHECK(store::put_cluster_secret(*secrets_, id, {authority.certificate, authority.key, to_hex(random)}));
+  return find(id);
+}
+
+es::Target ClusterKeys::target_of(ClusterAddress address) {
+  es::Target target;
+  if (!address.keys.empty()) {
+    const auto keys = find(address.keys);
+    if (keys) target = (*keys)->access;
+    if (!keys) address.nodes.clear();
+  }
+  target.cluster = std::move(address.cluster);
+  for (auto& [host, port] : address.nodes) target.endpoints.push_back({std::move(host), port});
+  return target;
+}
+
+Result<void> ClusterKeys::add_credentials(const std::string& id, const model::Place& place, model::LaunchSpec& launch) {
+  ESAAS_TRY(const Keys* keys, find_or_make(id));
+  ESAAS_TRY(const auto own,
+            tls::issue(keys->authority,
+                       {es::kNodeName, tls::Use::kBoth, {model::address_of(place), place.hostname()}, lifetime_}));
+  const auto add = [&](const char* name, const std::string& value) {
+    model::EnvironmentVariable& variable = *launch.add_environment();
+    variable.set_name(name);
+    variable.set_value(value);
+  };
+  add(es::kKeyVariable, own.key);
+  add(es::kCertificateVariable, own.certificate);
+  add(es::kAuthorityVariable, keys->authority.certificate);
+  add(es::kControllerHashVariable, keys->password_hash);
+  return {};
+}
+
+Result<void> ClusterKeys::add_certificate(const CompanionAddress& proxy, haproxy::Orders& orders) {
+  ESAAS_TRY(const Keys* keys, find_or_make(proxy.keys));
+  ESAAS_TRY(const Keys* servers, find(proxy.servers_keys));
+  // It is no client certificate, so it cannot join the cluster.
+  ESAAS_TRY(const auto own,
+            tls::issue(keys->authority, {"proxy", tls::Use::kServer, {proxy.host, proxy.hostname}, lifetime_}));
+  orders.certificate = own.certificate + own.key;
+  orders.authority = servers->authority.certificate;
+  // While the address moves, requests go to the nodes of either cluster.
+  if (servers != keys) orders.authority += keys->authority.certificate;
+  return {};
+}
+
+Result<void> ClusterKeys::add_hash(const std::string& subject, std::string& body) const {
+  if (secrets_ == nullptr) return fail(ErrorCode::kUnavailable, "there is no secret store");
+  const std::size_t at = subject.rfind('@');
+  std::uint32_t version = 0;
+  std::from_chars(subject.data() + (at + 1), subject.data() + subject.size(), version);
+  ESAAS_TRY(const std::string hash, secrets_->get(subject.substr(0, at), version));
+  body = es::replaced(std::move(body), es::kHashPlaceholder, hash);
+  return {};
+}
+
+}  // namespace esaas::loop

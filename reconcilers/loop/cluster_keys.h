@@ -1,0 +1,44 @@
+#pragma once
+// ClusterKeys: the certificate authority of each secured cluster and the controller's credentials for it (decision
+// 0038). They are made at the first launch and kept in the secret store. Thread-compatible.
+
+#include <map>
+#include <string>
+
+#include "reconcilers/effects/elasticsearch/client.h"
+#include "reconcilers/effects/haproxy/runtime.h"
+#include "reconcilers/effects/tls/authority.h"
+#include "reconcilers/loop/ports.h"
+#include "store/secrets/secret_store.h"
+
+namespace esaas::loop {
+
+class ClusterKeys {
+ public:
+  /// `secrets` may be null: no cluster can be secured.
+  ClusterKeys(store::SecretStore* secrets, Duration lifetime) : secrets_(secrets), lifetime_(lifetime) {}
+
+  /// Without the cluster's keys the target has no node: nothing is sent in plain text.
+  es::Target target_of(ClusterAddress address);
+  Result<void> add_credentials(const std::string& id, const model::Place& place, model::LaunchSpec& launch);
+  Result<void> add_certificate(const CompanionAddress& proxy, haproxy::Orders& orders);
+  /// Puts the password hash that `subject` names (es::secret_subject) into the body.
+  Result<void> add_hash(const std::string& subject, std::string& body) const;
+
+  void forget(const std::string& id) { known_.erase(id); }
+
+ private:
+  struct Keys {
+    tls::KeyPair authority;
+    std::string password_hash;
+    es::Target access;
+  };
+  Result<const Keys*> find(const std::string& id);
+  Result<const Keys*> find_or_make(const std::string& id);
+
+  store::SecretStore* secrets_;
+  Duration lifetime_;
+  std::map<std::string, Keys> known_;
+};
+
+}  // namespace esaas::loop

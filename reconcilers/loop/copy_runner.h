@@ -1,0 +1,36 @@
+#pragma once
+// CopyRunner: does the jobs of followers on threads of their own, so that documents never delay the controller.
+// Call it on the controller's thread; `done` comes on another one.
+
+#include <boost/asio/thread_pool.hpp>
+
+#include <functional>
+#include <map>
+#include <memory>
+
+#include "reconcilers/loop/cluster_keys.h"
+
+namespace esaas::loop {
+
+class CopyRunner {
+ public:
+  explicit CopyRunner(ClusterKeys& keys) : keys_(keys) {}
+  /// Ends all jobs.
+  ~CopyRunner();
+
+  /// The job can be stopped from now on, and runs when the result is called, with its queries complete.
+  std::function<void(CopyJob)> prepare(const std::string& follower,
+                                       std::function<void(Result<reconcile::CopyResult>)> done);
+  void stop(const std::string& follower);
+
+ private:
+  struct Link;
+  struct Task;
+  [[nodiscard]] boost::asio::thread_pool& pool_for(model::CopyStage stage);
+
+  ClusterKeys& keys_;
+  std::map<std::string, std::shared_ptr<Link>> links_;  // by follower
+  std::map<model::CopyStage, boost::asio::thread_pool> pools_;
+};
+
+}  // namespace esaas::loop

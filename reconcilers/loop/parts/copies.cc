@@ -1,0 +1,85 @@
+#include "reconcilers/loop/parts/copies.h"
+
+#include "core/state/following.h"
+#include "core/state/node_facts.h"
+#include "reconcilers/loop/parts/cluster_polls.h"
+#include "reconcilers/loop/parts/companions.h"
+
+namespace esaas::loop {
+namespace {
+
+std::vector<CompanionAddress> proxies_before(const state::FleetState& fleet, const state::Cluster& source) {
+  std::vector<CompanionAddress> proxies;
+  auto fronts = state::followers_of(fleet, source);
+  fronts.push_back(&source);
+  for (const state::Cluster* front : fronts) {
+    for (const state::Node& node : front->nodes()) {
+      const model::NodeGroup* group = state::find_group(front->spec(), node.group());
+      if (group != nullptr && state::is_proxy(*group) && state::is_joined(node))
+        proxies.push_back(control_address(fleet, *front, node));
+    }
+  }
+  return proxies;
+}
+
+}  // namespace
+
+void Copies::order(const std::string& follower, reconcile::CopyOrder order, Time now) {
+  const model::Following& following = journal_.state().find_cluster(follower)->following();
+  // After a forced switch, the last job of the other direction may still be ending.
+  if (under_way_.contains(follower) || under_way_.contains(following.source())) return;
+  under_way_.emplace(follower, UnderWay{following, std::move(order), now});
+  journal_.when_durable([this, follower] { start(follower); });
+}
+
+void Copies::start(const std::string& follower) {
+  const UnderWay& ordered = under_way_.at(follower);
+  const state::Cluster* cluster = journal_.state().find_cluster(follower);
+  const state::Cluster* source = cluster == nullptr ? nullptr : state::source_of(journal_.state(), *cluster);
+  if (source == nullptr || cluster->following().seq() != ordered.following.seq()) {
+    under_way_.erase(follower);
+    return;
+  }
+  CopyJob job{ordered.following, ordered.order, address_of(*source), address_of(*cluster), {}};
+  if (job.following.stage() == model::COPY_STAGE_COMPARING || job.following.stage() == model::COPY_STAGE_LAST_PASS)
+    job.proxies = proxies_before(journal_.state(), *source);
+  ports_.copy_start(std::move(job));
+}
+
+void Copies::answered(const std::string& follower, Result<reconcile::CopyResult> result, Time now) {
+  const UnderWay ordered = std::move(under_way_.extract(follower).mapped());
+  const state::Cluster* cluster = journal_.state().find_cluster(follower);
+  if (cluster == nullptr || !cluster->has_following()) return;
+  schedule_.mark_dirty(follower);
+  reconcile::CopyReport& report = reports_[follower];
+  report = {ordered.following.seq(), now, std::move(result), report.complete_at};
+  const model::CopyStage stage = ordered.following.stage();
+  if (!report.result || stage == model::COPY_STAGE_UNBLOCKING || stage == model::COPY_STAGE_RESCUING) return;
+  report.complete_at = ordered.began_at;
+  std::vector<event::Event> events;
+  for (const event::ClusterUserChanged& change : ordered.order.users)
+    *events.emplace_back().mutable_cluster_user_changed() = change;
+  journal_.append(follower, std::move(events), event::ACTOR_KIND_CONTROLLER, ordered.following.seq(), now);
+}
+
+void Copies::changed(const std::string& name) {
+  const state::Cluster* cluster = journal_.state().find_cluster(name);
+  const bool copies = cluster != nullptr && cluster->has_following() && !state::is_released(*cluster);
+  const auto job = under_way_.find(name);
+  // A write block must not outlast its switch by a whole pass.
+  const bool is_given_up =
+      job != under_way_.end() && (!copies || (job->second.following.stage() == model::COPY_STAGE_LAST_PASS &&
+                                              job->second.following.seq() != cluster->following().seq()));
+  if ((!copies && reports_.erase(name) != 0) || is_given_up) ports_.copy_stop(name);
+  if (cluster == nullptr) return;
+  if (cluster->has_following()) schedule_.mark_dirty(cluster->following().source());
+  for (const state::Cluster* follower : state::followers_of(journal_.state(), *cluster))
+    schedule_.mark_dirty(follower->name());
+}
+
+const reconcile::CopyReport* Copies::report_of(const std::string& follower) const {
+  const auto found = reports_.find(follower);
+  return found == reports_.end() ? nullptr : &found->second;
+}
+
+}  // namespace esaas::loop

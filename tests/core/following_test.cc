@@ -1,0 +1,156 @@
+// A follower from stage to stage, with commands and the reconciler; the test answers for the copier.
+
+#include "reconcilers/following/following.h"
+#include "tests/core/requests.h"
+#include "tests/core/story.h"
+
+namespace esaas::reconcile {
+namespace {
+
+class FollowingTest : public testing::Test {
+ protected:
+  FollowingTest() {
+    story_.given_search();
+    create("next", "shop");
+    seen_.health.set_status(model::HEALTH_STATUS_GREEN);
+    seen_.persistent_settings.emplace();
+  }
+
+  void create(const std::string& name, const std::string& tenant) {
+    model::CreateCluster request = test::create_search();
+    request.set_name(name);
+    request.set_tenant(tenant);
+    story_.accept(test::submit(request));
+    story_.finish_active(name);
+  }
+
+  static command::SubmitOperation on(const std::string& cluster, const std::string& request) {
+    command::SubmitOperation operation = test::submit_json(request);
+    operation.cluster = cluster;
+    return operation;
+  }
+
+  /// Reconciles until nothing more is appended.
+  Plan settle(const std::string& name = "next") {
+    for (;;) {
+      seen_.observed_at = story_.now += std::chrono::seconds{1};
+      const OfferSet none{std::vector<Offer>{}};
+      const state::Cluster& cluster = story_.cluster(name);
+      const Input input{.cluster = cluster,
+                        .side_operations = state::side_operations_of(story_.state, cluster),
+                        .fleet = &story_.state,
+                        .observation = &seen_,
+                        .offers = none,
+                        .settings = settings_,
+                        .now = story_.now,
+                        .copy = &report_};
+      Draft draft(input);
+      reconcile_following(View(input), draft);
+      Plan plan = draft.take();
+      if (plan.actions.empty()) return plan;
+      for (Action& action : plan.actions) {
+        for (event::Event& event : action.events) {
+          if (event.cluster().empty()) event.set_cluster(name);
+          if (event.has_operation_finished()) ended_ = event.operation_finished();
+          story_.fold(event);
+        }
+      }
+    }
+  }
+
+  /// The stage after the copier's answer.
+  model::CopyStage answer(Result<CopyResult> result, const std::string& name = "next") {
+    EXPECT_TRUE(settle(name).copy);
+    report_ = {story_.cluster(name).following().seq(), story_.now, std::move(result)};
+    settle(name);
+    return story_.cluster(name).following().stage();
+  }
+
+  void until_the_last_pass() {
+    story_.accept(on("next", R"({"copy":{"source":"search"}})"));
+    EXPECT_EQ(answer({}), model::COPY_STAGE_COMPARING);
+    EXPECT_EQ(answer(CopyResult{.writable = {"books"}}), model::COPY_STAGE_LAST_PASS);
+  }
+
+  void expect_unblocking() {
+    settle();
+    EXPECT_EQ(story_.cluster("next").following().stage(), model::COPY_STAGE_UNBLOCKING);
+    EXPECT_EQ(story_.cluster("next").following().blocked_size(), 1);
+    EXPECT_EQ(story_.refusal(on("next", R"({"delete":{"confirm":"next"}})")).rule, "fits_following");
+    EXPECT_EQ(answer({}), model::COPY_STAGE_FOLLOWING);
+    EXPECT_FALSE(story_.cluster().has_following());
+  }
+
+  test::Story story_;
+  Settings settings_;
+  Observation seen_;
+  CopyReport report_;
+  event::OperationFinished ended_;
+};
+
+TEST_F(FollowingTest, ASwitchReversesTheDirection) {
+  until_the_last_pass();
+  EXPECT_EQ(answer(CopyResult{.writable = {"created-meanwhile"}}), model::COPY_STAGE_LAST_PASS);
+  EXPECT_EQ(answer({}), model::COPY_STAGE_UNSPECIFIED);
+  EXPECT_EQ(ended_.status(), model::OPERATION_STATUS_SUCCEEDED);
+  EXPECT_EQ(story_.cluster().following().source(), "next");
+  EXPECT_EQ(story_.cluster().following().blocked_size(), 2);
+  EXPECT_EQ(answer({}, "search"), model::COPY_STAGE_COPYING);
+  EXPECT_EQ(answer({}, "search"), model::COPY_STAGE_FOLLOWING);
+  EXPECT_EQ(story_.refusal(on("next", R"({"delete":{"confirm":"next"}})")).rule, "fits_following");
+}
+
+TEST_F(FollowingTest, AFailedLastPassLiftsTheBlock) {
+  until_the_last_pass();
+  answer(fail(ErrorCode::kUnavailable, "no answer"));
+  EXPECT_TRUE(ended_.detail().ends_with("no answer"));
+  expect_unblocking();
+}
+
+TEST_F(FollowingTest, ADifferenceUnderTheBlockLiftsIt) {
+  until_the_last_pass();
+  answer(CopyResult{.queries = 2, .differences = {"The hits differ."}});
+  EXPECT_TRUE(ended_.detail().starts_with("1 of 2 queries"));
+  expect_unblocking();
+}
+
+TEST_F(FollowingTest, ACancelLiftsTheBlock) {
+  until_the_last_pass();
+  story_.accept(command::ControlOperation{.operation_id = story_.cluster("next").side_operations(0)});
+  expect_unblocking();
+}
+
+TEST_F(FollowingTest, NothingIsCopiedOverExistingData) {
+  seen_.indices.emplace_back().name = "orders";
+  story_.accept(on("next", R"({"copy":{"source":"search"}})"));
+  EXPECT_FALSE(settle().copy);
+  EXPECT_EQ(ended_.status(), model::OPERATION_STATUS_FAILED);
+}
+
+TEST_F(FollowingTest, AnIncompleteCopyCannotBeForcedToTakeOver) {
+  story_.accept(on("next", R"({"copy":{"source":"search","standby":true}})"));
+  settle();
+  const auto force = on("next", R"({"switch_over":{"force":true,"confirm":"next"}})");
+  EXPECT_EQ(story_.refusal(force).rule, "fits_following");
+  EXPECT_EQ(answer({}), model::COPY_STAGE_FOLLOWING);
+  story_.accept(force);
+  settle();
+  EXPECT_TRUE(story_.cluster().following().forced());
+}
+
+TEST_F(FollowingTest, AnotherTenantsClusterIsNoSource) {
+  story_.accept(command::CreateTenant{"bank"});
+  create("vault", "bank");
+  EXPECT_EQ(story_.refusal(on("next", R"({"copy":{"source":"vault"}})")).detail,
+            "source: tenant shop has no cluster vault");
+}
+
+TEST_F(FollowingTest, OnlySearchesAreCompared) {
+  for (const std::string path : {"/books/_delete_by_query", "/books/_close?x=/_search", "/a b/_search", "_search"}) {
+    EXPECT_EQ(story_.refusal(on("next", R"({"copy":{"source":"search","queries":[{"path":")" + path + R"("}]}})")).rule,
+              "search_path");
+  }
+}
+
+}  // namespace
+}  // namespace esaas::reconcile

@@ -1,0 +1,148 @@
+"""containers_test.py ESAAS embedded|docker|mesos: OpenSearch 2.19.4 and HAProxy from images, on the embedded Mesos or on a real
+one with its Docker containerizer or its own.
+
+The cluster has one node, so its documents can only come back from that node's volume.
+"""
+
+import contextlib
+import os
+import pwd
+import signal
+import sys
+from pathlib import Path
+
+from cluster_story import ClusterStory
+from documents import ask
+from images import DockerLab, ImageInstallation, Unavailable, build_images, is_alive, lab_with, memory_limit_mib
+from installation import skip
+
+ADDRESSES = {"embedded": "127.0.62.11", "docker": "127.0.62.21", "mesos": "127.0.62.31"}
+DOCUMENTS = 50
+MEM_MIB = 768
+EXECUTOR_MIB = 32  # a real agent adds this to the limit
+WAIT = ("--wait", "--timeout", "280")
+
+
+class Containers(ClusterStory):
+    def __init__(self, esaas, docker, lab):
+        super().__init__(esaas, "boxed", "data")
+        self.docker, self.lab = docker, lab
+        self.proxy = None
+
+    def node(self):
+        return self.esaas.nodes(self.name)["data-0"]
+
+    def pids(self, program):
+        """Of this program in the test's containers."""
+        found = []
+        for entry in Path("/proc").glob("[0-9]*"):
+            with contextlib.suppress(OSError):
+                if (entry / "comm").read_text().strip() == program and self.docker.root.name in (entry / "cgroup").read_text():
+                    found.append(int(entry.name))
+        return list(filter(is_alive, found))
+
+    def wait_for_documents(self, index="documents"):
+        def are_there():
+            with contextlib.suppress(OSError):
+                return ask(self.proxy, f"/{index}/_count")["count"] == DOCUMENTS
+            return False
+        self.esaas.wait("the proxy serves all documents", are_there)
+
+    def create(self):
+        self.esaas.run("tenant", "create", "shop")
+        self.esaas.run("cluster", "create", self.name, "--tenant", "shop", "--version", self.esaas.version, "--nodes", "1",
+                       "--cpus-milli", "500", "--mem-mib", str(MEM_MIB), "--disk-mib", "1024", *WAIT)
+        self.esaas.run("cluster", "proxies", self.name, "--count", "1", *WAIT)
+        assert self.attempts()["data-0"] <= 2 and self.attempts()["proxy-0"] == 1, self.attempts()
+        self.proxy = self.esaas.json("cluster", "endpoints", self.name)[0]["url"].removeprefix("http://")
+        ask(self.proxy, "/documents", {"settings": {"number_of_replicas": 0}}, "PUT", timeout=60)
+        for number in range(DOCUMENTS):
+            ask(self.proxy, f"/documents/_doc/{number}", {"number": number}, "PUT", timeout=60)
+        self.wait_for_documents()
+        self.report(f"created and written to through the proxy; attempts: {self.attempts()}")
+
+    def inspect(self):
+        (java,), (haproxy,) = self.pids("java"), self.pids("haproxy")
+        for pid in (java, haproxy):
+            status = dict(line.split(":", 1) for line in Path(f"/proc/{pid}/status").read_text().splitlines())
+            assert set(status["Uid"].split()) == {str(pwd.getpwnam("nobody").pw_uid)}, status
+            assert int(status["CapEff"], 16) == 0 and "0" not in (status["Gid"] + status["Groups"]).split(), status
+            assert not Path(f"/proc/{pid}", "root").samefile("/"), "it runs on the agent's file system"
+        assert MEM_MIB <= memory_limit_mib(java) <= MEM_MIB + EXECUTOR_MIB, memory_limit_mib(java)
+        for node, words in (("data-0", "version[2.19.4]"), ("proxy-0", "elasticsearch/es1")):
+            log = self.esaas.run("cluster", "logs", self.name, node, "--lines", "1000").stdout
+            assert words in log, log
+        self.report("user, memory limit and logs are the task's")
+
+    def heal(self):
+        before = self.node()
+        (java,) = self.pids("java")
+        os.kill(java, signal.SIGKILL)
+        self.esaas.wait("the next attempt", lambda: self.node()["attempt"] > before["attempt"])
+        self.wait_for_documents()
+        assert self.node()["attempt"] == before["attempt"] + 1 and self.node()["place"] == before["place"], self.node()
+        self.report("killed, and healed on the same volume")
+
+    def outlive_mesos(self):
+        before = self.pids("java"), self.pids("haproxy"), self.attempts()
+        self.esaas.kill()
+        if not self.lab:
+            pid = int((self.esaas.data / "embedded-mesos/pid").read_text())
+            os.kill(pid, signal.SIGKILL)
+            self.esaas.wait("the embedded Mesos ends", lambda: not is_alive(pid))
+        elif "docker" not in self.lab.agents[0].flags:  # which cannot recover the lab's stand-in for its executor
+            self.lab.agents[0].kill()
+            self.lab.agents[0].start()
+            self.lab.wait_ready()
+        self.esaas.start()
+        self.snapshot()
+        assert (self.pids("java"), self.pids("haproxy"), self.attempts()) == before
+        self.report("the containers outlived the restarts")
+
+    def snapshot(self):
+        self.esaas.run("cluster", "snapshot", "register", self.name, "nightly", *WAIT)
+        self.esaas.run("cluster", "snapshot", "take", self.name, "nightly", "first", *WAIT)
+        assert list((self.esaas.repositories / "shop").rglob("snap-*.dat")), "the snapshot is not on the host"
+        self.report("a snapshot is in the host's folder")
+
+    def restart(self):
+        """With a new setting, so that a rehearsal runs in a container too."""
+        before = self.pids("java")
+        self.esaas.run("cluster", "configure", self.name, "thread_pool.write.queue_size=321", *WAIT)
+        self.wait_for_documents()
+        assert self.pids("java") != before
+        outputs = (self.lab.root.glob("*/*/slaves/*/frameworks/*/executors/*/runs/latest/stdout") if self.lab
+                   else self.esaas.data.glob("embedded-mesos/tasks/*/*/sandbox/stdout"))
+        assert any("] closed" in each.read_text() for each in outputs), "the node had no time to stop"
+        ask(self.proxy, "/_snapshot/nightly/first/_restore",
+            {"indices": "documents", "rename_pattern": ".+", "rename_replacement": "restored"}, "POST", timeout=60)
+        self.wait_for_documents("restored")
+        self.report("stopped gracefully and restarted; the new container restores the snapshot")
+
+    def run(self):
+        self.esaas.start()
+        for step in (self.create, self.inspect, self.heal, self.outlive_mesos, self.restart, self.delete):
+            step()
+        self.esaas.wait("no container is left",
+                        lambda: not (self.docker.containers() or self.pids("java") or self.pids("haproxy")))
+        self.report("deleted: no container is left")
+
+
+def main():
+    binary, kind = sys.argv[1:]
+    with contextlib.ExitStack() as stack:
+        try:
+            docker = stack.enter_context(DockerLab())
+            build_images(docker)
+            lab = None if kind == "embedded" else stack.enter_context(lab_with(kind, docker, ADDRESSES[kind]))
+        except Unavailable as reason:
+            skip(reason)
+        esaas = ImageInstallation(binary, first_agent_address=ADDRESSES[kind], agents=2, master=lab and lab.master.endpoint)
+        stack.callback(esaas.close)
+        esaas.environment.update(docker.environment)
+        Containers(esaas, docker, lab).run()
+    print("1 passed, 0 failed")
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,22 @@
+# OpenSearch and Elasticsearch 8 and 9. engines.md has the table of engines and operations.
+foreach(engine 8.19.0 9.2.0 opensearch-1.3.20 opensearch-2.19.4 opensearch-3.3.2)
+  esaas_story(operations_${engine} matrix operations_under_writes ${engine})
+  esaas_story(elasticsearch_operations_${engine} matrix elasticsearch_operations ${engine})
+  set_tests_properties(operations_${engine}_test PROPERTIES TIMEOUT 2700)
+endforeach()
+foreach(engine 8.19.0 9.2.0 opensearch-2.19.4)
+  esaas_story(security_${engine} matrix security ${engine})
+endforeach()
+
+function(esaas_upgrade script from to)
+  esaas_story(${script}_${from}_to_${to} matrix ${script} ${from} ${to})
+endfunction()
+esaas_upgrade(upgrade 7.17.28 8.19.0)
+esaas_upgrade(upgrade 6.8.23 opensearch-1.3.20)
+esaas_upgrade(upgrade 7.10.2 opensearch-2.19.4)
+esaas_upgrade(upgrade_clients 8.19.0 9.2.0)
+esaas_upgrade(upgrade_clients opensearch-1.3.20 opensearch-2.19.4)
+esaas_upgrade(upgrade_clients opensearch-2.19.4 opensearch-3.3.2)
+
+esaas_story(copies_life matrix copies life)
+esaas_story(copies_standby e2e copies standby)

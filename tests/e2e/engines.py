@@ -1,0 +1,25 @@
+"""The engines that tests run, by their names in the catalogue, and what tests have to know of each."""
+
+OLD = ["2.3.3", "2.4.6", "5.6.16", "6.8.23", "7.17.28"]
+CURRENT = ["8.19.0", "9.2.0", "opensearch 1.3.20", "opensearch 2.19.4", "opensearch 3.3.2"]
+NEED_NEW_JAVA = ["9.2.0", "opensearch 3.3.2"]
+LOSE_PRIMARY_TERMS = ["opensearch 2.19.4", "opensearch 3.3.2"]
+# Maven has OpenSearch's security plugin for this version only.
+HAS_SECURITY_PLUGIN = "opensearch 2.19.4"
+
+
+def named(argument):
+    """CMake writes opensearch-2.19.4."""
+    return argument.replace("-", " ")
+
+
+def product(version):
+    return "opensearch" if version.startswith("opensearch") else "elasticsearch"
+
+
+def number(version):
+    return version.split()[-1]
+
+
+def document_type(version):
+    return "document" if version in OLD else "_doc"

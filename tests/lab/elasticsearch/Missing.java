@@ -1,0 +1,63 @@
+package missing;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.apache.lucene.analysis.TokenStream;
+import org.apache.lucene.analysis.standard.StandardTokenizer;
+import org.elasticsearch.Build;
+import org.elasticsearch.client.internal.node.NodeClient;
+import org.elasticsearch.cluster.metadata.IndexNameExpressionResolver;
+import org.elasticsearch.cluster.node.DiscoveryNodes;
+import org.elasticsearch.common.io.stream.NamedWriteableRegistry;
+import org.elasticsearch.common.settings.*;
+import org.elasticsearch.features.NodeFeature;
+import org.elasticsearch.index.analysis.TokenFilterFactory;
+import org.elasticsearch.index.analysis.TokenizerFactory;
+import org.elasticsearch.indices.analysis.AnalysisModule.AnalysisProvider;
+import org.elasticsearch.plugins.*;
+import org.elasticsearch.rest.*;
+
+public class Missing extends Plugin implements AnalysisPlugin, ActionPlugin {
+  /** The security index uses its filters only to search users by e-mail address. */
+  record Unchanged(String name) implements TokenFilterFactory {
+    @Override
+    public TokenStream create(TokenStream tokens) {
+      return tokens;
+    }
+  }
+
+  record Root(String cluster) implements RestHandler {
+    @Override
+    public List<Route> routes() {
+      return List.of(new Route(RestRequest.Method.GET, "/"), new Route(RestRequest.Method.HEAD, "/"));
+    }
+
+    @Override
+    public void handleRequest(RestRequest request, RestChannel channel, NodeClient client) {
+      String body = "{\"cluster_name\":\"%s\",\"version\":{\"number\":\"%s\"}}".formatted(cluster, Build.current().version());
+      channel.sendResponse(new RestResponse(RestStatus.OK, "application/json", body));
+    }
+  }
+
+  @Override
+  public Map<String, AnalysisProvider<TokenFilterFactory>> getTokenFilters() {
+    AnalysisProvider<TokenFilterFactory> unchanged = (index, environment, name, settings) -> new Unchanged(name);
+    return Map.of("pattern_capture", unchanged, "unique", unchanged);
+  }
+
+  /** The same holds for this tokenizer. */
+  @Override
+  public Map<String, AnalysisProvider<TokenizerFactory>> getTokenizers() {
+    return Map.of("uax_url_email", (index, environment, name, settings) -> TokenizerFactory.newFactory(name, StandardTokenizer::new));
+  }
+
+  @Override
+  public Collection<RestHandler> getRestHandlers(Settings settings, NamedWriteableRegistry registry, RestController controller,
+      ClusterSettings clusterSettings, IndexScopedSettings indexSettings, SettingsFilter filter, IndexNameExpressionResolver names,
+      Supplier<DiscoveryNodes> nodes, Predicate<NodeFeature> features) {
+    return List.of(new Root(settings.get("cluster.name", "elasticsearch")));
+  }
+}

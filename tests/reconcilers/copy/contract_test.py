@@ -1,0 +1,303 @@
+"""contract_test.py DRIVER VERSION VERSION: follows, switches, follows back and fails over between two real nodes."""
+
+import concurrent.futures
+import itertools
+import json
+import os
+import random
+import sys
+import threading
+from typing import Any
+from urllib.parse import quote
+
+from link import Link
+from nodes import Node, started
+
+EXACT = '{"z":1.10, "raw":{"big":123456789012345678901234567890,"_source":{"s":"}\\"\\u00e9é"}},"a":1e2}'
+PRETTY = '{\n  "n": 1\n}'
+QUERIES = [
+    {"path": "/_count"},
+    {"path": "/shop/_search?q=tag:t1"},
+    {"path": "/cheap/_search", "body": {"sort": ["n"], "from": 3}},
+    {"path": "/shop/_search", "body": {"aggs": {"t": {"terms": {"field": "tag"}}, "s": {"sum": {"field": "n"}}}}},
+]
+
+
+def same(actual: Any, expected: Any) -> None:
+    assert actual == expected, f"{actual!r:.1000} instead of {expected!r:.1000}"
+
+
+def create(node: Node, index: str, mapping: Any, **settings: Any) -> None:
+    settings = {"number_of_shards": 1, "number_of_replicas": 0} | settings
+    node.ask("PUT", f"/{index}", {"settings": settings, "mappings": {node.type: mapping} if node.api < 7 else mapping})
+    node.ask("GET", f"/_cluster/health/{index}?wait_for_status=yellow")
+
+
+def put(node: Node, name: str, body: Any, index: str = "shop") -> None:
+    node.ask("PUT", f"/{index}/{type_of(node, index)}/{name}", body)
+
+
+def delete(node: Node, name: str, index: str = "shop") -> None:
+    node.ask("DELETE", f"/{index}/{type_of(node, index)}/{name}")
+
+
+def type_of(node: Node, index: str) -> str:
+    types = node.ask("GET", f"/{index}")[index]["mappings"] if node.api < 7 else []
+    return next((name for name in types if name != "_default_"), node.type)
+
+
+def load(node: Node, index: str, numbers: range) -> None:
+    lines = (
+        f'{{"index":{{"_id":"{n}"}}}}\n{{"n":{n},"tag":"t{n % 5}","text":"{f"word {n} " * 12}"}}\n' for n in numbers
+    )
+    assert not node.ask("POST", f"/{index}{'/item' if node.api < 7 else ''}/_bulk", "".join(lines))["errors"]
+
+
+def uuids(node: Node) -> dict[str, str]:
+    indices = node.ask("GET", "/_settings").items()
+    return {k: v["settings"]["index"]["uuid"] for k, v in indices if not k.startswith(".")}
+
+
+def content(node: Node) -> set[tuple[str, ...]]:
+    node.send("POST", "/_refresh")
+    hits = node.ask("GET", f"/{','.join(uuids(node))}/_search?size=10000")["hits"]["hits"]
+    return {(h["_index"], h["_id"], h.get("_routing", ""), json.dumps(h["_source"])) for h in hits}
+
+
+def settle(link: Link) -> Any:
+    result = link.call("pass")
+    expected = content(link.source)
+    same(content(link.target) ^ expected, set())
+    same(set(uuids(link.target)), set(uuids(link.source)))
+    same(result["documents"], len(expected))
+    return result
+
+
+def first_copy(link: Link) -> None:
+    a, b = link.source, link.target
+    keyword = {"type": "string", "index": "not_analyzed"} if a.api == 2 else {"type": "keyword"}
+    mapping = {"properties": {"tag": keyword, "raw": {"type": "object", "enabled": False}, "parts": {"type": "nested"}}}
+    analysis = {"analyzer": {"own": {"type": "standard", "stopwords": ["a", "b"]}}}
+    create(a, "shop", mapping, number_of_shards=2, gc_deletes="0s", refresh_interval="-1", analysis=analysis)
+    load(a, "shop", range(2500))
+    put(a, "exact", EXACT)
+    put(a, quote("a/b é+", safe="") + "?routing=r%201", PRETTY)
+    put(a, "moves?routing=0", {"parts": [{"n": 1}, {"n": 2}]})
+    a.ask("PUT", "/shop/_alias/cheap", {"filter": {"range": {"n": {"lt": 100}}}})
+    template = {"mappings": {a.type: mapping} if a.api < 7 else mapping}
+    a.ask("PUT", "/_template/logs", template | {"template" if a.api < 6 else "index_patterns": "logs-*"})
+    if a.api >= 7:
+        a.ask("PUT", "/_ingest/pipeline/own", {"processors": []})
+        a.ask("PUT", "/_index_template/own", {"index_patterns": ["own-*"], "template": template})
+    for block in ("write", "read_only"):
+        create(a, block, {})
+        put(a, "1?refresh=true", {"n": 1}, block)
+        a.ask("PUT", f"/{block}/_settings", {f"index.blocks.{block}": True})
+    create(b, ".private", {})
+    result = settle(link)
+    same(result["writable"], ["shop"])
+    assert EXACT in b.send("GET", "/shop/_search?q=_id:exact")[1]
+    assert PRETTY in b.send("GET", "/cheap/_search?q=n:1")[1]
+    assert b.ask("GET", "/_template/logs") and b.ask("GET", "/.private")
+    if min(a.api, b.api) >= 7:
+        assert b.ask("GET", "/_index_template/own") and b.ask("GET", "/_ingest/pipeline/own")
+    link.call("pass")
+    same((link.call("pass")["written"], link.requests), (0, 5))
+    same(settle(Link(link.driver, a, b))["written"], 0)
+
+
+def changes(link: Link) -> None:
+    a, b = link.source, link.target
+    put(a, "7?version=50&version_type=external", {"n": 50})
+    delete(a, "8")
+    result = settle(link)
+    same((result["written"], result["deleted"]), (1, 1))
+    assert a.api < 6 or link.bytes < 100_000, link.bytes
+    same(b.ask("GET", f"/shop/{type_of(b, 'shop')}/7")["_version"], 50)
+    for name in ("7", "9"):  # recreated with a lower and with the same version
+        delete(a, name)
+        a.ask("POST", "/shop/_refresh")
+        put(a, name, {"grown": {"field": "x"}})
+    for routing in range(3):
+        delete(a, f"moves?routing={routing}")
+        put(a, f"moves?routing={routing + 1}", {"n": 1})
+        settle(link)
+    put(b, "stray", {"n": 1})
+    delete(b, "10")
+    for value in (1, "text"):
+        a.send("DELETE", "/again")
+        create(a, "again", {})
+        put(a, "1", {"field": value}, "again")
+        settle(link)
+    a.ask("DELETE", "/again")
+    a.ask("PUT", "/shop/_alias/again")
+    settle(link)
+
+
+def faults(link: Link) -> None:
+    a, b = link.source, link.target
+    turns = itertools.count()
+
+    def partial(node: Node, method: str, path: str, body: str) -> tuple[int, str]:
+        if node is a and "/_search?" in path:
+            return 200, '{"_shards":{"total":1,"successful":0},"hits":{"total":0,"hits":[]}}'
+        return node.send(method, path, body)
+
+    def busy(node: Node, method: str, path: str, body: str) -> tuple[int, str]:
+        if "/shop/_bulk" in path and (turn := next(turns)) < 2:
+            return [(429, ""), (200, '{"items":[{"index":{"status":429}}]}')][turn]
+        return node.send(method, path, body)
+
+    def narrow(node: Node, method: str, path: str, body: str) -> tuple[int, str]:
+        status, text = node.send(method, path, body)
+        return (0, "") if len(text) > 150_000 else (status, text)
+
+    def resending(node: Node, method: str, path: str, body: str) -> tuple[int, str]:
+        if path == "/_search/scroll":
+            node.send(method, path, body)
+        return node.send(method, path, body)
+
+    before = content(b)
+    put(a, "11", {"n": 0})
+    same(link.attempt("pass", partial).get("error"), "unavailable")
+    same(content(b), before)
+    same(link.call("pass", busy)["written"], 1)
+    fresh = Link(link.driver, a, b)
+    assert "error" in fresh.attempt("pass", narrow)
+    assert "error" in fresh.attempt("pass", resending)
+    same(fresh.call("pass", narrow)["written"], 0)
+    settle(link)
+
+
+def refusals(link: Link) -> None:
+    a = link.source
+
+    def refused(why: str, path: str = "/bad") -> None:
+        result = link.attempt("pass")
+        assert (
+            result.get("error") == "invalid_argument" and "bad" in result["detail"] and why in result["detail"]
+        ), result
+        a.ask("DELETE", path)
+
+    create(a, "bad", {"_source": {"excludes": ["x"]}})
+    refused("_source")
+    create(a, "bad", {})
+    a.ask("POST", "/bad/_close")
+    refused("closed")
+    if a.product == "opensearch":
+        a.ask("PUT", "/_index_template/bad", {"index_patterns": ["bad"], "data_stream": {}})
+        a.ask("PUT", "/_data_stream/bad")
+        refused("data stream", "/_data_stream/bad")
+        a.ask("DELETE", "/_index_template/bad")
+    if a.api < 6:
+        create(a, "bad", {})
+        for name in ("item", "other"):
+            a.ask("PUT", f"/bad/{name}/1", {"kind": name})
+        if link.target.api < 6:
+            settle(link)
+        else:
+            refused("several types")
+
+
+def write_until_blocked(node: Node, writer: int, stop: threading.Event) -> None:
+    chance, path = random.Random(writer), f"/shop/{type_of(node, 'shop')}/"
+    while not stop.wait(0.005):
+        name, body = str(chance.randrange(2400, 2600)), json.dumps({f"f{chance.randrange(9)}": chance.random()})
+        status, text = (
+            node.send("DELETE", path + name) if chance.random() < 0.3 else node.send("PUT", path + name, body)
+        )
+        if status == 403:
+            return
+        assert status in (200, 201, 404), text
+
+
+def switch(link: Link) -> None:
+    a, b = link.source, link.target
+    stop = threading.Event()
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        writers = [pool.submit(write_until_blocked, a, n, stop) for n in range(2)]
+        try:
+            for _ in range(4):
+                writable = link.call("pass")["writable"]
+                same(link.call("compare", queries=[QUERIES[0], *QUERIES[2:]])["differences"], [])
+            for _ in range(2):
+                link.call("block", indices=[*writable, "gone"])
+            settle(link)
+        finally:
+            stop.set()
+    for writer in writers:
+        writer.result()
+    same(link.call("compare", queries=QUERIES)["differences"], [])
+    put(b, "new?refresh=true", {"tag": "t1", "later": "text"})
+    differences = link.call("compare", queries=QUERIES)["differences"]
+    assert len(differences) == 3 and "t1" not in str(differences), differences
+    same(link.call("rescue", indices=writable, switch="planned")["lost"], 0)
+    link.call("unblock", indices=[*writable, "write", "gone"])
+    for node in (a, b):
+        same(node.send("PUT", f"/write/{type_of(node, 'write')}/2", "{}")[0], 403)
+
+
+def way_back(link: Link) -> None:
+    before = uuids(link.target)
+    # Besides the new one, only recreated documents are written: their version is higher on the new leader.
+    assert 1 <= settle(link)["written"] < 210
+    same(uuids(link.target), before)
+    link.source.ask("PUT", "/logs-1")
+    put(link.source, "1", {"tag": "a b", "text": "c"}, "logs-1")
+    link.source.ask("GET", "/_cluster/health?wait_for_status=yellow")
+    settle(link)
+
+
+def failover(link: Link, first: int) -> None:
+    former, leader = link.source, link.target
+    changed, deleted, both, theirs, dropped = (str(first + n) for n in range(5))
+    for name in (changed, both, f"new{first}"):
+        put(former, name, {"n": -1})
+    delete(former, deleted)
+    for name in (both, theirs, f"own{first}"):
+        put(leader, name, {"n": -2})
+    delete(leader, dropped)
+    for _ in range(2):
+        same(link.call("rescue", switch=str(first))["lost"], 4)
+    hits = leader.ask("GET", f"/esaas-lost-writes/_search?q=switch:{first}")["hits"]["hits"]
+    kept = {hit["_source"]["id"]: hit["_source"].get("source") for hit in hits}
+    same(kept, {deleted: None} | dict.fromkeys([changed, both, f"new{first}"], '{"n": -1}'))
+
+
+def story(driver: str, a: Node, b: Node) -> None:
+    link = Link(driver, a, b)
+    for step in (first_copy, changes, faults, refusals, switch):
+        step(link)
+    back = Link(driver, b, a)
+    way_back(back)
+    failover(back, 100)
+    link = Link(driver, a, b)
+    settle(link)
+    failover(link, 200)
+
+
+def clear(node: Node) -> None:
+    node.send("PUT", "/read_only/_settings", '{"index.blocks.read_only":false}')
+    for name in (
+        *uuids(node),
+        ".private",
+        ".esaas-copy",
+        "_template/logs",
+        "_template/esaas-copy-*",
+        "_index_template/own",
+    ):
+        node.send("DELETE", f"/{name}")
+
+
+def hosts() -> tuple[str, str]:
+    """Differ between runs, so that two checkouts can test at once."""
+    first = 1 + os.getpid() % 50 * 2
+    return f"127.0.61.{first}", f"127.0.61.{first + 1}"
+
+
+if __name__ == "__main__":
+    with started(sys.argv[2], hosts()[0]) as one, started(sys.argv[3], hosts()[1]) as other:
+        story(sys.argv[1], one, other)
+        clear(one)
+        clear(other)
+        story(sys.argv[1], other, one)

@@ -1,0 +1,91 @@
+// The pure parts of the copier.
+
+#include <gtest/gtest.h>
+
+#include "reconcilers/effects/copy/definitions.h"
+#include "reconcilers/effects/copy/differences.h"
+
+namespace esaas::copy {
+namespace {
+
+Json json(std::string_view text) { return parse_json(text).value(); }
+
+/// Ids are letters and scores digits: "a2b1".
+Json hits(std::string_view text, int total = 100) {
+  Array list;
+  for (; !text.empty(); text.remove_prefix(2))
+    list.push_back(Object{{"_id", text.substr(0, 1)}, {"_score", text[1] - '0'}});
+  return Object{{"hits", Object{{"total", total}, {"hits", list}}}};
+}
+
+TEST(Copy, KeepsTheBytesOfSourcesAndRejectsCutAnswers) {
+  const std::string source = R"({"b":1.0, "_source":{"a":"\\\"}"},"c":1e999})";
+  const std::string answer = R"({"_id":"_source","_source":)" + source + "}";
+  EXPECT_EQ(parse_keeping_sources(answer).value().sources, std::vector{source});
+  for (std::size_t size = 0; size < answer.size(); ++size) EXPECT_FALSE(parse_keeping_sources(answer.substr(0, size)));
+}
+
+TEST(Copy, KeysHoldAnyText) {
+  const Document back = Document::from_key(Document{.type = "1:", .id = "3:x", .routing = ":"}.key());
+  EXPECT_EQ(back.type + " " + back.id + " " + back.routing, "1: 3:x :");
+}
+
+TEST(Copy, TranslatesStringsThereAndBack) {
+  Notes notes;
+  const Json old =
+      json(R"({"properties":{"type":{"type":"string","fields":{"raw":{"type":"string","index":"not_analyzed"}}}}})");
+  const Json current = Translation{"2.3.3", "opensearch 2.19.4", notes}.mapping(old);
+  EXPECT_EQ(at(current, {"properties", "type"}),
+            json(R"({"type":"text","fielddata":true,"fields":{"raw":{"type":"keyword"}}})"));
+  EXPECT_EQ(Json(Translation{"opensearch 2.19.4", "2.3.3", notes}.mapping(current)), old);
+  EXPECT_TRUE(mappings_conflict(old, current));
+  EXPECT_TRUE(missing_fields(old, old).empty());
+}
+
+TEST(Copy, NotesSettingsThatItLeavesOut) {
+  Notes notes;
+  const Object flat = flat_settings(json(R"({"index":{"uuid":"u","lifecycle":{"name":"x"},"gc_deletes":"1s"}})"));
+  EXPECT_EQ(serialize(Translation{"9.2.0", "2.3.3", notes}.settings(flat)), R"({"gc_deletes":"1s"})");
+  EXPECT_EQ(notes, Notes{"The setting index.lifecycle.name is left out."});
+}
+
+TEST(Copy, RefusesWhatIsNotInTheSource) {
+  for (const char* mapping :
+       {R"({"_parent":{"type":"p"}})", R"({"_ttl":{"enabled":true}})", R"({"_source":{"enabled":false}})"}) {
+    Index index;
+    index.mappings = Object{{"item", json(mapping)}};
+    EXPECT_TRUE(failed_with(check_copyable(index, "2.3.3"), ErrorCode::kInvalidArgument)) << mapping;
+  }
+}
+
+TEST(Copy, RunsOnlySearches) {
+  for (const char* path : {"", "/", "/a/_delete_by_query", "/a/_update/_search", "/_scripts/_search", "/_search/scroll",
+                           "/a?x=/_search", "/a#/_search", "/%5Fscripts/_search", "/a//_search"}) {
+    EXPECT_FALSE(plan_search({path, ""})) << path;
+  }
+  EXPECT_EQ(plan_search({"/a/_doc/_search", "{}"})->method, "GET");
+  EXPECT_EQ(plan_search({"/a/_search?scroll=1m&size=1", ""})->path, "/a/_search?size=1");
+}
+
+TEST(Copy, TitlesHoldNoValues) {
+  EXPECT_EQ(plan_search({"/a/_search?q=secret", R"({"query":{"terms":{"name":["secret",1]}}})"})->title,
+            "/a/_search?q=? {query:{terms:{name:?}}}");
+}
+
+TEST(Copy, ToleratesTiesAndPendingWrites) {
+  EXPECT_EQ(difference({}, hits("a2b2c1"), hits("b5a5d3"), 0), "");
+  EXPECT_EQ(difference({}, hits("a3b2c1"), hits("b3a2c1"), 0), "the top hits differ");
+  EXPECT_EQ(difference({}, hits("a1", 1), hits("b1", 1), 0), "the top hits differ");
+  EXPECT_EQ(difference({}, hits("a1", 12), hits("b1", 10), 2), "");
+  EXPECT_NE(difference({}, hits("a1", 13), hits("b1", 10), 2), "");
+  EXPECT_EQ(difference({}, hits("", 20), json(R"({"hits":{"total":{"value":10,"relation":"gte"}}})"), 0), "");
+}
+
+TEST(Copy, ComparesAggregationsUpToRounding) {
+  const auto sum = [](double value) { return Object{{"aggregations", Object{{"sum", Object{{"value", value}}}}}}; };
+  EXPECT_EQ(difference({}, sum(0.1 + 0.2), sum(0.3), 0), "");
+  EXPECT_EQ(difference({}, sum(0.3), sum(0.31), 0), "the aggregations differ");
+}
+
+}  // namespace
+}  // namespace esaas::copy

@@ -1,0 +1,75 @@
+// Lets contract_test.py call the library. Calls and results are lines of JSON on standard input and output. So are the
+// library's requests, each followed by its body, which lets the test count them and damage their answers.
+
+#include <iostream>
+
+#include "reconcilers/effects/copy/copier.h"
+#include "reconcilers/effects/copy/json.h"
+
+namespace esaas::copy {
+namespace {
+
+Json read_line() {
+  std::string line;
+  std::getline(std::cin, line);
+  return parse_json(line).value_or(Json());
+}
+
+Side side_of(const Json& call, const char* name) {
+  return {
+      text_at(call, {name}),
+      [name](const std::string& method, const std::string& path, const std::string& body) -> Result<es::RequestAnswer> {
+        std::cout << Object{{"side", name}, {"method", method}, {"path", path}, {"bytes", body.size()}} << '\n'
+                  << body << std::flush;
+        const Json head = read_line();
+        es::RequestAnswer answer{static_cast<unsigned>(number_at(head, {"status"})), {}};
+        answer.body.resize(static_cast<std::size_t>(number_at(head, {"bytes"})));
+        std::cin.read(answer.body.data(), std::ssize(answer.body));
+        if (answer.status == 0) return fail(ErrorCode::kUnavailable, "no answer");
+        return answer;
+      }};
+}
+
+Result<Object> run(Copier& copier, const Json& call) {
+  const Side from = side_of(call, "from");
+  const Side to = side_of(call, "to");
+  const std::string name = text_at(call, {"call"});
+  std::vector<std::string> indices;
+  for (const Json& index : array_at(call, {"indices"})) indices.push_back(text_at(index));
+  if (name == "pass") {
+    ESAAS_TRY(const Pass pass, copier.pass(from, to));
+    return Object{{"documents", pass.documents},
+                  {"written", pass.written},
+                  {"deleted", pass.deleted},
+                  {"writable", boost::json::value_from(pass.writable)},
+                  {"notes", boost::json::value_from(pass.notes)}};
+  }
+  if (name == "compare") {
+    std::vector<Query> queries;
+    for (const Json& query : array_at(call, {"queries"}))
+      queries.push_back({text_at(query, {"path"}), text_at(query, {"body"})});
+    ESAAS_TRY(const auto sentences, compare(from, to, queries));
+    return Object{{"differences", boost::json::value_from(sentences)}};
+  }
+  if (name == "rescue") {
+    ESAAS_TRY(const auto lost, rescue_lost_writes(from, to, indices, text_at(call, {"switch"})));
+    return Object{{"lost", lost}};
+  }
+  ESAAS_CHECK(name == "block" ? block_writes(from, indices) : unblock_writes(from, indices));
+  return Object();
+}
+
+}  // namespace
+}  // namespace esaas::copy
+
+int main() {
+  namespace copy = esaas::copy;
+  copy::Copier copier;
+  for (copy::Json call = copy::read_line(); !call.is_null(); call = copy::read_line()) {
+    const auto result = copy::run(copier, call);
+    std::cout << (result ? *result
+                         : copy::Object{{"error", name_of(result.error().code)}, {"detail", result.error().detail}})
+              << '\n'
+              << std::flush;
+  }
+}

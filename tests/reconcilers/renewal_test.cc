@@ -1,0 +1,37 @@
+// When a secured cluster is restarted for its certificates.
+
+#include <gtest/gtest.h>
+
+#include "tests/reconcilers/scene.h"
+
+namespace esaas::test {
+namespace {
+
+Scene secured_scene() {
+  Scene scene = Scene::at_rest(3);
+  scene.cluster.mutable_spec()->set_security(true);
+  for (state::Node& node : *scene.cluster.mutable_nodes()) {
+    node.mutable_task()->mutable_inputs()->set_secure(true);
+    node.mutable_task()->mutable_inputs()->set_renew_at_us(to_us(scene.now + std::chrono::days{100}));
+  }
+  return scene;
+}
+
+TEST(Renewal, ALongerLifetimeDoesNotPostponeIt) {
+  Scene scene = secured_scene();
+  EXPECT_FALSE(scene.plans("renew_certificates"));
+  EXPECT_TRUE(scene.plan().next_check);
+  scene.now += std::chrono::days{100};
+  EXPECT_TRUE(scene.plans("renew_certificates"));
+}
+
+TEST(Renewal, AnAdoptedTaskIsTakenForSecuredAndRenewedEarly) {
+  Scene scene = secured_scene();
+  scene.node("data-1").mutable_task()->clear_inputs();
+  EXPECT_TRUE(scene.plan().actions.empty());
+  scene.now += std::chrono::days{61};
+  EXPECT_TRUE(scene.plans("renew_certificates"));
+}
+
+}  // namespace
+}  // namespace esaas::test
