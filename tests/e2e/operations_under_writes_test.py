@@ -173,7 +173,7 @@ OPERATIONS = {
 def main():
     binary, version, *operations = sys.argv[1:]
     version = named(version)
-    esaas = Installation(binary, first_agent_address=f"127.0.{50 + VERSIONS.index(version)}.11", agents=4, version=version)
+    esaas = Installation(binary, first_agent_address=f"127.0.50.{11 + 10 * VERSIONS.index(version)}", agents=4, version=version)
     try:
         story = OperationsUnderWrites(esaas)
         story.told([OPERATIONS[each] for each in operations or OPERATIONS])
