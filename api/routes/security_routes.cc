@@ -55,6 +55,8 @@ Result<model::ClusterUser> read_user(json::object body, const state::Cluster& cl
   }
   ESAAS_CHECK(refuse_rest(body, "password, role, reason"));
   if (!sets_password) return user;
+  if (password.empty() && known == nullptr)
+    return fail(ErrorCode::kInvalidArgument, "password: is required for a new user", "password", "required");
   // Printable ASCII is what every client sends as the same bytes.
   if (password.size() < 8 || password.size() > tls::kPasswordBytesMax ||
       !std::ranges::all_of(password, [](char c) { return c >= ' ' && c <= '~'; })) {

@@ -150,9 +150,10 @@ class Follower {
       if (!has_moved(&view_.cluster()) || !std::ranges::all_of(view_.followers(), has_moved))
         return draft_.check_soon();
       const bool has_address =
+          has_proxies(view_.cluster()) ||
           std::ranges::any_of(view_.followers(), [](const state::Cluster* one) { return has_proxies(*one); });
       return operation_->succeed(
-          (has_address ? "The address leads to " : "The source has no proxies, so point its clients to ") +
+          (has_address ? "The address leads to " : "Neither cluster has proxies, so point the clients to ") +
           view_.cluster().name() + ". The former source follows it until it is released.");
     }
     if (has_step(*operation_, "detach")) {

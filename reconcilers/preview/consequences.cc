@@ -244,9 +244,12 @@ Sentences of_following(const state::Cluster& cluster, const model::Request& requ
   }
   Sentences sentences;
   if (request.has_copy())
-    add(sentences, "The indices of " + source + " are copied while it takes writes. This cluster must have no index.");
+    add(sentences, "The indices of " + source + " are copied while it takes writes. The copy fails if " +
+                       cluster.name() + " has an index.");
   add(sentences,
       "Only clients of proxies are moved by a switch: writes that reach a follower's nodes directly are overwritten.");
+  if (request.copy().failover())
+    add(sentences, "The follower takes over by itself when its source loses all data nodes.");
   if (request.copy().standby()) return sentences;
   add(sentences, request.switch_over().force()
                      ? "Writes since the last pass are lost; they are counted when " + source + " answers again."

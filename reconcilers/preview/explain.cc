@@ -381,7 +381,7 @@ Explanation explain_cluster(const WhyInput& input) {
   if (why.wanted.empty() && input.latest != nullptr) {
     why.wanted.push_back(wanted_by(input, *input.latest, "Last operation: " + ended(*input.latest)));
   }
-  why.wanted.push_back({.text = specification(cluster)});
+  if (!state::is_released(cluster)) why.wanted.push_back({.text = specification(cluster)});
   if (cluster.has_following()) {
     why.wanted.push_back(
         {.text = (state::is_released(cluster) ? "It is released, and only an address of " : "It is a follower of ") +
