@@ -76,8 +76,9 @@ Result<void> check_follower(const state::Cluster& cluster, const model::Request&
     return unfit("writes to " + source + " are blocked for a switch: wait for its end, or force it");
   }
   const bool is_behind = stage == model::COPY_STAGE_COPYING || stage == model::COPY_STAGE_RESCUING;
-  if (is_behind && (request.switch_over().force() || request.release().detach())) {
-    return unfit(cluster.name() + " has no complete copy of " + source + " yet");
+  if (is_behind && request.switch_over().force()) {
+    return unfit(cluster.name() + " has no complete copy of " + source +
+                 " yet; `esaas cluster release --detach` lets it serve what it has");
   }
   if (request.switch_over().force()) {
     return validate_confirm(request.switch_over().confirm(), cluster.name(), "writes since the last pass are lost");
@@ -105,6 +106,8 @@ Result<void> check_following(const state::FleetState& state, const state::Cluste
   if (cluster.has_following()) return check_follower(cluster, request);
   if (request.has_switch_over() || request.has_release()) return unfit(cluster.name() + " follows no other cluster");
   for (const state::Cluster* follower : state::followers_of(state, cluster)) {
+    // That follower cannot be deleted before this cluster answers, which it may never do.
+    if (request.has_delete_() && follower->following().stage() == model::COPY_STAGE_UNBLOCKING) continue;
     // A released address changes its protocol with its source.
     if (request.has_delete_() || request.has_copy() || (request.has_security() && !state::is_released(*follower))) {
       return unfit(fmt::format("{0} follows {1}, and its address leads there: {2} {0} first", follower->name(),

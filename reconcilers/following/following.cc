@@ -179,12 +179,26 @@ class Follower {
     operation_->step("copy", 0, 1);
   }
 
+  /// It needs nothing of the source, so it is the way on when that is lost (law 14).
+  void detach() {
+    // A former source still has the write block of its switch.
+    for (const std::string& part : joined_in_parts({next_.blocked().begin(), next_.blocked().end()})) {
+      const RequestAnswered answer = operation_->ask(
+          {.purpose = "unblock_writes",
+           .subject = part,
+           .method = "PUT",
+           .path = "/" + path_escaped(part) + "/_settings?ignore_unavailable=true&allow_no_indices=true",
+           .body = R"({"index.blocks.write":false})"});
+      if (answer.progress == RequestProgress::kWaits) return;
+      if (answer.progress == RequestProgress::kRefused) return operation_->fail(std::string(answer.why));
+    }
+    act({following_ended("It is detached from " + next_.source() + ".")});
+    operation_->step("detach", 1, 1);
+  }
+
   void act_at_once() {
     if (!still_fits()) return;
-    if (request().release().detach()) {
-      act({following_ended("It is detached from " + next_.source() + ".")});
-      return operation_->step("detach", 1, 1);
-    }
+    if (request().release().detach()) return detach();
     if (request().has_release()) return act(cluster_released(view_));
     if (!view_.is_known_and_not_red())
       return operation_->fail("The cluster is red or does not answer, so it cannot take over.");

@@ -120,6 +120,36 @@ TEST_F(FollowingTest, ACancelLiftsTheBlock) {
   expect_unblocking();
 }
 
+TEST_F(FollowingTest, TheFormerSourceServesAgainWhenTheLeaderIsLostAtOnce) {
+  until_the_last_pass();
+  answer({});
+  EXPECT_EQ(answer(fail(ErrorCode::kUnavailable, "no answer"), "search"), model::COPY_STAGE_RESCUING);
+  story_.accept(on("search", R"({"release":{"detach":true,"confirm":"search"}})"));
+  settle("search");
+  ASSERT_EQ(story_.cluster().requests_size(), 1);
+  EXPECT_TRUE(story_.cluster().requests(0).path().starts_with("/books/_settings"));
+  EXPECT_TRUE(story_.cluster().has_following());
+  event::Event unblocked;
+  unblocked.set_cluster("search");
+  unblocked.mutable_elasticsearch_request_answered()->set_request_seq(story_.cluster().requests(0).seq());
+  unblocked.mutable_elasticsearch_request_answered()->set_accepted(true);
+  story_.fold(unblocked);
+  settle("search");
+  EXPECT_FALSE(story_.cluster().has_following());
+}
+
+TEST_F(FollowingTest, ASourceThatCannotBeUnblockedCanBeDeleted) {
+  until_the_last_pass();
+  EXPECT_EQ(answer(fail(ErrorCode::kUnavailable, "no answer")), model::COPY_STAGE_UNBLOCKING);
+  story_.accept(test::submit_delete("search"));
+  event::Event deleted;
+  deleted.set_cluster("search");
+  deleted.mutable_cluster_deleted();
+  story_.fold(deleted);
+  settle();
+  EXPECT_FALSE(story_.cluster("next").has_following());
+}
+
 TEST_F(FollowingTest, NothingIsCopiedOverExistingData) {
   seen_.indices.emplace_back().name = "orders";
   story_.accept(on("next", R"({"copy":{"source":"search"}})"));
