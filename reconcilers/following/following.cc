@@ -10,6 +10,7 @@
 #include "core/model/request.h"
 #include "core/state/following.h"
 #include "core/state/security.h"
+#include "reconcilers/effects/copy/index_names.h"
 #include "reconcilers/following/stage_events.h"
 #include "reconcilers/operations/side_operation.h"
 #include "reconcilers/plan/held.h"
@@ -159,7 +160,7 @@ class Follower {
     if (has_step(*operation_, "detach")) {
       // The copier's digests. A refusal means that there are none.
       const RequestAnswered answer =
-          operation_->ask({.purpose = "end_copy", .method = "DELETE", .path = "/.esaas-copy"});
+          operation_->ask({.purpose = "end_copy", .method = "DELETE", .path = std::string("/") + copy::kReceipts});
       if (answer.progress != RequestProgress::kWaits) operation_->succeed("The cluster stands on its own.");
       return;
     }
@@ -171,8 +172,7 @@ class Follower {
     const Observation* seen = operation_->seen();
     if (seen == nullptr) return;
     for (const IndexInfo& index : seen->indices) {
-      const bool is_internal = index.name.starts_with('.') || index.name.starts_with("top_queries-");
-      if (!is_internal)
+      if (!copy::is_system_name(index.name))
         return operation_->fail("A copy needs an empty cluster, and this one has index " + index.name + ".");
     }
     act(copy_began(view_.cluster(), request().copy()));
@@ -298,10 +298,9 @@ class Follower {
     next_.set_lost_writes(result->lost_writes);
     next_.clear_blocked();
     enter(model::COPY_STAGE_COPYING,
-          result->lost_writes == 0
-              ? "The switch lost no write."
-              : fmt::format("Writes lost by the switch: {}. They are kept in index esaas-lost-writes of {}.",
-                            result->lost_writes, next_.source()));
+          result->lost_writes == 0 ? "The switch lost no write."
+                                   : fmt::format("Writes lost by the switch: {}. They are kept in index {} of {}.",
+                                                 result->lost_writes, copy::kLostWrites, next_.source()));
   }
 
   const View& view_;

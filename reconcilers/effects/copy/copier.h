@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/base/result.h"
+#include "reconcilers/effects/copy/index_names.h"
 #include "reconcilers/effects/elasticsearch/request_answer.h"
 
 namespace esaas::copy {
@@ -54,8 +55,6 @@ Result<void> unblock_writes(const Side& side, const std::vector<std::string>& in
 
 /// One sentence for each query that the clusters answer differently. Search terms and documents are never quoted.
 Result<std::vector<std::string>> compare(const Side& from, const Side& to, const std::vector<Query>& queries);
-
-inline constexpr char kLostWrites[] = "esaas-lost-writes";
 
 /// Counts the writes that `former` took and `leader` never got, and keeps them in the leader's index kLostWrites.
 /// `complete` names indices that were blocked during the last pass. `switch_id` tells one switch from another.

@@ -44,11 +44,6 @@ std::string Index::sole_type() const {
   return types.size() == 1 ? std::string(types.begin()->key()) : "";
 }
 
-bool is_system_name(std::string_view name) {
-  return name.starts_with('.') || name.starts_with("top_queries-") || name.starts_with("security-auditlog-") ||
-         name.starts_with("ilm-history-");
-}
-
 Result<void> update_inventory(const Side& side, Inventory& inventory) {
   ESAAS_TRY(const Json state, ask(side, "GET", "/_cluster/state/version,blocks"));
   Inventory fresh;

@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 
+#include "reconcilers/effects/copy/index_names.h"
 #include "reconcilers/effects/copy/rest.h"
 
 namespace esaas::copy {
@@ -28,8 +29,6 @@ struct Inventory {
   std::set<std::string> closed;
 };
 
-/// Indices of the engine, its plugins and the copier.
-bool is_system_name(std::string_view name);
 /// Costs one small request while the cluster state stays the same.
 Result<void> update_inventory(const Side& side, Inventory& inventory);
 Result<Index> read_index(const Side& side, const std::string& name);

@@ -6,10 +6,9 @@
 #include <string>
 
 #include "reconcilers/effects/copy/documents.h"
+#include "reconcilers/effects/copy/index_names.h"
 
 namespace esaas::copy {
-
-inline constexpr char kReceipts[] = ".esaas-copy";
 
 Result<Place> open_receipts(const Side& side);
 Document receipt_for(const std::string& index, const Document& document);
