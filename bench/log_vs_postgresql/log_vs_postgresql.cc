@@ -70,6 +70,13 @@ double cpu_seconds(int who) {
   return of(usage.ru_utime) + of(usage.ru_stime);
 }
 
+/// By the thread that asks, from the disk itself and not from the kernel's cache.
+long blocks_read() {
+  rusage usage{};
+  ::getrusage(RUSAGE_THREAD, &usage);
+  return usage.ru_inblock;
+}
+
 double seconds(Clock::duration time) { return std::chrono::duration<double>(time).count(); }
 
 // ---- The peer ----
@@ -141,11 +148,14 @@ void add_row(const event::Event& event, CopyRows& rows) {
 
 struct Times {
   std::vector<double> ms;
+  std::size_t from_disk = 0;  ///< some machines drop idle pages of files, however much memory is free
 
   void measure(const std::function<void()>& what) {
+    const long blocks_before = blocks_read();
     const auto begin = Clock::now();
     what();
     ms.push_back(seconds(Clock::now() - begin) * 1e3);
+    if (blocks_read() > blocks_before) ++from_disk;
   }
   [[nodiscard]] double at(double share) {
     std::ranges::sort(ms);
@@ -159,6 +169,8 @@ void print_times(const std::string& what, Times ours, Times peer, double limit_m
       "p99 {:.2f} x, limit {} ms: {}\n",
       what, ours.at(0.5), ours.at(0.99), ours.at(1), peer.at(0.5), peer.at(0.99), peer.at(1),
       peer.at(0.99) / ours.at(0.99), limit_ms, ours.at(0.99) <= limit_ms ? "met" : "MISSED");
+  if (ours.from_disk > 0)
+    std::cout << fmt::format("  {} of our {} answers read the disk\n", ours.from_disk, ours.ms.size());
 }
 
 std::uint64_t bytes_below(const fs::path& folder) {
