@@ -41,6 +41,7 @@ esaas_library(esaas_store
     log/batch_check.cc
     log/clock_corrections.cc
     log/check_indexed.cc
+    log/finger_memtable.cc
     log/free_space.cc
     log/idempotency_codec.cc
     log/index_codec.cc

@@ -1,66 +1,86 @@
 #include "store/log/audit_words.h"
 
 #include <google/protobuf/descriptor.h>
-#include <google/protobuf/message.h>
+#include <google/protobuf/io/coded_stream.h>
+#include <google/protobuf/wire_format_lite.h>
 
 #include <algorithm>
+#include <cstdint>
 
-#include "core/base/fields.h"
+#include "core/events/visit.h"
 #include "store/log/user_actions.h"
+
+// A payload is walked in its encoded form, which holds only the fields that are set. To encode it and read that takes
+// less time than to ask reflection about each field.
 
 namespace esaas::store {
 namespace {
 
+using google::protobuf::Descriptor;
+using google::protobuf::EnumDescriptor;
 using google::protobuf::FieldDescriptor;
-using google::protobuf::Message;
-using google::protobuf::Reflection;
+using google::protobuf::io::CodedInputStream;
+using Wire = google::protobuf::internal::WireFormatLite;
 
-void append_message(const Message& message, WordSet& words);
+void add_message(const Descriptor& type, CodedInputStream& encoded, WordSet& words);
 
-void append_value(const Message& message, const Reflection& of, const FieldDescriptor& field, int index,
-                  WordSet& words) {
-  const bool many = field.is_repeated();
-  std::string scratch;
-  switch (field.cpp_type()) {
-    case FieldDescriptor::CPPTYPE_STRING:
-      words.add_words_of(many ? of.GetRepeatedStringReference(message, &field, index, &scratch)
-                              : of.GetStringReference(message, &field, &scratch));
-      break;
-    case FieldDescriptor::CPPTYPE_MESSAGE:
-      append_message(many ? of.GetRepeatedMessage(message, &field, index) : of.GetMessage(message, &field), words);
-      break;
-    case FieldDescriptor::CPPTYPE_ENUM:
-      words.add_words_of((many ? of.GetRepeatedEnum(message, &field, index) : of.GetEnum(message, &field))->name());
-      break;
-    case FieldDescriptor::CPPTYPE_INT32:
-      words.add_words_of(
-          std::to_string(many ? of.GetRepeatedInt32(message, &field, index) : of.GetInt32(message, &field)));
-      break;
-    case FieldDescriptor::CPPTYPE_UINT32:
-      words.add_words_of(
-          std::to_string(many ? of.GetRepeatedUInt32(message, &field, index) : of.GetUInt32(message, &field)));
-      break;
-    case FieldDescriptor::CPPTYPE_INT64:
-      words.add_words_of(
-          std::to_string(many ? of.GetRepeatedInt64(message, &field, index) : of.GetInt64(message, &field)));
-      break;
-    case FieldDescriptor::CPPTYPE_UINT64:
-      words.add_words_of(
-          std::to_string(many ? of.GetRepeatedUInt64(message, &field, index) : of.GetUInt64(message, &field)));
-      break;
-    default: break;  // a flag says all by its name
+void add_enum(const EnumDescriptor& type, int number, WordSet& words) {
+  if (const auto* value = type.FindValueByNumber(number)) return words.add_words_of(value->name());
+  words.add_words_of("UNKNOWN_ENUM_VALUE_" + type.name() + "_" + std::to_string(number));
+}
+
+void add_varint(const FieldDescriptor& field, std::uint64_t value, WordSet& words) {
+  switch (field.type()) {
+    case FieldDescriptor::TYPE_ENUM: return add_enum(*field.enum_type(), static_cast<int>(value), words);
+    case FieldDescriptor::TYPE_INT32:
+    case FieldDescriptor::TYPE_INT64: return words.add_words_of(std::to_string(static_cast<std::int64_t>(value)));
+    case FieldDescriptor::TYPE_UINT32:
+    case FieldDescriptor::TYPE_UINT64: return words.add_words_of(std::to_string(value));
+    default: return;  // a flag says all by its name; events have no other numbers (audit_words_test.cc)
   }
 }
 
-void append_message(const Message& message, WordSet& words) {
-  const Reflection& of = *message.GetReflection();
-  for_each_field(message, of, [&](const FieldDescriptor& field) {
-    const int count =
-        field.is_repeated() ? of.FieldSize(message, &field) : static_cast<int>(of.HasField(message, &field));
-    if (count == 0 || field.type() == FieldDescriptor::TYPE_BYTES) return;  // hashes, keys, signatures
-    words.add_words_of(field.name());
-    for (int index = 0; index < count; ++index) append_value(message, of, field, index, words);
-  });
+/// A message, a text, or a list of numbers.
+void add_delimited(const FieldDescriptor& field, FieldDescriptor::Type type, CodedInputStream& encoded,
+                   WordSet& words) {
+  const auto outer = encoded.ReadLengthAndPushLimit();
+  if (type == FieldDescriptor::TYPE_MESSAGE) {
+    add_message(*field.message_type(), encoded, words);
+  } else if (type == FieldDescriptor::TYPE_STRING) {
+    const void* text = nullptr;
+    int size = 0;
+    encoded.GetDirectBufferPointerInline(&text, &size);
+    words.add_words_of({static_cast<const char*>(text), static_cast<std::size_t>(size)});
+    encoded.Skip(size);
+  } else {
+    for (std::uint64_t value = 0; encoded.ReadVarint64(&value);) add_varint(field, value, words);
+  }
+  encoded.PopLimit(outer);
+}
+
+void add_message(const Descriptor& type, CodedInputStream& encoded, WordSet& words) {
+  while (const std::uint32_t tag = encoded.ReadTag()) {
+    const FieldDescriptor* field = type.FindFieldByNumber(Wire::GetTagFieldNumber(tag));
+    const auto field_type = field != nullptr ? field->type() : FieldDescriptor::TYPE_BYTES;
+    if (field_type == FieldDescriptor::TYPE_BYTES) {  // hashes, keys, signatures; what a newer program wrote
+      Wire::SkipField(&encoded, tag);
+      continue;
+    }
+    words.add_words_of(field->name());
+    switch (std::uint64_t value = 0; Wire::GetTagWireType(tag)) {
+      case Wire::WIRETYPE_LENGTH_DELIMITED: add_delimited(*field, field_type, encoded, words); break;
+      case Wire::WIRETYPE_VARINT:
+        if (encoded.ReadVarint64(&value)) add_varint(*field, value, words);
+        break;
+      default: Wire::SkipField(&encoded, tag);
+    }
+  }
+}
+
+void add_payload(const google::protobuf::Message& payload, WordSet& words) {
+  const std::string bytes = payload.SerializeAsString();
+  CodedInputStream encoded(reinterpret_cast<const std::uint8_t*>(bytes.data()), static_cast<int>(bytes.size()));
+  add_message(*payload.GetDescriptor(), encoded, words);
 }
 
 }  // namespace
@@ -71,8 +91,7 @@ void add_words_of_action(const event::Event& event, WordSet& words) {
     words.add_words_of(*text);
   }
   words.add_words_of(action_of(event));
-  const FieldDescriptor* payload = event.GetDescriptor()->FindFieldByNumber(static_cast<int>(event.payload_case()));
-  if (payload != nullptr) append_message(event.GetReflection()->GetMessage(event, payload), words);
+  event::visit(event, [&](const google::protobuf::Message& payload) { add_payload(payload, words); });
 }
 
 std::vector<std::string> words_of_action(const event::Event& event) {

@@ -57,13 +57,9 @@ void IndexTail::catch_up() const {
 void IndexTail::for_each_posting(const std::function<void(std::string_view key, std::string_view distances)>& sink) {
   catch_up();
   const std::shared_lock lock(table_mutex_);
-  std::vector<std::pair<std::string, const PostingTable::Posting*>> sorted;
-  sorted.reserve(table_.postings().size());
-  for (const auto& posting : table_.postings()) {
-    sorted.emplace_back(posting_key(posting.kind, posting.value, posting.first_seq), &posting);
+  for (const auto* posting : table_.sorted()) {
+    sink(posting_key(posting->kind, posting->value, posting->first_seq), posting->distances);
   }
-  std::ranges::sort(sorted, {}, &decltype(sorted)::value_type::first);
-  for (const auto& [key, posting] : sorted) sink(key, posting->distances);
 }
 
 void IndexTail::forget() {

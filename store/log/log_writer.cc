@@ -25,7 +25,11 @@ void number(Batch& batch, std::uint64_t last_seq) {
 std::vector<std::uint64_t> merge(std::vector<Part>& parts, Batch& merged) {
   std::vector<std::uint64_t> last_seqs;
   for (auto& part : parts) {
-    std::ranges::move(part.batch.events, std::back_inserter(merged.events));
+    if (merged.events.empty()) {
+      merged.events = std::move(part.batch.events);
+    } else {
+      std::ranges::move(part.batch.events, std::back_inserter(merged.events));
+    }
     std::ranges::move(part.batch.idempotency, std::back_inserter(merged.idempotency));
     last_seqs.push_back(merged.events.back().seq());
   }

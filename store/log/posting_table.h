@@ -44,11 +44,19 @@ class PostingTable {
     return posting.next == 0 ? nullptr : &postings_[posting.next - 1];
   }
 
+  /// In the order of their keys (index_codec.h).
+  [[nodiscard]] std::vector<const Posting*> sorted() const;
+
  private:
+  struct Slot {
+    std::uint32_t hash = 0;      ///< spares a look at the postings of other values, which are seldom in the cache
+    std::uint32_t position = 0;  ///< 1 + that of a value's first posting; 0: free
+  };
+
   /// One entry. `of_earlier`: by the seq of an event before the one that it comes from.
   void add(IndexKind kind, std::string_view value, std::uint64_t seq, bool of_earlier);
   /// Of the value's first posting, or a free one.
-  [[nodiscard]] std::size_t slot_of(IndexKind kind, std::string_view value) const;
+  [[nodiscard]] std::size_t slot_of(IndexKind kind, std::string_view value, std::uint32_t hash) const;
   Posting& append(IndexKind kind, std::string_view value, std::uint64_t seq);
   void grow();
 
@@ -56,7 +64,7 @@ class PostingTable {
   std::size_t used_ = 0;
   TextArena values_;
   WordSet texts_;
-  std::vector<std::uint32_t> slots_;  // open addressing; 1 + position in postings_, 0 for free
+  std::vector<Slot> slots_;  // open addressing
 };
 
 }  // namespace esaas::store

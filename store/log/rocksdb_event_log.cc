@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <cstring>
 #include <functional>
 #include <iterator>
 #include <optional>
@@ -17,6 +18,7 @@
 #include "store/log/index_codec.h"
 #include "store/log/index_rebuild.h"
 #include "store/log/index_tail.h"
+#include "store/log/prefetch.h"
 #include "store/log/record_codec.h"
 #include "store/log/rocksdb_cursor.h"
 #include "store/log/rocksdb_store.h"
@@ -220,10 +222,12 @@ std::unexpected<Error> RocksDbEventLog::poisoned(Error error) {
 
 Result<void> RocksDbEventLog::append(Batch batch) {
   if (poison_) return std::unexpected(*poison_);
-  ESAAS_CHECK(check_batch(batch, last_seq(), last_time_at_us()));
   write_batch_.Clear();
-  ESAAS_TRY(const Hash hash, put_events(batch));
-  return commit(batch, hash);
+  // Before the check, which then finds the events in the cache: here they are fetched while others are hashed.
+  const Result<Hash> hash = put_events(batch);
+  ESAAS_CHECK(check_batch(batch, last_seq(), last_time_at_us()));
+  if (!hash) return std::unexpected(hash.error());
+  return commit(batch, *hash);
 }
 
 Result<void> RocksDbEventLog::append_records(std::span<const std::string> records,
@@ -265,9 +269,14 @@ Result<void> RocksDbEventLog::commit(Batch& batch, const Hash& hash) {
 Result<Hash> RocksDbEventLog::put_events(Batch& batch) {
   Hash hash = last_hash_;
   std::string key;
-  for (auto& event : batch.events) {
-    event.set_prev_hash(hash.data(), hash.size());
+  // One string is lent to each event in turn: nobody reads the hash there once it is encoded.
+  auto prev_hash = std::make_unique<std::string>(hash.size(), '\0');
+  for (std::size_t at = 0; auto& event : batch.events) {
+    prefetch_ahead(batch.events, at++);
+    std::memcpy(prev_hash->data(), hash.data(), hash.size());
+    event.set_allocated_prev_hash(prev_hash.release());
     ESAAS_CHECK(encode_record(event, record_));
+    prev_hash.reset(event.release_prev_hash());
     hash = blake2b_256(record_);
     key.clear();
     append_big_endian(event.seq(), key);
@@ -429,7 +438,9 @@ Result<std::vector<std::uint64_t>> RocksDbEventLog::read_index(const IndexQuery&
 Result<std::vector<std::uint64_t>> RocksDbEventLog::read_stored_index(const IndexQuery& query,
                                                                       std::uint64_t last) const {
   const std::string prefix = posting_prefix(query.kind, query.value);
-  const std::unique_ptr<rocksdb::Iterator> entry(store_->db().NewIterator(rocksdb::ReadOptions(), store_->index()));
+  rocksdb::ReadOptions of_one_value;
+  of_one_value.prefix_same_as_start = true;
+  const std::unique_ptr<rocksdb::Iterator> entry(store_->db().NewIterator(of_one_value, store_->index()));
   const auto is_ours = [&] {
     return entry->Valid() && entry->key().size() == prefix.size() + kBigEndianBytes && entry->key().starts_with(prefix);
   };

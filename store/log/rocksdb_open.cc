@@ -2,6 +2,7 @@
 #include <rocksdb/cache.h>
 #include <rocksdb/env.h>
 #include <rocksdb/filter_policy.h>
+#include <rocksdb/slice_transform.h>
 #include <rocksdb/table.h>
 #include <unistd.h>
 
@@ -13,6 +14,7 @@
 #include <system_error>
 #include <vector>
 
+#include "store/log/finger_memtable.h"
 #include "store/log/free_space.h"
 #include "store/log/rocksdb_store.h"
 
@@ -38,6 +40,8 @@ rocksdb::DBOptions database_options(const RocksDbLogOptions& options, bool fresh
   // A failed write ends the process (law 2): RocksDB shall not resume behind our back.
   db.max_bgerror_resume_count = 0;
   db.max_total_wal_size = 64U << 20U;
+  // A table goes to the disk as it is written: synced all at once, it holds up an append for some 50 ms.
+  db.bytes_per_sync = 1U << 20U;
   db.max_background_jobs = 2;
   db.allow_concurrent_memtable_write = false;  // there is one appender
   db.enable_write_thread_adaptive_yield = false;
@@ -50,15 +54,16 @@ rocksdb::DBOptions database_options(const RocksDbLogOptions& options, bool fresh
 }
 
 /// For what is kept for good and read seldom. Entries are small and alike, so that a block alone has little to learn
-/// from: each table has a dictionary that is trained on its own samples. Samples of a hundred times the dictionary, as
-/// zstd's manual has it, take longer than all the rest, and save nothing more.
+/// from: each table has a dictionary made of its own samples. zstd's search for the best parts of them takes long and
+/// saves nothing. A level less costs a byte an event; one more saves as much and is far slower.
 rocksdb::CompressionOptions cold_compression() {
-  constexpr std::uint32_t kDictionaryBytes = 64U << 10U;
+  constexpr std::uint32_t kDictionaryBytes = 24U << 10U;
   rocksdb::CompressionOptions cold;
   cold.enabled = true;
-  cold.level = 6;
+  cold.level = 5;
   cold.max_dict_bytes = kDictionaryBytes;
-  cold.zstd_max_train_bytes = 16 * kDictionaryBytes;
+  cold.zstd_max_train_bytes = 256U << 10U;
+  cold.use_zstd_dict_trainer = false;
   return cold;
 }
 
@@ -67,17 +72,21 @@ constexpr std::size_t kBlockCacheBytes = 64U << 20U;
 
 using Cache = std::shared_ptr<rocksdb::Cache>;
 
-rocksdb::ColumnFamilyOptions family_options(std::size_t write_buffer_bytes, std::size_t block_bytes,
-                                            const Cache& cache) {
+rocksdb::BlockBasedTableOptions table_options(std::size_t block_bytes, const Cache& cache) {
+  rocksdb::BlockBasedTableOptions table;
+  table.block_size = block_bytes;
+  table.block_cache = cache;
+  table.format_version = 5;
+  return table;
+}
+
+rocksdb::ColumnFamilyOptions family_options(std::size_t write_buffer_bytes,
+                                            const rocksdb::BlockBasedTableOptions& table) {
   rocksdb::ColumnFamilyOptions family;
   family.write_buffer_size = write_buffer_bytes;
   family.compression = rocksdb::kLZ4Compression;
   family.bottommost_compression = rocksdb::kZSTD;
   family.bottommost_compression_opts = cold_compression();
-  rocksdb::BlockBasedTableOptions table;
-  table.block_size = block_bytes;
-  table.block_cache = cache;
-  table.format_version = 5;
   family.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
   return family;
 }
@@ -85,7 +94,10 @@ rocksdb::ColumnFamilyOptions family_options(std::size_t write_buffer_bytes, std:
 rocksdb::ColumnFamilyOptions events_options(const Cache& cache) {
   // Small blocks: an event that is read alone costs a whole one, and with its dictionary a small one compresses as
   // well.
-  auto family = family_options(32U << 20U, 8U << 10U, cache);
+  auto table = table_options(8U << 10U, cache);
+  table.block_restart_interval = 32;  // half a byte an event less than with 16
+  auto family = family_options(32U << 20U, table);
+  family.memtable_factory = finger_memtables();
   // Keys only grow, so that tables never overlap: each is written once more, to be compressed for good, as soon as it
   // is there, and then lies on the first level for ever, which is as deep as any need to be.
   family.level0_file_num_compaction_trigger = 1;
@@ -101,31 +113,48 @@ rocksdb::ColumnFamilyOptions events_options(const Cache& cache) {
   return family;
 }
 
+/// What the keys of all postings of one value begin with (posting_prefix).
+class PostingPrefix final : public rocksdb::SliceTransform {
+ public:
+  /// Stored with each table, whose filter is used only while the name is the same.
+  [[nodiscard]] const char* Name() const override { return "esaas.PostingPrefix"; }
+  [[nodiscard]] bool InDomain(const rocksdb::Slice& key) const override { return end_of_value(key) < key.size(); }
+  [[nodiscard]] rocksdb::Slice Transform(const rocksdb::Slice& key) const override {
+    return {key.data(), end_of_value(key) + 1};
+  }
+
+ private:
+  static std::size_t end_of_value(const rocksdb::Slice& key) { return key.ToStringView().find('\0', 1); }
+};
+
 rocksdb::ColumnFamilyOptions index_options(const Cache& cache) {
-  auto family = family_options(8U << 20U, 8U << 10U, cache);
-  // Every table of the first level costs each question a look; there is so little to write that they may be few.
-  family.level0_file_num_compaction_trigger = 2;
+  // Most values are in one table: the filters of the others spare a question the look at them.
+  auto table = table_options(8U << 10U, cache);
+  table.filter_policy.reset(rocksdb::NewBloomFilterPolicy(10));
+  table.whole_key_filtering = false;
+  auto family = family_options(16U << 20U, table);
+  family.prefix_extractor = std::make_shared<PostingPrefix>();
+  family.memtable_factory = finger_memtables();
+  // Each new table spans all keys. By levels it would have the whole index rewritten; this merges tables of like size.
+  family.compaction_style = rocksdb::kCompactionStyleUniversal;
+  family.level0_file_num_compaction_trigger = 6;
   // Unlike events, these tables are rewritten again and again.
+  family.compression = rocksdb::kZSTD;
+  family.compression_opts.level = 1;
   family.bottommost_compression_opts = {};
-  family.bottommost_compression_opts.enabled = true;
-  family.bottommost_compression_opts.level = 1;
   return family;
 }
 
 rocksdb::ColumnFamilyOptions idempotency_options(const Cache& cache) {
   // Nearly every key that is asked for is new: the filter answers for it.
-  auto family = family_options(4U << 20U, 4U << 10U, cache);
-  rocksdb::BlockBasedTableOptions table;
-  table.block_cache = cache;
+  auto table = table_options(4U << 10U, cache);
   table.filter_policy.reset(rocksdb::NewBloomFilterPolicy(10));
-  table.format_version = 5;
-  family.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
-  return family;
+  return family_options(4U << 20U, table);
 }
 
 std::vector<rocksdb::ColumnFamilyDescriptor> families() {
   const Cache cache = rocksdb::NewLRUCache(kBlockCacheBytes);
-  return {{rocksdb::kDefaultColumnFamilyName, family_options(1U << 20U, 4U << 10U, cache)},
+  return {{rocksdb::kDefaultColumnFamilyName, family_options(1U << 20U, table_options(4U << 10U, cache))},
           {kFamilies[0], events_options(cache)},
           {kFamilies[1], index_options(cache)},
           {kFamilies[2], idempotency_options(cache)}};

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <memory>
+#include <span>
 #include <string_view>
 #include <vector>
 
@@ -13,19 +14,25 @@ class TextArena {
  public:
   /// A copy that lives until `clear`.
   std::string_view keep(std::string_view text) {
-    if (text.empty()) return {};
-    while (at_ < blocks_.size() && blocks_[at_].size - used_ < text.size()) {
+    const std::span<char> copy = take(text.size());
+    std::ranges::copy(text, copy.begin());
+    return {copy.data(), copy.size()};
+  }
+
+  /// Room for a text, which lives until `clear`.
+  std::span<char> take(std::size_t bytes) {
+    if (bytes == 0) return {};
+    while (at_ < blocks_.size() && blocks_[at_].size - used_ < bytes) {
       ++at_;
       used_ = 0;
     }
     if (at_ == blocks_.size()) {
-      const std::size_t size = std::max(kBlockBytes, text.size());
+      const std::size_t size = std::max(kBlockBytes, bytes);
       blocks_.push_back({std::make_unique_for_overwrite<char[]>(size), size});
     }
-    char* copy = blocks_[at_].bytes.get() + used_;
-    std::ranges::copy(text, copy);
-    used_ += text.size();
-    return {copy, text.size()};
+    char* room = blocks_[at_].bytes.get() + used_;
+    used_ += bytes;
+    return {room, bytes};
   }
 
   void clear() {

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <array>
-#include <functional>
 #include <string>
 
+#include "store/log/text_hash.h"
 #include "store/log/words.h"
 
 namespace esaas::store {
@@ -21,34 +21,35 @@ constexpr auto kWordCharacters = [] {
 }  // namespace
 
 void WordSet::add_words_of(std::string_view text) {
-  if (std::ranges::any_of(text, [](unsigned char c) { return c >= kWordCharacters.size(); })) {
-    std::vector<std::string> found;
-    append_words(text, found);
-    for (const std::string& word : found) add(word);
-    return;
-  }
-  std::array<char, kWordBytesMax> word{};
+  const std::span<char> folded = texts_.take(text.size());
   for (std::size_t at = 0; at < text.size(); ++at) {
-    std::size_t size = 0;
-    for (; at < text.size(); ++at) {
-      const char c = kWordCharacters[static_cast<unsigned char>(text[at])];
-      if (c == 0) break;
-      if (size < word.size()) word[size++] = c;
-    }
-    if (size > 0) add({word.data(), size});
+    const auto c = static_cast<unsigned char>(text[at]);
+    if (c >= kWordCharacters.size()) return add_words_beyond_ascii(text);
+    folded[at] = kWordCharacters[c];
+  }
+  for (std::size_t at = 0; at < folded.size(); ++at) {
+    const std::size_t begin = at;
+    while (at < folded.size() && folded[at] != 0) ++at;
+    if (at > begin) add({&folded[begin], std::min(at - begin, kWordBytesMax)});
   }
 }
 
+void WordSet::add_words_beyond_ascii(std::string_view text) {
+  std::vector<std::string> found;
+  append_words(text, found);
+  for (const std::string& word : found) add(texts_.keep(word));
+}
+
 void WordSet::clear() {
-  if (words_.empty()) return;
   texts_.clear();
+  if (words_.empty()) return;
   words_.clear();
   slots_.assign(kSlotsMin, 0);
 }
 
 std::uint32_t& WordSet::slot_of(std::string_view word) {
   const std::size_t mask = slots_.size() - 1;
-  std::size_t slot = std::hash<std::string_view>{}(word)&mask;
+  std::size_t slot = text_hash(word) & mask;
   while (slots_[slot] != 0 && words_[slots_[slot] - 1] != word) slot = (slot + 1) & mask;
   return slots_[slot];
 }
@@ -56,7 +57,7 @@ std::uint32_t& WordSet::slot_of(std::string_view word) {
 void WordSet::add(std::string_view word) {
   std::uint32_t& slot = slot_of(word);
   if (slot != 0) return;
-  words_.push_back(texts_.keep(word));
+  words_.push_back(word);
   slot = static_cast<std::uint32_t>(words_.size());
   if (2 * words_.size() <= slots_.size()) return;
   slots_.assign(2 * slots_.size(), 0);

@@ -21,6 +21,8 @@ class WordSet {
  private:
   static constexpr std::size_t kSlotsMin = 128;
 
+  void add_words_beyond_ascii(std::string_view text);
+  /// `word` lies in `texts_`.
   void add(std::string_view word);
   [[nodiscard]] std::uint32_t& slot_of(std::string_view word);
 

@@ -4,7 +4,9 @@ esaas_library(esaas_store_samples SOURCES log_fixture.cc sample_events.cc DEPS e
 esaas_test(event_log_test
   SOURCES event_log_suite_test.cc memory_event_log_test.cc record_codec_test.cc index_codec_test.cc tail_test.cc
           log_writer_test.cc free_space_test.cc words_test.cc index_coverage_test.cc index_tail_test.cc
+          audit_words_test.cc finger_list_test.cc posting_table_test.cc text_hash_test.cc
   DEPS esaas_store_samples)
+esaas_test(finger_memtable_test SOURCES finger_memtable_test.cc DEPS esaas_store esaas_rocksdb)
 
 esaas_test(store_views_test
   SOURCES snapshot_test.cc usage_test.cc views_test.cc audit_details_test.cc audit_query_test.cc event_reader_test.cc
@@ -35,7 +37,8 @@ esaas_test(old_logs_test SOURCES old_logs_test.cc DEPS esaas_store_samples)
 add_executable(store_crash_writer crash_writer.cc)
 target_link_libraries(store_crash_writer PRIVATE esaas_store_samples esaas_warnings)
 esaas_test(event_log_fault_test
-  SOURCES rocksdb_event_log_test.cc damage_test.cc crash_test.cc index_rebuild_test.cc index_rebuild_failure_test.cc read_only_log_test.cc fault_file_system.cc
+  SOURCES rocksdb_event_log_test.cc damage_test.cc crash_test.cc index_rebuild_test.cc index_rebuild_failure_test.cc read_only_log_test.cc
+          index_tables_test.cc fault_file_system.cc
   DEPS esaas_store_samples esaas_rocksdb
   TIMEOUT 300)
 target_compile_definitions(event_log_fault_test PRIVATE ESAAS_CRASH_WRITER="$<TARGET_FILE:store_crash_writer>")

@@ -327,7 +327,7 @@ TEST_F(RocksDbLog, IsNotHeldUpByHowMuchIsStored) {
   EXPECT_EQ(events->options.hard_pending_compaction_bytes_limit, 0U);
 }
 
-TEST_F(RocksDbLog, KeepsWhatIsColdInZstdWithATrainedDictionary) {
+TEST_F(RocksDbLog, KeepsWhatIsColdInZstdWithADictionary) {
   {
     const auto log = must_open();
     for (int i = 0; i < 20; ++i) ASSERT_TRUE(log->append(samples_.batch(1'000)));
@@ -351,7 +351,7 @@ TEST_F(RocksDbLog, KeepsWhatIsColdInZstdWithATrainedDictionary) {
       ASSERT_FALSE(tables.empty());
       for (const auto& [name, table] : tables) {
         EXPECT_EQ(table->compression_name, "ZSTD") << name;
-        EXPECT_NE(table->compression_options.find("max_dict_bytes=65536"), std::string::npos)
+        EXPECT_NE(table->compression_options.find("max_dict_bytes=24576"), std::string::npos)
             << table->compression_options;
       }
     }
