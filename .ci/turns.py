@@ -28,6 +28,7 @@ MESOS = ["reconcilers/loop/", "reconcilers/effects/mesos/", "reconcilers/embedde
          "reconcilers/placement/", "reconcilers/offers/"]
 PROXIES = ["reconcilers/proxies/", "reconcilers/effects/haproxy/", "reconcilers/effects/kibana/"]
 REQUESTS = ["reconcilers/requests/", "reconcilers/operations/", "reconcilers/policies/"]
+MONITOR = ["api/monitor/", "api/package/monitoring/", "core/signals/", "reconcilers/scaling/", "reconcilers/advice/", "store/history/"]
 BILLS = ["core/billing/", "store/billing/", "store/export/"]
 # What a program is about, by a word in its name. One without a subject is about everything.
 SUBJECTS = {
@@ -38,7 +39,9 @@ SUBJECTS = {
     "life_cycle": CLUSTERS, "repositories": REQUESTS, "settings": REQUESTS,
     "cop": ["reconcilers/following/", "reconcilers/effects/copy/", "reconcilers/loop/copy_runner", *PROXIES],
     "container": ["reconcilers/embedded/runner/", "reconcilers/loop/container", "reconcilers/placement/containerizer"],
-    "export": BILLS, "year": BILLS, "workbook": BILLS, "past": ["store/views/", "store/snapshots/"],
+    "export": BILLS, "marathon": ["api/marathon/", "api/cli/import"],
+    "signals": MONITOR, "monitoring": MONITOR, "companions": ["reconcilers/effects/companion/", *PROXIES],
+    "year": BILLS, "workbook": BILLS, "past": ["store/views/", "store/snapshots/"],
 }
 
 

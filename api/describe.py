@@ -17,7 +17,7 @@ import yaml  # type: ignore[import]
 
 TOP = Path(__file__).resolve().parent.parent
 PROTOS = ["core/model/model.proto", "core/model/billing.proto", "core/model/sink.proto", "core/events/event.proto",
-          "core/state/state.proto"]
+          "core/state/state.proto", "core/model/monitoring.proto"]
 Schema = dict[str, Any]
 
 SCALARS: dict[str, Schema] = {

@@ -142,6 +142,61 @@ paths:
         '200': {$ref: '#/components/responses/preview'}
         '202': {$ref: '#/components/responses/accepted'}
         default: {$ref: '#/components/responses/problem'}
+  /v1/companion-kinds:
+    get:
+      operationId: list_companion_kinds
+      summary: List the kinds of companions, and the Kafka clusters that the caller may use
+      x-roles: VOA
+      x-no-at: it tells what is in the configuration, which is not in the log
+      responses:
+        '200': {description: Kinds that are built in or configured, content: {application/json: {schema: {type: object, required: [items, kafkas], properties: {items: {type: array, items: {$ref: '#/components/schemas/companion_kind'}}, kafkas: {type: array, items: {type: string}}}}}}}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/companions:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+    get:
+      operationId: list_companions
+      summary: List the cluster's companions, including proxies and Kibana, with addresses and health
+      x-roles: VOA
+      parameters:
+        - $ref: '#/components/parameters/at'
+      responses:
+        '200': {description: All companions, content: {application/json: {schema: {type: object, required: [items, revision], properties: {items: {type: array, items: {$ref: '#/components/schemas/companion'}}, revision: {type: integer}}}}}}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/companions/{name}:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+      - {name: name, in: path, required: true, description: The companion's name, schema: {type: string}}
+    put:
+      operationId: set_companion
+      summary: Add a companion, or replace its definition one instance at a time
+      x-roles: OA
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/Reason'
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/set_companion'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/accepted'}
+        default: {$ref: '#/components/responses/problem'}
+    delete:
+      operationId: remove_companion
+      summary: Remove a companion
+      x-roles: OA
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/Reason'
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/only_reason'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/accepted'}
+        default: {$ref: '#/components/responses/problem'}
   /v1/clusters/{cluster}/scale:
     parameters:
       - $ref: '#/components/parameters/Cluster'
@@ -2084,12 +2139,262 @@ paths:
       responses:
         '200': {description: Amounts in different currencies have separate rows, content: {application/json: {schema: {$ref: '#/components/schemas/costs'}}}}
         default: {$ref: '#/components/responses/problem'}
+  /v1/metrics/targets:
+    get:
+      operationId: list_metric_targets
+      summary: List one target for each cluster, for Prometheus's HTTP service discovery
+      x-roles: VOA
+      x-no-at: samples are not in the log
+      responses:
+        '200': {description: Targets, content: {application/json: {schema: {$ref: '#/components/schemas/metric_targets'}}}}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/metrics:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+    get:
+      operationId: get_cluster_metrics
+      summary: Metrics of one cluster in Prometheus text format
+      x-roles: VOA
+      x-no-at: samples are not in the log
+      responses:
+        '200': {description: Metrics, content: {text/plain: {schema: {type: string}}}}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/signals:
+    get:
+      operationId: list_signals
+      summary: List the newest sample of the busiest clusters
+      x-roles: VOA
+      x-no-at: samples are not in the log
+      parameters:
+        - $ref: '#/components/parameters/tenant'
+        - $ref: '#/components/parameters/signal'
+        - $ref: '#/components/parameters/limit'
+      responses:
+        '200': {description: Clusters, content: {application/json: {schema: {$ref: '#/components/schemas/top'}}}}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/signals:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+    get:
+      operationId: get_signals
+      summary: Get the cluster's signals over time, by default of the last hour
+      x-roles: VOA
+      x-no-at: it takes a range
+      parameters:
+        - $ref: '#/components/parameters/from'
+        - $ref: '#/components/parameters/to'
+      responses:
+        '200': {description: Series, content: {application/json: {schema: {$ref: '#/components/schemas/signals'}}}}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/alerts:
+    get:
+      operationId: list_alerts
+      summary: List firing alerts, most severe first, and silences
+      x-roles: VOA
+      parameters:
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/wide_limit'
+        - $ref: '#/components/parameters/at'
+      responses:
+        '200': {description: Alerts, content: {application/json: {schema: {$ref: '#/components/schemas/alerts'}}}}
+        default: {$ref: '#/components/responses/problem'}
+    post:
+      operationId: report_alerts
+      summary: Receive Alertmanager's webhook; a viewer's token must be of the service alertmanager
+      x-roles: voa
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/alertmanager_message'}}}}
+      responses:
+        '200': {description: Received, content: {application/json: {schema: {$ref: '#/components/schemas/alerts_received'}}}}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/silences/{alert}:
+    parameters:
+      - {name: alert, in: path, required: true, schema: {type: string}}
+    put:
+      operationId: silence_controller_alert
+      summary: Silence an alert that names no cluster
+      x-roles: oa
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/Reason'
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/silence'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/logged'}
+        default: {$ref: '#/components/responses/problem'}
+    delete:
+      operationId: end_controller_silence
+      summary: End the silence of an alert that names no cluster
+      x-roles: oa
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/Reason'
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/only_reason'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/logged'}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/silences/{alert}:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+      - {name: alert, in: path, required: true, schema: {type: string}}
+    put:
+      operationId: silence_alert
+      summary: Silence the cluster's alerts of this name
+      x-roles: OA
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/Reason'
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/silence'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/logged'}
+        default: {$ref: '#/components/responses/problem'}
+    delete:
+      operationId: end_silence
+      summary: End a silence
+      x-roles: OA
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/Reason'
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/only_reason'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/logged'}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/autoscaling:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+    get:
+      operationId: get_autoscaling
+      summary: List the autoscaling policies of the cluster's groups, with the newest decisions
+      x-roles: VOA
+      parameters:
+        - $ref: '#/components/parameters/at'
+      responses:
+        '200': {description: Policies, content: {application/json: {schema: {$ref: '#/components/schemas/scalers'}}}}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/autoscaling/{group}:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+      - {name: group, in: path, required: true, schema: {type: string}}
+    put:
+      operationId: set_autoscaling
+      summary: Replace the group's autoscaling policy
+      x-roles: OA
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/Reason'
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/set_autoscaling'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/logged'}
+        default: {$ref: '#/components/responses/problem'}
+    delete:
+      operationId: remove_autoscaling
+      summary: Turn the group's autoscaling off
+      x-roles: OA
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/Reason'
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/only_reason'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/logged'}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/autoscaling/{group}/accept:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+      - {name: group, in: path, required: true, schema: {type: string}}
+    post:
+      operationId: accept_scaling
+      summary: Scale the group as the autoscaler advises
+      x-roles: OA
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/Reason'
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/accept_scaling'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/accepted'}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/checks:
+    get:
+      operationId: list_checks
+      summary: List the checks behind the advice
+      x-roles: VOA
+      x-no-at: they are part of the program
+      responses:
+        '200': {description: Checks, content: {application/json: {schema: {$ref: '#/components/schemas/checks'}}}}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/advice:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+    get:
+      operationId: get_advice
+      summary: Inspect the cluster and list the findings
+      x-roles: VOA
+      x-no-at: the history has its own route
+      responses:
+        '200': {description: Findings, content: {application/json: {schema: {$ref: '#/components/schemas/advice'}}}}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/advice/history:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+    get:
+      operationId: get_advice_history
+      summary: List the findings of stored inspections, by default of the last 30 days
+      x-roles: VOA
+      x-no-at: it takes a range
+      parameters:
+        - $ref: '#/components/parameters/from'
+        - $ref: '#/components/parameters/to'
+      responses:
+        '200': {description: Episodes, content: {application/json: {schema: {$ref: '#/components/schemas/advice_history'}}}}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/advice/{finding}/repair:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+      - {name: finding, in: path, required: true, schema: {type: string}}
+    post:
+      operationId: repair_finding
+      summary: Submit the change that a finding offers
+      x-roles: OA
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/Reason'
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/only_reason'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/accepted'}
+        default: {$ref: '#/components/responses/problem'}
   /metrics:
     get:
       operationId: get_metrics
       summary: Metrics in Prometheus text format
       x-roles: voa
       x-no-at: of this process, as it is; what was is for whoever collects it to keep
+      parameters:
+        - $ref: '#/components/parameters/with_clusters'
       responses:
         '200': {description: Metrics, content: {text/plain: {schema: {type: string}}}}
         default: {$ref: '#/components/responses/problem'}
@@ -2109,7 +2414,7 @@ components:
     IfMatch: {name: If-Match, in: header, description: 'ETag from a previous response; 412 if the cluster has changed since', schema: {type: string}}
     Reason: {name: X-Reason, in: header, description: 'Reason for the change, kept in the audit log; can also be sent as "reason" in the body', schema: {type: string, maxLength: 500}}
     LastEventId: {name: Last-Event-ID, in: header, description: 'Number of the last event received', schema: {type: integer}}
-    action: {name: action, in: query, schema: {type: string, enum: [create, scale, resize, delete, suspend, resume, label, restart, upgrade, configure, settings, replicas, open_indices, close_indices, index_settings, install_plugin, remove_plugin, register_repository, take_snapshot, delete_snapshot, restore_snapshot, policies, proxies, install_kibana, remove_kibana, security, set_user, remove_user, copy, switch_over, release, pause, continue, cancel, override, create_tenant, delete_tenant, set_quota, set_policies, issue_token, revoke_token, use_token, request, configure_sink, remove_sink, publish_price_list, close_invoice, set_budget, set_billing_terms, name_seller, book, sign_digest, set_account, remove_account, set_password, sign_in, sign_out, take_backup, take_over_installation, evacuate_agent, return_agent, declare_lost]}}
+    action: {name: action, in: query, schema: {type: string, enum: [create, scale, resize, delete, suspend, resume, label, restart, upgrade, configure, settings, replicas, open_indices, close_indices, index_settings, install_plugin, remove_plugin, register_repository, take_snapshot, delete_snapshot, restore_snapshot, policies, proxies, install_kibana, remove_kibana, set_companion, remove_companion, security, set_user, remove_user, copy, switch_over, release, pause, continue, cancel, override, create_tenant, delete_tenant, set_quota, set_policies, issue_token, revoke_token, use_token, request, configure_sink, remove_sink, publish_price_list, close_invoice, set_budget, set_billing_terms, name_seller, silence_alert, end_silence, set_autoscaling, book, sign_digest, set_account, remove_account, set_password, sign_in, sign_out, take_backup, take_over_installation, evacuate_agent, return_agent, declare_lost]}}
     at: {name: at, in: query, description: 'Point in time: an event number or an RFC 3339 time between the first and the newest event. The response header ESaaS-Seq has the number of the last event before it', schema: {type: string}}
     moment_from: {name: from, in: query, description: Event number or time, schema: {type: string}}
     moment_to: {name: to, in: query, description: 'Event number or time; default: now', schema: {type: string}}
@@ -2164,6 +2469,8 @@ components:
     state: {name: state, in: query, schema: {type: string}}
     error: {name: error, in: query, schema: {type: string}}
     iss: {name: iss, in: query, description: Issuer, schema: {type: string}}
+    signal: {name: by, in: query, description: 'Sort by this signal, highest first; default: cpu', schema: {$ref: '#/components/schemas/signal_name'}}
+    with_clusters: {name: clusters, in: query, description: "Whether the clusters' metrics are included; auto: up to monitoring.clusters_in_metrics_max clusters", schema: {type: string, enum: [auto, all, none]}}
     wide_limit: {name: limit, in: query, description: 'Items per page', schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
   requestBodies:
     reason: {content: {application/json: {schema: {type: object, properties: {reason: {type: string}}}, example: {reason: Its machine is replaced}}}}
@@ -2971,6 +3278,67 @@ components:
                   password: {type: string, minLength: 8, maxLength: 128, description: Absent, it stays as it is}
             allowed: {type: array, items: {type: string}, description: Source networks as 10.0.0.0/8; none, all}
         reason: {type: string, maxLength: 500}
+    set_companion:
+      type: object
+      additionalProperties: false
+      required: [kind]
+      properties:
+        name: {type: string, description: 'If given, the same as in the path'}
+        kind: {type: string, description: One of /v1/companion-kinds}
+        count: {type: integer, minimum: 1, maximum: 64, description: 'Default: as it is, or 1'}
+        resources: {$ref: '#/components/schemas/resources'}
+        preemptible: {type: boolean}
+        constraints: {type: array, maxItems: 32, items: {$ref: '#/components/schemas/constraint'}}
+        parameters: {type: array, description: One that is left out gets its default, items: {$ref: '#/components/schemas/asked.Label'}}
+        kafka: {$ref: '#/components/schemas/asked.KafkaInput'}
+        reason: {type: string, maxLength: 500}
+    companion:
+      type: object
+      required: [name, kind, count, resources, preemptible, constraints, parameters, healthy, instances]
+      properties:
+        name: {type: string}
+        kind: {type: string}
+        count: {type: integer, description: Instances wanted; 0 while it is being removed}
+        resources: {$ref: '#/components/schemas/model.Resources'}
+        preemptible: {type: boolean}
+        constraints: {type: array, items: {$ref: '#/components/schemas/model.Constraint'}}
+        parameters: {type: array, items: {$ref: '#/components/schemas/model.Label'}}
+        kafka: {$ref: '#/components/schemas/model.KafkaInput'}
+        healthy: {type: integer, description: Instances that pass their health check}
+        instances:
+          type: array
+          items:
+            type: object
+            required: [node, healthy, up_to_date, leaves]
+            properties:
+              node: {type: string}
+              healthy: {type: boolean}
+              up_to_date: {type: boolean}
+              leaves: {type: boolean}
+              address: {type: string, description: 'HOST:PORT; absent while it is not placed'}
+              why: {type: string, description: What it waits for}
+              failure: {type: string, description: Why its last task ended}
+    companion_kind:
+      type: object
+      required: [name, description, parameters, consumes_kafka, engines, resources]
+      properties:
+        name: {type: string}
+        description: {type: string}
+        fixed_name: {type: string, description: The only name that a companion of this kind can have}
+        consumes_kafka: {type: boolean}
+        engines: {type: array, description: 'Such as "elasticsearch 7"; empty: all', items: {type: string}}
+        resources: {$ref: '#/components/schemas/model.Resources'}
+        parameters:
+          type: array
+          items:
+            type: object
+            required: [name, description, pattern, required]
+            properties:
+              name: {type: string}
+              description: {type: string}
+              pattern: {type: string, description: 'RE2, for the whole value'}
+              required: {type: boolean}
+              default: {type: string}
     install_kibana:
       type: object
       additionalProperties: false
@@ -3160,6 +3528,8 @@ components:
               - {type: object, properties: {what_can_be_done: {type: string}, can_be_overridden: {type: boolean}, operation: {type: string}}}
         next: {type: array, items: {type: object, required: [text], properties: {text: {type: string}, at: {type: string, format: date-time, description: Where a moment is known}}}}
         left_out: {type: object, additionalProperties: {type: integer}, description: 'Number of omitted items per list; lists end after 100 items'}
+        alerts: {type: array, description: Firing alerts of the cluster, items: {$ref: '#/components/schemas/alert'}}
+        scaling: {type: array, description: Open advice and holds of the autoscaler, items: {type: string}}
         lately: {type: array, description: 'Latest events', items: {type: object, required: [seq, at, text], properties: {seq: {type: integer}, at: {type: string, format: date-time}, text: {type: string}}}}
     only_reason:
       type: object
@@ -3200,6 +3570,8 @@ components:
         rehearsal: {type: string, enum: [only, none]}
         install_kibana: {$ref: '#/components/schemas/install_kibana'}
         remove_kibana: {$ref: '#/components/schemas/asked.RemoveKibana'}
+        set_companion: {$ref: '#/components/schemas/asked.SetCompanion'}
+        remove_companion: {$ref: '#/components/schemas/asked.RemoveCompanion'}
         security: {$ref: '#/components/schemas/set_security'}
         set_user: {$ref: '#/components/schemas/asked.ClusterUser'}
         remove_user: {$ref: '#/components/schemas/asked.RemoveUser'}
@@ -3452,6 +3824,160 @@ components:
       properties:
         currency: {type: string}
         amount: {type: string, description: Decimal}
+    signal_name: {type: string, enum: [search_rate, search_latency, index_rate, index_latency, rejections, cpu, heap, load, disk, read_rate, write_rate, documents, store, lag, produce_rate, consume_rate]}
+    metric_targets: {type: array, items: {type: object, required: [targets, labels], properties: {targets: {type: array, items: {type: string}}, labels: {type: object, additionalProperties: {type: string}}}}}
+    top:
+      type: object
+      required: [items, clusters]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/top_line'}}
+        clusters: {type: integer}
+    top_line:
+      type: object
+      required: [cluster, tenant, health, alerts, values]
+      properties:
+        cluster: {type: string}
+        tenant: {type: string}
+        health: {type: string}
+        alerts: {type: integer}
+        values: {type: object, description: By the name of the signal, additionalProperties: {type: number}}
+    signals:
+      type: object
+      required: [source, from, step_s, series]
+      properties:
+        source: {type: string, enum: [prometheus, controller]}
+        note: {type: string, description: Why Prometheus was not used}
+        from: {type: string, format: date-time, description: Time of the first value}
+        step_s: {type: integer}
+        series: {type: array, items: {$ref: '#/components/schemas/series'}}
+    series:
+      type: object
+      required: [name, unit, values]
+      properties:
+        name: {$ref: '#/components/schemas/signal_name'}
+        unit: {type: string, enum: [per_second, seconds, ratio, count, bytes, bytes_per_second]}
+        values: {type: array, description: 'One for each step; null: unknown', items: {type: [number, 'null']}}
+    alert:
+      type: object
+      required: [fingerprint, name, severity, summary, labels, seq]
+      properties:
+        cluster: {type: string, description: Absent for the controller}
+        fingerprint: {type: string}
+        name: {type: string}
+        severity: {type: string}
+        summary: {type: string}
+        labels: {type: array, items: {$ref: '#/components/schemas/model.Label'}}
+        started_at: {type: string, format: date-time}
+        seq: {type: integer, description: Of the event whose trace tells its story}
+        silence: {$ref: '#/components/schemas/model.Silence'}
+    listed_silence:
+      type: object
+      required: [alert, expires_at, reason, by, seq]
+      properties:
+        cluster: {type: string}
+        alert: {type: string}
+        expires_at: {type: string, format: date-time}
+        reason: {type: string}
+        by: {type: string}
+        seq: {type: integer}
+    alerts:
+      type: object
+      required: [items, firing, silences]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/alert'}}
+        firing: {type: integer, description: Including those beyond the limit}
+        silences: {type: array, items: {$ref: '#/components/schemas/listed_silence'}}
+    alertmanager_message:
+      type: object
+      required: [alerts]
+      properties:
+        alerts: {type: array, items: {type: object, required: [status, labels, startsAt], properties: {status: {type: string, enum: [firing, resolved]}, labels: {type: object, additionalProperties: {type: string}}, annotations: {type: object, additionalProperties: {type: string}}, startsAt: {type: string, format: date-time}, fingerprint: {type: string}}}}
+    alerts_received:
+      type: object
+      required: [logged, repeated, skipped]
+      properties:
+        logged: {type: integer}
+        repeated: {type: integer}
+        skipped: {type: array, description: Why each of the others was not taken, items: {type: string}}
+    silence:
+      type: object
+      additionalProperties: false
+      required: [for_s]
+      properties:
+        for_s: {type: [integer, string], description: 'Seconds, or a time such as 2h; at most 90 days'}
+        reason: {type: string, maxLength: 500, description: Required here or in X-Reason}
+    scalers:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/scaler'}}
+    scaler:
+      type: object
+      required: [group, count, policy, decision_seq, can_accept]
+      properties:
+        group: {type: string}
+        count: {type: integer}
+        policy: {$ref: '#/components/schemas/model.Autoscaling'}
+        decision: {$ref: '#/components/schemas/event.ScalingDecided'}
+        decision_seq: {type: integer}
+        decided_at: {type: string, format: date-time}
+        can_accept: {type: boolean}
+    set_autoscaling:
+      type: object
+      additionalProperties: false
+      required: [policy]
+      properties:
+        policy: {$ref: '#/components/schemas/asked.Autoscaling'}
+        reason: {type: string, maxLength: 500}
+    accept_scaling:
+      type: object
+      additionalProperties: false
+      properties:
+        decision_seq: {type: integer, description: Refuse if newer advice has replaced this}
+        reason: {type: string, maxLength: 500}
+    checks:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {type: object, required: [name, area, title], properties: {name: {type: string}, area: {type: string}, title: {type: string}}}}
+    advice:
+      type: object
+      required: [items, not_judged]
+      properties:
+        inspected_at: {type: string, format: date-time, description: Absent if no node answered}
+        items: {type: array, items: {$ref: '#/components/schemas/finding'}}
+        not_judged: {type: array, description: Checks that lack their data, items: {type: string}}
+    finding:
+      type: object
+      required: [id, check, subject, severity, title, cause, figures, remedy, can_undo]
+      properties:
+        id: {type: string, description: It changes when the repair does}
+        check: {type: string}
+        subject: {type: string}
+        severity: {type: string, enum: [critical, warning, info]}
+        title: {type: string}
+        cause: {type: string}
+        figures: {type: array, items: {$ref: '#/components/schemas/model.Figure'}}
+        remedy: {type: string}
+        repair: {$ref: '#/components/schemas/model.Request'}
+        can_undo: {type: boolean}
+    advice_history:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/episode'}}
+    episode:
+      type: object
+      required: [check, subject, severity, title, from]
+      properties:
+        check: {type: string}
+        subject: {type: string}
+        severity: {type: string, enum: [critical, warning, info]}
+        title: {type: string}
+        from: {type: string, format: date-time}
+        until: {type: string, format: date-time}
+        ended_by: {type: string, enum: [change, itself]}
+        false_alarm: {type: boolean, description: A warning that ended by itself soon and without harm}
     fleet_line:
       type: object
       required: [name, tenant, phase, version, health, nodes_wanted, nodes_joined, shards, unassigned_shards]
@@ -3472,7 +3998,7 @@ components:
           type: object
           required: [kind, text]
           properties:
-            kind: {type: string, enum: [red, node_fails, unreachable, blocked, yellow]}
+            kind: {type: string, enum: [red, node_fails, unreachable, alert, blocked, yellow, scaling]}
             text: {type: string}
             blocked_by: {type: string, description: The rule}
     fleet:

@@ -13,7 +13,7 @@ esaas_library(esaas_reconcilers
     rules/launch_rules.cc rules/operation_rules.cc rules/rollout_rules.cc rules/rule.cc rules/stop_rules.cc
     placement/constraint_rules.cc placement/group_constraints.cc placement/own_offers.cc placement/placement.cc
     placement/containerizer.cc placement/waiting.cc placement/zone_spread.cc
-    proxies/companions.cc proxies/servers.cc proxies/shielding.cc
+    proxies/companions.cc proxies/grants.cc proxies/servers.cc proxies/shielding.cc proxies/upstream.cc
     masters/minimum_master_nodes.cc masters/voting.cc
     rollout/allocation.cc rollout/full_restart.cc rollout/plugins.cc rollout/recovery_guard.cc rollout/rehearsal.cc
     rollout/rollout.cc rollout/setting_changes.cc rollout/take_back.cc rollout/upgrade.cc
@@ -30,5 +30,5 @@ esaas_library(esaas_reconcilers
     observe.cc reconcile.cc
     preview/consequences.cc preview/data_moved.cc preview/explain.cc preview/plan_since.cc preview/standing_plan.cc
     preview/what_if.cc preview/what_if_policies.cc
-  DEPS esaas_core esaas_elasticsearch_text esaas_haproxy_text esaas_kibana_text
-  PRIVATE_DEPS fmt::fmt re2)
+  DEPS esaas_core esaas_companion_text esaas_elasticsearch_text esaas_haproxy_text esaas_kibana_text
+  PRIVATE_DEPS fmt::fmt re2 Boost::json)

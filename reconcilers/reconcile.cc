@@ -21,6 +21,7 @@
 #include "reconcilers/placement/zone_spread.h"
 #include "reconcilers/policies/policies.h"
 #include "reconcilers/proxies/companions.h"
+#include "reconcilers/proxies/grants.h"
 #include "reconcilers/proxies/servers.h"
 #include "reconcilers/requests/refused_settings.h"
 #include "reconcilers/reservations/evacuation.h"
@@ -90,6 +91,7 @@ void reconcile_running(const View& view, Draft& draft) {
   reconcile_policies(view, draft);
   reconcile_renewal(view, draft);
   reconcile_following(view, draft);
+  reconcile_grants(view, draft);
 }
 
 void reconcile_suspended(const View& view, Draft& draft) {

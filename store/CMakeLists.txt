@@ -1,5 +1,11 @@
 # The event log, snapshots of the fold, and the views that are read from the log.
 esaas_proto_library(esaas_store_proto PROTOS store/log/idempotency.proto)
+esaas_proto_library(esaas_history_proto PROTOS store/history/sample.proto)
+
+esaas_library(esaas_history
+  SOURCES history/history.cc history/sample_codec.cc
+  DEPS esaas_core
+  PRIVATE_DEPS esaas_history_proto esaas_rocksdb)
 
 esaas_library(esaas_store
   SOURCES

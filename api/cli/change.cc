@@ -174,4 +174,13 @@ int run_change(const Session& session, const ChangeOptions& options, std::string
   return outcome;
 }
 
+int run_logged_change(const Session& session, const ChangeOptions& options, std::string_view method, std::string target,
+                      const json::object& body, const std::string& done) {
+  if (options.dry_run) return run_change(session, options, method, std::move(target), body);
+  const auto answer = send_change(session, options, method, std::move(target), body);
+  if (!answer) return print_error(answer.error());
+  std::cout << (session.json ? json::serialize(*answer) : done) << "\n";
+  return kSuccess;
+}
+
 }  // namespace esaas::api::cli

@@ -29,6 +29,10 @@ Result<boost::json::object> send_change(const Session& session, const ChangeOpti
 int run_change(const Session& session, const ChangeOptions& options, std::string_view method, std::string target,
                const boost::json::object& body);
 
+/// The same for a change that is no operation, and is `done` once it is logged.
+int run_logged_change(const Session& session, const ChangeOptions& options, std::string_view method, std::string target,
+                      const boost::json::object& body, const std::string& done);
+
 /// Follows an operation to its end: each new step and each hold on standard error, the outcome on standard output.
 /// kSuccess, kOperationFailed, or kWaitEnded.
 int wait_for_operation(const Session& session, const std::string& operation, std::uint32_t timeout_s);

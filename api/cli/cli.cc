@@ -8,8 +8,10 @@
 #include <memory>
 #include <string>
 
+#include "api/cli/advice_command.h"
 #include "api/cli/commands.h"
 #include "api/cli/help_texts.h"
+#include "api/cli/import_command.h"
 #include "api/cli/output.h"
 #include "api/cli/session.h"
 #include "api/config/suggestion.h"
@@ -45,6 +47,36 @@ void add_serve(CLI::App& app, const Programs& programs, std::string& config_file
   serve->add_flag("--check-config", check_only,
                   "Only check the configuration file and list all mistakes with their lines");
   serve->callback([&] { action = [&] { return programs.serve(config_file, check_only); }; });
+}
+
+void add_client_commands(CLI::App& app, Session& session, Action& action) {
+  add_cluster_commands(app, session, action);
+  add_logs_command(*app.get_subcommand("cluster"), session, action);
+  add_apply_command(app, session, action);
+  add_operation_commands(app, session, action);
+  add_batch_command(*app.get_subcommand("operation"), session, action);
+  add_report_commands(app, session, action);
+  add_billing_commands(app, session, action);
+  add_export_commands(app, session, action);
+  add_sink_commands(app, session, action);
+  add_why_commands(app, session, action);
+  add_alert_commands(app, session, action);
+  add_autoscale_commands(app, session, action);
+  add_top_command(app, session, action);
+  add_advice_command(app, session, action);
+  add_import_command(app, session, action);
+  add_admin_commands(app, session, action);
+  add_person_commands(app, session, action);
+  add_backup_commands(app, session, action);
+  add_digest_commands(app, session, action);
+  add_installation_commands(app, session, action);
+  add_agent_commands(app, session, action);
+  add_node_lost_command(*app.get_subcommand("cluster"), session, action);
+  add_log_commands(app, session, action);
+  add_plan_command(app, session, action);
+  add_past_commands(app, session, action);
+  add_replay_command(app, session, action);
+  add_what_if_command(app, session, action);
 }
 
 /// What a package brings besides the program (api/package).
@@ -138,28 +170,7 @@ int run(int argc, char** argv, const Programs& programs) {
   bool check_only = false;
   add_session_options(app, session);
   add_serve(app, programs, config_file, check_only, action);
-  add_cluster_commands(app, session, action);
-  add_logs_command(*app.get_subcommand("cluster"), session, action);
-  add_apply_command(app, session, action);
-  add_operation_commands(app, session, action);
-  add_batch_command(*app.get_subcommand("operation"), session, action);
-  add_report_commands(app, session, action);
-  add_billing_commands(app, session, action);
-  add_export_commands(app, session, action);
-  add_sink_commands(app, session, action);
-  add_why_commands(app, session, action);
-  add_admin_commands(app, session, action);
-  add_person_commands(app, session, action);
-  add_backup_commands(app, session, action);
-  add_digest_commands(app, session, action);
-  add_installation_commands(app, session, action);
-  add_agent_commands(app, session, action);
-  add_node_lost_command(*app.get_subcommand("cluster"), session, action);
-  add_log_commands(app, session, action);
-  add_plan_command(app, session, action);
-  add_past_commands(app, session, action);
-  add_replay_command(app, session, action);
-  add_what_if_command(app, session, action);
+  add_client_commands(app, session, action);
   add_help_texts(app, programs, action);
   app.add_subcommand("version", "Print the version")->callback([&] {
     action = [&] {

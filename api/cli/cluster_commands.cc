@@ -11,6 +11,7 @@
 #include "api/cli/change.h"
 #include "api/cli/commands.h"
 #include "api/cli/data_file.h"
+#include "api/cli/settings_text.h"
 #include "api/cli/unit_text.h"
 #include "api/http/target.h"
 
@@ -67,23 +68,6 @@ Result<json::array> labels_of(const std::vector<std::string>& texts) {
     labels.push_back(json::object{{"key", text.substr(0, equals)}, {"value", text.substr(equals + 1)}});
   }
   return labels;
-}
-
-/// "ATTRIBUTE OPERATOR [VALUE]"; the value is all the rest, spaces too. The server knows the operators.
-Result<json::array> constraints_of(const std::vector<std::string>& texts) {
-  json::array constraints;
-  for (const auto& text : texts) {
-    const auto attribute_end = text.find(' ');
-    if (attribute_end == std::string::npos || attribute_end == 0 || attribute_end + 1 == text.size()) {
-      return fail(ErrorCode::kInvalidArgument, "\"" + text + "\" is not \"ATTRIBUTE OPERATOR [VALUE]\"", "constraint");
-    }
-    const auto operator_end = std::min(text.find(' ', attribute_end + 1), text.size());
-    json::object constraint{{"attribute", text.substr(0, attribute_end)},
-                            {"operator", text.substr(attribute_end + 1, operator_end - attribute_end - 1)}};
-    if (operator_end < text.size()) constraint["value"] = text.substr(operator_end + 1);
-    constraints.push_back(std::move(constraint));
-  }
-  return constraints;
 }
 
 json::object group_of(std::string_view name, json::array roles, std::uint32_t count, json::object resources) {

@@ -1,4 +1,4 @@
-// esaas cluster endpoints|proxies|kibana
+// esaas cluster endpoints|proxies|kibana|companion
 
 #include <boost/json/array.hpp>
 #include <boost/json/serialize.hpp>
@@ -8,8 +8,10 @@
 
 #include "api/cli/change.h"
 #include "api/cli/commands.h"
+#include "api/cli/settings_text.h"
 #include "api/cli/unit_text.h"
 #include "api/config/secret_file.h"
+#include "api/http/target.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -23,6 +25,8 @@ struct CompanionOptions {
   std::vector<std::string> users, networks;
   bool open = false, preemptible = false;
   std::string version;
+  std::string name, kind, kafka, consumer_group;
+  std::vector<std::string> parameters, topics, constraints;
 };
 using Options = std::shared_ptr<CompanionOptions>;
 
@@ -132,6 +136,117 @@ void add_kibana(CLI::App& parent, Session& session, Action& action) {
   });
 }
 
+Result<json::object> companion_body(const CompanionOptions& options, bool has_count) {
+  json::object body{{"kind", options.kind}, {"preemptible", options.preemptible}};
+  if (has_count) body["count"] = options.count;
+  put_resources(options, body);
+  ESAAS_TRY(body["constraints"], constraints_of(options.constraints));
+  json::array parameters;
+  for (const std::string& text : options.parameters) {
+    const auto equals = text.find('=');
+    if (equals == std::string::npos) return fail(ErrorCode::kInvalidArgument, text + " is not KEY=VALUE", "parameter");
+    parameters.push_back(json::object{{"key", text.substr(0, equals)}, {"value", text.substr(equals + 1)}});
+  }
+  body["parameters"] = std::move(parameters);
+  if (options.kafka.empty()) return body;
+  body["kafka"] = json::object{{"name", options.kafka},
+                               {"topics", json::array(options.topics.begin(), options.topics.end())},
+                               {"group", options.consumer_group}};
+  return body;
+}
+
+std::string companion_path(const CompanionOptions& options) {
+  return cluster_path(options.cluster, "/companions/" + http::percent_encode(options.name));
+}
+
+void add_set_companion(CLI::App& parent, Session& session, Action& action) {
+  auto options = std::make_shared<CompanionOptions>();
+  auto* command =
+      add_change(parent, options, "set", "Add a companion, or replace its definition one instance at a time");
+  command->add_option("name", options->name, "The companion's name")->required();
+  command->add_option("--kind", options->kind, "One that `companion kinds` lists")->required();
+  const auto* count = command->add_option("--count", options->count, "Number of instances; default: as it is, or 1");
+  add_resources(command, options);
+  command->add_flag("--preemptible", options->preemptible, "Run on revocable resources");
+  command->add_option("--constraint", options->constraints, "\"ATTRIBUTE OPERATOR [VALUE]\"; may be repeated");
+  command->add_option("--parameter", options->parameters,
+                      "KEY=VALUE; may be repeated. One that is left out gets its default");
+  auto* kafka = command->add_option("--kafka", options->kafka, "The Kafka cluster to consume from");
+  kafka->needs(command->add_option("--topic", options->topics, "A topic to consume; may be repeated")->needs(kafka));
+  command->add_option("--consumer-group", options->consumer_group, "Default: as it is, or esaas.TENANT.CLUSTER.NAME")
+      ->needs(kafka);
+  command->callback([options, count, &session, &action] {
+    action = [options, has_count = count->count() != 0, &session] {
+      const auto body = companion_body(*options, has_count);
+      if (!body) return print_error(body.error());
+      return run_change(session, options->change, "PUT", companion_path(*options), *body);
+    };
+  });
+}
+
+/// Gives each item the member `column`: of each object in its `list`, the member `key`, and "=" with `value` if it has
+/// one.
+void add_summary(json::array& items, const char* column, const char* list, const char* key, const char* value = "") {
+  for (json::value& item : items) {
+    json::array texts;
+    for (const json::value& one : item.at(list).as_array()) {
+      const json::object& object = one.as_object();
+      texts.emplace_back(cell(object, key) + (object.contains(value) ? '=' + cell(object, value) : ""));
+    }
+    item.as_object()[column] = std::move(texts);
+  }
+}
+
+int list_companions(const Session& session, const std::string& cluster) {
+  auto object = session.get(cluster_path(cluster, "/companions"));
+  if (!object) return print_error(object.error());
+  json::array& items = object->at("items").as_array();
+  if (!session.json) {
+    add_summary(items, "addresses", "instances", "address");
+    add_summary(items, "parameters", "parameters", "key", "value");
+  }
+  return session.print_items(items, {{"NAME", "name"},
+                                     {"KIND", "kind"},
+                                     {"COUNT", "count"},
+                                     {"HEALTHY", "healthy"},
+                                     {"PARAMETERS", "parameters"},
+                                     {"KAFKA", "kafka.name"},
+                                     {"TOPICS", "kafka.topics"},
+                                     {"ADDRESSES", "addresses"}});
+}
+
+int list_companion_kinds(const Session& session) {
+  auto object = session.get("/v1/companion-kinds");
+  if (!object) return print_error(object.error());
+  json::array& items = object->at("items").as_array();
+  for (json::value& item : items) {
+    if (item.at("consumes_kafka").as_bool()) item.as_object()["kafkas"] = object->at("kafkas");
+  }
+  if (!session.json) add_summary(items, "parameters", "parameters", "name", "default");
+  return session.print_items(
+      items, {{"KIND", "name"}, {"PARAMETERS", "parameters"}, {"KAFKA", "kafkas"}, {"DESCRIPTION", "description"}});
+}
+
+void add_companion(CLI::App& parent, Session& session, Action& action) {
+  auto* companion = parent.add_subcommand("companion", "Run indexers, exporters and other programs beside a cluster");
+  companion->require_subcommand(1);
+  add_set_companion(*companion, session, action);
+  auto options = std::make_shared<CompanionOptions>();
+  auto* remove = add_change(*companion, options, "remove", "Remove a companion");
+  remove->add_option("name", options->name, "The companion's name")->required();
+  remove->callback([options, &session, &action] {
+    action = [options, &session] {
+      return run_change(session, options->change, "DELETE", companion_path(*options), {});
+    };
+  });
+  add(*companion, options, "list", "List the cluster's companions with their health and addresses")
+      ->callback([options, &session, &action] {
+        action = [options, &session] { return list_companions(session, options->cluster); };
+      });
+  companion->add_subcommand("kinds", "List the kinds of companions, their parameters and the Kafka clusters")
+      ->callback([&session, &action] { action = [&session] { return list_companion_kinds(session); }; });
+}
+
 }  // namespace
 
 void add_companion_commands(CLI::App& cluster, Session& session, Action& action) {
@@ -152,6 +267,7 @@ void add_companion_commands(CLI::App& cluster, Session& session, Action& action)
       });
   add_proxies(cluster, session, action);
   add_kibana(cluster, session, action);
+  add_companion(cluster, session, action);
 }
 
 }  // namespace esaas::api::cli

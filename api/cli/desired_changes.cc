@@ -10,6 +10,7 @@
 #include "api/cli/settings_text.h"
 #include "core/base/proto_json.h"
 #include "core/model/engine.h"
+#include "core/state/fleet_state.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -29,12 +30,6 @@ json::array* groups_in(json::object& wanted) {
   auto* spec = wanted.if_contains("spec");
   auto* groups = spec != nullptr && spec->is_object() ? spec->get_object().if_contains("node_groups") : nullptr;
   return groups == nullptr ? nullptr : groups->if_array();
-}
-
-/// Groups that `proxies` and `kibana` add: a file does not have them, and they stay.
-bool is_companion(const model::NodeGroup& group) {
-  return std::ranges::any_of(
-      group.roles(), [](int role) { return role == model::NODE_ROLE_PROXY || role == model::NODE_ROLE_KIBANA; });
 }
 
 bool has_named(const auto& list, const std::string& name) {
@@ -96,7 +91,8 @@ class Comparison {
                                 groups[at], *found, path));
     }
     for (const model::NodeGroup& group : now_.spec().node_groups()) {
-      if (is_companion(group) || has_named(groups, group.name())) continue;
+      // A file does not have companions, and they stay.
+      if (state::is_companion(group) || has_named(groups, group.name())) continue;
       return std::unexpected(
           unchangeable("spec.node_groups",
                        "the file lacks group " + group.name() + ", which cannot be removed from an existing cluster"));

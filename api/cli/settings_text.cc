@@ -64,4 +64,20 @@ Result<boost::json::array> settings_of(const std::vector<std::string>& texts) {
   return settings;
 }
 
+Result<json::array> constraints_of(const std::vector<std::string>& texts) {
+  json::array constraints;
+  for (const auto& text : texts) {
+    const auto attribute_end = text.find(' ');
+    if (attribute_end == std::string::npos || attribute_end == 0 || attribute_end + 1 == text.size()) {
+      return fail(ErrorCode::kInvalidArgument, "\"" + text + "\" is not \"ATTRIBUTE OPERATOR [VALUE]\"", "constraint");
+    }
+    const auto operator_end = std::min(text.find(' ', attribute_end + 1), text.size());
+    json::object constraint{{"attribute", text.substr(0, attribute_end)},
+                            {"operator", text.substr(attribute_end + 1, operator_end - attribute_end - 1)}};
+    if (operator_end < text.size()) constraint["value"] = text.substr(operator_end + 1);
+    constraints.push_back(std::move(constraint));
+  }
+  return constraints;
+}
+
 }  // namespace esaas::api::cli

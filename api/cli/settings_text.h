@@ -18,4 +18,7 @@ Result<boost::json::array> settings_of(const std::vector<std::string>& texts);
 /// returned as it is: it is a body's already.
 Result<boost::json::array> settings_of(const boost::json::value& file);
 
+/// "ATTRIBUTE OPERATOR [VALUE]"; the value is all the rest, spaces too. The server knows the operators.
+Result<boost::json::array> constraints_of(const std::vector<std::string>& texts);
+
 }  // namespace esaas::api::cli

@@ -12,6 +12,7 @@
 #include "api/cli/commands.h"
 #include "api/cli/data_file.h"
 #include "api/cli/offline_log.h"
+#include "api/cli/what_if_autoscaling.h"
 #include "core/base/proto_json.h"
 #include "core/billing/money.h"
 #include "core/billing/month.h"
@@ -29,7 +30,7 @@ using billing::Month;
 using Invoices = std::vector<model::Invoice>;
 
 struct WhatIfOptions {
-  std::string data_dir, policies, price_list, from, until;
+  std::string data_dir, policies, price_list, autoscaling, from, until;
 };
 
 struct Range {
@@ -244,6 +245,13 @@ Result<bool> what_if(const WhatIfOptions& options, bool as_json) {
   ESAAS_TRY(const OfflineLog offline, open_offline(options.data_dir));
   const store::EventLog& log = *offline.log;
   if (log.last_seq() == 0) return fail(ErrorCode::kNotFound, "the log has no event");
+  if (!options.autoscaling.empty()) {
+    json::object answer;
+    ESAAS_CHECK(ask_autoscaling(offline, {options.data_dir, options.autoscaling, options.from, options.until},
+                                as_json ? &answer : nullptr));
+    if (as_json) std::cout << json::serialize(answer) << "\n";
+    return true;
+  }
   Range range;
   ESAAS_TRY(range.since, seq_of_moment(log, options.from, "from", 1));
   ESAAS_TRY(range.until, seq_of_moment(log, options.until, "until", log.last_seq()));
@@ -272,6 +280,11 @@ void add_what_if_command(CLI::App& app, const Session& session, Action& action) 
   command->add_option("--policies", options->policies,
                       R"(A JSON file: {"policies": {...}} for all, {"tenants": {"shop": {...}}} for some)");
   command->add_option("--price-list", options->price_list, "A JSON file, as POST /v1/price-lists takes it");
+  command
+      ->add_option(
+          "--autoscaling", options->autoscaling,
+          "A YAML or JSON file, {CLUSTER: {GROUP: POLICY}}, to replay on the samples; by default of the last 30 days")
+      ->excludes("--policies", "--price-list");
   command->add_option("--from", options->from, "The seq of an event, or an RFC 3339 time");
   command->add_option("--until", options->until, "The same");
   command->callback([options, &session, &action] {

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <cstdint>
 #include <filesystem>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -13,8 +14,13 @@
 #include "api/auth/settings.h"
 #include "api/http/limits.h"
 #include "api/logging/log.h"
+#include "core/model/kafka_cluster.h"
 #include "reconcilers/effects/mesos/master_address.h"
 #include "reconcilers/reservations/adoption.h"
+
+namespace esaas::model {
+struct CompanionCatalogue;
+}
 
 namespace esaas::api::config {
 
@@ -111,6 +117,17 @@ struct BackupConfig {
   std::uint64_t kib_per_second_max = 0;  ///< so fast they are written at the most; 0: as fast as the disk
 };
 
+struct MonitoringConfig {
+  std::chrono::seconds interval{30};  ///< between two samples of a cluster
+  std::chrono::seconds inspection_interval{6 * 3600};
+  std::chrono::seconds retention{35 * 24 * 3600};
+  std::uint64_t clusters_in_metrics_max = 500;  ///< a larger fleet is scraped cluster by cluster
+  std::string prometheus_url;                   ///< empty: there is none
+  std::string alertmanager_url;
+  std::filesystem::path authorization_file;  ///< holds the Authorization header for both
+  std::filesystem::path ca_file;
+};
+
 struct LogConfig {
   log::Level level = log::Level::kInfo;
   log::Format format = log::Format::kText;
@@ -125,11 +142,15 @@ struct Config {
   std::string haproxy_program = "haproxy";  ///< on the agents
   std::string haproxy_image;
   std::vector<KibanaConfig> kibanas;
+  std::vector<model::KafkaCluster> kafkas;
+  std::shared_ptr<const model::CompanionCatalogue> companions;  ///< with the built-in kinds, and `kafkas`
   LogConfig log;
   BackupConfig backup;
+  MonitoringConfig monitoring;
   std::chrono::seconds digest_period{3600};     ///< the log is signed this often when it grows; 0: when asked
   std::uint64_t snapshot_events = 100'000;     ///< a snapshot after this many events
   std::uint64_t free_space_reserve_mib = 512;  ///< below it changes are refused
+  std::uint64_t cache_mib = 64;
   std::uint64_t queued_commands_max = 16'384;
   bool private_cluster_names = false;
   std::uint64_t certificate_lifetime_s = 31'536'000;

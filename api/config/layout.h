@@ -11,6 +11,7 @@ inline std::filesystem::path snapshot_directory(const std::filesystem::path& dat
 }
 /// States of the past, each of which may be deleted at any time.
 inline std::filesystem::path past_directory(const std::filesystem::path& data_dir) { return data_dir / "past"; }
+inline std::filesystem::path history_directory(const std::filesystem::path& data_dir) { return data_dir / "history"; }
 inline std::filesystem::path secret_directory(const std::filesystem::path& data_dir) { return data_dir / "secrets"; }
 inline std::filesystem::path admin_token_file(const std::filesystem::path& data_dir) {
   return data_dir / "admin-token";

@@ -6,11 +6,14 @@
 #include <fstream>
 #include <set>
 
+#include "api/config/companions.h"
 #include "api/config/sign_in.h"
+#include "api/config/sources.h"
 #include "api/config/table_reader.h"
 #include "api/http/listening.h"
 #include "core/model/capabilities.h"
 #include "core/model/upgrade_path.h"
+#include "core/model/web_url.h"
 
 namespace esaas::api::config {
 namespace {
@@ -226,21 +229,6 @@ void read_mesos(const toml::table* table, MesosConfig& mesos, Reading& reading) 
   if (mesos.task_user == "root") reader.mistake("task_user", "must not be root: tasks run as another user");
 }
 
-void check_sha256(TableReader& reader, const std::string& sha256, std::string_view key = "sha256") {
-  const bool hex = sha256.find_first_not_of("0123456789abcdef") == std::string::npos;
-  if (!sha256.empty() && (sha256.size() != 64 || !hex)) {
-    reader.mistake(key, "must be 64 lower-case hexadecimal digits");
-  }
-}
-
-void check_image(TableReader& reader, const std::string& image) {
-  const auto is_allowed = [](unsigned char c) {
-    return std::isalnum(c) != 0 || std::string_view("._-/:@").contains(static_cast<char>(c));
-  };
-  if (image.starts_with('-') || !std::ranges::all_of(image, is_allowed))
-    reader.mistake("image", "must be a name such as registry/opensearch:2.19.4");
-}
-
 void check_sources(TableReader& reader, const ArtifactConfig& artifact) {
   if (artifact.uri.empty() && artifact.image.empty())
     reader.mistake("uri", "is missing: set the URI from which agents fetch the archive");
@@ -375,6 +363,28 @@ void read_backup(const toml::table* table, BackupConfig& backup, Reading& readin
   reader.done();
 }
 
+void read_monitoring(const toml::table* table, MonitoringConfig& monitoring, Reading& reading) {
+  TableReader reader(table, "monitoring.", reading.mistakes);
+  const auto seconds = [&](std::string_view key, std::chrono::seconds& value, std::uint64_t least, std::uint64_t most) {
+    value = std::chrono::seconds(reader.number(key, static_cast<std::uint64_t>(value.count()), least, most));
+  };
+  const auto url = [&](std::string_view key, std::string& value) {
+    reader.text(key, value);
+    const auto parsed = model::parse_web_url(value);
+    if (!value.empty() && !parsed) reader.mistake(key, parsed.error().detail);
+  };
+  seconds("interval_s", monitoring.interval, 1, 300);
+  seconds("inspection_interval_s", monitoring.inspection_interval, 1, 86'400);
+  seconds("retention_s", monitoring.retention, 604'800, 34'560'000);
+  monitoring.clusters_in_metrics_max =
+      reader.number("clusters_in_metrics_max", monitoring.clusters_in_metrics_max, 0, 100'000);
+  url("prometheus_url", monitoring.prometheus_url);
+  url("alertmanager_url", monitoring.alertmanager_url);
+  reader.path("authorization_file", monitoring.authorization_file, reading.directory);
+  reader.path("ca_file", monitoring.ca_file, reading.directory);
+  reader.done();
+}
+
 Config read_all(const toml::table& table, Reading& reading) {
   Config config;
   TableReader reader(&table, "", reading.mistakes);
@@ -393,10 +403,12 @@ Config read_all(const toml::table& table, Reading& reading) {
   check_image(haproxy, config.haproxy_image);
   haproxy.done();
   read_kibanas(reader.tables("kibana"), config, reading);
+  read_companions(reader, reading.directory, config, reading.mistakes);
   read_log(reader.table("log"), config.log, reading);
   TableReader store(reader.table("store"), "store.", reading.mistakes);
   config.snapshot_events = store.number("snapshot_events", config.snapshot_events, 100, 100'000'000);
   config.free_space_reserve_mib = store.number("free_space_reserve_mib", config.free_space_reserve_mib, 1, 1'048'576);
+  config.cache_mib = store.number("cache_mib", config.cache_mib, 8, 1'048'576);
   store.done();
   TableReader digests(reader.table("digests"), "digests.", reading.mistakes);
   const auto period_s = static_cast<std::uint64_t>(config.digest_period.count());
@@ -415,6 +427,7 @@ Config read_all(const toml::table& table, Reading& reading) {
   }
   controller.done();
   read_backup(reader.table("backup"), config.backup, reading);
+  read_monitoring(reader.table("monitoring"), config.monitoring, reading);
   TableReader billing(reader.table("billing"), "billing.", reading.mistakes);
   config.budget_check = std::chrono::seconds(
       billing.number("budget_check_s", static_cast<std::uint64_t>(config.budget_check.count()), 1, 86'400));

@@ -31,6 +31,17 @@ void TableReader::text(std::string_view key, std::string& value) {
   }
 }
 
+void TableReader::texts(std::string_view key, std::vector<std::string>& values) {
+  const auto* node = find(key);
+  if (node == nullptr) return;
+  const auto* array = node->as_array();
+  if (array == nullptr || (!array->empty() && !array->is_homogeneous(toml::node_type::string))) {
+    return mistake(key, "must be a list of strings");
+  }
+  values.clear();
+  for (const auto& item : *array) values.push_back(unmask(item.as_string()->get()));
+}
+
 void TableReader::path(std::string_view key, std::filesystem::path& value, const std::filesystem::path& directory) {
   std::string text_value;
   text(key, text_value);

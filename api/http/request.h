@@ -25,6 +25,7 @@ struct Request {
   std::string last_event_id;
   std::string accept_encoding;
   std::string cookie;
+  std::string host;
   std::string csrf_token;       ///< X-CSRF-Token
   std::string fetch_site;       ///< Sec-Fetch-Site
   std::string reason;           ///< X-Reason

@@ -53,6 +53,7 @@ void take_headers(const Message& message, Request& request) {
                      {"X-Reason", &Request::reason},
                      {"Accept-Encoding", &Request::accept_encoding, ", "},
                      {"Cookie", &Request::cookie, "; "},
+                     {"Host", &Request::host},
                      {"X-CSRF-Token", &Request::csrf_token},
                      {"Sec-Fetch-Site", &Request::fetch_site}};
   for (auto& header : wanted) (request.*header.value).clear();

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "api/routes/alert_text.h"
 #include "core/model/rule_names.h"
 #include "core/state/following.h"
+#include "core/state/monitoring.h"
 #include "reconcilers/preview/explain.h"
 
 namespace esaas::api {
@@ -25,6 +27,8 @@ std::optional<Attention> attention_of(const state::Cluster& cluster, Time now) {
   const auto failing = std::ranges::find_if(cluster.nodes(), &state::Node::has_failure);
   if (runs && failing != cluster.nodes().end()) return Attention{.kind = kNodeFails, .node = &*failing};
   if (lasts && health == model::HEALTH_STATUS_UNKNOWN) return Attention{kUnreachable};
+  if (const auto* alert = most_urgent_alert(cluster.monitoring(), now))
+    return Attention{.kind = kAlert, .alert = alert};
   const state::Hold* blocking = nullptr;
   for (const state::Hold& hold : cluster.holds()) {
     // A policy only reports; any other hold stops something.
@@ -33,6 +37,9 @@ std::optional<Attention> attention_of(const state::Cluster& cluster, Time now) {
   }
   if (blocking != nullptr) return Attention{.kind = kBlocked, .hold = blocking};
   if (lasts && health == model::HEALTH_STATUS_YELLOW) return Attention{kYellow};
+  for (const state::Scaler& scaler : cluster.monitoring().scalers()) {
+    if (state::has_open_advice(cluster, scaler)) return Attention{.kind = kScaling, .scaler = &scaler};
+  }
   return std::nullopt;
 }
 
@@ -45,6 +52,8 @@ boost::json::object present(const Attention& attention, const state::Cluster& cl
     case kNodeFails:
       return {{"kind", "node_fails"}, {"text", attention.node->name() + " failed: " + attention.node->failure().why()}};
     case kUnreachable: return {{"kind", "unreachable"}, {"text", "No node responds."}};
+    case kAlert: return {{"kind", "alert"}, {"text", alert_sentence(*attention.alert)}};
+    case kScaling: return {{"kind", "scaling"}, {"text", attention.scaler->decision().why()}};
     case kBlocked:
       return {{"kind", "blocked"},
               {"text", attention.hold->why()},

@@ -37,6 +37,7 @@ class BackupService;
 class DataSizes;
 class EventFeed;
 class Metrics;
+class Monitor;
 struct SignIns;
 
 /// What the routes stand on. All of it outlives the server.
@@ -57,7 +58,9 @@ struct Foundation {
   std::vector<Offering> catalogue = {};
   SignIns* sign_ins = nullptr;  ///< null: nobody can sign in
   http::Cookies cookies = http::Cookies(false);
-  DataSizes* data_sizes = nullptr;  ///< null: none are measured
+  DataSizes* data_sizes = nullptr;                        ///< null: none are measured
+  Monitor* monitor = nullptr;                             ///< null: no samples are taken
+  const model::CompanionCatalogue* companions = nullptr;  ///< null: there are no kinds
 };
 
 struct Call {

@@ -6,6 +6,7 @@
 #include "api/http/co_try.h"
 #include "api/routes/body.h"
 #include "api/routes/cluster_routes.h"
+#include "api/routes/companion_lists.h"
 #include "api/routes/endpoints.h"
 #include "api/routes/kept_secrets.h"
 #include "api/routes/proxy_passwords.h"
@@ -25,6 +26,17 @@ Result<http::Response> get_endpoints(Call& call) {
   ESAAS_CHECK(Query(call.target).done());
   ESAAS_TRY(const auto cluster, find_cluster(call, call.parameters[0]));
   return http::json_response(json::object{{"items", endpoints_of(*cluster)}, {"revision", cluster->revision()}});
+}
+
+Result<http::Response> get_companions(Call& call) {
+  ESAAS_CHECK(Query(call.target).done());
+  ESAAS_TRY(const auto cluster, find_cluster(call, call.parameters[0]));
+  return http::json_response(json::object{{"items", companions_of(*cluster)}, {"revision", cluster->revision()}});
+}
+
+Result<http::Response> get_companion_kinds(Call& call) {
+  ESAAS_CHECK(Query(call.target).done());
+  return http::json_response(companion_kinds_of(call.foundation, call.caller.tenant));
 }
 
 /// The body's passwords are in the secret store before anything else happens, and in nothing that follows.
@@ -64,12 +76,18 @@ Answer put_proxies(Call& call) {
 }
 
 template <auto kMutable>
-Answer change_kibana(Call& call) {
+Answer change_companion(Call& call) {
   ESAAS_CO_TRY(auto options, read_change_options(call));
   ESAAS_CO_TRY(auto object, read_object(call.request()));
   command::SubmitOperation operation;
   operation.cluster = call.parameters[0];
   ESAAS_CO_TRY(operation.reason, take_reason(call.request(), object));
+  if (call.parameters.size() > 1) {
+    const json::value name = json::string(call.parameters[1]);
+    if (object.emplace("name", name).first->value() != name) {
+      co_return fail(ErrorCode::kInvalidArgument, "name: differs from the one in the path", "name", "name_in_path");
+    }
+  }
   ESAAS_CO_CHECK(from_json(object, *(operation.request.*kMutable)()));
   co_return co_await submit_operation(call, std::move(options), std::move(operation));
 }
@@ -77,11 +95,17 @@ Answer change_kibana(Call& call) {
 using http::Verb;
 constexpr std::array kRoutes{
     Route{Verb::kGet, "/v1/clusters/{cluster}/endpoints", auth::kReaders, &get_endpoints, kTakesAt},
+    Route{Verb::kGet, "/v1/companion-kinds", auth::kReaders, &get_companion_kinds},
+    Route{Verb::kGet, "/v1/clusters/{cluster}/companions", auth::kReaders, &get_companions, kTakesAt},
+    Route{Verb::kPut, "/v1/clusters/{cluster}/companions/{name}", auth::kOperators,
+          &change_companion<&model::Request::mutable_set_companion>},
+    Route{Verb::kDelete, "/v1/clusters/{cluster}/companions/{name}", auth::kOperators,
+          &change_companion<&model::Request::mutable_remove_companion>},
     Route{Verb::kPut, "/v1/clusters/{cluster}/proxies", auth::kOperators, &put_proxies},
     Route{Verb::kPost, "/v1/clusters/{cluster}/kibana", auth::kOperators,
-          &change_kibana<&model::Request::mutable_install_kibana>},
+          &change_companion<&model::Request::mutable_install_kibana>},
     Route{Verb::kDelete, "/v1/clusters/{cluster}/kibana", auth::kOperators,
-          &change_kibana<&model::Request::mutable_remove_kibana>},
+          &change_companion<&model::Request::mutable_remove_kibana>},
 };
 
 }  // namespace

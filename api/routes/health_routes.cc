@@ -5,7 +5,6 @@
 #include <array>
 
 #include "api/routes/description.h"
-#include "api/routes/metrics.h"
 #include "api/routes/query.h"
 
 namespace esaas::api {
@@ -35,14 +34,6 @@ Result<http::Response> get_readyz(Call& call) {
   return response;
 }
 
-Result<http::Response> get_metrics(Call& call) {
-  ESAAS_CHECK(Query(call.target).done());
-  http::Response response;
-  response.content_type = "text/plain; version=0.0.4; charset=utf-8";
-  response.body = call.foundation.metrics.text();
-  return response;
-}
-
 Result<http::Response> get_description(Call& call) {
   ESAAS_CHECK(Query(call.target).done());
   http::Response response;
@@ -56,7 +47,6 @@ constexpr std::array kRoutes{
     Route{Verb::kGet, "/healthz", auth::kOpen, &get_healthz},
     Route{Verb::kGet, "/readyz", auth::kOpen, &get_readyz},
     Route{Verb::kGet, "/v1/openapi.yaml", auth::kOpen, &get_description},
-    Route{Verb::kGet, "/metrics", auth::kFleetReaders, &get_metrics},
 };
 
 }  // namespace

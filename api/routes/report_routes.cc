@@ -38,7 +38,8 @@ const std::string& audit_actions() {
     return text +
            "pause|continue|cancel|override|create_tenant|delete_tenant|set_quota|set_policies|issue_token|revoke_token|"
            "use_token|request|configure_sink|remove_sink|publish_price_list|close_invoice|set_budget|set_billing_terms|"
-           "name_seller|book|sign_digest|set_account|remove_account|set_password|sign_in|sign_out|"
+           "name_seller|silence_alert|end_silence|set_autoscaling|book|sign_digest|set_account|remove_account|set_"
+           "password|sign_in|sign_out|"
            "take_backup|take_over_installation|evacuate_agent|return_agent|declare_lost";
   }();
   return actions;

@@ -115,6 +115,10 @@ asio::awaitable<Result<http::Response>> preview_operation(const Call& call, loop
     if (seen) refusal = with_other_obstacles(std::move(refusal), *before, request.upgrade().version(), *seen);
     co_return std::unexpected(std::move(refusal));
   }
+  // With its defaults filled in.
+  if (request.has_set_companion() || request.has_remove_companion()) {
+    request = previewed->events.front().operation_requested().request();
+  }
   auto object = to_json(*previewed);
   ESAAS_CO_CHECK(add_figures(call, before.get(), *previewed, request, object));
   auto told = reconcile::consequences(before.get(), request, seen ? &*seen : nullptr);
@@ -243,6 +247,17 @@ asio::awaitable<Result<http::Response>> submit_operation(const Call& call, Chang
   response.headers.emplace_back("ETag", '"' + std::to_string(accepted.revision) + '"');
   if (accepted.replayed) response.headers.emplace_back("Idempotency-Replayed", "true");
   co_return response;
+}
+
+asio::awaitable<Result<http::Response>> refuse_unless_repeated(const Call& call, ChangeOptions options, Error refusal) {
+  if (!options.idempotency_key.empty() && !options.dry_run) {
+    // The key is looked up before the request, which asks for nothing, is refused.
+    command::SubmitOperation nothing;
+    nothing.cluster = call.parameters[0];
+    auto answer = co_await submit_operation(call, std::move(options), std::move(nothing));
+    if (answer) co_return answer;
+  }
+  co_return std::unexpected(std::move(refusal));
 }
 
 }  // namespace esaas::api

@@ -37,6 +37,11 @@ boost::asio::awaitable<Result<std::vector<Result<loop::Accepted>>>> submit_all(
 boost::asio::awaitable<Result<http::Response>> submit_operation(const Call& call, ChangeOptions options,
                                                                 command::SubmitOperation operation);
 
+/// For a cluster's route whose operation removes its own grounds: a repeated Idempotency-Key still gets the first
+/// answer.
+boost::asio::awaitable<Result<http::Response>> refuse_unless_repeated(const Call& call, ChangeOptions options,
+                                                                      Error refusal);
+
 /// {"operation_id":...} as JSON text, appended; the hot path builds no tree.
 void append_accepted(const loop::Accepted& accepted, std::string_view cluster, std::string& out);
 

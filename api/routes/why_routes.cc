@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "api/http/co_try.h"
+#include "api/routes/alert_text.h"
 #include "api/routes/cluster_routes.h"
 #include "api/routes/query.h"
 #include "api/routes/read_pool.h"
@@ -15,6 +16,7 @@
 #include "core/events/visit.h"
 #include "core/model/rule_names.h"
 #include "core/state/fleet_state.h"
+#include "core/state/monitoring.h"
 #include "reconcilers/placement/waiting.h"
 #include "reconcilers/preview/explain.h"
 #include "store/views/index_walk.h"
@@ -53,6 +55,9 @@ struct Answered {
   reconcile::Explanation why;
   std::vector<std::pair<std::string_view, std::size_t>> left_out;  ///< of which list, and how many
   std::vector<Lately> lately;
+  json::array alerts = {};
+  std::vector<std::string> alert_lines = {};
+  std::vector<std::string> scaling = {};
 };
 
 std::string node_of(const event::Event& event) {
@@ -109,6 +114,27 @@ std::optional<std::size_t> waits_longer(const loop::Picture& fleet, const state:
   });
 }
 
+void add_monitoring(const state::Cluster& cluster, Time now, Answered& answered) {
+  const state::Monitoring& monitoring = cluster.monitoring();
+  for (const model::Alert& alert : monitoring.alerts()) {
+    answered.alerts.push_back(present_alert(alert, monitoring, cluster.name(), now));
+    const model::Silence* silence = state::find_silence(monitoring, alert.name(), now);
+    answered.alert_lines.push_back(alert_sentence(alert) + " (event " + std::to_string(alert.seq()) +
+                                   (silence == nullptr ? "" : "; silenced: " + silence->reason()) + ")");
+  }
+  for (const state::Scaler& scaler : monitoring.scalers()) {
+    if (!state::has_open_advice(cluster, scaler) && scaler.decision().outcome() != model::SCALING_OUTCOME_HELD)
+      continue;
+    event::Event decided;
+    *decided.mutable_scaling_decided() = scaler.decision();
+    answered.scaling.push_back(store::sentence(decided));
+  }
+  const reconcile::Explanation& why = answered.why;
+  const model::Alert* urgent = most_urgent_alert(monitoring, now);
+  if (urgent != nullptr && why.failed.empty() && why.held.empty() && cluster.active_operation().empty())
+    answered.why.answer = alert_sentence(*urgent);
+}
+
 Result<Answered> answer(const store::EventLog& log, const Subject& subject, const loop::Picture& fleet,
                         const Explain& explain, Time now) {
   const state::Cluster gone;
@@ -136,6 +162,8 @@ Result<Answered> answer(const store::EventLog& log, const Subject& subject, cons
   Answered answered{.cluster = subject.cluster, .why = {}, .left_out = {}, .lately = {}};
   answered.why = explain(input);
   shorten(answered);
+  if (subject.index.kind == store::IndexKind::kCluster && subject.node.empty())
+    add_monitoring(input.cluster, now, answered);
   store::UserNames names(log, fleet.head);
   for (reconcile::Wanted& wanted : answered.why.wanted) {
     ESAAS_TRY(const std::string* name, names.of(wanted.by));
@@ -191,6 +219,8 @@ json::object to_json(const Answered& answered) {
     put_moment(item, "at", one.at_us);
     next.push_back(std::move(item));
   }
+  if (!answered.alerts.empty()) object["alerts"] = answered.alerts;
+  if (!answered.scaling.empty()) object["scaling"] = json::array(answered.scaling.begin(), answered.scaling.end());
   json::object left_out;
   for (const auto& [name, count] : answered.left_out) left_out[name] = count;
   if (!left_out.empty()) object["left_out"] = std::move(left_out);
@@ -203,6 +233,10 @@ json::object to_json(const Answered& answered) {
 
 std::string to_text(const Answered& answered) {
   std::string text = reconcile::to_text(answered.why);
+  if (!answered.alert_lines.empty()) text += "alerts\n";
+  for (const std::string& line : answered.alert_lines) text += "  " + line + "\n";
+  if (!answered.scaling.empty()) text += "autoscaling\n";
+  for (const std::string& line : answered.scaling) text += "  " + line + "\n";
   if (!answered.left_out.empty()) text += "left out\n";
   for (const auto& [name, count] : answered.left_out) {
     text += "  " + std::to_string(count) + " more of: " + std::string(name) + "\n";

@@ -8,6 +8,7 @@
 #include "api/config/layout.h"
 #include "api/http/listening.h"
 #include "api/logging/log.h"
+#include "api/monitor/fleet_monitor.h"
 #include "api/serve/controller_identity.h"
 #include "api/serve/embedded_process.h"
 #include "api/serve/failed_commit.h"
@@ -32,6 +33,7 @@ ControllerLife::ControllerLife(const config::Config& config, const MesosSecrets&
 
 ControllerLife::~ControllerLife() {
   if (http_) http_->stop();
+  monitor_.reset();
   sinks_.reset();
   budgets_.reset();
   backups_.reset();
@@ -47,10 +49,11 @@ Result<void> ControllerLife::start() {
     return fail(ErrorCode::kInternal, "cannot create " + config_.data_dir.string() + ": " + failed.message(),
                 "data_dir");
   }
-  ESAAS_TRY(log_, store::open_rocksdb_log(
-                      {.directory = config::log_directory(config_.data_dir), .on_index_failure = [](const Error& why) {
-                         log::error("index_rebuild_failed", {{"why", why.detail}});
-                       }}));
+  ESAAS_TRY(log_, store::open_rocksdb_log({.directory = config::log_directory(config_.data_dir),
+                                           .cache_bytes = config_.cache_mib << 20U,
+                                           .on_index_failure = [](const Error& why) {
+                                             log::error("index_rebuild_failed", {{"why", why.detail}});
+                                           }}));
   ESAAS_TRY(auto snapshots, store::SnapshotStore::open(config::snapshot_directory(config_.data_dir)));
   snapshots_.emplace(std::move(snapshots));
   ESAAS_TRY(state::FleetState fleet, recover_state(*log_, *snapshots_));
@@ -207,6 +210,7 @@ Result<void> ControllerLife::serve_http(loop::ControllerHost& controller) {
       BackupGround{.front = controller, .log = *log_, .secrets = *kept_secrets_, .now = now, .check_room = [this] {
                      return check_backup_room();
                    }});
+  monitor_ = start_fleet_monitor({config_, controller, *log_, kept_secrets_.get(), now});
   http_.emplace(HttpGround{.config = config_,
                            .version = version_,
                            .controller = controller,
@@ -215,7 +219,8 @@ Result<void> ControllerLife::serve_http(loop::ControllerHost& controller) {
                            .backups = *backups_,
                            .past_states = *past_states_,
                            .sink_progress = progress,
-                           .now = now});
+                           .now = now,
+                           .monitor = monitor_.get()});
   ESAAS_CHECK(http_->start());
   budgets_.emplace(controller, *log_, config_.budget_check, now);
   return {};

@@ -10,6 +10,7 @@
 #include <string>
 
 #include "api/config/config.h"
+#include "api/monitor/monitor.h"
 #include "api/serve/backup_keeper.h"
 #include "api/serve/budget_watch.h"
 #include "api/serve/http_side.h"
@@ -66,6 +67,7 @@ class ControllerLife {
   std::optional<BackupKeeper> backups_;
   std::optional<BudgetWatch> budgets_;
   std::optional<sinks::Runner> sinks_;
+  std::unique_ptr<Monitor> monitor_;
   std::optional<HttpSide> http_;
 };
 

@@ -51,7 +51,9 @@ Result<void> HttpSide::start() {
                                                     .catalogue = offerings_of(ground_.config),
                                                     .sign_ins = &sign_ins_,
                                                     .cookies = http::Cookies(ground_.config.sign_in.secure_cookies),
-                                                    .data_sizes = &data_sizes_});
+                                                    .data_sizes = &data_sizes_,
+                                                    .monitor = ground_.monitor,
+                                                    .companions = ground_.config.companions.get()});
   http::ServerSettings settings = server_settings_of(ground_.config);
   settings.on_exception = [](std::string_view what) { log::error("request_failed", {{"why", std::string(what)}}); };
   http::Server& server = server_.emplace(std::move(settings), service);

@@ -36,6 +36,7 @@ struct HttpGround {
   store::PastStates& past_states;
   SinkProgress sink_progress;
   std::function<Time()> now;
+  Monitor* monitor = nullptr;
 };
 
 class HttpSide {

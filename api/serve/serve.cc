@@ -15,6 +15,7 @@
 #include "api/serve/life_clock.h"
 #include "api/serve/reading_life.h"
 #include "api/serve/wiring.h"
+#include "reconcilers/effects/kafka/files.h"
 #include "store/log/free_space.h"
 
 namespace esaas::api {
@@ -136,6 +137,13 @@ int serve(const std::string& config_file, bool check_only, const std::string& ve
   if (!secrets) {
     std::cerr << config::to_text(secrets.error(), config_file);
     return kWrongConfig;
+  }
+  for (const model::KafkaCluster& one : config->kafkas) {
+    for (const auto& file : {kafka::read_password(one), kafka::read_authorities(one)}) {
+      if (file) continue;
+      std::cerr << config_file << ": kafka " << one.name << ": " << file.error().detail << "\n";
+      return kWrongConfig;
+    }
   }
   if (check_only) {
     std::cout << config_file << " is valid\n";

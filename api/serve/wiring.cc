@@ -126,6 +126,7 @@ loop::HostConfig host_config_of(const config::Config& config, const MesosSecrets
   host.controller.settings.haproxy.image = config.haproxy_image;
   host.controller.settings.certificate_lifetime = std::chrono::seconds(config.certificate_lifetime_s);
   host.controller.settings.kibana = kibanas_of(config);
+  host.controller.settings.companions = config.companions;
   host.controller.version = version;
   host.controller.principal = secrets.credentials ? secrets.credentials->principal : kDefaultPrincipal;
   host.mesos.credentials = secrets.credentials;

@@ -24,6 +24,7 @@ class ServerProcess {
 
   /// Waits until `ready` answers true; an error when the server ended before or `limit` passed.
   Result<void> wait_until(const std::function<bool()>& ready, std::chrono::seconds limit);
+  [[nodiscard]] pid_t pid() const { return pid_; }
 
  private:
   ServerProcess(pid_t pid, std::filesystem::path output) : pid_(pid), output_(std::move(output)) {}

@@ -12,6 +12,8 @@
 //   audit        a page of 50, newest first, each with what came of it, and the count up to 1,000: of a user, of a
 //                cluster, of two words. Both sides end with the same decoded entries, which is checked
 //   trace        all events of one operation: ours as the finished tree, the peer's rows only
+//   equal memory the audit once more. The peer has 1 GB of buffers and has read its table; above, ours has 64 MiB and
+//                was just opened. Here it has 1 GiB (store.cache_mib) and has read its events
 //   cold start   the log is opened, and the state is there: the newest snapshot and 100,000 events after it
 //
 // Arguments: [EVENTS]; 10 million without it, 20,000 at smoke size. Fixed seed, one thread on each side. The events are
@@ -269,10 +271,20 @@ class Run {
                              each(ours), each(peer), peer / ours);
   }
 
-  void audit() {
+  void prepare_audit() {
     peer_.prepare("user", audit_page("actor = $1"));
     peer_.prepare("cluster", audit_page("cluster = $1"));
     peer_.prepare("text", audit_page("words @> string_to_array($1, ' ')"));
+  }
+
+  void give_equal_memory() {
+    log_.reset();
+    log_ = must(store::open_rocksdb_log({.directory = directory_.path() / "log", .cache_bytes = 1U << 30U}));
+    for (std::uint64_t seq = 1; seq <= log_->last_seq(); seq += 4) must(log_->read_one(seq));  // reaches every block
+    std::cout << "with equal memory:\n";
+  }
+
+  void audit() {
     std::mt19937_64 random(7);
     const auto pick = [&](const std::vector<std::string>& among) { return among[random() % among.size()]; };
     compare(
@@ -405,9 +417,12 @@ int run(int argc, char** argv) {
   Run one(events);
   one.ingest();
   one.sizes();
+  one.prepare_audit();
   one.audit();
   one.trace();
   one.cold_start();
+  one.give_equal_memory();
+  one.audit();
   return 0;
 }
 

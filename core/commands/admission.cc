@@ -4,6 +4,8 @@
 #include <array>
 
 #include "core/commands/begin.h"
+#include "core/commands/companions.h"
+#include "core/state/companions.h"
 
 namespace esaas::command {
 namespace {
@@ -30,7 +32,7 @@ Amounts wanted_by(const state::Cluster& cluster, const model::NodeGroup& group) 
     if (node.group() != group.name()) continue;
     held = held + to_amounts(node.resources());
     ++nodes;
-    if (same(node.resources(), group.resources())) continue;
+    if (!state::needs_replacement(group, node)) continue;
     outdated = true;
     largest_outdated = most_of(largest_outdated, to_amounts(node.resources()));
   }
@@ -50,6 +52,9 @@ void change(model::NodeGroup& group, const model::Request& request) {
   }
   if (request.has_proxies() && state::is_proxy(group)) group = proxy_group(&group, request.proxies());
   if (request.has_install_kibana() && state::is_kibana(group)) group = kibana_group(&group, request.install_kibana());
+  if (group.has_companion() && request.set_companion().name() == group.name()) {
+    group = companion_group(&group, request.set_companion());
+  }
 }
 
 /// The cluster as it would be told to be.
@@ -66,6 +71,9 @@ state::Cluster changed_by(state::Cluster cluster, const model::Request& request)
   }
   if (request.has_install_kibana() && !has_kibana) {
     *cluster.mutable_spec()->add_node_groups() = kibana_group(nullptr, request.install_kibana());
+  }
+  if (request.has_set_companion() && state::find_group(cluster.spec(), request.set_companion().name()) == nullptr) {
+    *cluster.mutable_spec()->add_node_groups() = companion_group(nullptr, request.set_companion());
   }
   return cluster;
 }
@@ -141,7 +149,7 @@ std::string excess_over(const model::Quantities& limit, const Amounts& wanted) {
 
 Result<void> admit(const state::FleetState& state, const state::Cluster* cluster, const model::Request& request) {
   const bool grows = request.has_create() || request.has_scale() || request.has_resize() || request.has_resume() ||
-                     request.has_proxies() || request.has_install_kibana();
+                     request.has_proxies() || request.has_install_kibana() || request.has_set_companion();
   if (!grows || (cluster == nullptr && !request.has_create())) return {};
   const std::string& name = request.has_create() ? request.create().tenant() : cluster->tenant();
   const state::Tenant* tenant = state.find_tenant(name);

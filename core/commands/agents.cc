@@ -4,13 +4,13 @@
 #include <set>
 
 #include "core/commands/attribution.h"
+#include "core/commands/begin.h"
 #include "core/commands/checks.h"
 #include "core/commands/validate.h"
 
 namespace esaas::command {
 namespace {
 
-using Events = std::vector<event::Event>;
 using state::Node;
 
 struct Agent {

@@ -53,10 +53,9 @@ Result<const model::NodeGroup*> group_of(const state::Cluster& cluster, const st
 Result<const model::NodeGroup*> elasticsearch_group_of(const state::Cluster& cluster, const std::string& name) {
   ESAAS_TRY(const model::NodeGroup* group, group_of(cluster, name));
   if (!state::is_companion(*group)) return group;
-  return refuse(
-      "group",
-      name + " is not an Elasticsearch node group: change it with " + (state::is_proxy(*group) ? "proxies" : "kibana"),
-      "group_of_elasticsearch");
+  const char* command = group->has_companion() ? "companion set" : state::is_proxy(*group) ? "proxies" : "kibana";
+  return refuse("group", name + " is not an Elasticsearch node group: change it with " + command,
+                "group_of_elasticsearch");
 }
 
 model::Resources with(model::Resources before, const model::Resources& wanted) {

@@ -19,7 +19,7 @@ event::Event finished(const std::string& operation_id, model::OperationStatus st
 
 /// kConflict while the cluster is suspended.
 Result<void> must_run(const state::Cluster& cluster);
-/// kInvalidArgument naming the groups that there are. A companion is no group to scale, resize or configure.
+/// kInvalidArgument naming the groups that there are. The second also refuses companions.
 Result<const model::NodeGroup*> group_of(const state::Cluster& cluster, const std::string& name);
 Result<const model::NodeGroup*> elasticsearch_group_of(const state::Cluster& cluster, const std::string& name);
 

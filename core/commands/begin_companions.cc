@@ -4,6 +4,7 @@
 
 #include "core/commands/begin.h"
 #include "core/commands/checks.h"
+#include "core/commands/companions.h"
 #include "core/commands/validate.h"
 
 namespace esaas::command {
@@ -50,12 +51,6 @@ event::Event added(model::NodeGroup group) {
   return event;
 }
 
-Result<void> check_groups(const state::Cluster& cluster) {
-  if (cluster.spec().node_groups_size() < static_cast<int>(kNodeGroupsMax)) return {};
-  return fail(ErrorCode::kConflict, "cluster " + cluster.name() + " has " + std::to_string(kNodeGroupsMax) + " groups",
-              "", "node_groups_max");
-}
-
 }  // namespace
 
 model::NodeGroup proxy_group(const model::NodeGroup* before, const model::SetProxies& request) {
@@ -87,7 +82,7 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
   const model::NodeGroup after = proxy_group(before, request);
   Events events{started(id)};
   if (is_made(before, after)) {
-    if (before == nullptr) ESAAS_CHECK(check_groups(cluster));
+    if (before == nullptr) ESAAS_CHECK(check_room_for_group(cluster));
     events.push_back(added(after));
   } else if (before != nullptr) {
     if (!request.constraints().empty()) {
@@ -120,7 +115,7 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
     return fail(ErrorCode::kConflict, "cluster " + cluster.name() + " already has Kibana: remove it first", "",
                 "changes_something");
   }
-  if (before == nullptr) ESAAS_CHECK(check_groups(cluster));
+  if (before == nullptr) ESAAS_CHECK(check_room_for_group(cluster));
   return Events{started(id), added(kibana_group(before, request))};
 }
 

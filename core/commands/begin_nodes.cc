@@ -4,6 +4,7 @@
 
 #include "core/commands/begin.h"
 #include "core/commands/checks.h"
+#include "core/commands/companions.h"
 #include "core/commands/validate.h"
 #include "core/commands/validate_settings.h"
 #include "core/model/task_state.h"
@@ -81,12 +82,18 @@ bool equal(const model::Plugin& left, const model::Plugin& right) {
 
 Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::ScaleNodeGroup& request) {
   ESAAS_CHECK(must_run(cluster));
-  ESAAS_TRY(const model::NodeGroup* group, elasticsearch_group_of(cluster, request.group()));
+  ESAAS_TRY(const model::NodeGroup* group, group_of(cluster, request.group()));
+  if (group->has_companion()) {
+    ESAAS_CHECK(installed_companion(cluster, request.group()));
+    ESAAS_CHECK(in_range(request.count(), 1, kInstancesMax, "count"));
+  } else {
+    ESAAS_CHECK(elasticsearch_group_of(cluster, request.group()));
+  }
   if (group->count() == request.count()) {
     return refuse("count", "group " + group->name() + " has " + std::to_string(group->count()) + " nodes already",
                   "changes_something");
   }
-  ESAAS_CHECK(check_count(cluster, request.group(), request.count()));
+  if (!group->has_companion()) ESAAS_CHECK(check_count(cluster, request.group(), request.count()));
   return Events{started(id), scaled(request.group(), group->count(), request.count())};
 }
 

@@ -9,6 +9,7 @@
 #include "core/billing/month.h"
 #include "core/billing/price_book.h"
 #include "core/commands/attribution.h"
+#include "core/commands/begin.h"
 #include "core/commands/checks.h"
 #include "core/commands/validate.h"
 #include "core/model/ids.h"
@@ -16,7 +17,6 @@
 namespace esaas::command {
 namespace {
 
-using Events = std::vector<event::Event>;
 using billing::Month;
 
 constexpr int kAlertsMax = 10;

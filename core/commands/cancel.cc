@@ -5,9 +5,11 @@
 
 #include "core/commands/begin.h"
 #include "core/commands/checks.h"
+#include "core/commands/companions.h"
 #include "core/commands/corrections.h"
 #include "core/commands/operation_holds.h"
 #include "core/model/request.h"
+#include "core/state/companions.h"
 #include "core/state/launch_inputs.h"
 
 namespace esaas::command {
@@ -146,6 +148,9 @@ void group_back(const model::NodeGroup& now, const model::NodeGroup* before, Eve
   if (before != nullptr && !same(now.resources(), before->resources())) {
     events.push_back(resized(now.name(), now.resources(), before->resources()));
   }
+  if (before != nullptr && now.has_companion() && !state::is_same_definition(now, *before)) {
+    events.push_back(redefined(now, *before));
+  }
   if (now.count() != count) events.push_back(scaled(now.name(), now.count(), count));
   if (before == nullptr || equal(now.settings(), before->settings())) return;
   event::NodeGroupConfigured& payload = *events.emplace_back().mutable_node_group_configured();
@@ -204,6 +209,8 @@ std::string told(const event::Event& event) {
       return "The " + model::size_of(event.node_group_resized().group()) + " is as it was before.";
     case event::Event::kNodeGroupConfigured:
       return "The settings of group " + event.node_group_configured().group() + " are as they were before.";
+    case event::Event::kCompanionChanged:
+      return "The " + model::definition_of(event.companion_changed().group()) + " is as it was before.";
     case event::Event::kPluginsChanged: return "The plugins are as they were before.";
     case event::Event::kProxyAccessChanged: return "Access through the proxies is as it was before.";
     case event::Event::kSecurityChanged: return "Security is as it was before.";

@@ -23,7 +23,7 @@ Result<void> validate_user_name(const std::string& name) {
   }
   constexpr std::array kReserved{"esaas",           "elastic",      "kibana",     "kibana_system",
                                  "logstash_system", "beats_system", "apm_system", "remote_monitoring_user"};
-  if (std::ranges::find(kReserved, name) == kReserved.end()) return {};
+  if (std::ranges::find(kReserved, name) == kReserved.end() && !name.starts_with("esaas-companion-")) return {};
   return refuse("name", name + " is reserved for the controller or the engine", "reserved");
 }
 

@@ -7,6 +7,7 @@
 #include "core/commands/begin.h"
 #include "core/commands/checks.h"
 #include "core/commands/validate.h"
+#include "core/state/companions.h"
 #include "core/state/following.h"
 
 namespace esaas::command {
@@ -64,6 +65,7 @@ Result<void> check_follower(const state::Cluster& cluster, const model::Request&
   const std::string follows = cluster.name() + " follows " + source;
   if (state::is_released(cluster)) {
     if (request.has_proxies() || request.has_label() || request.has_delete_()) return {};
+    if (state::companion_of(cluster, request) != nullptr) return {};
     return unfit(fmt::format("{0} is released and only an address of {1}: change {1} instead", cluster.name(), source));
   }
   if (request.has_copy() || request.has_security()) return unfit(follows + ": switch to it or release it first");

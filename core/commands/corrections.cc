@@ -11,6 +11,7 @@
 #include "core/model/request.h"
 #include "core/model/rule_names.h"
 #include "core/model/task_state.h"
+#include "core/state/companions.h"
 #include "core/state/launch_inputs.h"
 
 namespace esaas::command {
@@ -59,6 +60,9 @@ bool is_elasticsearch_done(const state::Cluster& cluster) {
 /// Failures are counted anew when an operation begins (evolve_operation.cc).
 bool does_not_start(const state::Cluster& cluster, const state::Operation& active, const Node& node, Time now) {
   if (!node.has_task() || node.task().joined()) return false;
+  // Only its own operations wait for a companion with a kind.
+  const model::NodeGroup* own = state::companion_of(cluster, active.request());
+  if (node.task().inputs().has_definition() && (own == nullptr || own->name() != node.group())) return false;
   const bool runs_alone = !node.removing() && !model::is_terminal(node.task().state()) &&
                           has_waited(node.task().launched_at_us(), active, kOrdinaryWait, now);
   if (node.failures() < kFailedStartsMin && !runs_alone) return false;

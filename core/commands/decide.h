@@ -20,6 +20,10 @@
 #include "core/model/sink.pb.h"
 #include "core/state/fleet_state.h"
 
+namespace esaas::model {
+struct CompanionCatalogue;
+}
+
 namespace esaas::command {
 
 /// Who asks. `tenant` empty: an administrator of all tenants.
@@ -45,6 +49,7 @@ struct SubmitOperation {
   std::string url;
   std::string reason;
   std::optional<std::uint64_t> if_match;  ///< the revision that the caller saw
+  std::uint64_t cause_seq = 0;            ///< of the scaling decision that it carries out
 };
 
 /// `kOverride` puts one rule out of force for the operation; `kForce` every rule that holds its cluster now.
@@ -251,12 +256,39 @@ struct DeclareLost {
   std::string reason;
 };
 
+/// An alert fires or has ended. Without a caller the controller has found that out itself.
+struct ReportAlert {
+  std::string cluster;  ///< empty: the alert is about the controller
+  model::Alert alert;
+  bool fires = true;
+  std::string why = {};  ///< it ended without a notification
+};
+struct SilenceAlert {
+  std::string cluster;
+  std::string alert;                ///< its name
+  std::optional<Duration> lasting;  ///< nothing: the silence ends
+  std::string reason;
+};
+struct SetAutoscaling {
+  std::string cluster;
+  std::string group;
+  std::optional<model::Autoscaling> policy;  ///< nothing: off
+  std::string reason;
+  std::optional<std::uint64_t> if_match = {};
+};
+/// From the autoscaler, which saw the cluster at this revision.
+struct DecideScaling {
+  std::string cluster;
+  std::uint64_t revision = 0;
+  event::ScalingDecided decision;
+};
+
 using Command =
     std::variant<SubmitOperation, ControlOperation, CreateTenant, SetTenantQuota, SetTenantPolicies, PublishPriceList,
                  CloseInvoice, SetBudget, IssueToken, RevokeToken, NoteTokenUse, NoteRefusal, BeginBackup, NoteBackup,
                  AlertBudget, ConfigureSink, RemoveSink, ReportSink, TakeOverInstallation, DeleteTenant, EvacuateAgent,
                  ReturnAgent, DeclareLost, SetBillingTerms, NameSeller, MakeBooking, CreateAccount, ChangeAccount,
-                 RemoveAccount, SignIn, SignOut>;
+                 RemoveAccount, SignIn, SignOut, ReportAlert, SilenceAlert, SetAutoscaling, DecideScaling>;
 
 /// By version of Kibana: the version of Elasticsearch that it is the default for, empty for none.
 using Kibanas = std::map<std::string, std::string, std::less<>>;
@@ -283,6 +315,7 @@ struct Context {
   bool private_cluster_names = false;                 ///< names of new clusters begin with their tenant's
   /// Versions whose build has security; null: all whose engine can have it.
   const std::set<std::string>* secured = nullptr;
+  const model::CompanionCatalogue* companions = nullptr;  ///< null: there are no kinds
 };
 
 /// The events that the command leads to: payload, actor, tenant, cluster, operation id and cause are set; seq, times,

@@ -4,6 +4,7 @@
 #include "core/commands/attribution.h"
 #include "core/commands/checks.h"
 #include "core/commands/cluster_security.h"
+#include "core/commands/companion_catalogue.h"
 #include "core/commands/copies.h"
 #include "core/commands/engines.h"
 #include "core/commands/fulfil.h"
@@ -83,22 +84,8 @@ Result<void> check_plugins(const state::Cluster* cluster, const model::Request& 
   return check_plugins_fit(cluster->spec().plugins(), request.upgrade().version(), *context.plugins, "version", true);
 }
 
-Result<const state::Cluster*> find_visible(const state::FleetState& state, const SubmitOperation& command,
-                                           const Context& context) {
-  const state::Cluster* cluster = state.find_cluster(command.cluster);
-  if (cluster == nullptr || !may_see(context.caller, cluster->tenant())) {
-    return fail(ErrorCode::kNotFound, "there is no cluster " + command.cluster);
-  }
-  return cluster;
-}
-
 Result<void> check_existing(const state::Cluster& cluster, const SubmitOperation& command) {
-  if (command.if_match && *command.if_match != cluster.revision()) {
-    return fail(ErrorCode::kConflict,
-                "cluster " + cluster.name() + " is at revision " + std::to_string(cluster.revision()) + ", not " +
-                    std::to_string(*command.if_match),
-                "If-Match", "revision_matches");
-  }
+  ESAAS_CHECK(check_revision(cluster, command.if_match));
   if (cluster.phase() == state::CLUSTER_PHASE_DELETING) {
     return fail(ErrorCode::kConflict,
                 "cluster " + cluster.name() + " is being deleted by " + cluster.active_operation(), "",
@@ -129,6 +116,7 @@ event::Event requested(const SubmitOperation& command, const std::string& id) {
   payload.set_method(command.method);
   payload.set_url(command.url);
   payload.set_reason(command.reason);
+  event.set_cause_seq(command.cause_seq);
   return event;
 }
 
@@ -143,11 +131,12 @@ Result<Events> decide_settled(const state::FleetState& state, const SubmitOperat
   if (create) {
     ESAAS_CHECK(check_create(state, command.request.create(), context));
   } else {
-    ESAAS_TRY(cluster, find_visible(state, command, context));
+    ESAAS_TRY(cluster, find_visible(state, command.cluster, context));
     ESAAS_CHECK(check_existing(*cluster, command));
     ESAAS_CHECK(check_following(state, *cluster, command.request));
     ESAAS_CHECK(check_security(*cluster, command.request));
     ESAAS_CHECK(check_kibana(state, *cluster, command.request, context));
+    ESAAS_CHECK(check_companion_engines(state, *cluster, command.request, context));
     ESAAS_CHECK(check_repository(state, *cluster, command.request, context));
   }
   ESAAS_CHECK(check_engine(cluster, command.request, context));
@@ -175,6 +164,21 @@ Result<Events> decide_settled(const state::FleetState& state, const SubmitOperat
 
 bool may_see(const Caller& caller, std::string_view tenant) { return caller.tenant.empty() || caller.tenant == tenant; }
 
+Result<const state::Cluster*> find_visible(const state::FleetState& state, const std::string& name,
+                                           const Context& context) {
+  const state::Cluster* cluster = state.find_cluster(name);
+  if (cluster != nullptr && may_see(context.caller, cluster->tenant())) return cluster;
+  return fail(ErrorCode::kNotFound, "there is no cluster " + name);
+}
+
+Result<void> check_revision(const state::Cluster& cluster, std::optional<std::uint64_t> if_match) {
+  if (!if_match || *if_match == cluster.revision()) return {};
+  return fail(ErrorCode::kConflict,
+              "cluster " + cluster.name() + " is at revision " + std::to_string(cluster.revision()) + ", not " +
+                  std::to_string(*if_match),
+              "If-Match", "revision_matches");
+}
+
 void attribute(Events& events, const std::string& operation_id, const std::string& tenant, const std::string& cluster,
                const Context& context) {
   for (std::size_t i = 0; i < events.size(); ++i) {
@@ -189,6 +193,12 @@ void attribute(Events& events, const std::string& operation_id, const std::strin
 }
 
 Result<Events> decide(const state::FleetState& state, const SubmitOperation& command, const Context& context) {
+  if (command.request.has_set_companion() || command.request.has_remove_companion()) {
+    ESAAS_TRY(const state::Cluster* cluster, find_visible(state, command.cluster, context));
+    SubmitOperation settled = command;
+    ESAAS_TRY(settled.request, settle_companion(*cluster, command.request, context));
+    return decide_settled(state, settled, context);
+  }
   if (!command.request.has_create() && !command.request.has_upgrade()) return decide_settled(state, command, context);
   SubmitOperation settled = command;
   settle_engine(settled.request, context);

@@ -8,6 +8,10 @@ namespace esaas::command {
 using Events = std::vector<event::Event>;
 
 bool may_see(const Caller& caller, std::string_view tenant);
+/// kNotFound, also for another tenant's cluster.
+Result<const state::Cluster*> find_visible(const state::FleetState& state, const std::string& name,
+                                           const Context& context);
+Result<void> check_revision(const state::Cluster& cluster, std::optional<std::uint64_t> if_match);
 
 /// Fills in whom and what the events are about. Their cause is the request, which has `context.next_seq`.
 void attribute(Events& events, const std::string& operation_id, const std::string& tenant, const std::string& cluster,

@@ -9,6 +9,7 @@
 
 #include "core/commands/checks.h"
 #include "core/commands/cluster_security.h"
+#include "core/commands/companions.h"
 #include "core/commands/copies.h"
 #include "core/commands/validate.h"
 
@@ -123,13 +124,14 @@ std::optional<Kind> find_kind(const Request& request) {
     case Request::kProxies: return Kind{valid<&Request::proxies>, begun<&Request::proxies>};
     case Request::kInstallKibana: return Kind{valid<&Request::install_kibana>, begun<&Request::install_kibana>};
     case Request::kRemoveKibana: return Kind{nullptr, begun<&Request::remove_kibana>};
+    case Request::kSetCompanion: return Kind{valid<&Request::set_companion>, begun<&Request::set_companion>};
+    case Request::kRemoveCompanion: return Kind{valid<&Request::remove_companion>, begun<&Request::remove_companion>};
     case Request::kPolicies: return Kind{valid<&Request::policies>, begun<&Request::policies>};
     case Request::kSettings: return Kind{valid<&Request::settings>, asking};
     case Request::kReplicas: return Kind{valid<&Request::replicas>, begun<&Request::replicas>};
-    case Request::kIndexSettings:
-      return Kind{valid_index_settings, asking, "set the previous values instead", index_settings};
-    case Request::kOpenIndices: return Kind{valid<&Request::open_indices>, asking, "close the indices instead", open};
-    case Request::kCloseIndices: return Kind{valid<&Request::close_indices>, asking, "open the indices instead", close};
+    case Request::kIndexSettings: return Kind{valid_index_settings, asking, {}, index_settings};
+    case Request::kOpenIndices: return Kind{valid<&Request::open_indices>, asking, {}, open};
+    case Request::kCloseIndices: return Kind{valid<&Request::close_indices>, asking, {}, close};
     case Request::kRegisterRepository:
       return Kind{valid<&Request::register_repository>, asking, "register it elsewhere instead"};
     case Request::kTakeSnapshot: return Kind{valid<&Request::take_snapshot>, asking, "delete the snapshot instead"};

@@ -120,6 +120,10 @@ Result<void> validate_place(const model::NodeGroup& group, const std::string& fi
 
 /// Companions are found by the names of their groups.
 Result<void> validate_companion(const model::NodeGroup& group, const std::string& field) {
+  if (group.has_companion() || std::ranges::count(group.roles(), model::NODE_ROLE_COMPANION) != 0) {
+    return refuse(field, "add companions when the cluster exists, with `esaas cluster companion set`",
+                  "companion_is_added");
+  }
   const std::string expected = state::is_proxy(group)    ? std::string(kProxyGroup)
                                : state::is_kibana(group) ? std::string(kKibanaGroup)
                                                          : std::string();

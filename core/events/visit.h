@@ -42,6 +42,7 @@ void visit(const Event& event, Visitor&& visitor) {
     case Event::kClusterBootstrapped: return std::forward<Visitor>(visitor)(event.cluster_bootstrapped());
     case Event::kNodeGroupConfigured: return std::forward<Visitor>(visitor)(event.node_group_configured());
     case Event::kNodeGroupAdded: return std::forward<Visitor>(visitor)(event.node_group_added());
+    case Event::kCompanionChanged: return std::forward<Visitor>(visitor)(event.companion_changed());
     case Event::kRestartRequested: return std::forward<Visitor>(visitor)(event.restart_requested());
     case Event::kFullRestartBegan: return std::forward<Visitor>(visitor)(event.full_restart_began());
     case Event::kFullRestartPrepared: return std::forward<Visitor>(visitor)(event.full_restart_prepared());
@@ -143,6 +144,12 @@ void visit(const Event& event, Visitor&& visitor) {
     case Event::kClusterUserChanged: return std::forward<Visitor>(visitor)(event.cluster_user_changed());
     case Event::kFollowingChanged: return std::forward<Visitor>(visitor)(event.following_changed());
     case Event::kFollowerAdded: return std::forward<Visitor>(visitor)(event.follower_added());
+    case Event::kAlertFired: return std::forward<Visitor>(visitor)(event.alert_fired());
+    case Event::kAlertResolved: return std::forward<Visitor>(visitor)(event.alert_resolved());
+    case Event::kAlertSilenced: return std::forward<Visitor>(visitor)(event.alert_silenced());
+    case Event::kSilenceEnded: return std::forward<Visitor>(visitor)(event.silence_ended());
+    case Event::kAutoscalingSet: return std::forward<Visitor>(visitor)(event.autoscaling_set());
+    case Event::kScalingDecided: return std::forward<Visitor>(visitor)(event.scaling_decided());
     case Event::PAYLOAD_NOT_SET: return;
   }
 }

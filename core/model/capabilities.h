@@ -28,6 +28,8 @@ inline constexpr Engines kClusterManager{{}, since({2})};
 inline constexpr Engines kKeepVotes{since({7}), kAllVersions};
 /// Voting exclusions are given in the query, by name or by id.
 inline constexpr Engines kExcludeVotersById{since({7, 8}), kAllVersions};
+/// A node answers cluster state and settings from its own copy, which may lag behind the master's.
+inline constexpr Engines kAnswerLocally{since({9})};
 
 // ---- Nodes ----
 inline constexpr Engines kRunAsRoot{before({5})};

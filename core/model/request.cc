@@ -54,6 +54,8 @@ std::optional<ActiveKind> active_kind_of(const Request& request) {
     case Request::kInstallKibana: return ActiveKind::kInstallKibana;
     case Request::kRemoveKibana: return ActiveKind::kRemoveKibana;
     case Request::kSecurity: return ActiveKind::kSecurity;
+    case Request::kSetCompanion: return ActiveKind::kSetCompanion;
+    case Request::kRemoveCompanion: return ActiveKind::kRemoveCompanion;
     case Request::kSettings:
     case Request::kReplicas:
     case Request::kIndexSettings:
@@ -81,6 +83,7 @@ bool runs_alongside(const Request& request) {
 
 std::string count_of(const std::string& group) { return "count of group " + group; }
 std::string size_of(const std::string& group) { return "size of group " + group; }
+std::string definition_of(const std::string& group) { return "definition of companion " + group; }
 std::string node_setting(const std::string& group, const std::string& key) {
   return "setting " + key + " of group " + group;
 }
@@ -121,6 +124,11 @@ std::vector<std::string> things_of(const Request& request) {
       break;
     case Request::kInstallKibana:
     case Request::kRemoveKibana: return {count_of("kibana")};
+    case Request::kSetCompanion: {
+      const std::string& name = request.set_companion().name();
+      return {count_of(name), size_of(name), definition_of(name)};
+    }
+    case Request::kRemoveCompanion: return {count_of(request.remove_companion().name())};
     case Request::kSecurity: return {"security"};
     case Request::kCreate:
     case Request::kDelete:

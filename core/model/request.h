@@ -41,6 +41,8 @@ enum class ActiveKind : std::uint8_t {
   kInstallKibana,
   kRemoveKibana,
   kSecurity,
+  kSetCompanion,
+  kRemoveCompanion,
 };
 /// Nothing: it runs beside those.
 std::optional<ActiveKind> active_kind_of(const Request& request);
@@ -53,6 +55,7 @@ bool runs_alongside(const Request& request);
 // What requests and events change, by name: "count of group data", "setting a.b of group data", "version".
 std::string count_of(const std::string& group);
 std::string size_of(const std::string& group);
+std::string definition_of(const std::string& group);
 std::string node_setting(const std::string& group, const std::string& key);
 std::string plugin_named(const std::string& name);
 std::string cluster_setting(const std::string& scope, const std::string& key);

@@ -17,6 +17,7 @@
 #include "core/state/fleet_state.h"
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/monitoring.h"
 #include "core/state/people.h"
 #include "core/state/security.h"
 

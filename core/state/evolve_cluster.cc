@@ -104,6 +104,21 @@ void apply(Cluster& cluster, const event::NodeGroupAdded& payload, const event::
   cluster.set_revision(event.seq());
 }
 
+void apply(Cluster& cluster, const event::CompanionChanged& payload, const event::Event& event) {
+  const int index = index_of_group(cluster, payload.group());
+  if (index < 0 || !cluster.spec().node_groups(index).has_companion()) return;
+  settle_inputs(cluster);
+  model::NodeGroup& group = *cluster.mutable_spec()->mutable_node_groups(index);
+  *group.mutable_companion() = payload.after().companion();
+  group.set_preemptible(payload.after().preemptible());
+  *group.mutable_constraints() = payload.after().constraints();
+  // A correction does not wait out the back-off of what it corrects.
+  for (Node& node : *cluster.mutable_nodes()) {
+    if (node.group() == payload.group()) node.clear_not_before_at_us();
+  }
+  cluster.set_revision(event.seq());
+}
+
 void apply(Cluster& cluster, const event::RestartRequested& payload, const event::Event& event) {
   settle_inputs(cluster);
   cluster.mutable_restart_seqs()->Resize(cluster.spec().node_groups_size(), 0);

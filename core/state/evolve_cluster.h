@@ -13,6 +13,7 @@ void apply(Cluster& cluster, const event::NodeGroupScaled& payload, const event:
 void apply(Cluster& cluster, const event::NodeGroupResized& payload, const event::Event& event);
 void apply(Cluster& cluster, const event::NodeGroupConfigured& payload, const event::Event& event);
 void apply(Cluster& cluster, const event::NodeGroupAdded& payload, const event::Event& event);
+void apply(Cluster& cluster, const event::CompanionChanged& payload, const event::Event& event);
 void apply(Cluster& cluster, const event::RestartRequested& payload, const event::Event& event);
 void apply(Cluster& cluster, const event::ClusterVersionChanged& payload, const event::Event& event);
 void apply(Cluster& cluster, const event::PluginsChanged& payload, const event::Event& event);

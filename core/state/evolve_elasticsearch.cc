@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/model/capabilities.h"
+#include "core/state/companions.h"
 #include "core/state/fleet_state.h"
 
 namespace esaas::state {
@@ -157,6 +158,7 @@ void apply(Cluster& cluster, const event::ElasticsearchRequestAnswered& payload,
   auto& requests = *cluster.mutable_requests();
   const auto found = std::ranges::find(requests, payload.request_seq(), &ElasticsearchRequest::seq);
   if (found == requests.end()) return;
+  if (payload.accepted()) note_companion_grant(cluster, *found);
   if (found->operation().empty() && payload.accepted() && found->purpose() != kFlush) {
     requests.erase(found);
     return;

@@ -80,7 +80,9 @@ std::string_view tier_of(const model::NodeGroup& group) {
   return has_role(group, model::NODE_ROLE_COLD) ? "cold" : "";
 }
 
-bool is_companion(const model::NodeGroup& group) { return is_proxy(group) || is_kibana(group); }
+bool is_companion(const model::NodeGroup& group) {
+  return is_proxy(group) || is_kibana(group) || has_role(group, model::NODE_ROLE_COMPANION);
+}
 
 bool is_proxy(const model::NodeGroup& group) { return has_role(group, model::NODE_ROLE_PROXY); }
 

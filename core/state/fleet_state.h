@@ -43,7 +43,7 @@ bool is_master_eligible(const model::NodeGroup& group);
 bool holds_data(const model::NodeGroup& group);
 /// "hot", "warm" or "cold"; empty for a group without a data tier.
 std::string_view tier_of(const model::NodeGroup& group);
-/// True when the group's nodes are no Elasticsearch: proxies, or Kibana.
+/// True when the group's nodes are no Elasticsearch: proxies, Kibana, or a companion of any other kind.
 bool is_companion(const model::NodeGroup& group);
 bool is_proxy(const model::NodeGroup& group);
 bool is_kibana(const model::NodeGroup& group);

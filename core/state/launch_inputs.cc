@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/model/upgrade_path.h"
+#include "core/state/companions.h"
 #include "core/state/fleet_state.h"
 #include "core/state/security.h"
 
@@ -15,6 +16,7 @@ struct Wanted {
   const google::protobuf::RepeatedPtrField<model::Setting>& settings;
   const google::protobuf::RepeatedPtrField<model::Plugin>& plugins;
   std::uint64_t restart_seq;
+  const model::NodeGroup& group;
 };
 
 Wanted wanted_of(const Cluster& cluster, const Node& node) {
@@ -28,7 +30,8 @@ Wanted wanted_of(const Cluster& cluster, const Node& node) {
   return {.version = is_own ? group.version() : cluster.spec().version(),
           .settings = group.settings(),
           .plugins = is_own ? nothing.plugins() : cluster.spec().plugins(),
-          .restart_seq = is_known && index < cluster.restart_seqs_size() ? cluster.restart_seqs(index) : 0};
+          .restart_seq = is_known && index < cluster.restart_seqs_size() ? cluster.restart_seqs(index) : 0,
+          .group = group};
 }
 
 bool equal(const model::Setting& a, const model::Setting& b) { return a.key() == b.key() && a.value() == b.value(); }
@@ -49,6 +52,7 @@ model::LaunchInputs wanted_inputs(const Cluster& cluster, const Node& node) {
   *inputs.mutable_plugins() = wanted.plugins;
   inputs.set_restart_seq(wanted.restart_seq);
   if (cluster.spec().security()) inputs.set_secure(true);
+  if (wanted.group.has_companion()) *inputs.mutable_definition() = companion_definition(wanted.group);
   return inputs;
 }
 
@@ -56,6 +60,7 @@ bool runs_as_wanted(const Cluster& cluster, const Node& node) {
   if (!node.has_task() || !node.task().has_inputs()) return true;
   const Wanted wanted = wanted_of(cluster, node);
   const model::LaunchInputs& inputs = node.task().inputs();
+  if (wanted.group.has_companion() && !is_same_definition(inputs.definition(), wanted.group)) return false;
   return inputs.version() == wanted.version && inputs.restart_seq() == wanted.restart_seq &&
          inputs.secure() == cluster.spec().security() &&
          std::ranges::equal(inputs.settings(), wanted.settings, kEqual) &&

@@ -16,6 +16,7 @@
 #include "reconcilers/plan/held.h"
 #include "reconcilers/proxies/servers.h"
 #include "reconcilers/proxies/shielding.h"
+#include "reconcilers/proxies/upstream.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -258,6 +259,7 @@ class Follower {
   void compare() {
     if (!wants_switch()) return enter(model::COPY_STAGE_FOLLOWING, "The switch is no longer wanted.");
     if (fails_over()) return;
+    if (source_has_consumers(view_)) return draft_.check_soon();
     const CopyResult* result = work();
     if (result == nullptr || !answers_alike(*result, model::COPY_STAGE_FOLLOWING)) return;
     next_.mutable_blocked()->Assign(result->writable.begin(), result->writable.end());

@@ -35,7 +35,7 @@ void mirror_source(const state::Cluster& cluster, const state::Cluster& source, 
 bool reconcile_released(const View& view, Draft& draft) {
   bool is_done = true;
   for (const state::Node& node : view.cluster().nodes()) {
-    if (view.is_proxy(node)) continue;
+    if (view.is_proxy(node) || view.has_kind(node)) continue;
     is_done = false;
     remove_node(view, draft, node);
   }

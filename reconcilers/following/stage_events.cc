@@ -73,10 +73,11 @@ std::vector<event::Event> cluster_released(const View& view) {
   std::vector<event::Event> events{stage_changed(cluster, cluster.following(), model::COPY_STAGE_RELEASED,
                                                  "It is released: only its address stays.")};
   for (const model::NodeGroup& group : cluster.spec().node_groups()) {
-    if (!state::is_proxy(group) && group.count() > 0) events.push_back(command::scaled(group.name(), group.count(), 0));
+    if (state::is_proxy(group) || group.has_companion() || group.count() == 0) continue;
+    events.push_back(command::scaled(group.name(), group.count(), 0));
   }
   for (const state::Node& node : cluster.nodes()) {
-    if (view.is_proxy(node) || node.removing()) continue;
+    if (view.is_proxy(node) || view.has_kind(node) || node.removing()) continue;
     event::NodeRemovalBegan& removal = *events.emplace_back().mutable_node_removal_began();
     removal.set_node(node.name());
     removal.set_why("The cluster is released.");

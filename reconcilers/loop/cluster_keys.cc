@@ -8,6 +8,7 @@
 
 #include "core/base/hash.h"
 #include "core/model/address.h"
+#include "core/state/companions.h"
 #include "reconcilers/effects/elasticsearch/security.h"
 #include "reconcilers/effects/elasticsearch/shell_text.h"
 #include "reconcilers/effects/haproxy/identity.h"
@@ -20,6 +21,8 @@ namespace {
 constexpr Duration kAuthorityLifetime = std::chrono::days{30 * 365};
 /// 256 random bits need no slow hash.
 constexpr unsigned kLowestCost = 4;
+/// What Elasticsearch expects of a hash in its API.
+constexpr unsigned kUserCost = 10;
 
 std::string basic_authorization(const std::string& password) {
   const std::string plain = std::string(es::kControllerName) + ":" + password;
@@ -53,6 +56,7 @@ Result<const ClusterKeys::Keys*> ClusterKeys::find(const std::string& id) {
   ESAAS_TRY(const auto secret, store::get_cluster_secret(*secrets_, id));
   Keys keys;
   keys.authority = {secret.authority, secret.authority_key};
+  keys.password = secret.password;
   ESAAS_TRY(keys.password_hash, tls::bcrypt(secret.password, kLowestCost));
   ESAAS_TRY(keys.access, access_by(keys.authority, secret.password));
   return &known_.emplace(id, std::move(keys)).first->second;
@@ -78,6 +82,7 @@ es::Target ClusterKeys::target_of(ClusterAddress address) {
     if (!keys) address.nodes.clear();
   }
   target.cluster = std::move(address.cluster);
+  target.names = std::move(address.names);
   for (auto& [host, port] : address.nodes) target.endpoints.push_back({std::move(host), port});
   return target;
 }
@@ -110,6 +115,28 @@ Result<void> ClusterKeys::add_certificate(const CompanionAddress& proxy, haproxy
   // While the address moves, requests go to the nodes of either cluster.
   if (servers != keys) orders.authority += keys->authority.certificate;
   return {};
+}
+
+Result<std::string> ClusterKeys::authority_of(const std::string& id) {
+  ESAAS_TRY(const Keys* keys, find(id));
+  return keys->authority.certificate;
+}
+
+Result<std::string> ClusterKeys::companion_password(const std::string& id, const std::string& user) {
+  ESAAS_TRY(const Keys* keys, find(id));
+  // BLAKE2 has no length extension, so a secret prefix makes it a keyed hash.
+  return to_hex(to_bytes(blake2b_256(keys->password + "/" + user)));
+}
+
+Result<void> ClusterKeys::add_hash(const std::string& id, const event::ElasticsearchRequestIntended& request,
+                                   std::string& body) {
+  const std::string& subject = request.subject();
+  if (request.purpose() == state::kGrantCompanion && subject.starts_with("user/")) {
+    ESAAS_TRY(const std::string password, companion_password(id, subject.substr(subject.find('/') + 1)));
+    ESAAS_TRY(const std::string derived, tls::bcrypt(password, kUserCost));
+    body = es::replaced(std::move(body), es::kHashPlaceholder, derived);
+  }
+  return request.purpose() == es::kPutUser ? add_hash(subject, body) : Result<void>{};
 }
 
 Result<void> ClusterKeys::add_hash(const std::string& subject, std::string& body) const {

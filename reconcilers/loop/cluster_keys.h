@@ -24,12 +24,19 @@ class ClusterKeys {
   Result<void> add_certificate(const CompanionAddress& proxy, haproxy::Orders& orders);
   /// Puts the password hash that `subject` names (es::secret_subject) into the body.
   Result<void> add_hash(const std::string& subject, std::string& body) const;
+  /// The same for any request that sets a user, also a companion's, in the cluster with the keys `id`.
+  Result<void> add_hash(const std::string& id, const event::ElasticsearchRequestIntended& request, std::string& body);
+
+  Result<std::string> authority_of(const std::string& id);
+  /// Derived from the controller's password, so nothing more is stored, erased or backed up.
+  Result<std::string> companion_password(const std::string& id, const std::string& user);
 
   void forget(const std::string& id) { known_.erase(id); }
 
  private:
   struct Keys {
     tls::KeyPair authority;
+    std::string password;
     std::string password_hash;
     es::Target access;
   };

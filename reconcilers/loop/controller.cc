@@ -69,7 +69,7 @@ Controller::Controller(ControllerOptions options, state::FleetState state, const
       offers_(options_, conditions_, journal_, schedule_, ports),
       polls_(options_, journal_, schedule_, ports),
       requests_(journal_, schedule_, polls_, repeats_, ports),
-      companions_(journal_, schedule_, ports),
+      companions_(options_.settings, journal_, schedule_, ports),
       copies_(journal_, schedule_, ports),
       effects_(options_, conditions_, journal_, repeats_, requests_, companions_, ports),
       evacuations_(options_, journal_, schedule_, ports,

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/model/ids.h"
+#include "core/model/request.h"
 #include "reconcilers/loop/controller.h"
 #include "reconcilers/reconcile.h"
 
@@ -33,7 +34,8 @@ command::Context Controller::context_of(const command::Caller& caller, Time now)
           .kibanas = &kibanas_,
           .repository_roots = &repository_roots_,
           .private_cluster_names = options_.private_cluster_names,
-          .secured = &secured_};
+          .secured = &secured_,
+          .companions = options_.settings.companions.get()};
 }
 
 Result<std::vector<event::Event>> Controller::decide(const Submission& submission, Time now) {
@@ -116,7 +118,12 @@ Preview Controller::imagine(std::vector<event::Event> events, Time now) const {
         preview.next.push_back(std::move(event));
       }
     }
+    const bool is_beside = model::runs_alongside(preview.events.front().operation_requested().request());
     for (const auto& hold : plan.holds) {
+      // What holds the active operation does not hold one that runs beside it.
+      if (is_beside && !hold.rule.starts_with("side_operation_") &&
+          std::ranges::count(cluster->holds(), hold.rule, &state::Hold::rule) > 0)
+        continue;
       state::Hold shown;
       shown.set_rule(hold.rule);
       shown.set_node(hold.node);

@@ -13,13 +13,13 @@
 #include <thread>
 
 #include "core/state/fleet_state.h"
+#include "reconcilers/effects/companion/probe.h"
 #include "reconcilers/effects/elasticsearch/client.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
-#include "reconcilers/effects/elasticsearch/security.h"
-#include "reconcilers/effects/kibana/client.h"
 #include "reconcilers/effects/mesos/operator_client.h"
 #include "reconcilers/effects/mesos/sandbox_reader.h"
 #include "reconcilers/loop/command_inbox.h"
+#include "reconcilers/loop/companion_secrets.h"
 #include "reconcilers/loop/copy_runner.h"
 #include "reconcilers/loop/dropped_secrets.h"
 #include "reconcilers/loop/proxy_calls.h"
@@ -174,7 +174,7 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
       turn_soon();
     };
     es::SettingRequest request{payload.method(), payload.path(), payload.body()};
-    if (payload.purpose() == es::kPutUser && !keys_.add_hash(payload.subject(), request.body)) {
+    if (!keys_.add_hash(address.keys, payload, request.body)) {
       return post([answered] { answered(es::RequestAnswer{400, "The password is not in the secret store."}); });
     }
     elasticsearch_.request(keys_.target_of(std::move(address)), std::move(request),
@@ -206,12 +206,17 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
 
   void copy_stop(const std::string& follower) override { copies_.stop(follower); }
 
-  void kibana_ask(CompanionAddress address) override {
-    kibana::ask_status(io_, address.host, address.port, config_.companion_timeout,
-                       [this, address](const Result<void>& answer) {
-                         controller_.companions().kibana_answered(address.cluster, address.node, answer, config_.now());
-                         turn_soon();
-                       });
+  void add_companion_secrets(const model::LaunchInputs& inputs, model::LaunchSpec& launch) override {
+    const auto added = add_secrets(keys_, config_.controller.settings, inputs, launch);
+    if (!added) write_note(Severity::kError, "companion_secret_missing", {{"why", added.error().detail}});
+  }
+
+  void companion_probe(CompanionAddress address, model::HealthCheck check) override {
+    companion::probe(io_, address.host, address.port, std::move(check), config_.companion_timeout,
+                     [this, address](const Result<void>& answer) {
+                       controller_.companions().probed(address.cluster, address.node, answer, config_.now());
+                       turn_soon();
+                     });
   }
 
   /// On the thread that writes snapshots, which waits for the disk as well.

@@ -11,6 +11,7 @@
 #include "core/base/result.h"
 #include "core/base/time.h"
 #include "core/events/event.pb.h"
+#include "core/model/health_check.h"
 #include "reconcilers/effects/mesos/wire/quota.pb.h"
 #include "reconcilers/effects/mesos/wire/scheduler.pb.h"
 #include "reconcilers/plan/copying.h"
@@ -23,10 +24,11 @@ struct ClusterAddress {
   std::string cluster;
   std::string version;  ///< the oldest that runs: what it takes the others take too
   std::vector<std::pair<std::string, std::uint32_t>> nodes;
-  std::string keys = {};  ///< state::keys_id; empty: its nodes speak plain HTTP
+  std::string keys = {};                ///< state::keys_id; empty: its nodes speak plain HTTP
+  std::vector<std::string> names = {};  ///< as in es::Target
 };
 
-/// Where a companion answers the controller: a proxy's control port, Kibana's HTTP port.
+/// Where a companion answers the controller: a proxy's control port, the HTTP port of any other.
 struct CompanionAddress {
   std::string cluster;
   std::string node;
@@ -99,8 +101,10 @@ class Ports {
   /// Tells one proxy who may come in and where to send requests (a ServersIntended with its `seq`), and asks what is
   /// under way to each server; what came of it comes to Companions::proxy_answered. An intent without a seq only asks.
   virtual void proxy_follow(CompanionAddress address, model::ProxyAccess access, event::Event intent) = 0;
-  /// Asks Kibana whether it serves; the answer comes to Companions::kibana_answered.
-  virtual void kibana_ask(CompanionAddress address) = 0;
+  /// Runs a health check; what came of it comes to Companions::probed.
+  virtual void companion_probe(CompanionAddress address, model::HealthCheck check) = 0;
+  /// Adds passwords and authorities to a launch that is about to be sent. Without them the task fails and says so.
+  virtual void add_companion_secrets(const model::LaunchInputs& inputs, model::LaunchSpec& launch) = 0;
 
   // ---- Security and copies ----
   /// Adds a new certificate for the place to a launch that is about to be sent. Without one the task fails and says so.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/model/ids.h"
+#include "core/state/companions.h"
 #include "core/state/fleet_state.h"
 #include "reconcilers/facts/group_members.h"
 #include "reconcilers/nodes/growth.h"
@@ -71,10 +72,13 @@ bool finish_replacements(const View& view, Draft& draft) {
       return true;
     }
     const bool may_stay = reason_to_move(view, draft, *old) == nullptr;
-    if (may_stay && group != nullptr && equal(old->resources(), group->resources())) {
+    if (may_stay && group != nullptr && !state::needs_replacement(*group, *old)) {
       draft.act("remove_nodes", removal_began(node, old->name() + " may stay as it is: no replacement is needed."));
+    } else if (view.has_kind(node) && !equal(node.resources(), group->resources())) {
+      draft.act("remove_nodes", removal_began(node, "Another size is wanted now."));
     } else if (!is_joined(node)) {
       draft.check_soon();
+      if (view.has_kind(node)) continue;  // a broken companion delays no other group
     } else if (const auto refusal = refuse_removal(view, *old)) {
       draft.hold(refusal->rule, old->name(), refusal->refusal);
     } else {
@@ -119,6 +123,12 @@ bool is_busy(const View& view, const Node& node) {
   return node.removing() && !(is_stopped(node) && is_left(view, node.place().agent_id()));
 }
 
+bool awaits_replacement(const state::Cluster& cluster, const model::NodeGroup& group) {
+  return group.has_companion() && std::ranges::any_of(cluster.nodes(), [&](const Node& node) {
+           return node.group() == group.name() && replaced_by(cluster, node) != nullptr;
+         });
+}
+
 /// At the most one node of the cluster grows or is being replaced: until the last one has, no further one begins.
 void begin_resize(const View& view, Draft& draft) {
   const state::Cluster& cluster = view.cluster();
@@ -130,10 +140,10 @@ void begin_resize(const View& view, Draft& draft) {
   for (const Node& node : cluster.nodes()) {
     for (int index = 0; index < cluster.spec().node_groups_size(); ++index) {
       const model::NodeGroup& group = cluster.spec().node_groups(index);
-      if (group.name() != node.group() || node.removing()) continue;
+      if (group.name() != node.group() || node.removing() || awaits_replacement(cluster, group)) continue;
       const state::Evacuation* evacuation = reason_to_move(view, draft, node);
       if (evacuation != nullptr && begin_move(view, draft, node, index, *evacuation)) return;
-      if (evacuation != nullptr || equal(node.resources(), group.resources())) continue;
+      if (evacuation != nullptr || !state::needs_replacement(group, node)) continue;
       if (!begin_growth(view, draft, node, group)) add_replacement(cluster, index, node, draft);
       return;
     }
@@ -164,7 +174,7 @@ void reconcile_node_set(const View& view, Draft& draft) {
     if (!node.replaces().empty() && replaced_by(cluster, node) != nullptr) return true;
     if (reason_to_move(view, draft, node) != nullptr) return true;
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
-    return !node.removing() && group != nullptr && !equal(node.resources(), group->resources());
+    return !node.removing() && group != nullptr && state::needs_replacement(*group, node);
   });
   if (!outdated) return;
   if (view.is_paused()) return hold_paused(view, draft);

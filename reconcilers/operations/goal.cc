@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/model/request.h"
+#include "core/state/companions.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/facts/votes.h"
@@ -18,6 +19,7 @@ using state::Node;
 
 bool groups_are_complete(const state::Cluster& cluster) {
   return std::ranges::all_of(cluster.spec().node_groups(), [&](const model::NodeGroup& group) {
+    if (group.has_companion()) return true;
     std::uint32_t members = 0;
     for (const Node& node : cluster.nodes()) {
       if (node.group() != group.name()) continue;
@@ -39,9 +41,10 @@ bool settings_are_in_force(const View& view) {
 }
 
 /// No node runs with anything else than what is wanted, or is on its way to it.
-bool is_rolled_out(const state::Cluster& cluster) {
+bool is_rolled_out(const View& view) {
+  const state::Cluster& cluster = view.cluster();
   return !cluster.has_full_restart() && std::ranges::all_of(cluster.nodes(), [&](const Node& node) {
-    return !node.has_restart() && state::runs_as_wanted(cluster, node);
+    return view.has_kind(node) || (!node.has_restart() && state::runs_as_wanted(cluster, node));
   });
 }
 
@@ -67,10 +70,11 @@ bool is_well_again(const View& view) {
 }
 
 /// Those nodes that it is about are as they shall be; what else the cluster lacks is not its matter.
-bool companions_are_there(const View& view, bool (*has_role)(const model::NodeGroup&)) {
+template <typename IsMeant>
+bool companions_are_there(const View& view, IsMeant is_meant) {
   const state::Cluster& cluster = view.cluster();
   for (const model::NodeGroup& group : cluster.spec().node_groups()) {
-    if (!has_role(group)) continue;
+    if (!is_meant(group)) continue;
     std::uint32_t members = 0;
     for (const Node& node : cluster.nodes()) {
       if (node.group() != group.name()) continue;
@@ -96,13 +100,19 @@ std::optional<Outcome> failure_of(const View& view) {
 
 Outcome succeeded(std::string detail) { return {model::OPERATION_STATUS_SUCCEEDED, std::move(detail)}; }
 
+std::optional<Outcome> outcome_for_companion(const View& view, const model::NodeGroup& group) {
+  if (!companions_are_there(view, [&](const model::NodeGroup& one) { return &one == &group; })) return failure_of(view);
+  return succeeded("Companion " + group.name() + (group.count() == 0 ? " is removed." : " runs as requested."));
+}
+
 }  // namespace
 
 bool is_converged(const View& view) {
   const state::Cluster& cluster = view.cluster();
   if (view.fresh() == nullptr || !groups_are_complete(cluster) || !settings_are_in_force(view)) return false;
-  if (!is_rolled_out(cluster)) return false;
+  if (!is_rolled_out(view)) return false;
   return std::ranges::all_of(cluster.nodes(), [&](const Node& node) {
+    if (view.has_kind(node)) return true;  // only its own operations wait for it
     return is_joined(node) && (view.is_companion(node) || view.is_listed(node));
   });
 }
@@ -111,6 +121,9 @@ std::optional<Outcome> outcome_of(const View& view, const state::Operation& oper
   using Kind = model::ActiveKind;
   const auto kind = model::active_kind_of(operation.request());
   if (!kind) return failure_of(view);
+  if (const auto* group = state::companion_of(view.cluster(), operation.request())) {
+    return outcome_for_companion(view, *group);
+  }
   switch (*kind) {
     case Kind::kDelete: return std::nullopt;
     case Kind::kLabel: return succeeded("The labels are changed.");
@@ -152,6 +165,8 @@ std::optional<Outcome> outcome_of(const View& view, const state::Operation& oper
     case Kind::kRemoveKibana:
       if (companions_are_there(view, state::is_kibana)) return succeeded("Kibana runs as requested.");
       break;
+    case Kind::kSetCompanion:
+    case Kind::kRemoveCompanion: break;
     case Kind::kScale:
     case Kind::kResize:
     case Kind::kResume:

@@ -4,6 +4,7 @@
 #include <chrono>
 
 #include "core/model/request.h"
+#include "core/state/companions.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/operations/goal.h"
@@ -155,6 +156,7 @@ bool is_silent_for_long(const View& view) {
 /// not as well as it must be for it to end.
 void hold_for_health(const View& view, Draft& draft) {
   if (view.cluster().phase() != state::CLUSTER_PHASE_RUNNING) return;
+  if (state::companion_of(view.cluster(), view.input().operation->request()) != nullptr) return;
   if (is_silent_for_long(view)) {
     return draft.hold(kHealthKnown, "", *refuse_unknown_health(view), view.now() + std::chrono::seconds{30});
   }
@@ -198,6 +200,11 @@ void reconcile_steps(const View& view, Draft& draft) {
     case Kind::kProxies: count_companions(view, state::is_proxy, steps); break;
     case Kind::kInstallKibana:
     case Kind::kRemoveKibana: count_companions(view, state::is_kibana, steps); break;
+    case Kind::kSetCompanion:
+      count_arrivals(view, request.set_companion().name(), steps);
+      count_departures(view, request.set_companion().name(), steps);
+      break;
+    case Kind::kRemoveCompanion: count_departures(view, request.remove_companion().name(), steps); break;
     case Kind::kSuspend: count_stops(view, steps, false); break;
     case Kind::kDelete: count_stops(view, steps, true); break;
     case Kind::kLabel: break;

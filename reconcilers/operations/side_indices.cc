@@ -2,9 +2,11 @@
 // names of the indices behind it.
 
 #include <algorithm>
+#include <ranges>
 #include <vector>
 
 #include "core/model/capabilities.h"
+#include "core/model/index_changes.h"
 #include "core/model/request.h"
 #include "reconcilers/operations/side_operation.h"
 #include "reconcilers/requests/index_replicas.h"
@@ -38,6 +40,39 @@ std::vector<std::string> resolved(const View& view, const Names& names) {
   return indices;
 }
 
+std::string value_of(const IndexInfo& index, const std::string& key) {
+  if (key == model::kIndexState) return index.open ? "open" : "closed";
+  // 2.x cannot remove a setting, so an undo writes the default.
+  if (key == model::kRefreshInterval) return index.refresh_interval.empty() ? "1s" : index.refresh_interval;
+  for (const std::string& filter : index.filters) {
+    if (filter.starts_with(key + "=")) return filter.substr(key.size() + 1);
+  }
+  return {};
+}
+
+/// What the request changes of the indices in `part`, for an undo.
+std::vector<event::SettingChange> changes_in(const SideOperation& operation, const std::string& part) {
+  std::vector<std::string> names;
+  for (const auto name : std::views::split(part, ',')) names.emplace_back(name.begin(), name.end());
+  const model::IndexValues wanted = model::index_values_of(operation.request());
+  std::vector<event::SettingChange> changes;
+  for (const IndexInfo& index : operation.view().fresh()->indices) {
+    if (std::ranges::none_of(names, [&](const std::string& name) { return fits(index, name); })) continue;
+    for (const auto& [key, after] : wanted) {
+      const std::string before = value_of(index, key);
+      if (before == after) continue;
+      event::SettingChange& change = changes.emplace_back();
+      change.set_scope(index.name);
+      change.set_key(key);
+      change.set_before(before);
+      change.set_unset_before(before.empty());
+      change.set_after(after);
+      change.set_unset_after(after.empty());
+    }
+  }
+  return changes;
+}
+
 }  // namespace
 
 /// One request for as many names as fit into a path, one after the other.
@@ -46,12 +81,17 @@ void ask_about_indices(SideOperation& operation, const command::IndexRequest& as
   if (can::kRefusePatterns.contains(operation.view().cluster().spec().version()) && operation.seen() == nullptr) return;
   const auto parts = joined_in_parts(resolved(operation.view(), *asked.indices));
   for (const std::string& part : parts) {
-    const RequestAnswered answer = operation.ask(
-        {.purpose = std::string(model::kind_of(operation.request())),
-         .subject = part,
-         .method = std::string(asked.method),
-         .path = "/" + path_escaped(part) + "/" + std::string(asked.action) + "?master_timeout=10s&timeout=10s",
-         .body = asked.body});
+    WantedRequest wanted{
+        .purpose = std::string(model::kind_of(operation.request())),
+        .subject = part,
+        .method = std::string(asked.method),
+        .path = "/" + path_escaped(part) + "/" + std::string(asked.action) + "?master_timeout=10s&timeout=10s",
+        .body = asked.body};
+    if (operation.find(wanted.purpose, part) == nullptr) {
+      if (operation.seen() == nullptr) return;
+      wanted.changes = changes_in(operation, part);
+    }
+    const RequestAnswered answer = operation.ask(std::move(wanted));
     if (answer.progress == RequestProgress::kWaits) return;
     if (answer.progress == RequestProgress::kRefused) return operation.fail(std::string(answer.why));
   }

@@ -23,12 +23,13 @@ using state::Node;
 /// In the figures of a choice: a cluster that has waited longer has claimed the agent (waiting.h).
 constexpr std::string_view kKeptForLongerWait = "agent_kept_for_a_longer_wait";
 
-/// Which offers are of agents that have a node of the cluster, or that have a companion of it: those two may share one.
+/// Which offers are of agents that have one of some nodes of the cluster. A companion may share one with Elasticsearch.
 class AgentsInUse {
  public:
-  AgentsInUse(const View& view, bool by_companions) : offers_(view.input().offers), in_use_(offers_.size()) {
+  template <typename Counts>
+  AgentsInUse(const View& view, Counts counts) : offers_(view.input().offers), in_use_(offers_.size()) {
     for (const Node& node : view.cluster().nodes()) {
-      if (has_place(node) && view.is_companion(node) == by_companions) add(node.place().agent_id());
+      if (has_place(node) && counts(node)) add(node.place().agent_id());
     }
   }
   [[nodiscard]] bool has(std::size_t offer) const { return in_use_[offer]; }
@@ -57,8 +58,8 @@ class Chooser {
         draft_(draft),
         values_(view.input().offers, view.cluster()),
         spread_(view, values_),
-        agents_of_nodes_(view, false),
-        agents_of_companions_(view, true),
+        agents_of_nodes_(view, [&](const Node& node) { return !view.is_companion(node); }),
+        agents_of_companions_(view, [&](const Node& node) { return view.is_companion(node) && !view.has_kind(node); }),
         kept_(kept_for_others(view)) {
     for (const Node& node : view.cluster().nodes()) {
       if (region_.empty() && has_place(node)) region_ = node.place().region();
@@ -108,7 +109,15 @@ class Chooser {
         constraints_.try_emplace(node.group(), group, view_.cluster(), values_).first->second;
     constraints.look_for(node.replaces());
     spread_.look_for(node, constraints);
+    if (view_.has_kind(node)) spread_instances(node, constraints);
     return constraints;
+  }
+
+  /// Instances of a companion share an agent only when no other one suits.
+  void spread_instances(const Node& node, const GroupConstraints& constraints) {
+    agents_ = &agents_of_instances_.emplace(view_, [&](const Node& other) { return other.group() == node.group(); });
+    if (choose(view_.input().offers.judged_by(demand_of(node, constraints)), constraints)) return;
+    agents_ = &agents_of_instances_.emplace(view_, [](const Node&) { return false; });
   }
 
   /// A proxy keeps nothing but its address, and that is what it is for.
@@ -215,6 +224,7 @@ class Chooser {
   ZoneSpread spread_;
   AgentsInUse agents_of_nodes_;
   AgentsInUse agents_of_companions_;
+  std::optional<AgentsInUse> agents_of_instances_;
   AgentsInUse* agents_ = &agents_of_nodes_;  ///< those that the node at hand may not be on
   std::set<std::size_t> kept_;               ///< offers that are not for this cluster
   std::string region_;                       ///< of the cluster's first node that has one

@@ -41,6 +41,7 @@ struct IndexInfo {
   /// Its own allocation filters ("exclude._name=data-0"), sorted by key.
   std::vector<std::string> filters = {};
   std::vector<std::string> aliases = {};  ///< its other names: aliases, and the data stream that it is behind
+  std::string refresh_interval = {};      ///< empty: the default
 };
 
 /// One member, as it tells of itself. Only when it was asked for (Questions).

@@ -15,6 +15,7 @@ struct ProxyObservation {
   Time observed_at;                                                 ///< when its answer came
   std::map<std::string, std::uint32_t, std::less<>> sessions = {};  ///< open ones, by server: a node's name
   std::set<std::string, std::less<>> up = {};  ///< servers whose health it has checked and found good
+  std::string failure = {};                    ///< of another companion: why its health check failed; empty: it passed
 };
 
 /// By the proxy's node name.

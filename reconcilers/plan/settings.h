@@ -5,11 +5,16 @@
 
 #include <chrono>
 #include <cstdint>
+#include <memory>
 
 #include "core/base/time.h"
 #include "reconcilers/effects/elasticsearch/catalogue.h"
 #include "reconcilers/effects/haproxy/launch.h"
 #include "reconcilers/effects/kibana/catalogue.h"
+
+namespace esaas::model {
+struct CompanionCatalogue;
+}
 
 namespace esaas::reconcile {
 
@@ -55,6 +60,8 @@ struct Settings {
   /// How proxies are started, and the versions of Kibana.
   haproxy::Program haproxy;
   kibana::Catalogue kibana;
+  /// The other kinds of companions; null: none can be started, and those that run are left alone.
+  std::shared_ptr<const model::CompanionCatalogue> companions;
 };
 
 }  // namespace esaas::reconcile

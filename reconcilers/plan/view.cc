@@ -49,6 +49,11 @@ bool View::is_companion(const state::Node& node) const {
   return group != nullptr && state::is_companion(*group);
 }
 
+bool View::has_kind(const state::Node& node) const {
+  const model::NodeGroup* group = state::find_group(cluster().spec(), node.group());
+  return group != nullptr && group->has_companion();
+}
+
 bool View::is_proxy(const state::Node& node) const {
   const model::NodeGroup* group = state::find_group(cluster().spec(), node.group());
   return group != nullptr && state::is_proxy(*group);

@@ -46,9 +46,11 @@ class View {
   /// Of the node's group; false when the group is not in the specification.
   [[nodiscard]] bool is_master_eligible(const state::Node& node) const;
   [[nodiscard]] bool holds_data(const state::Node& node) const;
-  /// A proxy or Kibana: no node of Elasticsearch, whose members say nothing about it.
+  /// A proxy, Kibana or another kind: no node of Elasticsearch, whose members say nothing about it.
   [[nodiscard]] bool is_companion(const state::Node& node) const;
   [[nodiscard]] bool is_proxy(const state::Node& node) const;
+  /// A companion whose kind is in the catalogue, unlike proxies and Kibana.
+  [[nodiscard]] bool has_kind(const state::Node& node) const;
   /// Its group is neither: it may stop at any moment and start elsewhere. So its place is a transient one, but for that
   /// of a proxy, whose address is to last.
   [[nodiscard]] bool keeps_nothing(const state::Node& node) const;

@@ -5,10 +5,13 @@
 #include <algorithm>
 #include <span>
 
+#include "core/commands/companions.h"
 #include "core/commands/official_plugins.h"
+#include "core/model/index_changes.h"
 #include "core/model/request.h"
 #include "core/model/rule_names.h"
 #include "core/model/upgrade_path.h"
+#include "core/state/companions.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/requests/index_replicas.h"
@@ -191,12 +194,29 @@ Sentences of(const state::Cluster& cluster, const model::SetReplicas& request) {
   return sentences;
 }
 
+std::string becomes(const std::string& what, const std::string& value) {
+  return what + (value.empty() ? " is removed." : " becomes \"" + value + "\".");
+}
+
+Sentences of_index_settings(const model::Request& request) {
+  const auto& indices = request.index_settings().indices();
+  const std::string names = listed({indices.begin(), indices.end()});
+  Sentences sentences;
+  for (const auto& [key, value] : model::index_values_of(request))
+    add(sentences, becomes(fmt::format("{} of {}", key, names), value));
+  add(sentences, "Nothing restarts. The previous values are kept in the log, so that it can be undone.");
+  return sentences;
+}
+
 Sentences of(const state::Cluster&, const model::PutClusterSettings& request) {
   const int count = request.persistent_size() + request.transient_size();
   Sentences sentences = told(fmt::format(
       "{} setting{} at once; nothing restarts. The previous values are kept in the log, so that it can be undone.",
       count, count == 1 ? " changes" : "s change"));
   if (request.transient_size() > 0) add(sentences, "Transient settings are lost when all nodes stop.");
+  for (const auto* settings : {&request.persistent(), &request.transient()}) {
+    for (const model::Setting& one : *settings) add(sentences, becomes(one.key(), one.value()));
+  }
   return sentences;
 }
 
@@ -259,10 +279,31 @@ Sentences of_following(const state::Cluster& cluster, const model::Request& requ
   return sentences;
 }
 
+Sentences of_companion(const model::NodeGroup& before, const model::Request& request) {
+  model::NodeGroup after =
+      request.has_set_companion() ? command::companion_group(&before, request.set_companion()) : before;
+  if (request.has_scale()) after.set_count(request.scale().count());
+  if (request.has_remove_companion()) after.set_count(0);
+  Sentences sentences;
+  if (before.count() != after.count()) {
+    add(sentences,
+        fmt::format("Companion {} goes from {} to {} instances.", after.name(), before.count(), after.count()));
+  }
+  const bool is_changed = !state::is_same_definition(before, after) || !equal(before.resources(), after.resources());
+  if (before.count() != 0 && (is_changed || request.has_restart())) {
+    add(sentences,
+        "The instances of " + after.name() + " are replaced one at a time; each must pass its health check.");
+  }
+  add(sentences, "No Elasticsearch node restarts.");
+  return sentences;
+}
+
 Sentences of_active(model::ActiveKind kind, const state::Cluster& cluster, const model::Request& request,
                     const Observation* seen) {
   using Kind = model::ActiveKind;
+  if (const auto* group = state::companion_of(cluster, request)) return of_companion(*group, request);
   switch (kind) {
+    case Kind::kSetCompanion: return of_companion({}, request);
     case Kind::kScale: return of_count(group_of(cluster, request.scale().group()).count(), request.scale().count());
     case Kind::kResize: return of(cluster, request.resize());
     case Kind::kRestart: return of(cluster, request.restart());
@@ -278,6 +319,7 @@ Sentences of_active(model::ActiveKind kind, const state::Cluster& cluster, const
     case Kind::kCreate:
     case Kind::kResume:
     case Kind::kLabel:
+    case Kind::kRemoveCompanion:
     case Kind::kRemoveKibana: break;
   }
   return {};
@@ -298,6 +340,7 @@ std::vector<std::string> consequences(const state::Cluster* before, const model:
   if (model::is_about_following(request)) return of_following(cluster, request);
   if (request.has_settings()) return of(cluster, request.settings());
   if (request.has_replicas()) return of(cluster, request.replicas());
+  if (request.has_index_settings()) return of_index_settings(request);
   if (request.has_close_indices()) return of(cluster, request.close_indices());
   if (request.has_delete_snapshot())
     return told("Data that exists only in this snapshot is lost.", std::string(kNoWayBack));

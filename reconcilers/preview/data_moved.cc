@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "core/model/request.h"
+#include "core/state/companions.h"
 #include "core/state/fleet_state.h"
 #include "core/state/node_facts.h"
 #include "reconcilers/facts/group_members.h"
@@ -200,6 +201,7 @@ bool moves_what_nodes_keep(const model::Request& request) {
 
 std::optional<DataMoved> data_moved(const state::Cluster& cluster, const model::Request& request,
                                     const Observation* seen, const std::string& why_unseen) {
+  if (request.has_set_companion() || state::companion_of(cluster, request) != nullptr) return std::nullopt;
   const bool is_about_nodes =
       model::active_kind_of(request).has_value() && !request.has_create() && !request.has_label();
   const bool is_of_companions = request.has_proxies() || request.has_install_kibana() || request.has_remove_kibana();

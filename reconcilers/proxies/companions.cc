@@ -5,10 +5,14 @@
 
 #include "core/model/address.h"
 #include "core/state/fleet_state.h"
+#include "reconcilers/effects/companion/launch.h"
+#include "reconcilers/effects/companion/values.h"
 #include "reconcilers/effects/haproxy/launch.h"
 #include "reconcilers/effects/kibana/launch.h"
+#include "reconcilers/effects/kibana/status.h"
 #include "reconcilers/plan/held.h"
 #include "reconcilers/proxies/servers.h"
+#include "reconcilers/proxies/upstream.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -70,12 +74,49 @@ Result<model::LaunchSpec> render_kibana(const View& view, const Node& node, cons
   return kibana::render_launch(input, view.settings().kibana);
 }
 
+/// The configuration may have changed since the companion was accepted.
+Result<model::LaunchSpec> render_kind(const View& view, const Node& node, model::LaunchInputs& inputs,
+                                      const model::Place& place) {
+  const model::CompanionCatalogue* catalogue = view.settings().companions.get();
+  const model::Companion& wanted = inputs.definition().companion();
+  const model::CompanionKind* kind = model::find_companion_kind(catalogue, wanted.kind());
+  if (kind == nullptr)
+    return fail(ErrorCode::kNotFound, "The configuration has no companion kind " + wanted.kind() + ".");
+  for (const model::CompanionParameter& parameter : kind->parameters) {
+    if (parameter.accepts(companion::parameter_value(*kind, wanted, parameter.name))) continue;
+    return fail(ErrorCode::kConflict, "Its parameter " + parameter.name + " must match " + parameter.pattern + ".");
+  }
+  companion::Instance instance{view.cluster().tenant(), view.cluster().name(), node.name(), place, wanted};
+  if (wanted.has_kafka()) {
+    const model::KafkaCluster* kafka = model::find_kafka(catalogue, wanted.kafka().name());
+    if (kafka == nullptr || !kafka->admits(instance.tenant)) {
+      return fail(ErrorCode::kNotFound,
+                  "The configuration has no Kafka " + wanted.kafka().name() + " for this tenant.");
+    }
+    instance.kafka = *kafka;
+  }
+  ESAAS_TRY(instance.upstream, wanted_upstream(view, node));
+  *inputs.mutable_upstream() = instance.upstream;
+  return companion::render_launch(*kind, companion::values_of(*kind, instance));
+}
+
+/// The health check's own words, if it has failed in this task's life.
+std::string failed_check(const View& view, const Node& node) {
+  const ProxyObservations* seen = view.input().proxies;
+  if (seen == nullptr) return {};
+  const auto found = seen->find(node.name());
+  if (found == seen->end() || found->second.failure.empty()) return {};
+  if (to_us(found->second.observed_at) <= node.task().launched_at_us()) return {};
+  return ' ' + found->second.failure;
+}
+
 /// When the companion last answered; nothing when it has not in its task's life.
 std::optional<Time> answered_at(const View& view, const Node& node) {
   const ProxyObservations* seen = view.input().proxies;
   if (seen == nullptr) return std::nullopt;
   const auto found = seen->find(node.name());
   if (found == seen->end() || to_us(found->second.observed_at) <= node.task().launched_at_us()) return std::nullopt;
+  if (!found->second.failure.empty()) return std::nullopt;
   return found->second.observed_at;
 }
 
@@ -97,22 +138,28 @@ bool is_awaited(const View& view) {
   });
 }
 
-/// A Kibana that runs and does not serve for so long may ask a node that is gone: nothing is lost with it.
-void restart_silent(const View& view, Draft& draft, const Node& node) {
-  if (!is_kibana(view, node) || !runs(node) || is_joined(node)) return;
-  const Duration patience = kStartPatience;
-  const Duration held = held_for(view, kCompanionSilent, node);
-  if (held < patience) {
-    return draft.hold(kCompanionSilent, node.name(),
-                      {"It is running but not serving yet; it is restarted if that does not change.", {}},
-                      view.now() + patience - held);
-  }
+event::Event companion_kill(const Node& node, std::string why) {
   event::Event event;
   event::TaskKillIntended& payload = *event.mutable_task_kill_intended();
   payload.set_node(node.name());
   payload.set_task_id(node.task().task_id());
-  payload.set_why("It is running but not serving; it may be configured with a node that is gone.");
-  draft.act("restart_companion", std::move(event));
+  payload.set_why(std::move(why));
+  return event;
+}
+
+/// One that runs and does not serve for so long may ask a node that is gone: nothing is lost with it.
+void restart_silent(const View& view, Draft& draft, const Node& node) {
+  if (view.is_proxy(node) || !runs(node) || is_joined(node)) return;
+  const Duration patience = kStartPatience;
+  const Duration held = held_for(view, kCompanionSilent, node);
+  if (held < patience) {
+    return draft.hold(
+        kCompanionSilent, node.name(),
+        {"It is running but not serving yet; it is restarted if that does not change." + failed_check(view, node), {}},
+        view.now() + patience - held);
+  }
+  draft.act("restart_companion",
+            companion_kill(node, "It is running but not serving; it may be configured with a node that is gone."));
 }
 
 /// Without servers the intent only asks.
@@ -124,16 +171,30 @@ event::Event question() {
 
 }  // namespace
 
-Result<model::LaunchSpec> render_companion(const View& view, const Node& node, const model::LaunchInputs& inputs,
+Result<model::LaunchSpec> render_companion(const View& view, const Node& node, model::LaunchInputs& inputs,
                                            std::span<const PlannedPlace> planned) {
   const model::Place& place = *place_of(node, planned);
+  if (view.has_kind(node)) return render_kind(view, node, inputs, place);
   return is_kibana(view, node) ? render_kibana(view, node, inputs, place) : render_proxy(view, node, place);
+}
+
+model::HealthCheck health_check_of(const Settings& settings, const Node& node, const model::NodeGroup& group) {
+  if (state::is_kibana(group)) {
+    return {.type = model::HealthCheck::Type::kHttp, .path = "/api/status", .judge_body = kibana::parse_status};
+  }
+  const model::NodeGroup& running = node.task().has_inputs() ? node.task().inputs().definition() : group;
+  const model::CompanionKind* kind = model::find_companion_kind(settings.companions.get(), running.companion().kind());
+  return kind == nullptr ? model::HealthCheck{} : kind->health;
 }
 
 void reconcile_companions(const View& view, Draft& draft) {
   std::optional<Time> due;
   for (const Node& node : view.cluster().nodes()) {
     if (!view.is_companion(node)) continue;
+    if (may_run(node) && !node.task().kill_intended() && pauses_for_switch(view, node)) {
+      draft.act("pause_companion", companion_kill(node, "It pauses while the address is switched."));
+      continue;
+    }
     restart_silent(view, draft, node);
     if (!runs(node)) continue;
     const auto answered = answered_at(view, node);

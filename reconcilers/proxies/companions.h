@@ -8,6 +8,7 @@
 #include <span>
 
 #include "core/base/result.h"
+#include "core/model/health_check.h"
 #include "reconcilers/plan/draft.h"
 #include "reconcilers/rules/launch_rules.h"
 
@@ -15,10 +16,14 @@ namespace esaas::reconcile {
 
 /// What the companion is started with. Errors: kUnavailable while what it needs is not there (Kibana: a node that
 /// answers), and those of the renderers.
-Result<model::LaunchSpec> render_companion(const View& view, const state::Node& node, const model::LaunchInputs& inputs,
+/// Adds to `inputs` what a companion with a kind is pointed at.
+Result<model::LaunchSpec> render_companion(const View& view, const state::Node& node, model::LaunchInputs& inputs,
                                            std::span<const PlannedPlace> planned);
 
 /// Asks those that run, and starts Kibana anew when the node that it was told of is gone.
 void reconcile_companions(const View& view, Draft& draft);
+
+/// Of any companion but a proxy, which shows its health by following what it is told.
+model::HealthCheck health_check_of(const Settings& settings, const state::Node& node, const model::NodeGroup& group);
 
 }  // namespace esaas::reconcile

@@ -378,6 +378,9 @@ void reconcile_rehearsal_alone(const View& view, Draft& draft, const state::Oper
   if (!rehearsed.is_over) return;
   if (rehearsed.failure) {
     finished.set_detail("No node starts with this configuration: " + *rehearsed.failure);
+  } else if (trials_of(view, after).empty()) {
+    finished.set_status(model::OPERATION_STATUS_SUCCEEDED);
+    finished.set_detail("There is nothing to rehearse: no running node would get an untried configuration.");
   } else {
     const bool is_known = std::ranges::none_of(view.cluster().rehearsals(), [&](const Rehearsal& one) {
       return one.operation() == operation.id() && one.outcome() == event::REHEARSAL_OUTCOME_UNKNOWN;

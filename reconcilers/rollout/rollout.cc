@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "core/model/capabilities.h"
+#include "core/state/companions.h"
 #include "core/state/evolve_elasticsearch.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
@@ -12,6 +13,7 @@
 #include "reconcilers/facts/growing.h"
 #include "reconcilers/plan/held.h"
 #include "reconcilers/proxies/shielding.h"
+#include "reconcilers/proxies/upstream.h"
 #include "reconcilers/rollout/allocation.h"
 #include "reconcilers/rollout/recovery_guard.h"
 #include "reconcilers/rollout/rehearsal.h"
@@ -26,8 +28,15 @@ using state::Node;
 
 constexpr std::string_view kWaitsForRejoin = "waits_for_restarted_node";
 
+bool is_up_to_date(const View& view, const Node& node) {
+  return state::runs_as_wanted(view.cluster(), node) && why_upstream_is_stale(view, node).empty();
+}
+
 bool is_outdated(const View& view, const Node& node) {
-  return may_run(node) && !node.removing() && !state::runs_as_wanted(view.cluster(), node);
+  if (!may_run(node) || node.removing() || is_up_to_date(view, node)) return false;
+  // node_set.h starts another one beside it.
+  return !view.has_kind(node) ||
+         !state::needs_replacement(*state::find_group(view.cluster().spec(), node.group()), node);
 }
 
 /// It runs, and the cluster answers without it.
@@ -50,6 +59,8 @@ std::string why_outdated(const View& view, const Node& node) {
   }
   if (runs.secure() != wanted.secure()) return wanted.secure() ? "Security is turned on." : "Security is turned off.";
   if (runs.restart_seq() != wanted.restart_seq()) return "Its restart was requested.";
+  if (!state::is_same_definition(runs.definition(), wanted.definition())) return "Its definition has changed.";
+  if (runs.has_upstream()) return why_upstream_is_stale(view, node);
   model::LaunchInputs settings = runs;
   *settings.mutable_settings() = wanted.settings();
   const bool by_settings = settings.SerializeAsString() != runs.SerializeAsString();
@@ -165,7 +176,7 @@ void go_on(const View& view, Draft& draft, const Node& node) {
   if (is_stopped(node) && !has_place(node)) return end(draft, node, "It is being placed again.");
   if (node.task().launch_seq() > node.restart().seq()) return wait_for_return(view, draft, node);
   if (!may_run(node) || is_out_of_sight(node) || node.task().kill_intended()) return draft.check_soon();
-  if (state::runs_as_wanted(view.cluster(), node)) return end(draft, node, "It is no longer wanted.");
+  if (!is_outdated(view, node)) return end(draft, node, "It is no longer wanted.");
   const bool is_member = !view.is_companion(node) && is_joined(node);
   if (is_member && !prepare(view, draft, node)) return;
   if (is_member && !shield(view, draft, node)) return;
@@ -215,10 +226,11 @@ void begin(const View& view, Draft& draft, const Node& node) {
 }
 
 /// Of Elasticsearch, or of what stands beside it: they do not wait for each other.
-void begin_next(const View& view, Draft& draft, bool companions) {
+template <typename IsMeant>
+void begin_next(const View& view, Draft& draft, IsMeant is_meant) {
   const Node* next = nullptr;
   for (const Node& node : view.cluster().nodes()) {
-    if (view.is_companion(node) != companions || !is_outdated(view, node)) continue;
+    if (!is_meant(node) || !is_outdated(view, node)) continue;
     if (node.has_restart() || node.task().kill_intended() || is_out_of_sight(node) || keeps_from_launch(node)) continue;
     if (next == nullptr || rank(view, node) < rank(view, *next)) next = &node;
   }
@@ -252,8 +264,13 @@ void reconcile_rollout(const View& view, Draft& draft) {
     if (node.has_restart()) go_on(view, draft, node);
   }
   if (view.cluster().phase() != state::CLUSTER_PHASE_RUNNING) return;
-  if (!view.cluster().has_full_restart()) begin_next(view, draft, false);
-  begin_next(view, draft, true);
+  if (!view.cluster().has_full_restart()) {
+    begin_next(view, draft, [&](const Node& node) { return !view.is_companion(node); });
+  }
+  begin_next(view, draft, [&](const Node& node) { return view.is_companion(node) && !view.has_kind(node); });
+  for (const model::NodeGroup& group : view.cluster().spec().node_groups()) {
+    if (group.has_companion()) begin_next(view, draft, [&](const Node& node) { return node.group() == group.name(); });
+  }
 }
 
 }  // namespace esaas::reconcile

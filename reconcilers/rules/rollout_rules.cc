@@ -242,9 +242,22 @@ bool is_serving(const state::Cluster& cluster, const Node& proxy) {
          proxy.servers_applied_seq() == cluster.servers_seq();
 }
 
-std::optional<Refusal> companion_at_a_time(const View& view, const Node& node) {
+/// A restart ends when the instance has lost its transient place, so the health of the others decides. An unhealthy
+/// one never waits: it may be what a correction is for.
+std::optional<Refusal> other_instances_are_healthy(const View& view, const Node& node) {
+  if (!is_joined(node)) return std::nullopt;
   for (const Node& other : view.cluster().nodes()) {
-    if (&other == &node || !view.is_companion(other) || !other.has_restart()) continue;
+    if (&other == &node || other.group() != node.group() || other.removing()) continue;
+    if (is_joined(other) && !other.has_restart() && !other.task().kill_intended()) continue;
+    return Refusal{other.name() + " has not passed its health check: only one instance may be down at a time.", {}};
+  }
+  return std::nullopt;
+}
+
+std::optional<Refusal> companion_at_a_time(const View& view, const Node& node) {
+  if (view.has_kind(node)) return other_instances_are_healthy(view, node);
+  for (const Node& other : view.cluster().nodes()) {
+    if (&other == &node || !view.is_companion(other) || view.has_kind(other) || !other.has_restart()) continue;
     return Refusal{other.name() + " is being restarted: only one may be down at a time.", {}};
   }
   return std::nullopt;

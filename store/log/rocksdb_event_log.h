@@ -36,6 +36,8 @@ struct RocksDbLogOptions {
   rocksdb::Env* env = nullptr;
   /// The index entries of so many of the newest events are kept in memory before they are stored (IndexTail).
   std::size_t index_tail_events = kIndexTailEvents;
+  /// A page of the audit reads some hundred blocks here and there: with RocksDB's 8 MiB the next page evicts them.
+  std::size_t cache_bytes = 64U << 20U;
   /// Told each time that events which lack index entries could not be given them (IndexRebuild), on a thread of the
   /// log.
   std::function<void(const Error& why)> on_index_failure = nullptr;

@@ -67,9 +67,6 @@ rocksdb::CompressionOptions cold_compression() {
   return cold;
 }
 
-/// A page of the audit reads some hundred blocks here and there: with RocksDB's 8 MiB the next page evicts them.
-constexpr std::size_t kBlockCacheBytes = 64U << 20U;
-
 using Cache = std::shared_ptr<rocksdb::Cache>;
 
 rocksdb::BlockBasedTableOptions table_options(std::size_t block_bytes, const Cache& cache) {
@@ -152,8 +149,8 @@ rocksdb::ColumnFamilyOptions idempotency_options(const Cache& cache) {
   return family_options(4U << 20U, table);
 }
 
-std::vector<rocksdb::ColumnFamilyDescriptor> families() {
-  const Cache cache = rocksdb::NewLRUCache(kBlockCacheBytes);
+std::vector<rocksdb::ColumnFamilyDescriptor> families(std::size_t cache_bytes) {
+  const Cache cache = rocksdb::NewLRUCache(cache_bytes);
   return {{rocksdb::kDefaultColumnFamilyName, family_options(1U << 20U, table_options(4U << 10U, cache))},
           {kFamilies[0], events_options(cache)},
           {kFamilies[1], index_options(cache)},
@@ -248,8 +245,9 @@ Result<std::unique_ptr<RocksDbStore>> RocksDbStore::open_in(const RocksDbLogOpti
   rocksdb::DB* db = nullptr;
   const auto settings = database_options(options, fresh);
   const bool only_reads = way == Way::kToRead || way == Way::kToReadAndHold;
-  const auto status = only_reads ? rocksdb::DB::OpenForReadOnly(settings, path.string(), families(), &handles, &db)
-                                 : rocksdb::DB::Open(settings, path.string(), families(), &handles, &db);
+  const auto status =
+      only_reads ? rocksdb::DB::OpenForReadOnly(settings, path.string(), families(options.cache_bytes), &handles, &db)
+                 : rocksdb::DB::Open(settings, path.string(), families(options.cache_bytes), &handles, &db);
   if (status.IsInvalidArgument()) {
     return fail(ErrorCode::kUnsupportedVersion, what + ": it has unexpected column families: " + status.ToString());
   }

@@ -36,6 +36,9 @@ bool is_user_action(const event::Event& event) {
     case event::Event::kBillingTermsSet:
     case event::Event::kSellerNamed:
     case event::Event::kBookingMade:
+    case event::Event::kAlertSilenced:
+    case event::Event::kSilenceEnded:
+    case event::Event::kAutoscalingSet:
     case event::Event::kOperationRequested:
     case event::Event::kOperationPaused:
     case event::Event::kOperationContinued: return true;
@@ -82,6 +85,9 @@ std::string_view action_of(const event::Event& event) {
     case event::Event::kBillingTermsSet: return "set_billing_terms";
     case event::Event::kSellerNamed: return "name_seller";
     case event::Event::kBookingMade: return "book";
+    case event::Event::kAlertSilenced: return "silence_alert";
+    case event::Event::kSilenceEnded: return "end_silence";
+    case event::Event::kAutoscalingSet: return "set_autoscaling";
     case event::Event::kBackupIntended:
     case event::Event::kBackupTaken: return "take_backup";
     case event::Event::kDigestSigned: return "sign_digest";

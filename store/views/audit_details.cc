@@ -24,6 +24,7 @@ bool changes_what_is_wanted(const event::Event& event) {
     case event::Event::kNodeGroupScaled:
     case event::Event::kNodeGroupResized:
     case event::Event::kNodeGroupConfigured:
+    case event::Event::kCompanionChanged:
     case event::Event::kClusterVersionChanged:
     case event::Event::kPluginsChanged:
     case event::Event::kPoliciesChanged:

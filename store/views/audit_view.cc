@@ -46,6 +46,16 @@ void fill_access_request(const event::Event& event, AuditEntry& entry) {
   }
 }
 
+void fill_monitoring_request(const event::Event& event, AuditEntry& entry) {
+  const auto fill = [&](const auto& asked) {
+    entry.reason = asked.reason();
+    entry.request = to_json(asked);
+  };
+  if (event.has_alert_silenced()) fill(event.alert_silenced().silence());
+  if (event.has_silence_ended()) fill(event.silence_ended());
+  if (event.has_autoscaling_set()) fill(event.autoscaling_set());
+}
+
 void fill_request(const event::Event& event, AuditEntry& entry) {
   entry.method = event.actor().method();
   entry.url = event.actor().url();
@@ -104,6 +114,9 @@ void fill_request(const event::Event& event, AuditEntry& entry) {
       entry.detail = event.request_refused().why();
       entry.request = to_json(event.request_refused());
       break;
+    case event::Event::kAlertSilenced:
+    case event::Event::kSilenceEnded:
+    case event::Event::kAutoscalingSet: fill_monitoring_request(event, entry); break;
     default: fill_access_request(event, entry);
   }
 }

@@ -392,6 +392,7 @@ std::string say(const event::NodeGroupConfigured& e) {
          " in addition to the managed ones.";
 }
 std::string say(const event::NodeGroupAdded& e) { return "Group " + e.group().name() + " was added."; }
+std::string say(const event::CompanionChanged& e) { return "Companion " + e.group() + " has a new definition."; }
 std::string say(const event::RestartRequested& e) {
   return "Nodes of " + list(e.groups()) + " should be restarted" + because(e.why());
 }
@@ -460,6 +461,31 @@ std::string say(const event::PolicyRunBegan& e) { return "Policy " + e.policy() 
 std::string say(const event::PolicyRunFinished& e) {
   return "Policy " + e.policy() + (e.failure().empty() ? " is done with " : " failed at ") + e.subject() +
          because(e.failure());
+}
+
+std::string say(const event::AlertFired& e) {
+  return "Alert " + e.alert().name() + " fired" + because(e.alert().summary());
+}
+std::string say(const event::AlertResolved& e) { return "Alert " + e.name() + " ended" + because(e.why()); }
+std::string say(const event::AlertSilenced& e) {
+  return "Alert " + e.silence().alert() + " was silenced until " + to_rfc3339(from_us(e.silence().expires_at_us())) +
+         because(e.silence().reason());
+}
+std::string say(const event::SilenceEnded& e) {
+  return "Alert " + e.alert() + " is no longer silenced" + because(e.reason());
+}
+std::string say(const event::AutoscalingSet& e) {
+  return "Autoscaling of group " + e.group() + (e.has_after() ? " was set" : " was turned off") + because(e.reason());
+}
+std::string say(const event::ScalingDecided& e) {
+  const std::string change = "group " + e.group() + " from " + to_string(e.count_before()) + " to " +
+                             to_string(e.count_after()) + because(e.why());
+  switch (e.outcome()) {
+    case model::SCALING_OUTCOME_ADVISED: return "The autoscaler advises scaling " + change;
+    case model::SCALING_OUTCOME_ACTED: return "The autoscaler scales " + change;
+    case model::SCALING_OUTCOME_HELD: return "The autoscaler cannot scale " + change;
+    default: return "The autoscaler leaves group " + e.group() + " as it is" + because(e.why());
+  }
 }
 
 }  // namespace

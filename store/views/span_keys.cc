@@ -42,6 +42,10 @@ Keys keys_of(const event::OperationFinished& e) {
 Keys keys_of(const event::OperationPaused& e) { return begin(key("paused", e.id())); }
 Keys keys_of(const event::OperationContinued& e) { return end(key("paused", e.id())); }
 
+// Alerts.
+Keys keys_of(const event::AlertFired& e) { return begin(key("alert", e.alert().fingerprint())); }
+Keys keys_of(const event::AlertResolved& e) { return end(key("alert", e.fingerprint())); }
+
 // Holds.
 Keys keys_of(const event::HoldBegan& e) { return begin(key("hold", e.rule(), e.node())); }
 Keys keys_of(const event::HoldEnded& e) { return end(key("hold", e.rule(), e.node())); }

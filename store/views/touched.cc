@@ -99,6 +99,16 @@ Change of_size(const event::NodeGroupResized& payload) {
   return change;
 }
 
+Change of_definition(const event::CompanionChanged& payload) {
+  Change change;
+  change.thing = model::definition_of(payload.group());
+  change.before = payload.before().SerializeAsString();
+  change.after = payload.after().SerializeAsString();
+  change.group = payload.group();
+  change.definition_before = payload.before();
+  return change;
+}
+
 Change of_policies(const event::PoliciesChanged& payload) {
   Change change;
   change.thing = "policies";
@@ -151,6 +161,7 @@ std::vector<Change> changes_of(const event::Event& event) {
       changes.push_back(of_count(group.name(), 0, group.count()));
       break;
     }
+    case event::Event::kCompanionChanged: changes.push_back(of_definition(event.companion_changed())); break;
     case event::Event::kNodeGroupResized: changes.push_back(of_size(event.node_group_resized())); break;
     case event::Event::kNodeGroupConfigured: add_settings(event.node_group_configured(), changes); break;
     case event::Event::kClusterVersionChanged: changes.push_back(of_version(event.cluster_version_changed())); break;

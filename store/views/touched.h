@@ -28,6 +28,7 @@ struct Change {
   std::optional<model::Policies> policies_before;
   bool had_policies = false;  ///< of its own; else those of its tenant counted
   std::optional<model::ProxyAccess> access_before;
+  std::optional<model::NodeGroup> definition_before;
 };
 
 /// None for an event that changes nothing of what users ask for.

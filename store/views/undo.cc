@@ -4,9 +4,11 @@
 #include <charconv>
 #include <map>
 
+#include "core/commands/companions.h"
 #include "core/commands/kinds.h"
 #include "core/commands/validate.h"
 #include "core/model/engine.h"
+#include "core/model/index_changes.h"
 #include "core/model/request.h"
 #include "core/state/fleet_state.h"
 #include "store/views/index_walk.h"
@@ -240,6 +242,23 @@ Result<std::vector<Request>> inverse_of_replicas(const Changes& all, const std::
   return requests;
 }
 
+/// Indices that had the same values share requests.
+std::vector<Request> inverse_of_indices(const Changes& all) {
+  std::map<std::string, model::IndexValues> before;
+  for (const Change& change : all) before[change.scope][change.key] = change.value_before.value_or("");
+  std::map<model::IndexValues, std::vector<std::vector<std::string>>> alike;
+  for (const auto& [index, values] : before) {
+    auto& parts = alike[values];
+    if (parts.empty() || std::ssize(parts.back()) == command::kIndicesMax) parts.emplace_back();
+    parts.back().push_back(index);
+  }
+  std::vector<Request> requests;
+  for (const auto& [values, parts] : alike) {
+    for (const auto& indices : parts) requests.push_back(model::request_for(values, indices));
+  }
+  return requests;
+}
+
 /// Who was let in before. Passwords stay as they are now: what was replaced is erased.
 Result<model::ProxyAccess> access_before(const model::ProxyAccess& before, const model::ProxyAccess& now) {
   model::ProxyAccess access = before;
@@ -313,6 +332,30 @@ Request inverse_of_kibana(const Change& change, const state::Cluster& cluster) {
   return request;
 }
 
+Result<Request> inverse_of_companion(const Changes& all, const state::Cluster& cluster) {
+  const model::NodeGroup* now = state::find_group(cluster.spec(), all.front().group);
+  if (now == nullptr) return refuse("there is no inverse", "has_an_inverse");
+  model::NodeGroup group = *now;
+  for (const Change& change : all) {
+    if (change.definition_before) {
+      *group.mutable_companion() = change.definition_before->companion();
+      *group.mutable_constraints() = change.definition_before->constraints();
+      group.set_preemptible(change.definition_before->preemptible());
+    } else if (change.size_before) {
+      *group.mutable_resources() = *change.size_before;
+    } else {
+      group.set_count(change.count_before);
+    }
+  }
+  Request request;
+  if (group.count() == 0) {
+    request.mutable_remove_companion()->set_name(group.name());
+  } else {
+    *request.mutable_set_companion() = command::companion_request(group);
+  }
+  return request;
+}
+
 Request inverse_of_labels(const Changes& all) {
   Request request;
   for (const Change& change : all) {
@@ -329,6 +372,7 @@ Result<std::vector<Request>> inverse_of(const state::Operation& operation, const
   const Request& asked = operation.request();
   if (asked.has_settings()) return std::vector{inverse_of_settings(all)};
   if (asked.has_replicas()) return inverse_of_replicas(all, confirm);
+  if (!model::index_values_of(asked).empty()) return inverse_of_indices(all);
   if (asked.has_policies()) {
     Request request;
     request.mutable_policies();  // without any it has none of its own, and its tenant's count again
@@ -345,6 +389,11 @@ Result<std::vector<Request>> inverse_of(const state::Operation& operation, const
     case Kind::kRemovePlugin: return std::vector{inverse_of_plugin(all.front())};
     case Kind::kProxies: {
       ESAAS_TRY(Request request, inverse_of_proxies(all, cluster));
+      return std::vector{std::move(request)};
+    }
+    case Kind::kSetCompanion:
+    case Kind::kRemoveCompanion: {
+      ESAAS_TRY(Request request, inverse_of_companion(all, cluster));
       return std::vector{std::move(request)};
     }
     case Kind::kLabel: return std::vector{inverse_of_labels(all)};
@@ -374,7 +423,8 @@ std::string told(const Change& change) {
            std::to_string(change.size_before->mem_mib()) + ", disk_mib " +
            std::to_string(change.size_before->disk_mib()) + " again.";
   }
-  if (change.policies_before || change.access_before) return text + " returns to its previous value.";
+  if (change.policies_before || change.access_before || change.definition_before)
+    return text + " returns to its previous value.";
   if (change.thing.starts_with("plugin ")) {
     return text + (change.plugin_before ? " is installed as it was before." : " is removed again.");
   }

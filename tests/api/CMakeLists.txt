@@ -13,8 +13,8 @@ esaas_test(api_http_test
 esaas_test(api_routes_test
   SOURCES access_test.cc bad_input_test.cc change_routes_test.cc closed_stream_test.cc cluster_routes_test.cc companion_routes_test.cc security_routes_test.cc console_routes_test.cc digest_routes_test.cc event_stream_test.cc export_routes_test.cc http_conduct_test.cc ledger_routes_test.cc log_routes_test.cc openapi_test.cc
           operation_routes_test.cc billing_routes_test.cc pages_test.cc past_routes_test.cc read_stop_test.cc refusals_test.cc report_routes_test.cc sink_routes_test.cc snapshot_routes_test.cc tenant_routes_test.cc terms_routes_test.cc token_uses_test.cc undo_route_test.cc why_routes_test.cc
-          fleet_routes_test.cc id_token_test.cc people_routes_test.cc
-  DEPS esaas_api_test_support esaas_test_certificates PkgConfig::CJOSE
+          fleet_routes_test.cc id_token_test.cc monitoring_routes_test.cc people_routes_test.cc
+  DEPS esaas_api_test_support esaas_monitor esaas_test_certificates PkgConfig::CJOSE
   TIMEOUT 300
   PRECOMPILED edge)
 

@@ -53,6 +53,10 @@ const std::map<std::string, std::string> kExpected{
     {"PUT /v1/clusters/{cluster}/proxies", "OA"},
     {"POST /v1/clusters/{cluster}/kibana", "OA"},
     {"DELETE /v1/clusters/{cluster}/kibana", "OA"},
+    {"GET /v1/companion-kinds", "VOA"},
+    {"GET /v1/clusters/{cluster}/companions", "VOA"},
+    {"PUT /v1/clusters/{cluster}/companions/{name}", "OA"},
+    {"DELETE /v1/clusters/{cluster}/companions/{name}", "OA"},
     {"GET /v1/clusters/{cluster}/security", "VOA"},
     {"PUT /v1/clusters/{cluster}/security", "OA"},
     {"PUT /v1/clusters/{cluster}/users/{user}", "OA"},
@@ -156,6 +160,24 @@ const std::map<std::string, std::string> kExpected{
     {"GET /v1/openapi.yaml", "open"},
     {"GET /readyz", "open"},
     {"GET /metrics", "voa"},
+    {"GET /v1/metrics/targets", "VOA"},
+    {"GET /v1/clusters/{cluster}/metrics", "VOA"},
+    {"GET /v1/signals", "VOA"},
+    {"GET /v1/clusters/{cluster}/signals", "VOA"},
+    {"GET /v1/alerts", "VOA"},
+    {"POST /v1/alerts", "oa"},  // and one viewer: OnlyAlertmanagersViewerTokenMayReport
+    {"PUT /v1/silences/{alert}", "oa"},
+    {"DELETE /v1/silences/{alert}", "oa"},
+    {"PUT /v1/clusters/{cluster}/silences/{alert}", "OA"},
+    {"DELETE /v1/clusters/{cluster}/silences/{alert}", "OA"},
+    {"GET /v1/clusters/{cluster}/autoscaling", "VOA"},
+    {"PUT /v1/clusters/{cluster}/autoscaling/{group}", "OA"},
+    {"DELETE /v1/clusters/{cluster}/autoscaling/{group}", "OA"},
+    {"POST /v1/clusters/{cluster}/autoscaling/{group}/accept", "OA"},
+    {"GET /v1/checks", "VOA"},
+    {"GET /v1/clusters/{cluster}/advice", "VOA"},
+    {"GET /v1/clusters/{cluster}/advice/history", "VOA"},
+    {"POST /v1/clusters/{cluster}/advice/{finding}/repair", "OA"},
 };
 
 const std::set<std::string> kNeedsSession{"PUT /v1/session", "DELETE /v1/session", "PUT /v1/me/password",
@@ -211,6 +233,9 @@ struct Fixture {
     api.connect_as("shop-viewer", TOKEN_ROLE_VIEWER, "shop");
     values = {{"{person}", "shop-viewer"},
               {"{file}", "none.js"},
+              {"{alert}", "CpuHigh"},
+              {"{group}", "data"},
+              {"{finding}", "none"},
               {"{agent}", "agent-1"},
               {"{node}", "data-0"},
               {"{event}", std::to_string(created.seq)},
@@ -218,6 +243,7 @@ struct Fixture {
               {"{invoice}", "inv-1"},
               {"{plugin}", "icu"},
               {"{user}", "app"},
+              {"{name}", "indexer"},
               {"{repository}", "backup"},
               {"{sink}", "alerts"},
               {"{snapshot}", "monday"},
@@ -343,9 +369,12 @@ std::string good_body(const Route& route) {
       {"/security", R"({"enabled":true})"},
       {"/copy", R"({"source":"next"})"},
       {"/users/{user}", R"({"reason":"x"})"},
+      {"/companions/{name}", R"({"reason":"x"})"},
       {"/force", R"({"why":"x"})"},
   };
   if (route.verb == http::Verb::kGet) return {};
+  if (route.verb == http::Verb::kPut && route.path.ends_with("{alert}")) return R"({"for_s":60,"reason":"x"})";
+  if (route.verb == http::Verb::kPut && route.path.ends_with("{group}")) return R"({"policy":{}})";
   for (const auto& [end, body] : bodies) {
     if (route.path.ends_with(end)) return body;
   }
@@ -381,10 +410,12 @@ TEST(Access, AnotherTenantsThingsAreInNoList) {
       continue;
     }
     if (route.path == "/v1/diff") continue;  // has to be told from when on: past_routes_test
-    if (route.path == "/v1/catalogue") continue;  // is the same for everybody
+    if (route.path == "/v1/catalogue" || route.path == "/v1/companion-kinds") continue;  // of the configuration
+    if (route.path == "/v1/checks") continue;                                            // of the program
     for (const auto* query : {"", "?tenant=shop"}) {
-      const std::set<std::string_view> unfiltered{"/v1/tenants", "/v1/tokens", "/v1/price-lists", "/v1/seller",
-                                                  "/v1/session", "/v1/people", "/v1/me/tokens",   "/v1/search"};
+      const std::set<std::string_view> unfiltered{"/v1/tenants", "/v1/tokens",         "/v1/price-lists", "/v1/seller",
+                                                  "/v1/session", "/v1/people",         "/v1/me/tokens",   "/v1/search",
+                                                  "/v1/alerts",  "/v1/metrics/targets"};
       const bool takes_tenant = !unfiltered.contains(route.path);
       if (*query != '\0' && !takes_tenant) continue;
       const auto response = client->request("GET", std::string(route.path) + query);

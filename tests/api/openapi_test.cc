@@ -155,9 +155,17 @@ TEST(OpenApi, EveryReadIsOfAnyMomentOrSaysWhyNot) {
                                  "/v1/clusters/{cluster}/nodes/{node}/log",
                                  "/v1/ledger",
                                  "/v1/diff",
+                                 "/v1/metrics/targets",
+                                 "/v1/clusters/{cluster}/metrics",
+                                 "/v1/signals",
+                                 "/v1/clusters/{cluster}/signals",
+                                 "/v1/checks",
+                                 "/v1/clusters/{cluster}/advice",
+                                 "/v1/clusters/{cluster}/advice/history",
                                  "/v1/exports/usage",
                                  "/v1/backups",
                                  "/v1/catalogue",
+                                 "/v1/companion-kinds",
                                  "/v1/clusters/{cluster}/settings",
                                  "/v1/clusters/{cluster}/security",
                                  "/healthz",
@@ -207,7 +215,7 @@ TEST(OpenApi, DocumentsTheLargestPageOfEachList) {
       EXPECT_EQ(client->request("GET", target + std::to_string(most->second + 1)).problem_rule(), "range") << key;
     }
   }
-  EXPECT_EQ(lists, 22);
+  EXPECT_EQ(lists, 24);
 }
 
 }  // namespace

@@ -217,6 +217,17 @@ TEST_F(Undo, ReplicasComeBackIndexByIndex) {
   EXPECT_EQ(undo(id, R"({"confirm":"search"})").problem_rule(), "taken_back_once");
 }
 
+TEST_F(Undo, IndicesGetTheirStateAndFiltersBack) {
+  auto id = begun("POST", "/indices/close", R"({"indices":["logs-*"]})");
+  ask(id, {{"logs-1", "state", "open", "closed"}});
+  api.finish("search", id, model::OPERATION_STATUS_SUCCEEDED);
+  EXPECT_EQ(inverse(id), R"({"open_indices":{"indices":["logs-1"]}})");
+  id = begun("PUT", "/indices/settings", R"({"indices":["a"],"routing":[{"key":"require.box","value":""}]})");
+  ask(id, {{"a", "require.box", "hot", ""}});
+  api.finish("search", id, model::OPERATION_STATUS_SUCCEEDED);
+  EXPECT_TRUE(inverse(id).contains(R"("key":"require.box","value":"hot")"));
+}
+
 TEST_F(Undo, ALaterReplicasOperationIsNamedByIndexOrPattern) {
   const auto id = begun("PUT", "/replicas", R"({"replicas":2,"indices":["a"]})");
   ask(id, {{"a", "index.number_of_replicas", "1", "2"}});

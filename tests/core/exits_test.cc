@@ -150,6 +150,7 @@ std::set<std::string> all_rules() {
   for (const char* name : {"address_is_reachable",
                            "companion_can_be_launched",
                            "companion_does_not_answer",
+                           "companion_waits_for_cluster",
                            "copy_is_stalled",
                            "source_is_down",
                            "growing_node_must_have_joined",

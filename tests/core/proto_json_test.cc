@@ -65,7 +65,7 @@ INSTANTIATE_TEST_SUITE_P(
         Case{
             "UnknownEnumerator", R"({"spec": {"node_groups": [{"roles": ["dta"]}]}})", "spec.node_groups[0].roles[0]",
             "known_values",
-            R"("dta" is not one of master, data, coordinating, proxy, kibana, hot, warm, cold (did you mean "data"?))"},
+            R"("dta" is not one of master, data, coordinating, proxy, kibana, hot, warm, cold, companion (did you mean "data"?))"},
         Case{"EnumeratorByItsProtoName", R"({"spec": {"node_groups": [{"roles": ["NODE_ROLE_DATA"]}]}})",
              "spec.node_groups[0].roles[0]", "known_values", "not one of master, data"},
         Case{"UnspecifiedEnumerator", R"({"spec": {"node_groups": [{"roles": ["unspecified"]}]}})",

@@ -78,7 +78,7 @@ esaas_story(kibana matrix kibana)
 # The web console in a browser: a first visit, every task in each language, and node logs from a real Mesos.
 esaas_story(console e2e console $<TARGET_FILE:shifted_clock> first_visit en)
 foreach(language en zh)
-  foreach(story first_visit changes administration kibana engines)
+  foreach(story first_visit changes administration kibana engines monitoring)
     esaas_story(console_${story}_${language} matrix console $<TARGET_FILE:shifted_clock> ${story} ${language} --every-width)
     set_tests_properties(console_${story}_${language}_test PROPERTIES TIMEOUT 1800 RESOURCE_LOCK console)
   endforeach()
@@ -98,6 +98,10 @@ esaas_story(schemathesis_at_length matrix schemathesis 100)
 
 # Local accounts, and single sign-on with a real provider.
 esaas_story(sign_in e2e sign_in)
+
+# From lag to an alert to one more indexer; and a cluster that comes from Marathon.
+esaas_story(signals e2e signals)
+esaas_story(marathon_import e2e marathon)
 
 # Agents of a real Mesos lend nothing without an estimator: the node makes do with what is ordinary.
 add_test(NAME real_mesos_preemptible_node_test
@@ -167,5 +171,6 @@ set_tests_properties(side_by_side_test PROPERTIES PROCESSORS 2 TIMEOUT 1500)
 # An old backup restored beside a fleet that went on, with kills of the server that backs up and of the restore.
 esaas_story(served_backup e2e backup)
 
+include(companions.cmake)
 include(containers.cmake)
 include(engines.cmake)

@@ -10,6 +10,7 @@ import json
 import os
 import secrets
 import shutil
+import socket
 import struct
 import subprocess
 import urllib.error
@@ -30,6 +31,25 @@ ACCOUNTS = {
 }
 PRICES = {"cpu_hour_nanos": 40_000_000, "memory_gib_hour_nanos": 10_000_000, "storage_gib_hour_nanos": 200_000,
           "ssd_gib_hour_nanos": 500_000, "cluster_hour_nanos": 10_000_000}
+MONITORING = """
+[monitoring]
+interval_s = 2
+inspection_interval_s = 5
+
+[[kafka]]
+name = "logs"
+brokers = ["127.0.0.1:{broker_port}"]
+tenants = ["shop"]
+
+[[companion]]
+name = "reporter"
+description = "Stands in for an indexer, and only sleeps."
+program = "/bin/sleep"
+command = 'exec "$ESAAS_PROGRAM" 3600'
+ready_after_s = 1
+kafka = true
+parameters = [{{name = "title", description = "Of the report, in lower case.", pattern = "[a-z]+"}}]
+"""
 
 
 def driver():
@@ -45,6 +65,10 @@ def configure(esaas, story):
         more = f'[[elasticsearch.plugins]]\nname = "delete-by-query"\nuri = "file://{plugin}"\n' + esaas.artifact("2.4.6")
     if story == "engines":
         more = esaas.artifact("8.19.0") + esaas.artifact("opensearch 2.19.4")
+    if story == "monitoring":
+        esaas.absent_broker = socket.socket()  # holds a port on which nothing listens
+        esaas.absent_broker.bind(("127.0.0.1", 0))
+        more = MONITORING.format(broker_port=esaas.absent_broker.getsockname()[1])
     if story == "kibana":
         more = (f'[[kibana]]\nversion = "5.1.1"\nuri = "file://{kibana_test.kibana_archive()}"\nnode = "node/bin/node"\n'
                 f'elasticsearch = "{esaas.version}"\n')

@@ -218,7 +218,8 @@ repository_root = "{self.repositories}"
                 self.wait("the embedded Mesos ends", lambda: not Path(f"/proc/{pid}/cmdline").exists(), timeout=10)
             except ProcessLookupError:
                 pass
-        for pid in self.processes() + self.companions("haproxy") + self.companions("node"):
+        programs = ("haproxy", "node", "rsyslogd", "python3", "prometheus-elasticsearch-exporter")
+        for pid in self.processes() + [pid for program in programs for pid in self.companions(program)]:
             with contextlib.suppress(ProcessLookupError):  # it ended by itself
                 os.kill(pid, signal.SIGKILL)
         if os.environ.get("ESAAS_KEEP") != "1":

@@ -115,6 +115,8 @@ class Security(Killing):
         self.esaas.wait("every node was restarted", lambda: all(
             node["attempt"] == 2 and node["task"]["joined"] for node in self.esaas.nodes(self.name).values()
             if node["group"] != "proxy"), timeout=600)
+        # A node opens its HTTP port only after it has joined.
+        self.esaas.wait("every node answers", lambda: all(status(address) == 200 for address in addresses))
         writer.stop()
         after = [certificate_of(address) for address in addresses]
         assert all(old["serialNumber"] != new["serialNumber"] for old, new in zip(before, after))

@@ -11,6 +11,7 @@ echo "installed: $(esaas version), with $(dpkg -L esaas | wc -l) files"
 # shellcheck disable=SC1091
 (. /usr/share/bash-completion/completions/esaas && complete -p esaas >/dev/null)
 grep -q 'esaas cluster create' /usr/share/man/man1/esaas.1* || zgrep -q 'esaas cluster create' /usr/share/man/man1/esaas.1.gz
+for file in esaas.rules.yml prometheus.yml alertmanager.yml grafana-dashboard.json; do test -s "/usr/share/esaas/monitoring/$file"; done
 
 config=/etc/esaas/esaas.toml
 sed -i "s/127.0.0.1:9080/127.0.0.1:$port/" "$config"

@@ -284,15 +284,16 @@ TEST(Companions, AProxyIsStartedWithHaproxyAndKibanaWithANode) {
       .version = "5.1.1", .uri = "http://x/kibana.tar.gz", .elasticsearch = "5.6.16"};
   const Input input = beside.input();
   const View view(input);
-  const auto proxy = render_companion(view, beside.scene.node("proxy-0"), {}, {});
+  model::LaunchInputs inputs;
+  const auto proxy = render_companion(view, beside.scene.node("proxy-0"), inputs, {});
   ASSERT_TRUE(proxy) << proxy.error().detail;
   EXPECT_THAT(proxy->command(), HasSubstr("bind proxy-0.example:1000\n"));
-  const auto started = render_companion(view, kibana, {}, {});
+  const auto started = render_companion(view, kibana, inputs, {});
   ASSERT_TRUE(started) << started.error().detail;
   EXPECT_THAT(started->command(),
               HasSubstr("elasticsearch.url: \"http://" + beside.scene.node("data-0").place().hostname()));
   for (const char* node : {"data-0", "data-1", "data-2"}) beside.scene.node(node).mutable_task()->set_joined(false);
-  const auto waits = render_companion(view, kibana, {}, {});
+  const auto waits = render_companion(view, kibana, inputs, {});
   ASSERT_FALSE(waits);
   EXPECT_EQ(waits.error().code, ErrorCode::kUnavailable);
 }

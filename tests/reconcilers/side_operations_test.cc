@@ -223,9 +223,15 @@ TEST(IndicesOperation, ClosesByNameAndFailsInElasticsearchsOwnWords) {
   model::Request request;
   request.mutable_close_indices()->add_indices("logs-*");
   request.mutable_close_indices()->add_indices("shop");
+  side.index("logs-1", 0);
+  side.index("other", 0);
   side.start(request);
+  side.look();
   side.reconcile();
   ASSERT_THAT(side.lines(), ElementsAre("POST /logs-*,shop/_close?master_timeout=10s&timeout=10s"));
+  const auto changes = side.intended().back().elasticsearch_request_intended().changes();
+  ASSERT_EQ(changes.size(), 1);
+  EXPECT_EQ(changes[0].ShortDebugString(), R"(scope: "logs-1" key: "state" before: "open" after: "closed")");
   side.answer(false, "index_not_found_exception: no such index");
   side.reconcile();
   EXPECT_EQ(side.outcome(), "failed: index_not_found_exception: no such index");
@@ -241,6 +247,7 @@ TEST(IndicesOperation, SetsWhatIsNamedAndNothingElse) {
   box.set_key("require.box");
   box.set_value("hot");
   side.start(request);
+  side.look();
   side.reconcile();
   ASSERT_THAT(side.lines(), ElementsAre(StartsWith("PUT /shop/_settings?master_timeout=10s&timeout=10s")));
   EXPECT_EQ(side.intended().back().elasticsearch_request_intended().body(),

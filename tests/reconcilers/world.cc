@@ -89,7 +89,9 @@ model::NodeGroup World::group(std::string name, std::uint32_t count, std::vector
 void World::submit(model::Request request) {
   command::SubmitOperation command{
       .cluster = kName, .request = std::move(request), .method = "POST", .url = "/", .reason = "", .if_match = {}};
-  auto events = command::decide(state, command, {.now = now, .caller = admin(), .next_seq = state.seq() + 1});
+  auto events = command::decide(
+      state, command,
+      {.now = now, .caller = admin(), .next_seq = state.seq() + 1, .companions = settings.companions.get()});
   if (!events && may_be_refused) return;
   ESAAS_ASSERT(events.has_value(), events.error().detail);
   append_all(std::move(*events));
@@ -359,7 +361,7 @@ std::set<std::string> World::joined() const {
   std::set<std::string> names;
   if (!has_master()) return names;
   for (const Node& one : cluster().nodes()) {
-    if (is_up(one)) names.insert(one.name());
+    if (is_up(one) && !one.task().inputs().has_definition()) names.insert(one.name());
   }
   return names;
 }

@@ -171,11 +171,11 @@ void ControllerProcess::proxy_follow(loop::CompanionAddress address, model::Prox
   proxies_->follow(std::move(address), std::move(intent));
 }
 
-void ControllerProcess::kibana_ask(loop::CompanionAddress address) {
+void ControllerProcess::companion_probe(loop::CompanionAddress address, model::HealthCheck) {
   clock_.after(std::chrono::milliseconds{5}, [this, epoch = epoch_, address = std::move(address)] {
     if (epoch != epoch_) return;
     input([&](loop::Controller& controller) {
-      controller.companions().kibana_answered(address.cluster, address.node, {}, clock_.now());
+      controller.companions().probed(address.cluster, address.node, {}, clock_.now());
     });
   });
 }

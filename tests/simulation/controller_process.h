@@ -62,7 +62,8 @@ class ControllerProcess final : public loop::Ports {
   void elasticsearch_put(loop::ClusterAddress address, event::Event intent) override;
   void elasticsearch_request(loop::ClusterAddress address, event::Event intent) override;
   void proxy_follow(loop::CompanionAddress address, model::ProxyAccess access, event::Event intent) override;
-  void kibana_ask(loop::CompanionAddress address) override;
+  void add_companion_secrets(const model::LaunchInputs&, model::LaunchSpec&) override {}
+  void companion_probe(loop::CompanionAddress address, model::HealthCheck check) override;
   // The model has neither TLS nor documents.
   void add_credentials(const std::string&, const model::Place&, model::LaunchSpec&) override {}
   void copy_start(loop::CopyJob) override {}

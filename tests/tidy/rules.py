@@ -25,7 +25,7 @@ BANNED_CALLS = [
     (r"\bstd::j?thread\b", "threads are named in the design: controller, log writer, HTTP shards",
      ["store/digests/log_verifier.cc",
       "store/log/log_writer.h", "store/log/log_writer.cc", "store/log/index_rebuild.h", "store/log/index_rebuild.cc", "store/log/index_tail.h", "store/digests/work_pool.h", "reconcilers/loop/controller_host.cc", "reconcilers/loop/sinks/", "api/http/",
-      "api/serve/", "api/routes/",
+      "api/serve/", "api/routes/", "api/monitor/fleet_monitor.cc",
       "reconcilers/effects/mesos/", "reconcilers/embedded/"]),
     (r"(\.|->)major\b", "differences between engines are rows of core/model/capabilities.h", ["core/model/"]),
     (r"\bstrtok\b|\bsprintf\b|\bgets\b", "not bounded or not thread-safe", []),
@@ -44,6 +44,8 @@ ARROWS = [
     ("reconcilers/loop/", ["core/", "reconcilers/", "store/"]),
     *[("reconcilers/" + name + "/", ["core/", "reconcilers/effects/", *("reconcilers/" + one + "/" for one in QUESTIONS[:at + 1])])
       for at, name in enumerate(QUESTIONS)],
+    ("reconcilers/advice/", ["core/", "reconcilers/"]),
+    ("reconcilers/scaling/", ["core/", "reconcilers/scaling/"]),
     ("reconcilers/preview/", ["core/", "reconcilers/"]),
     ("reconcilers/", ["core/", "reconcilers/reconcile.h", *("reconcilers/" + name + "/" for name in QUESTIONS)]),
     ("api/", ["core/", "store/", "reconcilers/", "api/"]),

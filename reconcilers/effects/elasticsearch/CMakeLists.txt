@@ -1,7 +1,7 @@
 # Two targets: the text (pure: what is said to Elasticsearch and what its answers mean), which the pure reconcilers use,
 # and the client, the only part that does I/O.
 esaas_library(esaas_elasticsearch_text
-  SOURCES catalogue.cc error_lines.cc json_reading.cc launch.cc launch_v2.cc launch_v5.cc launch_v7.cc observation_parser.cc
+  SOURCES catalogue.cc error_lines.cc json_reading.cc launch.cc launch_v2.cc launch_v5.cc launch_v7.cc observation_parser.cc node_stats.cc
           questions_parser.cc request_answer.cc requests.cc java.cc launch_opensearch.cc launch_v8.cc security.cc shell_text.cc
   DEPS esaas_core
   PRIVATE_DEPS fmt::fmt Boost::json)

@@ -181,16 +181,29 @@ asio::awaitable<bool> has_no_master(asio::io_context& context, const Target& tar
   co_return false;
 }
 
+/// Makes the node the one at `next`, unless it has had its turn.
+void move_forward(Target& target, const std::string& name, std::size_t next) {
+  for (std::size_t i = next + 1; i < target.names.size(); ++i) {
+    if (target.names[i] != name) continue;
+    std::swap(target.names[i], target.names[next]);
+    std::swap(target.endpoints[i], target.endpoints[next]);
+  }
+}
+
 asio::awaitable<void> observe_target(asio::io_context& context, Client::Clock clock, Target target,
                                      reconcile::Questions questions, Duration timeout,
                                      std::function<void(Observation)> callback) {
   const Deadline end = std::chrono::steady_clock::now() + timeout;
   const Deadline deadline = end - timeout / 10;  // then there is time to ask why
-  std::size_t nodes_left = target.endpoints.size();
-  for (const Endpoint& endpoint : target.endpoints) {
-    Node node(context, target, endpoint, share_of(deadline, nodes_left--));
+  for (std::size_t i = 0; i < target.endpoints.size(); ++i) {
+    Node node(context, target, target.endpoints[i], share_of(deadline, target.endpoints.size() - i));
     auto observation = co_await observe_node(node, target.cluster, clock());
     if (!observation) continue;
+    // A lagging node may not know that a shard has moved to the node which is about to be stopped.
+    if (!target.names.empty() && target.names[i] != observation->master) {
+      move_forward(target, observation->master, i + 1);
+      continue;
+    }
     co_await ask_besides(node, target.cluster, questions, *observation);
     callback(std::move(*observation));
     co_return;
@@ -200,6 +213,35 @@ asio::awaitable<void> observe_target(asio::io_context& context, Client::Clock cl
   unknown.health.set_status(model::HEALTH_STATUS_UNKNOWN);
   unknown.has_no_master = co_await has_no_master(context, target, end);
   callback(std::move(unknown));
+}
+
+asio::awaitable<Client::Bodies> read_node(Node& node, const std::string& cluster,
+                                          const std::vector<std::string>& paths) {
+  auto connected = co_await node.connect();
+  if (!connected) co_return std::unexpected(std::move(connected).error());
+  std::vector<std::string> bodies;
+  for (const std::string& path : paths) {
+    auto body = co_await get(node, path);
+    if (bodies.empty()) {
+      auto is_ours = body ? check_cluster_name(*body, cluster) : std::unexpected(body.error());
+      if (!is_ours) co_return std::unexpected(std::move(is_ours).error());
+    }
+    bodies.push_back(std::move(body).value_or(""));
+  }
+  co_return bodies;
+}
+
+asio::awaitable<void> read_target(asio::io_context& context, Target target, std::vector<std::string> paths,
+                                  Duration timeout, std::function<void(Client::Bodies)> callback) {
+  const Deadline deadline = std::chrono::steady_clock::now() + timeout;
+  std::size_t nodes_left = target.endpoints.size();
+  Client::Bodies bodies = fail(ErrorCode::kUnavailable, "The cluster has no node to ask.");
+  for (const Endpoint& endpoint : target.endpoints) {
+    Node node(context, target, endpoint, share_of(deadline, nodes_left--));
+    bodies = co_await read_node(node, target.cluster, paths);
+    if (bodies) break;
+  }
+  callback(std::move(bodies));
 }
 
 /// The node is there and answers, but has no time, or no master.
@@ -245,6 +287,12 @@ void Client::observe(Target target, reconcile::Questions questions, Duration tim
   asio::co_spawn(
       context_, observe_target(context_, clock_, std::move(target), std::move(questions), timeout, std::move(callback)),
       must_not_throw);
+}
+
+void Client::read(Target target, std::vector<std::string> paths, Duration timeout,
+                  std::function<void(Bodies)> callback) {
+  asio::co_spawn(context_, read_target(context_, std::move(target), std::move(paths), timeout, std::move(callback)),
+                 must_not_throw);
 }
 
 void Client::request(Target target, SettingRequest request, Duration timeout,

@@ -40,6 +40,8 @@ struct Target {
   std::vector<Endpoint> endpoints;
   std::shared_ptr<boost::asio::ssl::context> tls = {};  ///< null: plain HTTP
   std::string authorization = {};                       ///< the header's value; a secret
+  /// The node behind each endpoint, if only the elected master's own observation counts. Empty: nodes ask it.
+  std::vector<std::string> names = {};
 };
 
 class Client {
@@ -55,6 +57,11 @@ class Client {
   /// besides may stay unanswered: the observation's `asked` says what was.
   void observe(Target target, reconcile::Questions questions, Duration timeout,
                std::function<void(reconcile::Observation)> callback);
+
+  /// GETs the paths from the first node whose answer to the first path names the cluster. A later path that fails has
+  /// an empty body. Errors: kUnavailable, kDeadlineExceeded, kNotFound (another cluster answered), kDataLoss.
+  using Bodies = Result<std::vector<std::string>>;
+  void read(Target target, std::vector<std::string> paths, Duration timeout, std::function<void(Bodies)> callback);
 
   /// Sends one request to the first node that belongs to the cluster and answers; one that says 429,
   /// 502, 503 or 504 is asked no more, and the next has its turn. It may reach more than one node, so it must do no

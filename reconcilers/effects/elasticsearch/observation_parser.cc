@@ -140,6 +140,7 @@ Result<IndexInfo> parse_index(std::string_view name, const json::object& object)
   ESAAS_TRY(index.shards, count_in(*settings, "number_of_shards"));
   ESAAS_TRY(index.replicas, count_in(*settings, "number_of_replicas"));
   index.auto_expand_replicas = string_in(*settings, "auto_expand_replicas");
+  index.refresh_interval = string_in(*settings, "refresh_interval");
   if (const json::object* recovery = object_in(*settings, "recovery")) {
     index.initial_shards = string_in(*recovery, "initial_shards");
   }

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/state/companions.h"
 #include "reconcilers/effects/elasticsearch/observation_parser.h"
 #include "reconcilers/effects/elasticsearch/security.h"
 
@@ -120,7 +121,8 @@ std::string failed_copies(const json::object& answer) {
 }  // namespace
 
 std::optional<Verdict> judge(const RequestAnswer& answer, const state::ElasticsearchRequest& request) {
-  if (answer.status == 404 && request.purpose() == kRemoveUser) return Verdict{true, {}};
+  const bool removes = request.purpose() == kRemoveUser || request.purpose() == state::kRevokeCompanion;
+  if (answer.status == 404 && removes) return Verdict{true, {}};
   if (is_refused(answer)) return Verdict{false, shortened(words_of(answer.body))};
   if (answer.status < 200 || answer.status >= 300) return std::nullopt;
   const auto body = object_of(answer.body);

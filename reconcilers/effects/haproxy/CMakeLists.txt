@@ -2,7 +2,7 @@
 esaas_library(esaas_haproxy_text
   SOURCES launch.cc runtime.cc
   DEPS esaas_core
-  PRIVATE_DEPS fmt::fmt OpenSSL::Crypto)
+  PRIVATE_DEPS esaas_companion_text esaas_elasticsearch_text fmt::fmt OpenSSL::Crypto)
 
 esaas_library(esaas_haproxy
   SOURCES client.cc identity.cc

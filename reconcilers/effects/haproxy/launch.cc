@@ -5,6 +5,8 @@
 #include <algorithm>
 
 #include "core/model/address.h"
+#include "reconcilers/effects/companion/launch.h"
+#include "reconcilers/effects/elasticsearch/shell_text.h"
 
 namespace esaas::haproxy {
 namespace {
@@ -20,18 +22,6 @@ std::uint32_t threads_of(const model::Resources& resources) {
 bool is_host(std::string_view host) {
   constexpr std::string_view kAllowed = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-:";
   return !host.empty() && host.find_first_not_of(kAllowed) == std::string_view::npos;
-}
-
-/// Literal for the shell.
-std::string quoted(std::string_view value) {
-  std::string text = "'";
-  for (const char c : value) text += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return text + '\'';
-}
-
-std::string here_document(std::string_view file, std::string_view text) {
-  const std::string_view newline = text.ends_with('\n') ? "" : "\n";
-  return fmt::format("cat > {} <<'END_OF_FILE'\n{}{}END_OF_FILE\n", file, text, newline);
 }
 
 std::string global_part(const LaunchInput& input) {
@@ -177,15 +167,9 @@ Result<model::LaunchSpec> render_launch(const LaunchInput& input, const Program&
     return fail(ErrorCode::kInvalidArgument,
                 "\"" + model::address_of(input.place) + "\" is not a valid host name or address.");
   }
-  model::LaunchSpec spec;
-  std::string& command = *spec.mutable_command();
-  command = "set -e\numask 077\nPATH=\"$PATH:/usr/local/sbin:/usr/sbin:/sbin\"\nexport PATH\n";
-  if (!program.image.empty()) {
-    spec.mutable_container()->set_image(program.image);
-    command += "cd \"$MESOS_SANDBOX\"\n";
-  }
-  command += here_document("haproxy.cfg", render_configuration(input));
-  command += here_document("controller.crt", program.controller_certificate);
+  model::CompanionKind kind{.source = {.image = program.image}, .kill_grace_ms = kKillGraceMs};
+  kind.files = {{"haproxy.cfg", render_configuration(input)}, {"controller.crt", program.controller_certificate}};
+  std::string& command = kind.command;
   command +=
       "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 3650 -subj /CN=proxy "
       "-keyout control.key -out control.crt 2> openssl.log || { cat openssl.log >&2; exit 1; }\n"
@@ -203,9 +187,8 @@ Result<model::LaunchSpec> render_launch(const LaunchInput& input, const Program&
         "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:secp256k1 -nodes -subj /CN=unsent -keyout unsent.pem "
         "-out unsent.pem\n";
   }
-  command += "exec " + quoted(program.program) + " -db -f haproxy.cfg\n";
-  spec.set_kill_grace_ms(kKillGraceMs);
-  return spec;
+  command += "exec " + es::shell_word(program.program) + " -db -f haproxy.cfg\n";
+  return companion::render_launch(kind, {});
 }
 
 }  // namespace esaas::haproxy

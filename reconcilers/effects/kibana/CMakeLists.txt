@@ -1,6 +1,4 @@
-esaas_library(esaas_kibana_text SOURCES launch.cc status.cc DEPS esaas_core PRIVATE_DEPS fmt::fmt Boost::json)
-
-esaas_library(esaas_kibana
-  SOURCES client.cc
-  DEPS esaas_kibana_text esaas_http_client Boost::headers Threads::Threads
-  PRECOMPILED edge)
+esaas_library(esaas_kibana_text
+  SOURCES launch.cc status.cc
+  DEPS esaas_core
+  PRIVATE_DEPS esaas_companion_text esaas_elasticsearch_text fmt::fmt Boost::json)

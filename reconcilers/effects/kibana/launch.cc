@@ -6,6 +6,8 @@
 
 #include "core/model/address.h"
 #include "core/model/upgrade_path.h"
+#include "reconcilers/effects/companion/launch.h"
+#include "reconcilers/effects/elasticsearch/shell_text.h"
 
 namespace esaas::kibana {
 namespace {
@@ -13,37 +15,14 @@ namespace {
 constexpr std::uint32_t kKillGraceMs = 10'000;
 /// Below this the first start, which bundles the pages, does not get through.
 constexpr std::uint32_t kHeapMibMin = 256;
-constexpr std::string_view kArchive = "kibana.tar.gz";
 
-std::string quoted(std::string_view value) {
-  std::string text = "'";
-  for (const char c : value) text += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return text + '\'';
-}
-
-/// A string of YAML, and of JSON.
-std::string in_quotes(std::string_view value) {
-  std::string text = "\"";
-  for (const char c : value) {
-    if (c == '"' || c == '\\') text += '\\';
-    text += c;
-  }
-  return text + '"';
-}
-
-std::string settings(const LaunchInput& input) {
-  return fmt::format(
-      "server.host: {}\nserver.port: {}\nserver.basePath: {}\nelasticsearch.url: {}\npath.data: \"data\"\n"
-      "logging.quiet: true\n",
-      in_quotes(model::address_of(input.place)), input.place.http_port(), in_quotes(input.base_path),
-      in_quotes("http://" + input.elasticsearch_address));
-}
-
-std::string unpack(const Artifact& artifact) {
-  if (artifact.sha256.empty()) return {};
-  return "echo " + quoted(artifact.sha256 + "  " + std::string(kArchive)) + " | sha256sum --check --quiet -\n" +
-         "tar --extract --gzip --no-same-owner --file " + std::string(kArchive) + "\n";
-}
+constexpr char kSettingsFile[] = R"(server.host: "{{host}}"
+server.port: {{port}}
+server.basePath: "{{base_path}}"
+elasticsearch.url: "{{url}}"
+path.data: "data"
+logging.quiet: true
+)";
 
 }  // namespace
 
@@ -66,29 +45,29 @@ Result<model::LaunchSpec> render_launch(const LaunchInput& input, const Catalogu
                 "Kibana " + artifact->version + " does not work with Elasticsearch " + input.cluster_version + ".");
   }
   const std::string home = artifact->directory.empty() ? "kibana-" + artifact->version : artifact->directory;
-  model::LaunchSpec spec;
-  std::string& command = *spec.mutable_command();
+  model::CompanionKind kind{.source = {.uri = artifact->uri, .sha256 = artifact->sha256},
+                            .files = {{"kibana.yml", kSettingsFile}},
+                            .kill_grace_ms = kKillGraceMs};
+  std::string& command = kind.command;
   // An unpacked archive may be shared by tasks, and Kibana writes its bundles into it: each has a copy.
-  command = "set -e\n" + unpack(*artifact) + "mkdir -p data\n" + fmt::format("home=$(readlink -f {})\n", quoted(home)) +
-            "if [ ! -w \"$home\" ]; then cp -r \"$home\" own && chmod -R u+w own && home=\"$PWD/own\"; fi\n" +
-            fmt::format("cat > kibana.yml <<'END_OF_FILE'\n{}END_OF_FILE\n", settings(input));
+  command = fmt::format("mkdir -p data\nhome=$(readlink -f {})\n", es::shell_word(home)) +
+            "if [ ! -w \"$home\" ]; then cp -r \"$home\" own && chmod -R u+w own && home=\"$PWD/own\"; fi\n";
   const std::uint32_t heap = std::max(input.resources.mem_mib() * 3 / 4, kHeapMibMin);
   if (artifact->node.empty()) {
     command += fmt::format("NODE_OPTIONS=--max-old-space-size={}\nexport NODE_OPTIONS\n", heap) +
                "exec \"$home\"/bin/kibana --config \"$PWD/kibana.yml\"\n";
   } else {
     const bool is_within = !artifact->node.starts_with('/');
-    const std::string node = is_within ? "\"$home\"/" + quoted(artifact->node) : quoted(artifact->node);
+    const std::string node = is_within ? "\"$home\"/" + es::shell_word(artifact->node) : es::shell_word(artifact->node);
     command += fmt::format(
         "exec {} --max-old-space-size={} --no-warnings \"$home\"/src/cli --config \"$PWD/kibana.yml\"\n", node, heap);
   }
-  model::LaunchUri& uri = *spec.add_uris();
-  uri.set_uri(artifact->uri);
-  uri.set_extract(artifact->sha256.empty());
-  if (!artifact->sha256.empty()) uri.set_output_file(std::string(kArchive));
-  uri.set_cache(true);
-  spec.set_kill_grace_ms(kKillGraceMs);
-  return spec;
+  companion::Values values;
+  values["host"] = companion::Value::text(model::address_of(input.place));
+  values["port"] = companion::Value::text(std::to_string(input.place.http_port()));
+  values["base_path"] = companion::Value::text(input.base_path);
+  values["url"] = companion::Value::text("http://" + input.elasticsearch_address);
+  return companion::render_launch(kind, values);
 }
 
 }  // namespace esaas::kibana

@@ -6,7 +6,6 @@ esaas_library(esaas_webhook
   PRIVATE_DEPS PkgConfig::SODIUM OpenSSL::SSL OpenSSL::Crypto
   PRECOMPILED edge)
 
-# The only file that knows librdkafka.
 esaas_library(esaas_kafka
   SOURCES kafka.cc
   DEPS esaas_core

@@ -8,6 +8,7 @@
 #include <variant>
 
 #include "core/model/address.h"
+#include "core/model/capabilities.h"
 #include "core/model/engine.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/security.h"
@@ -60,12 +61,14 @@ std::string oldest_version(const state::Cluster& cluster) {
 
 ClusterAddress address_of(const state::Cluster& cluster) {
   ClusterAddress address{.cluster = cluster.name(), .version = oldest_version(cluster), .nodes = {}};
+  const bool needs_master = can::kAnswerLocally.contains(cluster.spec().version());
   for (const bool joined : {true, false}) {  // members are likeliest to answer
     for (const state::Node& node : cluster.nodes()) {
       if (node.task().state() != model::TASK_STATE_RUNNING || node.task().joined() != joined) continue;
       if (is_companion(cluster, node)) continue;
       if (address.nodes.empty() && state::runs_secured(cluster, node)) address.keys = state::keys_id(cluster);
       address.nodes.emplace_back(model::address_of(node.place()), node.place().http_port());
+      if (needs_master) address.names.push_back(node.name());
     }
   }
   return address;

@@ -6,6 +6,7 @@
 #include "core/model/address.h"
 #include "core/state/following.h"
 #include "core/state/security.h"
+#include "reconcilers/proxies/companions.h"
 
 namespace esaas::loop {
 namespace {
@@ -39,14 +40,23 @@ CompanionAddress control_address(const state::FleetState& fleet, const state::Cl
 
 void Companions::tell(const state::Cluster& cluster, const event::Event& intent) {
   const bool only_asks = intent.servers_intended().servers().empty();
+  // Names of nodes are never used twice, and autoscaling makes new ones for ever.
+  if (const auto seen = proxies_.find(cluster.name()); seen != proxies_.end()) {
+    std::erase_if(seen->second, [&](const auto& item) {
+      if (state::find_node(cluster, item.first) != nullptr) return false;
+      companions_.erase(key_of(cluster.name(), item.first));
+      return true;
+    });
+  }
   event::Event question;
   *question.mutable_servers_intended()->mutable_servers() = cluster.servers();
   for (const state::Node& node : cluster.nodes()) {
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
     if (group == nullptr || node.task().state() != model::TASK_STATE_RUNNING) continue;
-    if (state::is_kibana(*group) && only_asks) {
+    if (state::is_companion(*group) && !state::is_proxy(*group) && only_asks) {
       companions_[key_of(cluster.name(), node.name())].asked_task = node.task().task_id();
-      ports_.kibana_ask(companion_at(cluster, node, node.place().http_port()));
+      ports_.companion_probe(companion_at(cluster, node, node.place().http_port()),
+                             reconcile::health_check_of(settings_, node, *group));
     }
     if (!state::is_proxy(*group)) continue;
     // One that was started anew has forgotten what it followed.
@@ -78,12 +88,15 @@ void Companions::proxy_answered(const std::string& cluster_name, const std::stri
   journal_.append(cluster_name, std::move(events), event::ACTOR_KIND_CONTROLLER, servers_seq, now);
 }
 
-void Companions::kibana_answered(const std::string& cluster_name, const std::string& node_name,
-                                 const Result<void>& answer, Time now) {
+void Companions::probed(const std::string& cluster_name, const std::string& node_name, const Result<void>& answer,
+                        Time now) {
   const state::Node* node = answering(cluster_name, node_name, answer ? nullptr : &answer.error(), now);
-  if (node == nullptr) return;
-  proxies_[cluster_name].insert_or_assign(node_name, reconcile::ProxyObservation{.observed_at = now});
-  if (node->task().joined()) return;
+  if (!companions_.contains(key_of(cluster_name, node_name))) return;  // of a task that is gone
+  proxies_[cluster_name][node_name] = {.observed_at = now, .failure = answer ? "" : answer.error().detail};
+  if (node == nullptr || node->task().joined()) return;
+  const auto& group = *state::find_group(journal_.state().find_cluster(cluster_name)->spec(), node->group());
+  const Duration ready_after = reconcile::health_check_of(settings_, *node, group).ready_after;
+  if (now < from_us(node->task().state_since_at_us()) + ready_after) return;
   event::Event event;
   event.mutable_node_joined()->set_node(node_name);
   event.mutable_node_joined()->set_task_id(node->task().task_id());

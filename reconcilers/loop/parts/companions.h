@@ -1,5 +1,5 @@
 #pragma once
-// Companions: proxies and Kibana: what they are told and asked, and what their answers become. One thread.
+// Companions: what they are told and asked, and what their answers become. One thread.
 
 #include <cstdint>
 #include <functional>
@@ -13,6 +13,7 @@
 #include "reconcilers/loop/parts/journal.h"
 #include "reconcilers/loop/ports.h"
 #include "reconcilers/plan/proxy_observation.h"
+#include "reconcilers/plan/settings.h"
 
 namespace esaas::loop {
 
@@ -27,8 +28,8 @@ CompanionAddress control_address(const state::FleetState& fleet, const state::Cl
 
 class Companions {
  public:
-  Companions(Journal& journal, ClusterSchedule& schedule, Ports& ports)
-      : journal_(journal), schedule_(schedule), ports_(ports) {}
+  Companions(const reconcile::Settings& settings, Journal& journal, ClusterSchedule& schedule, Ports& ports)
+      : settings_(settings), journal_(journal), schedule_(schedule), ports_(ports) {}
 
   /// Tells each proxy that does not follow the servers of a ServersIntended yet; with no server all companions are only
   /// asked.
@@ -37,9 +38,8 @@ class Companions {
   /// what it says of its servers.
   void proxy_answered(const std::string& cluster_name, const std::string& node_name, std::uint64_t servers_seq,
                       const Result<ProxyAnswer>& answer, Time now);
-  /// What came of Ports::kibana_ask: it serves, or why not.
-  void kibana_answered(const std::string& cluster_name, const std::string& node_name, const Result<void>& answer,
-                       Time now);
+  /// What came of Ports::companion_probe: it serves, or why not.
+  void probed(const std::string& cluster_name, const std::string& node_name, const Result<void>& answer, Time now);
 
   /// What the cluster's proxies said last; null when none has answered.
   [[nodiscard]] const reconcile::ProxyObservations* of(const std::string& cluster) const;
@@ -55,6 +55,7 @@ class Companions {
   const state::Node* answering(const std::string& cluster_name, const std::string& node_name, const Error* silence,
                                Time now);
 
+  const reconcile::Settings& settings_;
   Journal& journal_;
   ClusterSchedule& schedule_;
   Ports& ports_;

@@ -40,6 +40,9 @@ std::vector<event::Event> with_credentials(Ports& ports, const state::Cluster* c
   for (event::Event& intent : intents) {
     if (intent.task_launch_intended().inputs().has_renew_at_us()) {
       ports.add_credentials(state::keys_id(*cluster), place, *intent.mutable_task_launch_intended()->mutable_launch());
+    } else if (intent.task_launch_intended().inputs().has_upstream()) {
+      event::TaskLaunchIntended& task = *intent.mutable_task_launch_intended();
+      ports.add_companion_secrets(task.inputs(), *task.mutable_launch());
     } else if (intent.rehearsal_intended().launch().inputs().secure()) {
       event::RehearsalIntended& rehearsal = *intent.mutable_rehearsal_intended();
       ports.add_credentials(state::keys_id(*cluster), rehearsal.place(), *rehearsal.mutable_launch()->mutable_launch());

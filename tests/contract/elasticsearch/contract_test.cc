@@ -7,6 +7,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/model/capabilities.h"
+#include "reconcilers/effects/elasticsearch/node_stats.h"
 #include "reconcilers/effects/elasticsearch/observation_parser.h"
 #include "reconcilers/effects/elasticsearch/questions_parser.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
@@ -217,6 +218,19 @@ TEST_P(ElasticsearchContract, KeepsOnAnExcludedNodeWhatHasNowhereToGo) {
       seen->shards, [](const auto& copy) { return copy.node == "node-1" && copy.state == ShardState::kStarted; }));
 }
 
+TEST_P(ElasticsearchContract, TellsTheStatisticsThatMetricsAreMadeOf) {
+  if (version() != GetParam()) GTEST_SKIP() << "the model has no load";
+  ASSERT_NO_FATAL_FAILURE(form_three());
+  ASSERT_NO_FATAL_FAILURE(fill_index("books"));
+  const auto nodes = es::parse_node_stats(lab_->http(0, "GET", es::kNodeStatsPath).body);
+  ASSERT_TRUE(nodes) << nodes.error().detail;
+  ASSERT_EQ(nodes->size(), 3U);
+  using enum signals::Stat;
+  for (const auto stat : {kSearches, kSearchSeconds, kIndexed, kIndexSeconds, kWriteRejections, kCpuSeconds, kDocuments,
+                          kHeapUsed, kHeapMax, kDiskUsed, kLoad1, kFileSystemRatio})
+    EXPECT_GE(nodes->front().stats[stat], 0) << int{stat};
+}
+
 TEST_P(ElasticsearchContract, AnswersThatThereIsNoMasterWithoutAQuorum) {
   ASSERT_NO_FATAL_FAILURE(form_three());
   ASSERT_NO_FATAL_FAILURE(fill_index("books"));
@@ -226,9 +240,16 @@ TEST_P(ElasticsearchContract, AnswersThatThereIsNoMasterWithoutAQuorum) {
     const LabAnswer answer = lab_->http(0, "GET", es::kHealthPath);
     return answer.status == 503 && es::reason_of_error(answer.body).ends_with("_not_discovered_exception");
   }));
-  EXPECT_EQ(lab_->http(0, "GET", es::kStatePath).status, 503);
-  // 2.3.3 waits its 30 s for a master here, whatever it was told: nobody answers before this test gives up.
-  EXPECT_NE(lab_->http(0, "GET", es::kSettingsPath).status, 200);
+  if (can::kAnswerLocally.contains(version())) {
+    reconcile::Observation seen;
+    const auto parsed = es::parse_cluster_state(lab_->http(0, "GET", es::kStatePath).body, kLabCluster, seen);
+    ASSERT_FALSE(parsed);
+    EXPECT_EQ(parsed.error().detail, "The cluster has no elected master.");
+  } else {
+    EXPECT_EQ(lab_->http(0, "GET", es::kStatePath).status, 503);
+    // 2.3.3 waits its 30 s for a master here, whatever it was told: nobody answers before this test gives up.
+    EXPECT_NE(lab_->http(0, "GET", es::kSettingsPath).status, 200);
+  }
   const std::string exclusion = R"({"transient":{"cluster.routing.allocation.exclude._name":"a"}})";
   EXPECT_EQ(lab_->http(0, "PUT", "/_cluster/settings?master_timeout=2s", exclusion).status, 503);
   EXPECT_EQ(lab_->http(1, "GET", "/").status, 0);

@@ -45,12 +45,12 @@ class ElasticsearchClient : public testing::Test {
   Observation observe(std::vector<Endpoint> endpoints, Duration timeout = std::chrono::seconds{2},
                       const reconcile::Questions& questions = {}) {
     std::optional<Observation> answer;
-    Client(context, [this] {
-      return now;
-    }).observe({"search", std::move(endpoints)}, questions, timeout, [&](Observation seen) {
-      answer = std::move(seen);
-      context.stop();
-    });
+    Client(context, [this] { return now; })
+        .observe({.cluster = "search", .endpoints = std::move(endpoints), .names = names}, questions, timeout,
+                 [&](Observation seen) {
+                   answer = std::move(seen);
+                   context.stop();
+                 });
     context.restart();
     context.run_for(std::chrono::seconds{10});
     EXPECT_TRUE(answer.has_value());
@@ -93,6 +93,7 @@ class ElasticsearchClient : public testing::Test {
 
   boost::asio::io_context context;
   Time now = from_us(1'000'000);
+  std::vector<std::string> names;
 };
 
 TEST_F(ElasticsearchClient, ObservesEverythingFromTheFirstNodeThatAnswers) {
@@ -104,6 +105,18 @@ TEST_F(ElasticsearchClient, ObservesEverythingFromTheFirstNodeThatAnswers) {
   EXPECT_THAT(*seen.excluded_nodes, ElementsAre("data-0"));
   EXPECT_EQ(seen.observed_at, now);
   EXPECT_THAT(node.requests(), SizeIs(3));
+}
+
+TEST_F(ElasticsearchClient, BelievesOnlyTheMasterWhereNodesAnswerFromTheirOwnState) {
+  FakeNode first(context, answer_like_2_3_3);
+  FakeNode second(context, answer_like_2_3_3);
+  FakeNode master(context, answer_like_2_3_3);
+  names = {"first", "second", observe({first.endpoint()}).master};
+  EXPECT_EQ(observe({first.endpoint(), second.endpoint(), master.endpoint()}).health.status(),
+            model::HEALTH_STATUS_GREEN);
+  EXPECT_THAT(second.requests(), SizeIs(0));
+  EXPECT_THAT(master.requests(), SizeIs(3));
+  EXPECT_EQ(observe({first.endpoint(), second.endpoint(), nobody()}).health.status(), model::HEALTH_STATUS_UNKNOWN);
 }
 
 TEST_F(ElasticsearchClient, NobodyToAskIsUnknown) {

@@ -50,7 +50,7 @@ class CompanionsTest : public ControllerFixture {
     settle();
   }
   void kibana_answers(const Result<void>& answer) {
-    controller_->companions().kibana_answered("search", "beside-0", answer, now_);
+    controller_->companions().probed("search", "beside-0", answer, now_);
     settle();
   }
   /// Time goes by, and it is asked again.
@@ -113,8 +113,8 @@ TEST_F(CompanionsTest, AnAnswerOfATaskThatIsGoneSaysNothing) {
 
 TEST_F(CompanionsTest, KibanaIsAskedAndHasJoinedWhenItServes) {
   begin_with(model::NODE_ROLE_KIBANA);
-  ASSERT_FALSE(ports_.kibanas_asked.empty());
-  EXPECT_EQ(ports_.kibanas_asked.back().port, beside().place().http_port());
+  ASSERT_FALSE(ports_.probed.empty());
+  EXPECT_EQ(ports_.probed.back().port, beside().place().http_port());
   EXPECT_THAT(ports_.followed, IsEmpty());
   kibana_answers(fail(ErrorCode::kUnavailable, "it answers 503"));
   EXPECT_FALSE(beside().task().joined());

@@ -32,7 +32,8 @@ class FakePorts : public Ports {
   void proxy_follow(CompanionAddress address, model::ProxyAccess, event::Event intent) override {
     followed.emplace_back(std::move(address), std::move(intent));
   }
-  void kibana_ask(CompanionAddress address) override { kibanas_asked.push_back(std::move(address)); }
+  void add_companion_secrets(const model::LaunchInputs&, model::LaunchSpec&) override {}
+  void companion_probe(CompanionAddress address, model::HealthCheck) override { probed.push_back(std::move(address)); }
   void add_credentials(const std::string& keys, const model::Place&, model::LaunchSpec& launch) override {
     launch.add_environment()->set_name(keys);
   }
@@ -67,7 +68,7 @@ class FakePorts : public Ports {
   std::vector<event::Event> puts;
   std::vector<event::Event> requests;
   std::vector<std::pair<CompanionAddress, event::Event>> followed;
-  std::vector<CompanionAddress> kibanas_asked;
+  std::vector<CompanionAddress> probed;
   std::vector<event::DigestSigned> digests_asked;
   std::deque<std::function<void()>> posted;
   std::vector<std::string> fatal_errors;

@@ -62,7 +62,13 @@ function keepFresh(load: () => Promise<void>, options: Options, signal: AbortSig
 
 type Reader<R extends Route, T> = (route: R, params: Params<R>, signal: AbortSignal) => Promise<T>;
 
-function useReader<R extends Route, T>(read: Reader<R, T>, route: R, params: Params<R>, options: Options): Query<T> {
+/** `read` may adapt the parameters of each request, as for a range that moves with the clock. */
+export function useReader<R extends Route, T>(
+  read: Reader<R, T>,
+  route: R,
+  params: Params<R>,
+  options: Options,
+): Query<T> {
   const at = routes[route].hasPast ? moment.value : "";
   const key = options.skip || !may(route) ? "" : urlOf(route, { ...params, at });
   const [state, setState] = useState<Query<T> & { key?: string }>({});

@@ -22,6 +22,9 @@ export function number(value: number | undefined, digits = 0): string {
   return value === undefined ? NONE : numbers({ maximumFractionDigits: digits }).format(value);
 }
 
+export const compact = (value: number) => numbers({ notation: "compact", maximumSignificantDigits: 3 }).format(value);
+export const percent = (ratio: number) => numbers({ style: "percent", maximumFractionDigits: 1 }).format(ratio);
+
 export function bytes(value: number | undefined): string {
   if (value === undefined) return NONE;
   const units = ["B", "KiB", "MiB", "GiB", "TiB", "PiB"];
@@ -65,6 +68,8 @@ function dateFormat(options: Intl.DateTimeFormatOptions) {
 export const time = dateFormat({ dateStyle: "medium", timeStyle: "short" });
 export const exactTime = dateFormat({ dateStyle: "long", timeStyle: "long" });
 export const clock = dateFormat({ timeStyle: "medium" });
+export const hourAndMinute = dateFormat({ timeStyle: "short" });
+export const day = dateFormat({ month: "short", day: "numeric" });
 export const utcDay = dateFormat({ month: "short", day: "numeric", timeZone: "UTC" });
 export const monthName = dateFormat({ year: "numeric", month: "long", timeZone: "UTC" });
 

@@ -40,6 +40,9 @@ export function labelOf(labels: Record<string, Label>, value = ""): string {
 /** What a rule means and what to do about it. In English, see advice.ts. */
 export const translatedRule = (rule: string): string | undefined => chinese.value?.rules[rule];
 
+/** The title of a check behind the advice. In English, the server has it. */
+export const translatedCheck = (check: string): string | undefined => chinese.value?.checks[check];
+
 async function load(wanted: Language): Promise<void> {
   const catalogue = wanted === "zh" ? await import("./chinese") : undefined;
   document.documentElement.lang = wanted === "zh" ? "zh-CN" : "en";

@@ -11,6 +11,7 @@ import { Empty, Loaded } from "../ui/feedback";
 import { Checkbox, optionsOf } from "../ui/fields";
 import { ChoiceFilter, TenantFilter, TextFilter } from "../ui/filters";
 import { PageHead, Section } from "../ui/layout";
+import { lazy } from "../ui/lazy";
 import { pageCursor, Pager } from "../ui/pager";
 import { clusterState, HEALTH, PHASES, State, stateText, Status, type Tone } from "../ui/status";
 import { Facts, Table, type Column } from "../ui/table";
@@ -19,13 +20,18 @@ type Fleet = Schema<"fleet">;
 type Line = Schema<"fleet_line">;
 
 const PAGE_SIZE = 50;
+const ALERTS_SHOWN = 5;
+
+const Alerts = lazy(() => import("./monitoring/alerts"));
 
 const TROUBLES: Record<NonNullable<Line["attention"]>["kind"], [Tone, Label]> = {
   red: ["bad", "Data is unavailable"],
   node_fails: ["bad", "A node fails to start"],
   unreachable: ["bad", "Not responding"],
+  alert: ["warn", "An alert is firing"],
   blocked: ["warn", "Blocked"],
   yellow: ["warn", "Replicas are missing"],
+  scaling: ["busy", "Scaling advice"],
 };
 
 function Activity({ line }: { line: Line }) {
@@ -113,9 +119,15 @@ export function FleetPage() {
   };
   const filtered = Object.values(filters).some(Boolean);
   const query = useQuery("get_fleet", { ...filters, limit: PAGE_SIZE }, { everyMs: 10_000 });
+  const alerts = useQuery("list_alerts", { limit: ALERTS_SHOWN }, { skip: filtered });
   return (
     <>
       <PageHead title={t("Clusters")}>
+        {may("list_alerts") && (
+          <a class="button" href={href("/alerts")}>
+            {t("Alerts and silences")}
+          </a>
+        )}
         {may("create_cluster") && (
           <a class="button primary" href={href("/create")}>
             {t("Create cluster")}
@@ -142,6 +154,9 @@ export function FleetPage() {
             <>
               <Facts figures of={fleet} today={today} facts={totals()} />
               {fleet.attention.length > 0 && !filters.text && !filters.cursor && <Attention fleet={fleet} />}
+              {!filtered && alerts.data && alerts.data.firing > 0 && (
+                <Alerts alerts={alerts.data} today={alerts.today} />
+              )}
               <Table
                 label={t("Clusters")}
                 columns={columns()}

@@ -14,6 +14,7 @@ import { PastBanner } from "./time_travel";
 
 const AccountPage = lazy(() => import("../pages/account"));
 const AdminPage = lazy(() => import("../pages/admin"));
+const AlertsPage = lazy(() => import("../pages/monitoring/alerts_page"));
 const ClusterPage = lazy(() => import("../pages/cluster"));
 const CostPage = lazy(() => import("../pages/cost"));
 const CreatePage = lazy(() => import("../pages/change/create"));
@@ -28,6 +29,8 @@ function pageOf([area = "clusters", name, tab, part]: string[]) {
     case "sign-in":
     case "clusters":
       return name ? <ClusterPage name={name} tab={tab} part={part} /> : <FleetPage />;
+    case "alerts":
+      return may("list_alerts") && <AlertsPage />;
     case "create":
       return may("create_cluster") && <CreatePage />;
     case "operations":

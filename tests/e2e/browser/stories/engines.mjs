@@ -44,7 +44,7 @@ export default {
     await operator.sees("Elasticsearch 2.3.3", operator.row("orders"));
     await open("orders", "Change", "Upgrade");
     await operator.fill({ Version: "OpenSearch 2.19.4" });
-    await operator.sees(/OpenSearch.*copy/, operator.area.getByRole("alert"));
+    await operator.sees(/no upgrade.*cluster copy/, operator.area.getByRole("alert"));
     await operator.look("upgrade-refused");
   },
 

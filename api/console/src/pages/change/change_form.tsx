@@ -119,7 +119,7 @@ export function ChangeForm<R extends ChangeRoute>(props: Props<R>) {
             {t("Try again")}
           </button>
         )}
-        {outlook.preview && <Consequences preview={outlook.preview} />}
+        {outlook.preview && <Consequences preview={outlook.preview} ofCompanion={route.endsWith("_companion")} />}
         {!outlook.preview && !general && (
           <p class="quiet">
             {outlook.pending ? t("Calculating…") : t("Fill in the form to see the consequences and the price.")}

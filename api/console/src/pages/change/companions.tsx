@@ -1,91 +1,172 @@
-// Proxies, and Kibana behind them.
+// Adds, updates and removes companions of the catalogue's kinds. Proxies and Kibana have forms of their own.
+import { useQuery } from "../../api/query";
+import type { NodeGroup, Schema } from "../../api/types";
 import { t } from "../../i18n";
-import { href } from "../../router";
-import { Empty, Loaded } from "../../ui/feedback";
-import { Input, NumberInput, Rows, Select, splitList, useFields } from "../../ui/fields";
-import { companionCount, groupsOf, isSecured, type ClusterProps } from "../cluster/model";
-import { kibanas, useCatalogue } from "./catalogue";
+import { param } from "../../router";
+import { DialogButton } from "../../ui/dialog";
+import { Empty, Loaded, Notice } from "../../ui/feedback";
+import { Checkbox, Input, NumberInput, Select, splitList, useFields, type Binding } from "../../ui/fields";
+import { bindParam } from "../../ui/filters";
+import { companionGroups, type ClusterProps } from "../cluster/model";
 import { ChangeForm } from "./change_form";
+import { sizeFields, SizeInputs, sizeOf } from "./size";
 
-export function Kibana({ cluster }: ClusterProps) {
-  const catalogue = useCatalogue();
-  const offered = kibanas(catalogue.data);
-  const fitting = offered.find(({ default_for }) => default_for === cluster.spec?.version) ?? offered[0];
-  const [values, bind] = useFields({ version: fitting?.version ?? "" });
-  const target = { cluster, params: { cluster: cluster.name } };
-  if (companionCount(cluster, "kibana") > 0) {
-    return (
-      <ChangeForm
-        key="remove"
-        route="remove_kibana"
-        {...target}
-        body={{}}
-        action={t("Remove {name}", { name: "Kibana" })}
-      >
-        <p>{t("Kibana is installed. Its dashboards stay in the cluster if you remove it.")}</p>
-      </ChangeForm>
-    );
-  }
-  if (!fitting) return <Loaded query={catalogue}>{() => <Empty title={t("The catalogue has no Kibana.")} />}</Loaded>;
-  if (companionCount(cluster, "proxy") === 0) {
-    return (
-      <Empty title={t("Kibana is reached through the cluster's proxies.")}>
-        <a href={href(`/clusters/${cluster.name}/change/proxies`)}>{t("Add proxies first")}</a>
-      </Empty>
-    );
-  }
+type Kind = Schema<"companion_kind">;
+
+function Parameters({ kind, value, onValue }: { kind: Kind } & Binding<Record<string, string>>) {
+  if (kind.parameters.length === 0) return null;
   return (
-    <ChangeForm route="install_kibana" {...target} body={values} action={t("Install {name}", { name: "Kibana" })}>
-      <p>{t("Kibana is reached through the cluster's proxies.")}</p>
-      <Select label={t("Version")} options={offered.map(({ version }) => version)} {...bind("version")} />
+    <fieldset>
+      <legend>{t("Parameters")}</legend>
+      {kind.parameters.map(({ name, description, required }) => (
+        <Input
+          key={name}
+          label={name}
+          name={`parameters.${name}`}
+          hint={description}
+          required={required}
+          value={value[name] ?? ""}
+          onValue={(text) => onValue({ ...value, [name]: text })}
+        />
+      ))}
+    </fieldset>
+  );
+}
+
+interface Props extends ClusterProps {
+  kind: Kind;
+  kafkas: string[];
+  /** Absent for a new companion. */
+  group?: NodeGroup;
+}
+
+function fieldsOf({ kind, kafkas, group }: Props) {
+  const { kafka, parameters = [] } = group?.companion ?? {};
+  return {
+    companion: group?.name ?? kind.name,
+    count: String(group?.count ?? 1),
+    resources: sizeFields(group?.resources ?? kind.resources),
+    preemptible: group?.preemptible ?? false,
+    parameters: Object.fromEntries(
+      kind.parameters.map((one) => [
+        one.name,
+        parameters.find(({ key }) => key === one.name)?.value ?? one.default ?? "",
+      ]),
+    ),
+    "kafka.name": kafka?.name ?? kafkas[0] ?? "",
+    topics: kafka?.topics.join(", ") ?? "",
+    group: kafka?.group ?? "",
+  };
+}
+
+function Definition(props: Props) {
+  const { cluster, kind, kafkas, group } = props;
+  const [values, bind] = useFields(fieldsOf(props));
+  const name = values.companion.trim();
+  const kafka = { name: values["kafka.name"], topics: splitList(values.topics), group: values.group };
+  if (kind.consumes_kafka && !kafka.name)
+    return <Empty title={t("This kind reads from Kafka, and no Kafka cluster is configured for you.")} />;
+  const body = {
+    kind: kind.name,
+    count: Number(values.count),
+    resources: sizeOf(values.resources),
+    preemptible: values.preemptible,
+    constraints: group?.constraints as Schema<"constraint">[] | undefined, // a stored one has its operator
+    parameters: Object.entries(values.parameters).map(([key, value]) => ({ key, value })),
+    kafka: kind.consumes_kafka ? kafka : undefined,
+  };
+  // The same request updates, so a name that is taken would replace that companion.
+  const taken = !group && companionGroups(cluster).some((one) => one.name === name);
+  const changes = group ? JSON.stringify(values) !== JSON.stringify(fieldsOf(props)) : !taken;
+  const complete =
+    name &&
+    values.count &&
+    body.kafka?.topics.length !== 0 &&
+    kind.parameters.every((one) => !one.required || values.parameters[one.name]);
+  return (
+    <ChangeForm
+      route="set_companion"
+      params={{ cluster: cluster.name, name }}
+      cluster={cluster}
+      body={complete && changes ? body : undefined}
+      action={group ? t("Update {name}", { name }) : t("Add {name}", { name })}
+    >
+      <p lang="en">{kind.description}</p>
+      <div class="field-row">
+        {!group && <Input label={t("Name")} required {...bind("companion")} />}
+        <NumberInput label={t("Instances")} min={1} required {...bind("count")} />
+      </div>
+      {taken && <Notice tone="warn">{t("A companion has this name already. Choose another.")}</Notice>}
+      {kind.consumes_kafka && (
+        <>
+          <Select label={t("Kafka cluster")} options={kafkas} {...bind("kafka.name")} />
+          <Input label={t("Topics")} required hint={t("Separate them with commas.")} {...bind("topics")} />
+          <Input label={t("Consumer group (optional)")} {...bind("group")} />
+        </>
+      )}
+      <Parameters kind={kind} {...bind("parameters")} />
+      <SizeInputs label={t("Each instance")} {...bind("resources")} />
+      <Checkbox label={t("Use revocable resources, which Mesos may take back")} {...bind("preemptible")} />
     </ChangeForm>
   );
 }
 
-export function Proxies({ cluster }: ClusterProps) {
-  const { users = [], allowed = [] } = cluster.spec?.access ?? {};
-  const group = groupsOf(cluster).find(({ roles }) => roles.includes("proxy"));
-  const current = {
-    count: String(group?.count ?? 0),
-    allowed: allowed.join(", "),
-    users: users.map(({ name }) => ({ name, password: "" })),
-  };
-  const [values, bind] = useFields(current);
-  const complete = values.count !== "" && values.users.every(({ name }) => name);
-  const access = {
-    allowed: splitList(values.allowed),
-    users: values.users.map(({ name, password }) => ({ name, password: password || undefined })),
-  };
-  const body = { count: Number(values.count), access, constraints: group?.constraints };
+function RemoveButton({ cluster, name }: ClusterProps & { name: string }) {
+  const action = t("Remove {name}", { name });
   return (
-    <ChangeForm
-      route="put_proxies"
-      params={{ cluster: cluster.name }}
-      cluster={cluster}
-      body={complete && JSON.stringify(values) !== JSON.stringify(current) ? body : undefined}
-      action={t("Set proxies")}
-    >
-      <p>
-        {isSecured(cluster)
-          ? t("Proxies give the cluster stable addresses. The nodes check the passwords.")
-          : t("Proxies give the cluster stable addresses and can ask for a password.")}
-      </p>
-      <NumberInput label={t("Number of proxies")} required {...bind("count")} />
-      <Input
-        label={t("Allowed networks")}
-        hint={t("Such as 10.0.0.0/8. Leave empty to allow all.")}
-        {...bind("allowed")}
-      />
-      {!isSecured(cluster) && (
-        <Rows label={t("Proxy users")} add={t("Add user")} blank={{ name: "", password: "" }} {...bind("users")}>
-          {(bind) => (
-            <>
-              <Input label={t("User name")} required {...bind("name")} />
-              <Input label={t("New password")} type="password" autocomplete="new-password" {...bind("password")} />
-            </>
+    <DialogButton label={action}>
+      <ChangeForm
+        route="remove_companion"
+        params={{ cluster: cluster.name, name }}
+        cluster={cluster}
+        body={{}}
+        action={action}
+      >
+        <p>{t("Its instances stop. The data in the cluster stays.")}</p>
+      </ChangeForm>
+    </DialogButton>
+  );
+}
+
+export function Companions({ cluster }: ClusterProps) {
+  const query = useQuery("list_companion_kinds", {}, { ignoreEvents: true });
+  const kinds = query.data?.items.filter(({ fixed_name }) => !fixed_name) ?? [];
+  const groups = companionGroups(cluster);
+  const group = groups.find(({ name }) => name === param("group"));
+  const kindName = group?.companion?.kind ?? (param("kind") || kinds[0]?.name);
+  const kind = kinds.find(({ name }) => name === kindName);
+  return (
+    <Loaded query={query}>
+      {({ kafkas }) => (
+        <>
+          <div class="filters">
+            {groups.length > 0 && (
+              <Select
+                label={t("Companion")}
+                options={[["", t("A new one")], ...groups.map(({ name }) => name)]}
+                {...bindParam("group")}
+                value={group?.name ?? ""}
+              />
+            )}
+            {group ? (
+              <RemoveButton cluster={cluster} name={group.name} />
+            ) : (
+              <Select label={t("Kind")} options={kinds.map(({ name }) => name)} {...bindParam("kind", kindName)} />
+            )}
+          </div>
+          {kind ? (
+            <Definition
+              key={[group?.name, kind.name].join()}
+              cluster={cluster}
+              kind={kind}
+              kafkas={kafkas}
+              group={group}
+            />
+          ) : (
+            <Empty title={t("The catalogue does not have this kind of companion.")} />
           )}
-        </Rows>
+        </>
       )}
-    </ChangeForm>
+    </Loaded>
   );
 }

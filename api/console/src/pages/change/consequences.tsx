@@ -19,12 +19,13 @@ function rate(cost: Preview["cost"], period: "hourly" | "monthly", digits?: numb
 /** These sentences list rules by name, which few readers need at first sight. */
 const listsRules = (sentence: string) => sentence.includes("by the rules");
 
-export function Consequences({ preview }: { preview: Preview }) {
+export function Consequences({ preview, ofCompanion }: { preview: Preview; ofCompanion?: boolean }) {
   const { nodes, data, cost, changes = [], consequences = [], holds = [] } = preview;
+  const restarting = nodes?.all_at_once ? "Nodes that restart at once" : "Nodes that restart";
   const figures = [
-    [t("Nodes added"), nodes?.added],
-    [t("Nodes removed"), nodes?.removed],
-    [nodes?.all_at_once ? t("Nodes that restart at once") : t("Nodes that restart"), nodes && number(nodes.restarted)],
+    [t(ofCompanion ? "Instances added" : "Nodes added"), nodes?.added],
+    [t(ofCompanion ? "Instances removed" : "Nodes removed"), nodes?.removed],
+    [t(ofCompanion ? "Instances that restart" : restarting), nodes && number(nodes.restarted)],
     [t("Data that moves"), data && moved(data)],
     [t("Per hour"), rate(cost, "hourly", 4)],
     [t("Per month"), rate(cost, "monthly")],

@@ -3,11 +3,19 @@ import type { FunctionComponent } from "preact";
 import type { Cluster } from "../../api/types";
 import { t } from "../../i18n";
 import { currentTab, NotFound, Tabs, type Tab } from "../../ui/layout";
-import { companionCount, isFollower, isReleased, isSecured, type ClusterProps } from "../cluster/model";
-import { Kibana, Proxies } from "./companions";
+import {
+  companionCount,
+  companionGroups,
+  isFollower,
+  isReleased,
+  isSecured,
+  type ClusterProps,
+} from "../cluster/model";
+import { Companions } from "./companions";
 import { Copy, Release, Switch } from "./copies";
 import { Policies, Replicas } from "./data_safety";
 import { Delete, Restart } from "./life_cycle";
+import { Kibana, Proxies } from "./proxies";
 import { Scale } from "./scale";
 import { Settings } from "./settings";
 import { Plugins, Upgrade } from "./software";
@@ -24,6 +32,12 @@ const FORMS: (Tab & { Form: FunctionComponent<ClusterProps>; fits?: (cluster: Cl
   { id: "plugins", label: "Plugins", Form: Plugins },
   { id: "kibana", label: "Kibana", Form: Kibana, fits: canHaveKibana },
   { id: "proxies", label: "Proxies", Form: Proxies, fits: () => true },
+  {
+    id: "companions",
+    label: "Companions",
+    Form: Companions,
+    fits: (cluster) => !isReleased(cluster) || companionGroups(cluster).length > 0,
+  },
   { id: "upgrade", label: "Upgrade", Form: Upgrade },
   { id: "copy", label: "Copy or standby", Form: Copy, fits: ({ following }) => !following },
   { id: "switch", label: "Switch", Form: Switch, fits: isFollower },

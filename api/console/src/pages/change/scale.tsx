@@ -3,8 +3,9 @@ import { t } from "../../i18n";
 import { param } from "../../router";
 import { NumberInput, Select, useFields } from "../../ui/fields";
 import { bindParam } from "../../ui/filters";
-import { elasticsearchGroups, holdsData, type ClusterProps } from "../cluster/model";
+import { companionGroups, elasticsearchGroups, holdsData, type ClusterProps } from "../cluster/model";
 import { ChangeForm } from "./change_form";
+import { Companions } from "./companions";
 import { isSize, sizeFields, SizeInputs, sizeOf } from "./size";
 
 function ScaleGroup({ cluster, group }: ClusterProps & { group: NodeGroup }) {
@@ -37,6 +38,8 @@ function ScaleGroup({ cluster, group }: ClusterProps & { group: NodeGroup }) {
 
 export function Scale({ cluster }: ClusterProps) {
   const groups = elasticsearchGroups(cluster);
+  // "Correct" leads here from every scale operation, also from the autoscaler's for an indexer.
+  if (companionGroups(cluster).some(({ name }) => name === param("group"))) return <Companions cluster={cluster} />;
   const group = groups.find(({ name }) => name === param("group")) ?? groups.find(holdsData);
   if (!group) return null;
   return (

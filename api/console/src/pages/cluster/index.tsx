@@ -28,9 +28,17 @@ const Cost = ({ name }: { name: string }) => (
 
 const TABS: (Tab & { needs: Route; View: FunctionComponent<ClusterProps & { part?: string }> })[] = [
   { id: "overview", label: "Overview", needs: "get_cluster", View: Overview },
+  { id: "metrics", label: "Metrics", needs: "get_signals", View: lazy(() => import("../monitoring/metrics")) },
+  { id: "advice", label: "Advice", needs: "get_advice", View: lazy(() => import("../monitoring/advice")) },
   { id: "shards", label: "Shards", needs: "list_shards", View: Shards },
   { id: "security", label: "Security", needs: "get_security", View: lazy(() => import("./security")) },
   { id: "change", label: "Change", needs: "scale_cluster", View: lazy(() => import("../change")) },
+  {
+    id: "autoscaling",
+    label: "Autoscaling",
+    needs: "get_autoscaling",
+    View: lazy(() => import("../monitoring/autoscaling")),
+  },
   { id: "log", label: "Log", needs: "list_audit", View: ({ cluster }) => <Log cluster={cluster.name} /> },
   { id: "nodes", label: "Node logs", needs: "node_log", View: NodeLogs },
   { id: "cost", label: "Cost", needs: "get_costs", View: ({ cluster }) => <Cost name={cluster.name} /> },
@@ -39,7 +47,7 @@ const TABS: (Tab & { needs: Route; View: FunctionComponent<ClusterProps & { part
 export default function ClusterPage({ name, tab, part }: { name: string; tab?: string; part?: string }) {
   const query = useQuery("get_cluster", { cluster: name });
   const { data: cluster, today } = query;
-  const hidden = cluster && isReleased(cluster) ? ["shards", "security"] : [];
+  const hidden = cluster && isReleased(cluster) ? ["advice", "shards", "security", "autoscaling"] : [];
   const tabs = TABS.filter(({ id, needs }) => may(needs) && !hidden.includes(id));
   // Whoever may not change the cluster, or has just gone to the past, sees its overview.
   const current = currentTab(tabs, tab === "change" && !may("scale_cluster") ? undefined : tab);

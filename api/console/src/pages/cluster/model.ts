@@ -18,6 +18,7 @@ export const NODE_ROLES: Record<NodeGroup["roles"][number], Label> = {
   coordinating: "coordinating",
   proxy: "proxy",
   kibana: "Kibana",
+  companion: "companion",
 };
 
 export const groupsOf = (cluster: Cluster) => cluster.spec?.node_groups ?? [];
@@ -34,7 +35,7 @@ export const isReleased = (cluster: Cluster) => cluster.following?.stage === "re
 export const isFollower = (cluster: Cluster) => cluster.following !== undefined && !isReleased(cluster);
 
 export const elasticsearchGroups = (cluster: Cluster) =>
-  groupsOf(cluster).filter(({ roles }) => !roles.includes("proxy") && !roles.includes("kibana"));
+  groupsOf(cluster).filter(({ roles }) => !roles.some((role) => ["proxy", "kibana", "companion"].includes(role)));
 
 export function elasticsearchNodes(cluster: Cluster): ClusterNode[] {
   const groups = new Set(elasticsearchGroups(cluster).map(({ name }) => name));
@@ -43,6 +44,10 @@ export function elasticsearchNodes(cluster: Cluster): ClusterNode[] {
 
 export const companionCount = (cluster: Cluster, role: "proxy" | "kibana") =>
   groupsOf(cluster).find(({ roles }) => roles.includes(role))?.count ?? 0;
+
+/** Without proxies and Kibana. */
+export const companionGroups = (cluster: Cluster) =>
+  groupsOf(cluster).filter(({ companion, count }) => companion && count > 0);
 
 export function nodeAddress({ place }: ClusterNode): string | undefined {
   if (!place) return undefined;

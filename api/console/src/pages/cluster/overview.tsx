@@ -3,24 +3,19 @@ import { engineTitle } from "../../api/engines";
 import { useObservation, useQuery } from "../../api/query";
 import type { Cluster, Schema } from "../../api/types";
 import { t } from "../../i18n";
-import { bytes, duration, list, number } from "../../i18n/format";
+import { bytes, duration, list } from "../../i18n/format";
 import { href } from "../../router";
 import { Section, Time } from "../../ui/layout";
 import { Facts, type Column } from "../../ui/table";
+import Alerts, { Silences } from "../monitoring/alerts";
+import { Decision, isOpen } from "../monitoring/decision";
 import { Holds } from "../operations/holds";
 import { OperationLine } from "../operations/progress";
 import { Bill } from "./bill";
+import { Companions } from "./companions";
 import { Connection } from "./connection";
 import { Following } from "./following";
-import {
-  companionCount,
-  elasticsearchGroups,
-  elasticsearchNodes,
-  groupsOf,
-  isReleased,
-  isSecured,
-  type ClusterProps,
-} from "./model";
+import { elasticsearchGroups, elasticsearchNodes, groupsOf, isReleased, type ClusterProps } from "./model";
 import { Nodes } from "./nodes";
 
 function healthSentence({ phase, health, bootstrapped, following }: Cluster): string {
@@ -89,32 +84,6 @@ function Summary({ cluster, today }: ClusterProps) {
   );
 }
 
-function Companions({ cluster, today }: ClusterProps) {
-  const kibanaUrl = cluster.endpoints.find(({ serves }) => serves)?.kibana_url;
-  const kibana = (one: Cluster) => (companionCount(one, "kibana") > 0 ? t("Installed") : t("Not installed"));
-  const facts: Column<Cluster>[] = [{ label: t("Proxies"), text: (one) => number(companionCount(one, "proxy")) }];
-  if (!isSecured(cluster))
-    facts.push({ label: t("Proxy users"), text: ({ spec }) => list(spec?.access?.users.map(({ name }) => name)) });
-  if (!isSecured(cluster) && !isReleased(cluster))
-    facts.unshift({
-      label: t("Kibana"),
-      text: kibana,
-      view: (one) =>
-        kibanaUrl ? (
-          <a href={kibanaUrl} target="_blank" rel="noreferrer">
-            {t("Open Kibana")}
-          </a>
-        ) : (
-          kibana(one)
-        ),
-    });
-  return (
-    <Section title={t("Companions")}>
-      <Facts of={cluster} today={today} facts={facts} />
-    </Section>
-  );
-}
-
 function Configuration({ cluster, today }: ClusterProps) {
   const inherited = useQuery("get_tenant_policies", { tenant: cluster.tenant }, { ignoreEvents: true });
   const facts: Column<Cluster>[] = [
@@ -141,6 +110,8 @@ function Configuration({ cluster, today }: ClusterProps) {
 export function Overview(props: ClusterProps) {
   const { name, active_operation, side_operations, queued_operations } = props.cluster;
   const why = useQuery("why_cluster", { cluster: name }, { everyMs: 5000 });
+  const alerts = useQuery("list_alerts", { cluster: name });
+  const scalers = useQuery("get_autoscaling", { cluster: name });
   const released = isReleased(props.cluster);
   const operations = [active_operation, ...side_operations, ...queued_operations].filter(Boolean);
   return (
@@ -153,7 +124,16 @@ export function Overview(props: ClusterProps) {
           <OperationLine key={id} id={id} />
         ))}
         <Holds why={why.data} cluster={name} operation={active_operation} />
+        {scalers.data?.items.filter(isOpen).map((scaler) => (
+          <Decision key={scaler.decision_seq} cluster={props.cluster} scaler={scaler} />
+        ))}
       </div>
+      {alerts.data && (
+        <>
+          <Alerts ofOneCluster alerts={alerts.data} today={alerts.today} />
+          <Silences ofOneCluster alerts={alerts.data} today={alerts.today} />
+        </>
+      )}
       <Following {...props} />
       <div class="columns">
         {released ? <Companions {...props} /> : <Summary {...props} />}

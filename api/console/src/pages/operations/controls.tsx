@@ -22,6 +22,7 @@ const CORRECTED_IN: Partial<Record<Action, string>> = {
   install_plugin: "plugins",
   remove_plugin: "plugins",
   proxies: "proxies",
+  set_companion: "companions",
 };
 
 const REVERSIBLE = new Set<Action | undefined>([
@@ -34,6 +35,9 @@ const REVERSIBLE = new Set<Action | undefined>([
   "replicas",
   "policies",
   "proxies",
+  "set_companion",
+  "remove_companion",
+  "suspend",
   "label",
 ]);
 
@@ -44,7 +48,7 @@ export function Controls({ operation }: { operation: Operation }) {
   const params = { operation: id };
   const action = request?.rehearsal === "only" ? undefined : actionOf(request);
   const form = action && CORRECTED_IN[action];
-  const group = (request?.scale ?? request?.resize ?? request?.configure)?.group;
+  const group = (request?.scale ?? request?.resize ?? request?.configure)?.group ?? request?.set_companion?.name;
   return (
     <>
       {status === "running" && action !== "delete" && (

@@ -33,6 +33,8 @@ export const ACTIONS: Record<Action, Label> = {
   proxies: "Set proxies",
   install_kibana: "Install Kibana",
   remove_kibana: "Remove Kibana",
+  set_companion: "Set companion",
+  remove_companion: "Remove companion",
   security: "Turn security on or off",
   set_user: "Save cluster user",
   remove_user: "Remove cluster user",
@@ -58,6 +60,9 @@ export const ACTIONS: Record<Action, Label> = {
   set_budget: "Set budget",
   set_billing_terms: "Set billing terms",
   name_seller: "Set seller",
+  silence_alert: "Silence alert",
+  end_silence: "End silence",
+  set_autoscaling: "Set autoscaling",
   book: "Book credit or charge",
   sign_digest: "Sign the log",
   set_account: "Save account",
@@ -86,7 +91,7 @@ function settingsSentence(settings: Schema<"model.Setting">[]): string {
 
 function specificSentence(request: Request): string | undefined {
   const { scale, resize, upgrade, restart, configure, settings, replicas, install_plugin, remove_plugin } = request;
-  const { security, set_user, remove_user, copy, switch_over, release } = request;
+  const { security, set_user, remove_user, copy, switch_over, release, set_companion, remove_companion } = request;
   if (scale) return t("Scale group {group} to {count} {node|nodes}", scale);
   if (resize?.resources)
     return t("Resize group {group} to {size}", { group: resize.group, size: resources(resize.resources) });
@@ -96,6 +101,8 @@ function specificSentence(request: Request): string | undefined {
   if (settings) return settingsSentence([...settings.persistent, ...settings.transient]);
   if (install_plugin?.plugin) return t("Install {name}", install_plugin.plugin);
   if (remove_plugin) return t("Remove {name}", remove_plugin);
+  if (set_companion) return t("Set companion {name} ({kind})", set_companion);
+  if (remove_companion) return t("Remove {name}", remove_companion);
   if (security) return security.enabled ? t("Turn security on") : t("Turn security off");
   if (set_user) return t("Save user {name}", set_user);
   if (remove_user) return t("Remove user {name}", remove_user);

@@ -1,0 +1,15 @@
+#pragma once
+// Reads the tables [[kafka]] and [[companion]].
+
+#include <filesystem>
+#include <vector>
+
+#include "api/config/table_reader.h"
+
+namespace esaas::api::config {
+
+/// Sets `kafkas` and `companions` from the file's top table. Relative paths are taken from `directory`.
+void read_companions(TableReader& top, const std::filesystem::path& directory, Config& config,
+                     std::vector<Mistake>& mistakes);
+
+}  // namespace esaas::api::config

@@ -1,0 +1,15 @@
+#pragma once
+// decide for alerts and silences. Pure; part of decide.
+
+#include "core/commands/decide_operation.h"
+
+namespace esaas::command {
+
+/// Of each cluster, and of the controller; silences have the same limit.
+inline constexpr int kAlertsMax = 200;
+
+/// kAlreadyExists: the report changes nothing. Alertmanager repeats its notifications.
+Result<Events> decide(const state::FleetState& state, const ReportAlert& command, const Context& context);
+Result<Events> decide(const state::FleetState& state, const SilenceAlert& command, const Context& context);
+
+}  // namespace esaas::command

@@ -1,0 +1,27 @@
+#pragma once
+// Requests for companions with a kind (decision 0041): what they must be in themselves, and how they begin. What the
+// configuration allows is in companion_catalogue.h. Pure.
+
+#include "core/commands/begin.h"
+
+namespace esaas::command {
+
+inline constexpr std::uint32_t kInstancesMax = 64;
+
+Result<void> validate(const model::SetCompanion& request);
+Result<void> validate(const model::RemoveCompanion& request);
+
+/// The group as the request makes it from `before` (null: there is none yet).
+model::NodeGroup companion_group(const model::NodeGroup* before, const model::SetCompanion& request);
+/// The request that makes the group.
+model::SetCompanion companion_request(const model::NodeGroup& group);
+event::Event redefined(const model::NodeGroup& before, const model::NodeGroup& after);
+/// Whether the cluster can have one more group.
+Result<void> check_room_for_group(const state::Cluster& cluster);
+
+Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::SetCompanion& request);
+Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::RemoveCompanion& request);
+/// kNotFound also for one that was removed.
+Result<const model::NodeGroup*> installed_companion(const state::Cluster& cluster, const std::string& name);
+
+}  // namespace esaas::command

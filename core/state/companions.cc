@@ -1,0 +1,51 @@
+#include "core/state/companions.h"
+
+#include <algorithm>
+
+#include "core/model/resources.h"
+#include "core/state/node_facts.h"
+
+namespace esaas::state {
+
+model::NodeGroup companion_definition(const model::NodeGroup& group) {
+  model::NodeGroup definition;
+  *definition.mutable_companion() = group.companion();
+  definition.set_preemptible(group.preemptible());
+  *definition.mutable_constraints() = group.constraints();
+  return definition;
+}
+
+bool is_same_definition(const model::NodeGroup& left, const model::NodeGroup& right) {
+  const auto is_alike = [](const auto& one, const auto& other) {
+    return one.SerializeAsString() == other.SerializeAsString();
+  };
+  return left.preemptible() == right.preemptible() && is_alike(left.companion(), right.companion()) &&
+         std::ranges::equal(left.constraints(), right.constraints(), is_alike);
+}
+
+bool needs_replacement(const model::NodeGroup& group, const Node& node) {
+  if (!model::equal(node.resources(), group.resources())) return true;
+  const model::LaunchInputs& inputs = node.task().inputs();
+  return group.count() == 1 && inputs.has_definition() && is_joined(node) && !node.task().kill_intended() &&
+         !is_same_definition(inputs.definition(), group);
+}
+
+const model::NodeGroup* companion_of(const Cluster& cluster, const model::Request& request) {
+  const std::string& name = request.has_set_companion()      ? request.set_companion().name()
+                            : request.has_remove_companion() ? request.remove_companion().name()
+                            : request.has_scale()            ? request.scale().group()
+                                                             : request.restart().group();
+  const model::NodeGroup* group = find_group(cluster.spec(), name);
+  return group != nullptr && group->has_companion() ? group : nullptr;
+}
+
+void note_companion_grant(Cluster& cluster, const ElasticsearchRequest& request) {
+  const bool grants = request.purpose() == kGrantCompanion;
+  if (!grants && request.purpose() != kRevokeCompanion) return;
+  auto& subjects = *cluster.mutable_companion_grants()->mutable_subjects();
+  subjects.erase(std::remove(subjects.begin(), subjects.end(), request.subject()), subjects.end());
+  if (grants) *subjects.Add() = request.subject();
+  if (subjects.empty()) cluster.clear_companion_grants();
+}
+
+}  // namespace esaas::state

@@ -1,0 +1,264 @@
+#include "reconcilers/advice/inspection.h"
+
+#include <boost/json/parse.hpp>
+
+#include <algorithm>
+#include <array>
+
+#include "core/base/contains.h"
+#include "core/model/capabilities.h"
+#include "reconcilers/advice/json_reading.h"
+
+namespace esaas::advice {
+namespace {
+
+struct Reading {
+  Inspection inspection;
+  std::map<std::string, NodeFacts, std::less<>> nodes = {};
+  std::map<std::string, IndexFacts, std::less<>> indices = {};
+
+  /// Null for one that was created between two answers.
+  IndexFacts* index(std::string_view name) {
+    const auto found = indices.find(name);
+    return found == indices.end() ? nullptr : &found->second;
+  }
+};
+
+/// Lists become texts with commas.
+void flatten(const Json& value, const std::string& key, Texts& flat) {
+  for (const auto& member : members_at(value)) {
+    flatten(member.value(), (key.empty() ? key : key + ".") + std::string(member.key()), flat);
+  }
+  if (value.is_string()) flat[key] = text_at(value);
+  for (const Json& item : items_at(value)) {
+    std::string& list = flat[key];
+    list.append(list.empty() ? "" : ",").append(text_at(item));
+  }
+}
+
+bool read_nodes(const Json& answer, Reading& reading) {
+  for (const auto& member : members_at(answer, "/nodes")) {
+    const Json& from = member.value();
+    const std::string name = text_at(from, "/name");
+    NodeFacts& node = reading.nodes[name];
+    node.name = name;
+    const std::string host = text_at(from, "/host");
+    node.attributes = {{"_name", name}, {"_id", std::string(member.key())}, {"_ip", host}, {"_host", host}};
+    flatten(value_at(from, "/attributes"), "", node.attributes);
+    node.uptime_ms = number_at(from, "/jvm/uptime_in_millis");
+    node.cpu_ms = number_at(from, "/process/cpu/total_in_millis");
+    node.old_gc_ms = number_at(from, "/jvm/gc/collectors/old/collection_time_in_millis");
+    node.disk_bytes = number_at(from, "/fs/total/total_in_bytes");
+    node.disk_free_bytes = number_at(from, "/fs/total/available_in_bytes");
+    node.store_bytes = number_at(from, "/indices/store/size_in_bytes");
+    node.translog_bytes = number_at(from, "/indices/translog/size_in_bytes");
+    node.heap_bytes = number_at(from, "/jvm/mem/heap_max_in_bytes");
+    node.fielddata_bytes = number_at(from, "/indices/fielddata/memory_size_in_bytes");
+    node.segment_bytes = number_at(from, "/indices/segments/memory_in_bytes");
+    for (const auto& one : members_at(from, "/breakers")) node.breaker_trips += number_at(one.value(), "/tripped");
+    node.files = number_at(from, "/process/open_file_descriptors");
+    node.files_max = number_at(from, "/process/max_file_descriptors");
+    node.scrolls = number_at(from, "/indices/search/scroll_current");
+    node.queries = number_at(from, "/indices/search/query_total");
+    node.writes = number_at(from, "/indices/indexing/index_total");
+    for (const auto& pool : members_at(from, "/thread_pool")) {
+      (pool.key() == "search" ? node.searches_rejected : node.writes_rejected) += number_at(pool.value(), "/rejected");
+    }
+  }
+  return !reading.nodes.empty();
+}
+
+bool is_read_of_indices(std::string_view key) {
+  constexpr std::array kPrefixes{"routing.allocation.",
+                                 "blocks.",
+                                 "mapping.",
+                                 "refresh_interval",
+                                 "max_result_window",
+                                 "auto_expand_replicas",
+                                 "translog.durability",
+                                 "unassigned.node_left.",
+                                 "lifecycle.name"};
+  return !key.contains("._tier") &&
+         std::ranges::any_of(kPrefixes, [&](const char* one) { return key.starts_with(one); });
+}
+
+void note_removed_analysis(const std::string& key, const std::string& value, IndexFacts& index) {
+  const bool is_chain = key.ends_with(".filter");
+  if (!key.starts_with("analysis.") || !(is_chain || key.ends_with(".type") || key.ends_with(".tokenizer"))) return;
+  constexpr std::array<std::string_view, 4> kRemoved{"nGram", "edgeNGram", "delimited_payload_filter",
+                                                     "standard_html_strip"};
+  for (const std::string_view name : split_list(value)) {
+    if (contains(kRemoved, name) || (is_chain && name == "standard")) index.traits.emplace("removed_analysis", name);
+  }
+}
+
+bool read_indices(const Json& answer, Reading& reading) {
+  if (text_at(answer, "/cluster_name").empty()) return false;
+  for (const auto& member : members_at(answer, "/metadata/indices")) {
+    IndexFacts& index = reading.indices[std::string(member.key())];
+    index.name = member.key();
+    if (text_at(member.value(), "/state") == "close") index.traits.emplace("closed", "");
+    Texts flat;
+    flatten(value_at(member.value(), "/settings/index"), "", flat);
+    index.shards = number_in(flat["number_of_shards"]);
+    index.replicas = number_in(flat["number_of_replicas"]);
+    index.created_ms = number_in(flat["creation_date"]);
+    index.created_version = number_in(flat["version.created"]);
+    for (const auto& [key, value] : flat) {
+      if (is_read_of_indices(key) && !value.empty()) index.settings.emplace(key, value);
+      note_removed_analysis(key, value, index);
+    }
+  }
+  return true;
+}
+
+/// Counts as index.mapping.total_fields.limit does: objects and multi-fields too.
+void read_fields(const Json& parent, const std::string& path, double depth, IndexFacts& index) {
+  for (const std::string_view list : {"/properties", "/fields", "/runtime"}) {
+    for (const auto& field : members_at(parent, list)) {
+      const std::string name = path + std::string(field.key());
+      ++index.fields;
+      if (list == "/properties") index.depth = std::max(index.depth, depth);
+      if (text_at(field.value(), "/type") == "nested") ++index.nested;
+      if (value_at(field.value(), "/fielddata") == true) index.traits.emplace("fielddata", name);
+      if (!value_at(field.value(), "/boost").is_null()) index.traits.emplace("removed_mapping", "boost on " + name);
+      read_fields(field.value(), name + ".", depth + 1, index);
+    }
+  }
+}
+
+bool read_mappings(const Json& answer, Reading& reading) {
+  for (const auto& member : members_at(answer, "/metadata/indices")) {
+    IndexFacts* index = reading.index(member.key());
+    if (index == nullptr) continue;
+    for (const auto& type : members_at(member.value(), "/mappings")) {
+      if (type.key() == "_default_") continue;
+      const Json& mapping = type.value();
+      ++index->types;
+      read_fields(mapping, "", 1, *index);
+      if (value_at(mapping, "/_source/enabled") == false) index->traits.emplace("no_source", "");
+      if (value_at(mapping, "/_parent").is_object()) index->traits.emplace("removed_mapping", "_parent");
+      for (const std::string name : {"_ttl", "_timestamp", "_all"}) {
+        if (value_at(mapping, "/" + name + "/enabled") == true) index->traits.emplace("removed_mapping", name);
+      }
+    }
+  }
+  return !text_at(answer, "/cluster_name").empty();
+}
+
+bool read_shards(const Json& answer, Reading& reading) {
+  for (const Json& copy : items_at(answer)) {
+    IndexFacts* index = reading.index(text_at(copy, "/index"));
+    if (index == nullptr) continue;
+    const bool is_primary = text_at(copy, "/prirep") == "p";
+    if (text_at(copy, "/state") == "UNASSIGNED") {
+      ++(is_primary ? index->primaries_unassigned : index->replicas_unassigned);
+      const Time since = parse_rfc3339(text_at(copy, "/unassigned.at")).value_or(reading.inspection.at);
+      index->unassigned_ms = std::max(index->unassigned_ms, milliseconds_of(reading.inspection.at - since));
+      index->traits.emplace("unassigned", text_at(copy, "/unassigned.reason"));
+      continue;
+    }
+    const std::string place = text_at(copy, "/node");  // "a -> ADDRESS ID b" while it moves
+    const std::string name = place.substr(0, place.find(' '));
+    if (const auto node = reading.nodes.find(name); node != reading.nodes.end()) ++node->second.shards;
+    if (!is_primary) continue;
+    index->primary_bytes += number_at(copy, "/store");
+    index->shard_bytes_max = std::max(index->shard_bytes_max, number_at(copy, "/store"));
+    index->shard_documents_max = std::max(index->shard_documents_max, number_at(copy, "/docs"));
+  }
+  return answer.is_array();
+}
+
+bool read_stats(const Json& answer, Reading& reading) {
+  // With shards missing, a busy index could look idle.
+  if (value_at(answer, "/_shards/failed") != 0) return false;
+  for (const auto& member : members_at(answer, "/indices")) {
+    IndexFacts* index = reading.index(member.key());
+    if (index == nullptr) continue;
+    index->documents = number_at(member.value(), "/primaries/docs/count");
+    index->deleted = number_at(member.value(), "/primaries/docs/deleted");
+    const Json& total = value_at(member.value(), "/total");
+    index->segments = number_at(total, "/segments/count");
+    index->queries = number_at(total, "/search/query_total");
+    index->query_ms = number_at(total, "/search/query_time_in_millis");
+    index->fetches = number_at(total, "/search/fetch_total");
+    index->fetch_ms = number_at(total, "/search/fetch_time_in_millis");
+    index->writes = number_at(total, "/indexing/index_total");
+    index->write_ms = number_at(total, "/indexing/index_time_in_millis");
+    index->throttle_ms = number_at(total, "/indexing/throttle_time_in_millis");
+    index->refresh_ms = number_at(total, "/refresh/total_time_in_millis");
+  }
+  return true;
+}
+
+Texts cluster_settings_in(const Json& scope) {
+  Texts flat;
+  flatten(scope, "", flat);
+  for (auto& [key, value] : flat) {
+    if (!key.starts_with("cluster.routing.") && !key.starts_with("cluster.max_") && !key.starts_with("indices.") &&
+        !key.starts_with("search.max_"))
+      value.clear();
+  }
+  return flat;
+}
+
+bool read_settings(const Json& answer, Reading& reading) {
+  reading.inspection.persistent = cluster_settings_in(value_at(answer, "/persistent"));
+  reading.inspection.transient = cluster_settings_in(value_at(answer, "/transient"));
+  return value_at(answer, "/persistent").is_object();
+}
+
+bool read_tasks(const Json& answer, Reading& reading) {
+  reading.inspection.pending_tasks = number_at(answer, "/number_of_pending_tasks");
+  reading.inspection.pending_ms = number_at(answer, "/task_max_waiting_in_queue_millis");
+  return value_at(answer, "/number_of_pending_tasks").is_number();
+}
+
+}  // namespace
+
+std::vector<std::string> inspection_paths(std::string_view version) {
+  const std::string hidden = can::kHiddenIndices.contains(version) ? "&expand_wildcards=open,hidden" : "";
+  // The cluster state has closed and hidden indices, and names the type of a mapping, in every version.
+  return {
+      "/_nodes/stats/indices,jvm,fs,process,thread_pool,breaker?filter_path=nodes.*.name,nodes.*.host,"
+      "nodes.*.attributes,nodes.*.fs.total,nodes.*.jvm.uptime_in_millis,nodes.*.jvm.mem.heap_max_in_bytes,"
+      "nodes.*.jvm.gc.collectors.old,nodes.*.process.*_file_descriptors,nodes.*.process.cpu.total_in_millis,"
+      "nodes.*.breakers.*.tripped,nodes.*.thread_pool.search,nodes.*.thread_pool.write,nodes.*.thread_pool.bulk,"
+      "nodes.*.thread_pool.index,nodes.*.indices.store.size_in_bytes,nodes.*.indices.translog.size_in_bytes,"
+      "nodes.*.indices.fielddata.memory_size_in_bytes,nodes.*.indices.segments.memory_in_bytes,"
+      "nodes.*.indices.search.scroll_current,nodes.*.indices.search.query_total,"
+      "nodes.*.indices.indexing.index_total",
+      "/_cluster/state/metadata?filter_path=cluster_name,metadata.indices.*.state,metadata.indices.*.settings",
+      "/_cluster/state/metadata?filter_path=cluster_name,metadata.indices.*.mappings",
+      "/_cat/shards?format=json&bytes=b&h=index,prirep,state,docs,store,node,unassigned.reason,unassigned.at",
+      "/_stats/docs,search,indexing,refresh,segments?filter_path=_shards.failed,indices.*.primaries.docs,"
+      "indices.*.total.search.query_t*,indices.*.total.search.fetch_t*,indices.*.total.indexing.index_t*,"
+      "indices.*.total.indexing.throttle_time_in_millis,indices.*.total.refresh.total_time_in_millis,"
+      "indices.*.total.segments.count" +
+          hidden,
+      "/_cluster/settings?flat_settings=true",
+      "/_cluster/health?filter_path=number_of_pending_tasks,task_max_waiting_in_queue_millis"};
+}
+
+Result<Inspection> read_inspection(Time at, std::span<const std::string> answers) {
+  constexpr std::array kReaders{read_nodes, read_indices,  read_mappings, read_shards,
+                                read_stats, read_settings, read_tasks};
+  if (answers.size() != kReaders.size())
+    return fail(ErrorCode::kInvalidArgument, "an inspection needs one answer for each path");
+  Reading reading{.inspection = {.at = at}};
+  Inspection& inspection = reading.inspection;
+  boost::json::parse_options options;
+  options.max_depth = 256;  // two levels for each level of a mapping
+  for (std::size_t i = 0; i < answers.size(); ++i) {
+    boost::json::error_code error;
+    const Json answer = boost::json::parse(answers[i], error, {}, options);
+    if (!error && kReaders[i](answer, reading)) inspection.parts |= 1U << i;
+  }
+  if ((inspection.parts & kIndices) == 0) inspection.parts &= ~(kMappings | kShards | kStats);
+  if (inspection.parts == 0) return fail(ErrorCode::kUnavailable, "the cluster answered no request of the inspection");
+  for (auto& [name, node] : reading.nodes) inspection.nodes.push_back(std::move(node));
+  for (auto& [name, index] : reading.indices) inspection.indices.push_back(std::move(index));
+  return std::move(inspection);
+}
+
+}  // namespace esaas::advice

@@ -1,0 +1,152 @@
+#include "reconcilers/proxies/grants.h"
+
+#include <fmt/format.h>
+#include <boost/json/serialize.hpp>
+
+#include <algorithm>
+#include <ranges>
+#include <set>
+
+#include "core/base/hash.h"
+#include "core/model/capabilities.h"
+#include "core/state/companions.h"
+#include "core/state/security.h"
+#include "reconcilers/effects/companion/values.h"
+#include "reconcilers/effects/elasticsearch/security.h"
+#include "reconcilers/requests/policy_requests.h"
+
+namespace esaas::reconcile {
+namespace {
+
+struct Grant {
+  std::string name;  ///< differs with what is allowed, so tasks keep their rights during an update
+  model::CompanionAccess access;
+  std::string indices;
+};
+
+std::optional<Grant> grant_of(const View& view, const state::Cluster& owner, const model::NodeGroup& group) {
+  const auto* kind = model::find_companion_kind(view.settings().companions.get(), group.companion().kind());
+  if (kind == nullptr || kind->access == model::CompanionAccess::kNone || group.count() == 0) return std::nullopt;
+  std::string indices = companion::parameter_value(*kind, group.companion(), kind->index_parameter) + "*";
+  const Hash hash = blake2b_256(fmt::format("{} {} {}", owner.created_seq(), static_cast<int>(kind->access), indices));
+  return Grant{fmt::format("esaas-companion-{}-{:.8}", group.name(), to_hex(to_bytes(hash))), kind->access,
+               std::move(indices)};
+}
+
+std::string role_body(const Grant& grant, bool is_plugin) {
+  const std::string indices = boost::json::serialize(boost::json::string_view(grant.indices));
+  const bool writes = grant.access == model::CompanionAccess::kWrite;
+  const bool reads = grant.access == model::CompanionAccess::kRead;
+  if (!is_plugin) {
+    return fmt::format(R"({{"cluster":["monitor"],"indices":[{{"names":[{}],"privileges":["monitor",{}]}}]}})", indices,
+                       writes  ? R"("create_index","index","auto_configure")"
+                       : reads ? R"("read","view_index_metadata")"
+                               : R"("view_index_metadata")");
+  }
+  return fmt::format(R"({{"cluster_permissions":["cluster_monitor"{}],)"
+                     R"("index_permissions":[{{"index_patterns":[{}],"allowed_actions":["indices_monitor",{}]}}]}})",
+                     writes  ? R"(,"indices:data/write/bulk")"
+                     : reads ? R"(,"cluster_composite_ops_ro")"
+                             : "",
+                     indices,
+                     writes  ? R"("create_index","index","indices:admin/mapping/auto_put")"
+                     : reads ? R"("read")"
+                             : R"("indices:admin/aliases/get")");
+}
+
+std::string user_body(const Grant& grant, bool is_plugin) {
+  return fmt::format(R"({{"{}":"{}","{}":["{}"]}})", is_plugin ? "hash" : "password_hash", es::kHashPlaceholder,
+                     is_plugin ? "opendistro_security_roles" : "roles", grant.name);
+}
+
+bool is_granted(const state::Cluster& cluster, const std::string& subject) {
+  return std::ranges::count(cluster.companion_grants().subjects(), subject) != 0;
+}
+
+std::string name_in_subject(const std::string& subject) { return subject.substr(subject.find('/') + 1); }
+
+/// Without a body the subject is deleted.
+void send_grant(const View& view, Draft& draft, const std::string& subject, const std::string& body) {
+  const std::string path =
+      can::kSecurityPlugin.contains(view.cluster().spec().version())
+          ? fmt::format("/_plugins/_security/api/{}/{}", subject.starts_with("role/") ? "roles" : "internalusers",
+                        name_in_subject(subject))
+          : "/_security/" + subject;
+  std::string refusal;  // granted_user tells it
+  put_right(view, draft,
+            {.purpose = std::string(body.empty() ? state::kRevokeCompanion : state::kGrantCompanion),
+             .subject = subject,
+             .method = body.empty() ? "DELETE" : "PUT",
+             .path = path,
+             .body = body},
+            refusal);
+}
+
+/// Subjects with their bodies: what is missing, then what nobody uses.
+std::vector<std::pair<std::string, std::string>> grant_changes(const View& view) {
+  const state::Cluster& cluster = view.cluster();
+  const bool is_plugin = can::kSecurityPlugin.contains(cluster.spec().version());
+  std::vector<const state::Cluster*> owners = view.followers();
+  owners.push_back(&cluster);
+  // A follower is ready for the companions of its source before the address is switched.
+  if (view.source() != nullptr) owners.push_back(view.source());
+  std::vector<std::pair<std::string, std::string>> changes;
+  std::set<std::string> used;
+  for (const state::Cluster* owner : owners) {
+    for (const state::Node& node : owner->nodes()) {
+      if (may_run(node) && node.task().inputs().has_upstream()) used.insert(node.task().inputs().upstream().user());
+    }
+    for (const model::NodeGroup& group : owner->spec().node_groups()) {
+      const auto grant = grant_of(view, *owner, group);
+      if (!grant) continue;
+      used.insert(grant->name);
+      if (!is_granted(cluster, "role/" + grant->name)) {
+        changes.emplace_back("role/" + grant->name, role_body(*grant, is_plugin));
+      } else if (!is_granted(cluster, "user/" + grant->name)) {
+        changes.emplace_back("user/" + grant->name, user_body(*grant, is_plugin));
+      }
+    }
+  }
+  for (const std::string& subject : cluster.companion_grants().subjects() | std::views::reverse) {
+    if (!used.contains(name_in_subject(subject))) changes.emplace_back(subject, "");
+  }
+  return changes;
+}
+
+}  // namespace
+
+Result<std::string> granted_user(const View& view, const model::NodeGroup& group, const state::Cluster& upstream) {
+  const auto grant = grant_of(view, view.cluster(), group);
+  if (!grant) return std::string();
+  std::string why = "Its user in cluster " + upstream.name() + " is not created yet.";
+  bool is_ready = is_granted(upstream, "user/" + grant->name);
+  for (const state::ElasticsearchRequest& request : upstream.requests()) {
+    if (name_in_subject(request.subject()) != grant->name) continue;
+    if (request.answered()) why += " The engine refused: " + request.why();
+    is_ready = is_ready && request.answered();
+  }
+  if (!is_ready) return fail(ErrorCode::kUnavailable, std::move(why));
+  return grant->name;
+}
+
+/// One request at a time: OpenSearch keeps all users in one document, and refuses concurrent changes of it.
+void reconcile_grants(const View& view, Draft& draft) {
+  const state::Cluster& cluster = view.cluster();
+  if (!cluster.spec().security() || view.settings().companions == nullptr || view.fresh() == nullptr) return;
+  const auto is_plain = [&](const state::Node& node) {
+    return may_run(node) && !view.is_companion(node) && !state::runs_secured(cluster, node);
+  };
+  if (std::ranges::any_of(cluster.nodes(), is_plain)) return;
+  for (const state::ElasticsearchRequest& request : cluster.requests()) {
+    if (request.answered()) continue;
+    if (request.purpose() == state::kGrantCompanion || request.purpose() == state::kRevokeCompanion) {
+      return repeat_request(view, draft, request);
+    }
+    if (request.purpose() == es::kPutUser || request.purpose() == es::kRemoveUser) return;
+  }
+  for (const auto& [subject, body] : grant_changes(view)) {
+    if (!draft.has_action("ask_elasticsearch")) send_grant(view, draft, subject, body);
+  }
+}
+
+}  // namespace esaas::reconcile

@@ -1,0 +1,580 @@
+# For `promtool test rules`. In the tests of cluster alerts only `bad` fires: `good` is within the limit, and `off` has the
+# values of `bad` but is not serving.
+rule_files: [../../api/package/monitoring/esaas.rules.yml]
+evaluation_interval: 1m
+tests:
+  - interval: 1m
+    input_series:
+      - &bad {series: 'esaas_cluster_serving{cluster="bad",tenant="t"}', values: 1x90}
+      - &good {series: 'esaas_cluster_serving{cluster="good",tenant="t"}', values: 1x90}
+      - &off {series: 'esaas_cluster_serving{cluster="off",tenant="t"}', values: 0x90}
+      - {series: 'esaas_cluster_kafka_lag_messages{cluster="bad",tenant="t",group="indexer"}', values: 25000x90}
+      - {series: 'esaas_cluster_kafka_lag_messages{cluster="good",tenant="t",group="indexer"}', values: 10000x90}
+      - {series: 'esaas_cluster_kafka_lag_messages{cluster="off",tenant="t",group="indexer"}', values: 25000x90}
+    alert_rule_test:
+      - alertname: EsaasKafkaLagHigh
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: bad, tenant: t, group: indexer}
+            exp_annotations: {summary: 'The indexers of indexer are 25000 messages behind Kafka.'}
+      - {alertname: EsaasKafkaLagHigh, eval_time: 1m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - *bad
+      - *good
+      - *off
+      - {series: 'esaas_cluster_kafka_up{cluster="bad",tenant="t",group="indexer"}', values: 0x90}
+      - {series: 'esaas_cluster_kafka_up{cluster="good",tenant="t",group="indexer"}', values: 1x90}
+      - {series: 'esaas_cluster_kafka_up{cluster="off",tenant="t",group="indexer"}', values: 0x90}
+    alert_rule_test:
+      - alertname: EsaasKafkaLagUnknown
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: bad, tenant: t, group: indexer}
+            exp_annotations: {summary: 'The Kafka lag of indexer has been unreadable for 5 minutes.'}
+      - {alertname: EsaasKafkaLagUnknown, eval_time: 4m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - *bad
+      - *good
+      - *off
+      - {series: 'esaas_cluster_search_seconds_total{cluster="bad",tenant="t",group="data"}', values: 0+120x90}
+      - {series: 'esaas_cluster_search_seconds_total{cluster="good",tenant="t",group="data"}', values: 0+30x90}
+      - {series: 'esaas_cluster_search_seconds_total{cluster="off",tenant="t",group="data"}', values: 0+120x90}
+      - {series: 'esaas_cluster_searches_total{cluster="bad",tenant="t",group="data"}', values: 0+60x90}
+      - {series: 'esaas_cluster_searches_total{cluster="good",tenant="t",group="data"}', values: 0+60x90}
+      - {series: 'esaas_cluster_searches_total{cluster="off",tenant="t",group="data"}', values: 0+60x90}
+    alert_rule_test:
+      - alertname: EsaasSearchLatencyHigh
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: bad, tenant: t, group: data}
+            exp_annotations: {summary: 'A query on a shard of data takes 2s on average.'}
+      - {alertname: EsaasSearchLatencyHigh, eval_time: 9m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - *bad
+      - *good
+      - *off
+      - {series: 'esaas_cluster_indexing_seconds_total{cluster="bad",tenant="t",group="data"}', values: 0+15x90}
+      - {series: 'esaas_cluster_indexing_seconds_total{cluster="good",tenant="t",group="data"}', values: 0+3x90}
+      - {series: 'esaas_cluster_indexing_seconds_total{cluster="off",tenant="t",group="data"}', values: 0+15x90}
+      - {series: 'esaas_cluster_indexed_documents_total{cluster="bad",tenant="t",group="data"}', values: 0+60x90}
+      - {series: 'esaas_cluster_indexed_documents_total{cluster="good",tenant="t",group="data"}', values: 0+60x90}
+      - {series: 'esaas_cluster_indexed_documents_total{cluster="off",tenant="t",group="data"}', values: 0+60x90}
+    alert_rule_test:
+      - alertname: EsaasIndexingLatencyHigh
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: bad, tenant: t, group: data}
+            exp_annotations: {summary: 'Indexing a document on data takes 250ms on average.'}
+      - {alertname: EsaasIndexingLatencyHigh, eval_time: 9m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - *bad
+      - *good
+      - *off
+      - {series: 'esaas_cluster_searches_total{cluster="bad",tenant="t",group="data"}', values: 0+600x70 54000+12000x19}
+      - {series: 'esaas_cluster_searches_total{cluster="good",tenant="t",group="data"}', values: 0+12000x90}
+      - {series: 'esaas_cluster_searches_total{cluster="off",tenant="t",group="data"}', values: 0+600x70 54000+12000x19}
+    alert_rule_test:
+      - alertname: EsaasSearchTrafficSurge
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: bad, tenant: t}
+            exp_annotations: {summary: 'Shards answer 200 queries a second, over 5 times the earlier rate.'}
+      - {alertname: EsaasSearchTrafficSurge, eval_time: 9m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - *bad
+      - *good
+      - *off
+      - {series: 'esaas_cluster_indexed_documents_total{cluster="bad",tenant="t",group="data"}', values: 0+3000x70 210000x19}
+      - {series: 'esaas_cluster_indexed_documents_total{cluster="good",tenant="t",group="data"}', values: 0+3000x90}
+      - {series: 'esaas_cluster_indexed_documents_total{cluster="off",tenant="t",group="data"}', values: 0+3000x70 210000x19}
+    alert_rule_test:
+      - alertname: EsaasIndexingStopped
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: bad, tenant: t}
+            exp_annotations: {summary: 'Indexing has stopped. It ran at 50 documents a second before.'}
+      - {alertname: EsaasIndexingStopped, eval_time: 9m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - *bad
+      - *good
+      - *off
+      - {series: 'esaas_cluster_kafka_lag_messages{cluster="bad",tenant="t",group="indexer"}', values: 40x90}
+      - {series: 'esaas_cluster_kafka_lag_messages{cluster="good",tenant="t",group="indexer"}', values: 40x90}
+      - {series: 'esaas_cluster_kafka_lag_messages{cluster="off",tenant="t",group="indexer"}', values: 40x90}
+      - {series: 'esaas_cluster_kafka_consumed_messages_total{cluster="bad",tenant="t",group="indexer"}', values: 900x90}
+      - {series: 'esaas_cluster_kafka_consumed_messages_total{cluster="good",tenant="t",group="indexer"}', values: 0+60x90}
+      - {series: 'esaas_cluster_kafka_consumed_messages_total{cluster="off",tenant="t",group="indexer"}', values: 900x90}
+    alert_rule_test:
+      - alertname: EsaasKafkaConsumptionStopped
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: bad, tenant: t, group: indexer}
+            exp_annotations: {summary: 'The indexers of indexer consume nothing while 40 messages wait.'}
+      - {alertname: EsaasKafkaConsumptionStopped, eval_time: 4m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - *bad
+      - *good
+      - *off
+      - {series: 'esaas_cluster_rejections_total{cluster="bad",tenant="t",group="data",pool="write"}', values: 0+30x90}
+      - {series: 'esaas_cluster_rejections_total{cluster="good",tenant="t",group="data",pool="write"}', values: 0x85 500x4}
+      - {series: 'esaas_cluster_rejections_total{cluster="off",tenant="t",group="data",pool="write"}', values: 0+30x90}
+    alert_rule_test:
+      - alertname: EsaasRequestsRejected
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: bad, tenant: t, group: data, pool: write}
+            exp_annotations: {summary: 'The write pool of data rejects 30 requests a minute.'}
+      - {alertname: EsaasRequestsRejected, eval_time: 4m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - *bad
+      - *good
+      - *off
+      - {series: 'esaas_cluster_operations_failed_total{cluster="bad",tenant="t"}', values: 0x85 2x4}
+      - {series: 'esaas_cluster_operations_failed_total{cluster="good",tenant="t"}', values: 0x60 2x29}
+      - {series: 'esaas_cluster_operations_failed_total{cluster="off",tenant="t"}', values: 0x85 2x4}
+    alert_rule_test:
+      - alertname: EsaasOperationFailed
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: bad, tenant: t}
+            exp_annotations: {summary: 'Operations that failed in the last 15 minutes: 2.'}
+      - {alertname: EsaasOperationFailed, eval_time: 80m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - *bad
+      - *good
+      - *off
+      - {series: 'esaas_cluster_cpu_seconds_total{cluster="bad",tenant="t",group="data"}', values: 0+114x90}
+      - {series: 'esaas_cluster_cpu_seconds_total{cluster="good",tenant="t",group="data"}', values: 0+100x90}
+      - {series: 'esaas_cluster_cpu_seconds_total{cluster="off",tenant="t",group="data"}', values: 0+114x90}
+      - {series: 'esaas_cluster_cpu_reserved_cores{cluster="bad",tenant="t",group="data"}', values: 2x90}
+      - {series: 'esaas_cluster_cpu_reserved_cores{cluster="good",tenant="t",group="data"}', values: 2x90}
+      - {series: 'esaas_cluster_cpu_reserved_cores{cluster="off",tenant="t",group="data"}', values: 2x90}
+    alert_rule_test:
+      - alertname: EsaasCpuHigh
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: bad, tenant: t, group: data}
+            exp_annotations: {summary: 'The nodes of data use 95% of their reserved CPU.'}
+      - {alertname: EsaasCpuHigh, eval_time: 14m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - *bad
+      - *good
+      - *off
+      - {series: 'esaas_cluster_heap_used_bytes{cluster="bad",tenant="t",group="data"}', values: 95x90}
+      - {series: 'esaas_cluster_heap_used_bytes{cluster="good",tenant="t",group="data"}', values: 90x90}
+      - {series: 'esaas_cluster_heap_used_bytes{cluster="off",tenant="t",group="data"}', values: 95x90}
+      - {series: 'esaas_cluster_heap_max_bytes{cluster="bad",tenant="t",group="data"}', values: 100x90}
+      - {series: 'esaas_cluster_heap_max_bytes{cluster="good",tenant="t",group="data"}', values: 100x90}
+      - {series: 'esaas_cluster_heap_max_bytes{cluster="off",tenant="t",group="data"}', values: 100x90}
+    alert_rule_test:
+      - alertname: EsaasHeapHigh
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: bad, tenant: t, group: data}
+            exp_annotations: {summary: 'The nodes of data use 95% of their heap.'}
+      - {alertname: EsaasHeapHigh, eval_time: 14m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - *bad
+      - *good
+      - *off
+      - {series: 'esaas_cluster_disk_used_bytes{cluster="bad",tenant="t",group="data"}', values: 85x90}
+      - {series: 'esaas_cluster_disk_used_bytes{cluster="good",tenant="t",group="data"}', values: 80x90}
+      - {series: 'esaas_cluster_disk_used_bytes{cluster="off",tenant="t",group="data"}', values: 85x90}
+      - {series: 'esaas_cluster_disk_size_bytes{cluster="bad",tenant="t",group="data"}', values: 100x90}
+      - {series: 'esaas_cluster_disk_size_bytes{cluster="good",tenant="t",group="data"}', values: 100x90}
+      - {series: 'esaas_cluster_disk_size_bytes{cluster="off",tenant="t",group="data"}', values: 100x90}
+    alert_rule_test:
+      - alertname: EsaasDiskHigh
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: bad, tenant: t, group: data}
+            exp_annotations: {summary: 'The volumes of data are 85% full.'}
+      - {alertname: EsaasDiskHigh, eval_time: 9m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - *bad
+      - *good
+      - *off
+      - {series: 'esaas_cluster_disk_used_bytes{cluster="bad",tenant="t",group="data"}', values: 95x90}
+      - {series: 'esaas_cluster_disk_used_bytes{cluster="good",tenant="t",group="data"}', values: 90x90}
+      - {series: 'esaas_cluster_disk_used_bytes{cluster="off",tenant="t",group="data"}', values: 95x90}
+      - {series: 'esaas_cluster_disk_size_bytes{cluster="bad",tenant="t",group="data"}', values: 100x90}
+      - {series: 'esaas_cluster_disk_size_bytes{cluster="good",tenant="t",group="data"}', values: 100x90}
+      - {series: 'esaas_cluster_disk_size_bytes{cluster="off",tenant="t",group="data"}', values: 100x90}
+    alert_rule_test:
+      - alertname: EsaasDiskAlmostFull
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: bad, tenant: t, group: data}
+            exp_annotations: {summary: 'The volumes of data are 95% full.'}
+      - {alertname: EsaasDiskAlmostFull, eval_time: 1m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - *bad
+      - *good
+      - *off
+      - {series: 'esaas_cluster_filesystem_used_ratio{cluster="bad",tenant="t",group="data"}', values: 0.93x90}
+      - {series: 'esaas_cluster_filesystem_used_ratio{cluster="good",tenant="t",group="data"}', values: 0.9x90}
+      - {series: 'esaas_cluster_filesystem_used_ratio{cluster="off",tenant="t",group="data"}', values: 0.93x90}
+    alert_rule_test:
+      - alertname: EsaasFilesystemAlmostFull
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: bad, tenant: t, group: data}
+            exp_annotations: {summary: 'A file system under data is 93% full. Other tasks may share it.'}
+      - {alertname: EsaasFilesystemAlmostFull, eval_time: 4m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - *bad
+      - *good
+      - *off
+      - {series: 'esaas_cluster_disk_read_bytes_total{cluster="bad",tenant="t",group="data"}', values: 0+18e9x90}
+      - {series: 'esaas_cluster_disk_read_bytes_total{cluster="good",tenant="t",group="data"}', values: 0+18e9x90}
+      - {series: 'esaas_cluster_disk_read_bytes_total{cluster="off",tenant="t",group="data"}', values: 0+18e9x90}
+      - {series: 'esaas_cluster_disk_written_bytes_total{cluster="bad",tenant="t",group="data"}', values: 0+18e9x90}
+      - {series: 'esaas_cluster_disk_written_bytes_total{cluster="good",tenant="t",group="data"}', values: 0+18e9x90}
+      - {series: 'esaas_cluster_disk_written_bytes_total{cluster="off",tenant="t",group="data"}', values: 0+18e9x90}
+      - {series: 'esaas_cluster_nodes{cluster="bad",tenant="t",group="data",state="joined"}', values: 2x90}
+      - {series: 'esaas_cluster_nodes{cluster="good",tenant="t",group="data",state="joined"}', values: 4x90}
+      - {series: 'esaas_cluster_nodes{cluster="off",tenant="t",group="data",state="joined"}', values: 2x90}
+    alert_rule_test:
+      - alertname: EsaasDiskIoHigh
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: bad, tenant: t, group: data}
+            exp_annotations: {summary: 'The disks of data transfer 300MB a second for each node.'}
+      - {alertname: EsaasDiskIoHigh, eval_time: 29m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - *bad
+      - *good
+      - *off
+      - {series: 'esaas_cluster_shards{cluster="bad",tenant="t",state="unassigned"}', values: 4x90}
+      - {series: 'esaas_cluster_shards{cluster="good",tenant="t",state="unassigned"}', values: 4x90}
+      - {series: 'esaas_cluster_shards{cluster="off",tenant="t",state="unassigned"}', values: 4x90}
+      - {series: 'esaas_cluster_health{cluster="bad",tenant="t",status="red"}', values: 1x90}
+      - {series: 'esaas_cluster_health{cluster="good",tenant="t",status="red"}', values: 0x90}
+      - {series: 'esaas_cluster_health{cluster="off",tenant="t",status="red"}', values: 1x90}
+    alert_rule_test:
+      - alertname: EsaasClusterRed
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: bad, tenant: t}
+            exp_annotations: {summary: 'The cluster is red: some data is unavailable. Unassigned shards: 4.'}
+      - {alertname: EsaasClusterRed, eval_time: 1m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - *bad
+      - *good
+      - *off
+      - {series: 'esaas_cluster_shards{cluster="bad",tenant="t",state="unassigned"}', values: 4x90}
+      - {series: 'esaas_cluster_shards{cluster="good",tenant="t",state="unassigned"}', values: 4x90}
+      - {series: 'esaas_cluster_shards{cluster="off",tenant="t",state="unassigned"}', values: 4x90}
+      - {series: 'esaas_cluster_health{cluster="bad",tenant="t",status="yellow"}', values: 1x90}
+      - {series: 'esaas_cluster_health{cluster="good",tenant="t",status="yellow"}', values: 0x70 1x19}
+      - {series: 'esaas_cluster_health{cluster="off",tenant="t",status="yellow"}', values: 1x90}
+    alert_rule_test:
+      - alertname: EsaasClusterYellow
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: bad, tenant: t}
+            exp_annotations: {summary: 'The cluster has been yellow for 30 minutes. Unassigned shards: 4.'}
+      - {alertname: EsaasClusterYellow, eval_time: 29m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - *bad
+      - *good
+      - *off
+      - {series: 'esaas_cluster_health{cluster="bad",tenant="t",status="unknown"}', values: 1x90}
+      - {series: 'esaas_cluster_health{cluster="good",tenant="t",status="unknown"}', values: 0x90}
+      - {series: 'esaas_cluster_health{cluster="off",tenant="t",status="unknown"}', values: 1x90}
+    alert_rule_test:
+      - alertname: EsaasClusterHealthUnknown
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: bad, tenant: t}
+            exp_annotations: {summary: 'The cluster has not reported its health for 5 minutes. It may have no master.'}
+      - {alertname: EsaasClusterHealthUnknown, eval_time: 4m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - *bad
+      - *good
+      - *off
+      - {series: 'esaas_cluster_last_answer_age_seconds{cluster="bad",tenant="t"}', values: 300x90}
+      - {series: 'esaas_cluster_last_answer_age_seconds{cluster="good",tenant="t"}', values: 30x90}
+      - {series: 'esaas_cluster_last_answer_age_seconds{cluster="off",tenant="t"}', values: 300x90}
+    alert_rule_test:
+      - alertname: EsaasClusterUnreachable
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: bad, tenant: t}
+            exp_annotations: {summary: 'No node has answered for 5m 0s.'}
+      - {alertname: EsaasClusterUnreachable, eval_time: 1m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - *bad
+      - *good
+      - *off
+      - {series: 'esaas_cluster_nodes{cluster="bad",tenant="t",group="indexer",state="wanted"}', values: 3x90}
+      - {series: 'esaas_cluster_nodes{cluster="good",tenant="t",group="indexer",state="wanted"}', values: 3x90}
+      - {series: 'esaas_cluster_nodes{cluster="off",tenant="t",group="indexer",state="wanted"}', values: 3x90}
+      - {series: 'esaas_cluster_nodes{cluster="bad",tenant="t",group="indexer",state="joined"}', values: 1x90}
+      - {series: 'esaas_cluster_nodes{cluster="good",tenant="t",group="indexer",state="joined"}', values: 4x90}
+      - {series: 'esaas_cluster_nodes{cluster="off",tenant="t",group="indexer",state="joined"}', values: 1x90}
+    alert_rule_test:
+      - alertname: EsaasNodesMissing
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: bad, tenant: t, group: indexer}
+            exp_annotations: {summary: 'The group indexer lacks 2 of its nodes or companions.'}
+      - {alertname: EsaasNodesMissing, eval_time: 9m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - *bad
+      - *good
+      - *off
+      - {series: 'esaas_cluster_nodes{cluster="bad",tenant="t",group="indexer",state="wanted"}', values: 2x90}
+      - {series: 'esaas_cluster_nodes{cluster="good",tenant="t",group="indexer",state="wanted"}', values: 2x90}
+      - {series: 'esaas_cluster_nodes{cluster="off",tenant="t",group="indexer",state="wanted"}', values: 2x90}
+      - {series: 'esaas_cluster_nodes{cluster="bad",tenant="t",group="indexer",state="joined"}', values: 0x90}
+      - {series: 'esaas_cluster_nodes{cluster="good",tenant="t",group="indexer",state="joined"}', values: 1x90}
+      - {series: 'esaas_cluster_nodes{cluster="off",tenant="t",group="indexer",state="joined"}', values: 0x90}
+    alert_rule_test:
+      - alertname: EsaasGroupDown
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: bad, tenant: t, group: indexer}
+            exp_annotations: {summary: 'The group indexer has 0 of 2 nodes or companions.'}
+      - {alertname: EsaasGroupDown, eval_time: 4m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - *bad
+      - *good
+      - *off
+      - {series: 'esaas_cluster_holds{cluster="bad",tenant="t",rule="drain_waits_for_shards"}', values: 1x90}
+      - {series: 'esaas_cluster_holds{cluster="good",tenant="t",rule="drain_waits_for_shards"}', values: 0x50 1x39}
+      - {series: 'esaas_cluster_holds{cluster="off",tenant="t",rule="drain_waits_for_shards"}', values: 1x90}
+    alert_rule_test:
+      - alertname: EsaasHeldTooLong
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: bad, tenant: t, rule: drain_waits_for_shards}
+            exp_annotations: {summary: 'The rule drain_waits_for_shards has blocked work for an hour. Holds: 1.'}
+      - {alertname: EsaasHeldTooLong, eval_time: 59m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="esaas"}', values: 0x90}
+    alert_rule_test:
+      - alertname: EsaasControllerDown
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: esaas}
+            exp_annotations: {summary: 'The controller has not been scraped for 2 minutes. It is down, or the token has expired.'}
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="esaas"}', values: 1x90}
+    alert_rule_test:
+      - {alertname: EsaasControllerDown, eval_time: 90m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="esaas"}', values: 1x90}
+      - {series: 'up{job="esaas-clusters"}', values: 0x90}
+    alert_rule_test:
+      - alertname: EsaasClusterScrapesFail
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: 'Clusters whose metrics cannot be scraped: 1.'}
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="esaas"}', values: 1x90}
+      - {series: 'up{job="esaas-clusters"}', values: 1x90}
+    alert_rule_test:
+      - {alertname: EsaasClusterScrapesFail, eval_time: 90m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_controller_leader_term', values: 1x80 2 3 4x7}
+    alert_rule_test:
+      - alertname: EsaasControllerRestarts
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: 'The controller has started 3 times in 30 minutes.'}
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_controller_leader_term', values: 1x80 2x9}
+    alert_rule_test:
+      - {alertname: EsaasControllerRestarts, eval_time: 90m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_log_writable', values: 0x90}
+    alert_rule_test:
+      - alertname: EsaasLogNotWritable
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: 'The event log has accepted no changes for 1 minute. Check the free space of its disk.'}
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_log_writable', values: 1x90}
+    alert_rule_test:
+      - {alertname: EsaasLogNotWritable, eval_time: 90m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_log_pending_events', values: 5000x90}
+    alert_rule_test:
+      - alertname: EsaasLogBacklog
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: '5000 events wait to be written to disk.'}
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_log_pending_events', values: 20x90}
+    alert_rule_test:
+      - {alertname: EsaasLogBacklog, eval_time: 90m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_log_events_to_index', values: 700x90}
+      - {series: 'esaas_log_index_rebuild_failed', values: 1x90}
+    alert_rule_test:
+      - alertname: EsaasLogIndexFailed
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: 'Indexing the event log failed with 700 events left.'}
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_log_events_to_index', values: 700x90}
+      - {series: 'esaas_log_index_rebuild_failed', values: 0x90}
+    alert_rule_test:
+      - {alertname: EsaasLogIndexFailed, eval_time: 90m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_mesos_connected', values: 0x90}
+    alert_rule_test:
+      - alertname: EsaasMesosDisconnected
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: 'The controller has had no Mesos master for 2 minutes. Failed nodes are not replaced.'}
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_mesos_connected', values: 1x89 0}
+    alert_rule_test:
+      - {alertname: EsaasMesosDisconnected, eval_time: 90m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_controller_queued_commands', values: 12x90}
+    alert_rule_test:
+      - alertname: EsaasCommandsQueued
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: 'Changes that wait for the controller: 12.'}
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_controller_queued_commands', values: 0x90}
+    alert_rule_test:
+      - {alertname: EsaasCommandsQueued, eval_time: 90m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_ledger_lines{status="missing"}', values: 2x90}
+    alert_rule_test:
+      - alertname: EsaasReservationsDiffer
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: 'Reservations that are missing or different in Mesos: 2.'}
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_ledger_lines{status="missing"}', values: 0x90}
+    alert_rule_test:
+      - {alertname: EsaasReservationsDiffer, eval_time: 90m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_sink_lag_events{sink="audit"}', values: 80x90}
+      - {series: 'esaas_sink_stalled{sink="audit"}', values: 1x90}
+    alert_rule_test:
+      - alertname: EsaasSinkStalled
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning, sink: audit}
+            exp_annotations: {summary: 'Deliveries to the sink audit fail. It is 80 events behind.'}
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_sink_lag_events{sink="audit"}', values: 80x90}
+      - {series: 'esaas_sink_stalled{sink="audit"}', values: 0x90}
+    alert_rule_test:
+      - {alertname: EsaasSinkStalled, eval_time: 90m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_http_requests_total{status="5xx"}', values: 0+10x90}
+      - {series: 'esaas_http_requests_total{status="2xx"}', values: 0+90x90}
+    alert_rule_test:
+      - alertname: EsaasApiErrors
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: '10% of the API requests fail with a server error.'}
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_http_requests_total{status="5xx"}', values: 0+1x90}
+      - {series: 'esaas_http_requests_total{status="2xx"}', values: 0+90x90}
+    alert_rule_test:
+      - {alertname: EsaasApiErrors, eval_time: 90m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_fleet_clusters', values: 3x12}
+      - {series: 'esaas_cluster_info{cluster="good",tenant="t"}', values: _x10 1x2}
+    alert_rule_test:
+      - alertname: EsaasClustersNotDiscovered
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: 'Prometheus has metrics of 0 of 3 clusters. Check its service discovery.'}
+      - {alertname: EsaasClustersNotDiscovered, eval_time: 12m, exp_alerts: []}

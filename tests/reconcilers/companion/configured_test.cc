@@ -1,0 +1,111 @@
+// From the configuration to a launch.
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <cstdlib>
+
+#include "api/config/load.h"
+#include "reconcilers/effects/companion/built_in.h"
+#include "reconcilers/effects/companion/launch.h"
+#include "reconcilers/effects/companion/values.h"
+#include "reconcilers/effects/elasticsearch/shell_text.h"
+
+namespace esaas::companion {
+namespace {
+
+using testing::HasSubstr;
+
+auto configured(const std::string& text) {
+  return api::config::parse("data_dir = 'd'\n" + text + "\n[mesos]\nembedded = true\n", "/etc");
+}
+
+std::string filled(std::string_view text) {
+  const Values values{{"word", Value::text("a.b")},
+                      {"odd", Value::text(R"(x" \ {{word}})")},
+                      {"none", {}},
+                      {"list", {.items = {"a", "b"}, .is_list = true}},
+                      {"secret", {.items = {"S"}, .is_secret = true}}};
+  const auto pieces = fill_template(text, values);
+  return pieces ? pieces->front().text : pieces.error().detail;
+}
+
+TEST(CompanionTemplate, WritesValuesByWhereTheyStand) {
+  EXPECT_EQ(filled(R"({{word}} "{{odd}}" {{list}} "{{list}}")"), R"(a.b "x\" \\ {{word}}" ["a", "b"] "a,b")");
+  EXPECT_EQ(filled("{{#list}}<{{.}}>{{/list}}{{#none}}1{{/none}}{{^none}}2{{/none}}{{^word}}3{{/word}}"), "<a><b>2");
+  for (const char* text : {"{{odd}}", "'{{odd}}'", "\"\" {{odd}}", "\\\"{{odd}}", "\"\n{{odd}}", "{{secret}}"}) {
+    EXPECT_THAT(filled(text), HasSubstr("must stand between double quotes")) << text;
+  }
+}
+
+TEST(CompanionTemplate, NamesItsMistakes) {
+  EXPECT_EQ(filled("{{#none}}{{typo}}{{/none}}"), "{{typo}} is not a known value");
+  EXPECT_EQ(filled("{{.}}"), "{{.}} is not a known value");
+  EXPECT_EQ(filled("{{#list}}"), "{{#list}} lacks its {{/list}}");
+  EXPECT_EQ(filled("{{word"), "{{ lacks its }}");
+}
+
+TEST(CompanionLaunch, TheShellPutsSecretsIntoFiles) {
+  const auto launch = render_launch({.files = {{"/dev/stdout", R"(it's "{{secret}}")"}}},
+                                    {{"secret", {.items = {"S"}, .is_secret = true}}});
+  ASSERT_TRUE(launch);
+  const auto writes = [&](const std::string& secret, const std::string& expected) {
+    const std::string script = "test \"$(S=" + es::shell_word(secret) + " sh -c " + es::shell_word(launch->command()) +
+                               " 2>&1)\" = " + es::shell_word(expected);
+    return std::system(script.c_str()) == 0;
+  };
+  EXPECT_TRUE(writes(R"(a"b\n $x & %s)", R"(it's "a\"b\\n $x & %s")"));
+  EXPECT_TRUE(writes("", "ERROR: The controller could not read secret: see its log."));
+}
+
+TEST(CompanionLaunch, EveryBuiltInKindRendersWithAndWithoutSecurity) {
+  Instance secured{.kafka = {.security_protocol = "sasl_ssl", .ca_file = "ca", .sasl_username = "user"}};
+  secured.upstream.set_keys("keys");
+  secured.upstream.set_user("user");
+  secured.companion.mutable_kafka()->add_topics("app");
+  for (const model::CompanionKind& kind : built_in_kinds()) {
+    for (const Instance& instance : {Instance{}, secured}) {
+      const auto launch = render_launch(kind, values_of(kind, instance));
+      ASSERT_TRUE(launch) << launch.error().detail;
+      EXPECT_EQ(std::system(("sh -n -c " + es::shell_word(launch->command())).c_str()), 0) << kind.name;
+    }
+  }
+}
+
+TEST(CompanionConfig, LogstashIsOfferedWhenItsProgramIsNamed) {
+  EXPECT_EQ(model::find_companion_kind(configured("")->companions.get(), "logstash"), nullptr);
+  const auto config = configured("companion = [{name = 'logstash', program = '/opt/logstash'}]");
+  const auto* kind = model::find_companion_kind(config.value().companions.get(), "logstash");
+  ASSERT_NE(kind, nullptr);
+  EXPECT_TRUE(kind->works_with("8.19.0"));
+  EXPECT_FALSE(kind->works_with("opensearch 2.19.4"));
+}
+
+TEST(CompanionConfig, MistakesNameTheirKey) {
+  const std::string own = "[[companion]]\nname = 'a'\ncommand = 'x'\n";
+  const std::string kafka = "[[kafka]]\nname = 'a'\nbrokers = ['k:1']\n";
+  const std::vector<std::pair<std::string, std::string>> cases{
+      {"companion = [{name = 'rsyslog', command = 'x'}]", "companion.command cannot be set"},
+      {"companion = [{name = 'kibana'}]", "companion.name is reserved"},
+      {own + own, "companion.name is listed twice"},
+      {own + "uri = 'file:///a.tar.gz'", "companion.sha256"},
+      {own + "health = 'udp'", "companion.health"},
+      {own + "engines = ['7']", "companion.engines"},
+      {own + "index_parameter = 'x'", "companion.index_parameter"},
+      {own + "files = [{name = '../x'}]", "companion.files.name"},
+      {own + "files = [{name = 'x', template = '{{parameter.x}}'}]", "companion.files.template"},
+      {own + "parameters = [{name = 'x', pattern = '('}]", "companion.parameters.pattern"},
+      {own + "parameters = [{name = 'x', pattern = '(?s).*', default = \"a\\nb\"}]", "companion.parameters.default"},
+      {kafka, "kafka.tenants is missing"},
+      {kafka + "tenants = 'shop'", "kafka.tenants must be a list"},
+      {kafka + "security_protocol = 'sasl_ssl'", "kafka.password_file is missing"},
+      {kafka + "ca_file = 'ca.pem'", "kafka.ca_file needs"}};
+  for (const auto& [text, mistake] : cases) {
+    const auto config = configured(text);
+    ASSERT_FALSE(config) << text;
+    EXPECT_THAT(to_text(config.error(), "f"), HasSubstr(mistake));
+  }
+}
+
+}  // namespace
+}  // namespace esaas::companion
