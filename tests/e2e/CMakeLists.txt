@@ -101,7 +101,7 @@ esaas_story(sign_in e2e sign_in)
 
 # From lag to an alert to one more indexer; and a cluster that comes from Marathon.
 esaas_story(signals e2e signals)
-esaas_story(marathon_import e2e marathon)
+esaas_story(served_marathon e2e marathon)
 
 # Agents of a real Mesos lend nothing without an estimator: the node makes do with what is ordinary.
 add_test(NAME real_mesos_preemptible_node_test
