@@ -128,15 +128,19 @@ void deleted_documents(Exam& exam) {
 }
 
 void translog_large(Exam& exam) {
-  const Rule rule{
-      .severity = kInfo,
-      .from = 0.25,
-      .figure = "translog",
-      .show = as_percent,
-      .cause = "Transaction logs take {1} of the volume of node {0}.",
-      .remedy = "Flush the indices. Look for a stuck recovery or a raised index.translog.flush_threshold_size."};
-  exam.judge_nodes(rule, [](const NodeFacts& node, const Group& group) {
+  const Rule rule{.severity = kInfo,
+                  .from = 0.25,
+                  .figure = "translog",
+                  .show = as_percent,
+                  .cause = "Transaction logs take {1} of the volume of node {0}.",
+                  .remedy =
+                      "Flush the indices. Look for a stuck recovery or a raised index.translog.flush_threshold_size. "
+                      "If the size is intended, enlarge the volumes."};
+  const auto share = [](const NodeFacts& node, const Group& group) {
     return when(node.translog_bytes >= kGib, ratio(node.translog_bytes, group.volume_bytes()));
+  };
+  exam.judge_nodes(rule, share, [](const Group& group) {
+    return resize_disk(group, 5 * std::ranges::max(group.nodes, {}, &NodeFacts::translog_bytes)->translog_bytes);
   });
 }
 

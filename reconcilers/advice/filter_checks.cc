@@ -151,10 +151,14 @@ void shards_per_node_tight(Exam& exam) {
       .figure = "nodes_needed",
       .cause = "With its total_shards_per_node, index {0} needs {1} data nodes, so none can be drained or lost.",
       .remedy = "Raise index.routing.allocation.total_shards_per_node, or add a data node."};
-  exam.judge_indices(rule, [&](const IndexFacts& index) {
+  const auto needed = [&](const IndexFacts& index) {
     return when(index.replicas + 1 < exam.data_nodes,
                 std::ceil(ratio(copies_of(index),
                                 number_in(lookup(index.settings, "routing.allocation.total_shards_per_node")))));
+  };
+  exam.judge_indices(rule, needed, [&](const Indices& indices) {
+    const Group* group = only_data_group(exam);
+    return group == nullptr ? Repair{} : scale_to(*group, needed(*indices.front()) + 1);
   });
 }
 

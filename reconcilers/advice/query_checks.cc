@@ -92,8 +92,13 @@ void indexing_throttled(Exam& exam) {
       .show = as_percent,
       .cause = "The shards of index {0} were throttled for {1} of the time, because merges or flushes fell behind.",
       .remedy = "Use faster disks, or spread the index over more nodes."};
-  exam.judge_indices(rule, [&](const IndexFacts& index) {
+  const auto share = [&](const IndexFacts& index) {
     return ratio(exam.grown(index, &IndexFacts::throttle_ms), exam.span_ms() * copies_of(index));
+  };
+  exam.judge_indices(rule, share, [&](const Indices& indices) {
+    const Group* group = only_data_group(exam);
+    const bool can_spread = group != nullptr && copies_of(*indices.front()) > exam.data_nodes;
+    return can_spread ? more_nodes(*group) : Repair{};
   });
 }
 
@@ -139,8 +144,9 @@ void open_scrolls(Exam& exam) {
                   .from = std::max(1.0, 0.8 * number_in(exam.setting("search.max_open_scroll_context"), 500)),
                   .figure = "scrolls",
                   .cause = "Node {0} has {1} open scrolls, which keep merged segments on disk.",
-                  .remedy = "Make clients clear their scrolls and use shorter timeouts."};
-  exam.judge_nodes(rule, [](const NodeFacts& node, const Group&) { return node.scrolls; });
+                  .remedy = "Make clients clear their scrolls and use shorter timeouts. If all are needed, add nodes."};
+  const auto used = [](const NodeFacts& node, const Group&) { return node.scrolls; };
+  exam.judge_nodes(rule, used, more_nodes);
 }
 
 }  // namespace

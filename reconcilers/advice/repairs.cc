@@ -63,6 +63,12 @@ Repair more_nodes(const Group& group) {
   return scale_to(group, 1.25 * group.spec.count());
 }
 
+const Group* only_data_group(const Exam& exam) {
+  const auto holds_data = [](const Group& group) { return state::holds_data(group.spec); };
+  return std::ranges::count_if(exam.groups, holds_data) == 1 ? &*std::ranges::find_if(exam.groups, holds_data)
+                                                             : nullptr;
+}
+
 Repair more_memory(const Group& group) {
   const std::uint32_t now = group.spec.resources().mem_mib();
   if (now >= kUsefulMemMibMax) return more_nodes(group);

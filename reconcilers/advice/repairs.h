@@ -13,6 +13,8 @@ std::optional<double> cost_change(const Input& input, const model::Request& requ
 Repair scale_to(const Group& group, double count);
 /// A quarter more, for groups that take requests.
 Repair more_nodes(const Group& group);
+/// Null with several groups of data nodes: an inspection does not tell which of them may take an index.
+const Group* only_data_group(const Exam& exam);
 /// Twice as much while that still enlarges the heap, then more nodes.
 Repair more_memory(const Group& group);
 Repair resize_cpu(const Group& group, double cpus_milli);

@@ -91,10 +91,11 @@ void empty_indices(Exam& exam) {
                   .figure = "age",
                   .show = as_time,
                   .cause = "Index {0} is {1} old and has no documents, but its shards cost heap.",
-                  .remedy = "Delete it unless an application or a write alias needs it."};
-  exam.judge_indices(rule, [&](const IndexFacts& index) {
+                  .remedy = "Close or delete it unless an application or a write alias needs it."};
+  const auto age = [&](const IndexFacts& index) {
     return when(index.documents == 0 && index.primary_bytes > 0 && index.primaries_unassigned == 0, exam.age_ms(index));
-  });
+  };
+  exam.judge_indices(rule, age, close_indices);
 }
 
 void many_segments(Exam& exam) {
