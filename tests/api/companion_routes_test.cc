@@ -40,6 +40,18 @@ class CompanionRoutesTest : public ::testing::Test {
   std::unique_ptr<TestClient> client_ = api_.connect();
 };
 
+TEST_F(CompanionRoutesTest, AKindOfTheCatalogueIsSetListedAndRemoved) {
+  const auto listed = [&] {
+    return client_->request("GET", "/v1/clusters/search/companions").json().at("items").as_array();
+  };
+  EXPECT_TRUE(client_->request("GET", "/v1/companion-kinds").body.contains("exporter"));
+  change("PUT", "/companions/metrics",
+         R"({"kind":"exporter","count":2,"parameters":[{"key":"indices","value":"true"}]})");
+  EXPECT_EQ(listed().at(0).at("kind"), "exporter");
+  change("DELETE", "/companions/metrics", "");
+  EXPECT_TRUE(listed().empty());
+}
+
 TEST_F(CompanionRoutesTest, APasswordIsInTheSecretStoreAndInNothingElse) {
   change("PUT", "/proxies", with_users(R"({"name":"anna","password":")" + std::string(kPassword) + R"("})"));
   ASSERT_EQ(access().users_size(), 1);

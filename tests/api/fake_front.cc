@@ -7,6 +7,7 @@
 #include "core/commands/decide.h"
 #include "core/events/codec.h"
 #include "store/digests/signer.h"
+#include "tests/api/test_companions.h"
 
 namespace esaas::api {
 
@@ -89,6 +90,7 @@ Result<loop::Accepted> FakeFront::accept(const loop::Submission& submission) {
   }
   command::Context context{.now = kTestNow + later, .caller = submission.caller, .next_seq = state_.seq() + 1};
   if (plugins) context.plugins = &*plugins;
+  context.companions = test_companions();
   ESAAS_TRY(auto events, command::decide(state_, submission.command, context));
   loop::Accepted accepted{.operation_id = events.front().operation_id(), .seq = context.next_seq};
   const auto cluster_name = events.front().cluster();
@@ -150,6 +152,7 @@ void FakeFront::preview(loop::Submission submission, std::function<void(Result<l
   const std::lock_guard lock(mutex_);
   command::Context context{.now = kTestNow + later, .caller = submission.caller, .next_seq = state_.seq() + 1};
   if (plugins) context.plugins = &*plugins;
+  context.companions = test_companions();
   auto events = command::decide(state_, submission.command, context);
   Result<loop::Preview> result;
   if (events) {

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "api/auth/token.h"
+#include "tests/api/test_companions.h"
 
 namespace esaas::api {
 
@@ -28,7 +29,8 @@ TestApi::TestApi(http::Limits limits, std::size_t threads, BackupService* backup
                                 .default_for = ""},
                                {.product = "kibana", .version = "7.17.28", .plugins = {}, .default_for = "7.17.28"}},
                  .sign_ins = &sign_ins_,
-                 .data_sizes = &data_sizes_});
+                 .data_sizes = &data_sizes_,
+                 .companions = test_companions()});
   http::ServerSettings settings;
   settings.threads = threads;
   settings.limits = limits;
