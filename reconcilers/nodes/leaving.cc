@@ -5,6 +5,7 @@
 #include "core/base/contains.h"
 #include "reconcilers/facts/returning.h"
 #include "reconcilers/facts/shard_limits.h"
+#include "reconcilers/plan/kill_intent.h"
 #include "reconcilers/proxies/shielding.h"
 #include "reconcilers/rules/operation_rules.h"
 #include "reconcilers/rules/rollout_rules.h"
@@ -21,15 +22,6 @@ constexpr Duration kFormsUnseen = std::chrono::minutes{10};
 event::Event drain_finished(const Node& node) {
   event::Event event;
   event.mutable_drain_finished()->set_node(node.name());
-  return event;
-}
-
-event::Event kill_intended(const Node& node, std::string why) {
-  event::Event event;
-  event::TaskKillIntended& payload = *event.mutable_task_kill_intended();
-  payload.set_node(node.name());
-  payload.set_task_id(node.task().task_id());
-  payload.set_why(std::move(why));
   return event;
 }
 
@@ -76,7 +68,7 @@ void stop(const View& view, Draft& draft, const Node& node) {
   }
   if (draft.has_action("stop_node")) return draft.check_soon();
   if (!shield(view, draft, node)) return;
-  draft.act("stop_node", kill_intended(node, "It leaves the cluster (" + node.removal_reason() + ") and is empty."));
+  draft.act("stop_node", kill_intent(node, "It leaves the cluster (" + node.removal_reason() + ") and is empty."));
 }
 
 void wait_for_it_to_join(Draft& draft, const Node& node) {
@@ -112,8 +104,7 @@ void leave_without_having_joined(const View& view, Draft& draft, const Node& nod
       return draft.hold(kHealthKnown, node.name(), *refuse_unknown_health(view), formed_by);
     }
   }
-  draft.act("stop_node",
-            kill_intended(node, "It leaves the cluster (" + node.removal_reason() + ") and never joined."));
+  draft.act("stop_node", kill_intent(node, "It leaves the cluster (" + node.removal_reason() + ") and never joined."));
 }
 
 /// There is nothing to drain, no vote to miss, and nothing to ask the cluster about; its address may be asked for.
@@ -127,7 +118,7 @@ void leave_with_nothing(const View& view, Draft& draft, const Node& node) {
   }
   if (!view.is_companion(node) && is_joined(node) && !shield(view, draft, node)) return;
   draft.act("stop_node",
-            kill_intended(node, "It leaves the cluster (" + node.removal_reason() + ") and stores no data."));
+            kill_intent(node, "It leaves the cluster (" + node.removal_reason() + ") and stores no data."));
 }
 
 /// It stopped by itself, not drained.

@@ -11,6 +11,7 @@
 #include "reconcilers/effects/kibana/launch.h"
 #include "reconcilers/effects/kibana/status.h"
 #include "reconcilers/plan/held.h"
+#include "reconcilers/plan/kill_intent.h"
 #include "reconcilers/proxies/servers.h"
 #include "reconcilers/proxies/upstream.h"
 
@@ -138,15 +139,6 @@ bool is_awaited(const View& view) {
   });
 }
 
-event::Event companion_kill(const Node& node, std::string why) {
-  event::Event event;
-  event::TaskKillIntended& payload = *event.mutable_task_kill_intended();
-  payload.set_node(node.name());
-  payload.set_task_id(node.task().task_id());
-  payload.set_why(std::move(why));
-  return event;
-}
-
 /// One that runs and does not serve for so long may ask a node that is gone: nothing is lost with it.
 void restart_silent(const View& view, Draft& draft, const Node& node) {
   if (view.is_proxy(node) || !runs(node) || is_joined(node)) return;
@@ -159,7 +151,7 @@ void restart_silent(const View& view, Draft& draft, const Node& node) {
         view.now() + patience - held);
   }
   draft.act("restart_companion",
-            companion_kill(node, "It is running but not serving; it may be configured with a node that is gone."));
+            kill_intent(node, "It is running but not serving; it may be configured with a node that is gone."));
 }
 
 /// Without servers the intent only asks.
@@ -192,7 +184,7 @@ void reconcile_companions(const View& view, Draft& draft) {
   for (const Node& node : view.cluster().nodes()) {
     if (!view.is_companion(node)) continue;
     if (may_run(node) && !node.task().kill_intended() && pauses_for_switch(view, node)) {
-      draft.act("pause_companion", companion_kill(node, "It pauses while the address is switched."));
+      draft.act("pause_companion", kill_intent(node, "It pauses while the address is switched."));
       continue;
     }
     restart_silent(view, draft, node);
