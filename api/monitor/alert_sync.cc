@@ -4,9 +4,9 @@
 
 #include "api/http/co_try.h"
 #include "api/monitor/alertmanager.h"
-#include "api/monitor/json_path.h"
 #include "core/base/assert.h"
 #include "core/base/proto_json.h"
+#include "reconcilers/advice/json_reading.h"
 
 namespace esaas::api {
 namespace {
@@ -44,7 +44,7 @@ boost::asio::awaitable<Result<void>> AlertSync::synchronise(Time now) {
     heard_.clear();  // time without an answer says nothing about the alerts
     co_return std::unexpected(alerts.error());
   }
-  for (const auto& alert : alerts->get_array()) heard_of(string_at(alert, "/fingerprint"), now);
+  for (const auto& alert : alerts->get_array()) heard_of(advice::text_at(alert, "/fingerprint"), now);
   end_unheard(now, kUnlistedIntervals * settings_.interval, "Alertmanager no longer lists it");
   ESAAS_CO_TRY(const auto silences, co_await get_list(alertmanager_, "/api/v2/silences"));
   auto requests = silence_requests(front_.picture(), silences, now);

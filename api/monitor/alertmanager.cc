@@ -6,9 +6,9 @@
 #include <map>
 
 #include "api/http/target.h"
-#include "api/monitor/json_path.h"
 #include "core/base/hash.h"
 #include "core/base/text.h"
+#include "reconcilers/advice/json_reading.h"
 
 namespace esaas::api {
 namespace {
@@ -40,17 +40,17 @@ json::object matcher(std::string_view name, std::string_view value) {
 }  // namespace
 
 Result<NotifiedAlert> read_notified_alert(const json::value& alert) {
-  const std::string status = string_at(alert, "/status");
-  const auto started = parse_go_time(string_at(alert, "/startsAt"));
-  const json::object* given = value_at(alert, "/labels").if_object();
+  const std::string status = advice::text_at(alert, "/status");
+  const auto started = parse_go_time(advice::text_at(alert, "/startsAt"));
+  const json::object* given = advice::value_at(alert, "/labels").if_object();
   if (status != "firing" && status != "resolved")
     return fail(ErrorCode::kInvalidArgument, "status must be firing or resolved");
   if (!started || to_us(*started) < 0) return fail(ErrorCode::kInvalidArgument, "startsAt must be an RFC 3339 time");
-  if (given == nullptr || string_at(alert, "/labels/alertname").empty())
+  if (given == nullptr || advice::text_at(alert, "/labels/alertname").empty())
     return fail(ErrorCode::kInvalidArgument, "the label alertname is missing");
   std::map<std::string, std::string> labels;
-  for (const auto& [key, value] : *given) labels[one_line(key)] = one_line(string_at(value, ""));
-  std::string fingerprint = one_line(string_at(alert, "/fingerprint"), 64);
+  for (const auto& [key, value] : *given) labels[one_line(key)] = one_line(advice::text_at(value, ""));
+  std::string fingerprint = one_line(advice::text_at(alert, "/fingerprint"), 64);
   if (fingerprint.empty()) {  // before Alertmanager 0.19
     for (const auto& [key, value] : labels) fingerprint += fmt::format("{}\n{}\n", key, value);
     fingerprint = to_hex(to_bytes(blake2b_256(fingerprint)).substr(0, 8));
@@ -66,8 +66,8 @@ Result<NotifiedAlert> read_notified_alert(const json::value& alert) {
   told.set_name(take("alertname"));
   told.set_severity(take("severity"));
   told.set_started_at_us(to_us(*started));
-  const std::string summary = string_at(alert, "/annotations/summary");
-  told.set_summary(one_line(summary.empty() ? string_at(alert, "/annotations/description") : summary, 500));
+  const std::string summary = advice::text_at(alert, "/annotations/summary");
+  told.set_summary(one_line(summary.empty() ? advice::text_at(alert, "/annotations/description") : summary, 500));
   for (const auto& [key, value] : labels) {
     if (told.labels_size() == kAlertLabelsMax) break;
     model::Label& label = *told.add_labels();
@@ -97,11 +97,12 @@ std::vector<http_client::Request> silence_requests(const loop::Picture& fleet, c
   want(fleet.head->monitoring(), "", "");
   for (const auto& cluster : fleet.clusters) want(cluster->monitoring(), cluster->name(), cluster->tenant());
   std::vector<http_client::Request> ended;
-  for (const json::value& silence : items_at(listed, "")) {
-    if (string_at(silence, "/createdBy") != owner || string_at(silence, "/status/state") == "expired") continue;
-    if (wanted.erase(string_at(silence, "/comment")) > 0) continue;
+  for (const json::value& silence : advice::items_at(listed, "")) {
+    if (advice::text_at(silence, "/createdBy") != owner || advice::text_at(silence, "/status/state") == "expired")
+      continue;
+    if (wanted.erase(advice::text_at(silence, "/comment")) > 0) continue;
     ended.push_back(
-        {.method = "DELETE", .target = "/api/v2/silence/" + http::percent_encode(string_at(silence, "/id"))});
+        {.method = "DELETE", .target = "/api/v2/silence/" + http::percent_encode(advice::text_at(silence, "/id"))});
   }
   // New ones first, so that a prolonged silence has no gap.
   std::vector<http_client::Request> requests;

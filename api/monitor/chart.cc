@@ -7,8 +7,8 @@
 
 #include "api/http/target.h"
 #include "api/monitor/charted.h"
-#include "api/monitor/json_path.h"
 #include "core/base/proto_json.h"
+#include "reconcilers/advice/json_reading.h"
 
 namespace esaas::api {
 namespace {
@@ -61,21 +61,21 @@ std::string Chart::prometheus_form(const state::Cluster& cluster, Duration inter
 
 Result<void> Chart::add_prometheus(std::string_view body, const state::Cluster& cluster) {
   const auto answer = parse_json(body);
-  if (!answer || string_at(*answer, "/data/resultType") != "matrix")
+  if (!answer || advice::text_at(*answer, "/data/resultType") != "matrix")
     return fail(ErrorCode::kDataLoss, "the answer of Prometheus is not a matrix");
   const double first_s = std::chrono::duration<double>(first_.time_since_epoch()).count();
   bool has_values = false;
-  for (const json::value& series : items_at(*answer, "/data/result")) {
-    const auto* charted = std::ranges::find(kCharted, string_at(series, "/metric/signal"), &Charted::name);
+  for (const json::value& series : advice::items_at(*answer, "/data/result")) {
+    const auto* charted = std::ranges::find(kCharted, advice::text_at(series, "/metric/signal"), &Charted::name);
     if (charted == kCharted.end()) continue;
-    for (const json::value& point : items_at(series, "/values")) {
-      if (!value_at(point, "/0").is_number()) continue;
-      const double position =
-          std::round((value_at(point, "/0").to_number<double>() - first_s) / static_cast<double>(step_.count()));
+    for (const json::value& point : advice::items_at(series, "/values")) {
+      if (!advice::value_at(point, "/0").is_number()) continue;
+      const double position = std::round((advice::value_at(point, "/0").to_number<double>() - first_s) /
+                                         static_cast<double>(step_.count()));
       if (position < 0 || position >= static_cast<double>(steps_.size())) continue;
       const auto step = static_cast<std::size_t>(position);
       if (time_of(step) < from_us(cluster.created_at_us())) continue;
-      const std::string text = string_at(point, "/1");
+      const std::string text = advice::text_at(point, "/1");
       double value = NAN;
       std::from_chars(text.data(), text.data() + text.size(), value);
       steps_[step].set(charted->signal, value);
