@@ -55,6 +55,8 @@ void add_export_commands(CLI::App& app, const Session& session, Action& action);
 void add_log_commands(CLI::App& app, const Session& session, Action& action);
 /// Below `esaas log`.
 void add_verify_command(CLI::App& log, const Session& session, Action& action);
+void add_move_command(CLI::App& log, const Session& session, Action& action);
+void add_controllers_command(CLI::App& app, const Session& session, Action& action);
 void add_plan_command(CLI::App& app, const Session& session, Action& action);
 void add_past_commands(CLI::App& app, const Session& session, Action& action);
 void add_replay_command(CLI::App& app, const Session& session, Action& action);

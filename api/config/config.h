@@ -128,6 +128,18 @@ struct MonitoringConfig {
   std::filesystem::path ca_file;
 };
 
+/// Several controllers on one log in Kafka.
+struct HaConfig {
+  std::string name;  ///< of this controller
+  std::string url;   ///< at which the others reach its API
+  SecretFile key_file;
+  std::filesystem::path ca_file;  ///< for the others' certificates; empty: the system's authorities
+  model::KafkaCluster kafka;
+  std::string topic = "esaas-log";
+  std::uint32_t replication_factor = 3;
+  std::chrono::milliseconds session_timeout{6'000};
+};
+
 struct LogConfig {
   log::Level level = log::Level::kInfo;
   log::Format format = log::Format::kText;
@@ -147,6 +159,7 @@ struct Config {
   LogConfig log;
   BackupConfig backup;
   MonitoringConfig monitoring;
+  std::optional<HaConfig> ha;                   ///< absent: the log is embedded
   std::chrono::seconds digest_period{3600};     ///< the log is signed this often when it grows; 0: when asked
   std::uint64_t snapshot_events = 100'000;     ///< a snapshot after this many events
   std::uint64_t free_space_reserve_mib = 512;  ///< below it changes are refused

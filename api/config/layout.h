@@ -6,6 +6,10 @@
 namespace esaas::api::config {
 
 inline std::filesystem::path log_directory(const std::filesystem::path& data_dir) { return data_dir / "log"; }
+/// There only while the log is a copy of a topic.
+inline std::filesystem::path topic_position_file(const std::filesystem::path& data_dir) {
+  return log_directory(data_dir) / "TOPIC";
+}
 inline std::filesystem::path snapshot_directory(const std::filesystem::path& data_dir) {
   return data_dir / "snapshots";
 }

@@ -29,8 +29,9 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
   Exchange(Shard& shard, const Limits& limits, std::string peer_address);
 
   Request request;
-  const std::string peer_address;
+  std::string peer_address;  ///< the client's, also of a request that a standby has forwarded
   const Limits& limits;
+  std::shared_ptr<void> upstream;  ///< a standby's connection to the leader, kept for this connection's next request
 
   /// Wakes the wait that was current when it was made. Copyable, callable from any thread, any number of times.
   class Waker {

@@ -1,5 +1,8 @@
 #include "api/http/listening.h"
 
+#include <fcntl.h>
+#include <unistd.h>
+
 namespace esaas::api::http {
 
 namespace asio = boost::asio;
@@ -24,6 +27,25 @@ Result<tcp::acceptor> listen_on(asio::io_context& context, const asio::ip::addre
   return fail(ErrorCode::kUnavailable,
               "cannot listen on " + address.to_string() + ":" + std::to_string(port) + ": " + failed.message(),
               "http.listen");
+}
+
+Result<std::shared_ptr<const Listener>> Listener::open(const std::string& address, std::uint16_t port) {
+  asio::io_context context;
+  ESAAS_TRY(const auto ip, parse_listen_address(address));
+  ESAAS_TRY(auto bound, listen_on(context, ip, port));
+  const int descriptor = ::fcntl(bound.native_handle(), F_DUPFD_CLOEXEC, 0);
+  if (descriptor < 0) return fail(ErrorCode::kInternal, "too many open files", "http.listen");
+  return std::make_shared<const Listener>(tcp::endpoint(ip, port).protocol(), descriptor);
+}
+
+Listener::~Listener() { ::close(descriptor_); }
+
+Result<tcp::acceptor> Listener::acceptor(asio::io_context& context) const {
+  boost::system::error_code failed;
+  tcp::acceptor accepting(context);
+  accepting.assign(protocol_, ::fcntl(descriptor_, F_DUPFD_CLOEXEC, 0), failed);
+  if (!failed) return accepting;
+  return fail(ErrorCode::kInternal, "cannot accept connections: " + failed.message(), "http.listen");
 }
 
 Result<void> check_address_is_free(const std::string& address, std::uint16_t port) {

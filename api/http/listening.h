@@ -5,6 +5,7 @@
 #include <boost/asio/ip/address.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 
@@ -26,6 +27,23 @@ inline constexpr std::string_view kShowsTokens =
 /// Binds and listens. kUnavailable with the reason when the port is taken or the address is not of this machine.
 Result<boost::asio::ip::tcp::acceptor> listen_on(boost::asio::io_context& context,
                                                  const boost::asio::ip::address& address, std::uint16_t port);
+
+/// A listening socket that outlives its servers: between two of them connections wait instead of being refused.
+class Listener {
+ public:
+  /// Errors of both functions above.
+  static Result<std::shared_ptr<const Listener>> open(const std::string& address, std::uint16_t port);
+  Listener(boost::asio::ip::tcp protocol, int descriptor) : protocol_(protocol), descriptor_(descriptor) {}
+  Listener(const Listener&) = delete;
+  Listener& operator=(const Listener&) = delete;
+  ~Listener();
+
+  [[nodiscard]] Result<boost::asio::ip::tcp::acceptor> acceptor(boost::asio::io_context& context) const;
+
+ private:
+  boost::asio::ip::tcp protocol_;
+  int descriptor_;
+};
 
 /// Whether a server could listen there: binds and lets go at once. Errors of both functions above. Asked before
 /// anything is made or started that would outlive a start that fails.

@@ -38,6 +38,7 @@ constexpr std::array kRuleStatuses{
     RuleRow{"same_key_same_request", 422},  // draft-ietf-httpapi-idempotency-key-header, 2.7
     RuleRow{"tenant_quota", 409},           // no use in trying again, unlike other things that are full
     RuleRow{"disk_full", 503},              // which will do, unlike other failures of the environment
+    RuleRow{"outcome_unknown", 503},        // the next leader will answer
 };
 
 /// A problem may quote what a client sent, which need not be text; JSON is.

@@ -55,7 +55,8 @@ void take_headers(const Message& message, Request& request) {
                      {"Cookie", &Request::cookie, "; "},
                      {"Host", &Request::host},
                      {"X-CSRF-Token", &Request::csrf_token},
-                     {"Sec-Fetch-Site", &Request::fetch_site}};
+                     {"Sec-Fetch-Site", &Request::fetch_site},
+                     {"ESaaS-Peer", &Request::peer}};
   for (auto& header : wanted) (request.*header.value).clear();
   request.repeated_header.clear();
   for (const auto& field : message) {

@@ -85,7 +85,9 @@ Result<void> Server::Impl::start() {
   }
   const auto count = std::max<std::size_t>(settings_.threads, 1);
   for (std::size_t i = 0; i < count; ++i) shards_.push_back(std::make_unique<Shard>());
-  ESAAS_TRY(acceptor_, listen_on(shards_.front()->context(), address, settings_.port));
+  asio::io_context& first = shards_.front()->context();
+  ESAAS_TRY(acceptor_,
+            settings_.listener ? settings_.listener->acceptor(first) : listen_on(first, address, settings_.port));
   port_ = acceptor_->local_endpoint().port();
   auto on_end = [this](const std::exception_ptr& error) {
     if (error && settings_.on_exception) settings_.on_exception("stopped accepting connections");

@@ -15,10 +15,14 @@
 
 namespace esaas::api::http {
 
+class Listener;
+
 struct ServerSettings {
   std::string address = "127.0.0.1";
   std::uint16_t port = 0;  ///< 0: any free one
   std::size_t threads = 1;
+  /// A socket that listens already, and goes on taking connections after this server; null: the server binds its own.
+  std::shared_ptr<const Listener> listener;
   std::string certificate_file;  ///< PEM; with key_file: TLS
   std::string key_file;
   bool allow_plain_remote = false;  ///< listen beyond loopback without TLS

@@ -38,6 +38,7 @@ class DataSizes;
 class EventFeed;
 class Metrics;
 class Monitor;
+class Peers;
 struct SignIns;
 
 /// What the routes stand on. All of it outlives the server.
@@ -61,6 +62,7 @@ struct Foundation {
   DataSizes* data_sizes = nullptr;                        ///< null: none are measured
   Monitor* monitor = nullptr;                             ///< null: no samples are taken
   const model::CompanionCatalogue* companions = nullptr;  ///< null: there are no kinds
+  const Peers* peers = nullptr;                           ///< null: this controller is alone
 };
 
 struct Call {

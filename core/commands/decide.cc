@@ -135,6 +135,19 @@ Result<Events> decide(const state::FleetState&, const NoteRefusal& command, cons
   return Events{std::move(event)};
 }
 
+Result<Events> decide(const state::FleetState& state, const NotePlanDifference& command, const Context&) {
+  event::Event event;
+  *event.mutable_plan_differed() = command.difference;
+  event.mutable_actor()->set_kind(event::ACTOR_KIND_CONTROLLER);
+  event.set_cause_seq(command.difference.at_seq());
+  // The cluster may be gone by now; the difference is still worth knowing.
+  if (const state::Cluster* cluster = state.find_cluster(command.cluster)) {
+    event.set_cluster(cluster->name());
+    event.set_tenant(cluster->tenant());
+  }
+  return Events{std::move(event)};
+}
+
 }  // namespace
 
 Result<Events> decide(const state::FleetState& state, const Command& command, const Context& context) {

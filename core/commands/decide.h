@@ -282,13 +282,19 @@ struct DecideScaling {
   std::uint64_t revision = 0;
   event::ScalingDecided decision;
 };
+/// From a standby, by way of the leader.
+struct NotePlanDifference {
+  std::string cluster;
+  event::PlanDiffered difference;
+};
 
 using Command =
     std::variant<SubmitOperation, ControlOperation, CreateTenant, SetTenantQuota, SetTenantPolicies, PublishPriceList,
                  CloseInvoice, SetBudget, IssueToken, RevokeToken, NoteTokenUse, NoteRefusal, BeginBackup, NoteBackup,
                  AlertBudget, ConfigureSink, RemoveSink, ReportSink, TakeOverInstallation, DeleteTenant, EvacuateAgent,
                  ReturnAgent, DeclareLost, SetBillingTerms, NameSeller, MakeBooking, CreateAccount, ChangeAccount,
-                 RemoveAccount, SignIn, SignOut, ReportAlert, SilenceAlert, SetAutoscaling, DecideScaling>;
+                 RemoveAccount, SignIn, SignOut, ReportAlert, SilenceAlert, SetAutoscaling, DecideScaling,
+                 NotePlanDifference>;
 
 /// By version of Kibana: the version of Elasticsearch that it is the default for, empty for none.
 using Kibanas = std::map<std::string, std::string, std::less<>>;

@@ -13,6 +13,7 @@ template <typename Visitor>
 void visit(const Event& event, Visitor&& visitor) {
   switch (event.payload_case()) {
     case Event::kControllerStarted: return std::forward<Visitor>(visitor)(event.controller_started());
+    case Event::kPlanDiffered: return std::forward<Visitor>(visitor)(event.plan_differed());
     case Event::kFrameworkRegistered: return std::forward<Visitor>(visitor)(event.framework_registered());
     case Event::kFrameworkStopped: return std::forward<Visitor>(visitor)(event.framework_stopped());
     case Event::kTenantCreated: return std::forward<Visitor>(visitor)(event.tenant_created());

@@ -21,6 +21,7 @@ void apply(FleetState& state, const event::SigningKeyCreated& payload, const eve
 void apply(FleetState& state, const event::DigestSigned& payload, const event::Event& event);
 /// What was done to the log changes nothing that is decided on.
 inline void apply(FleetState&, const event::LogRestored&, const event::Event&) {}
+inline void apply(FleetState&, const event::PlanDiffered&, const event::Event&) {}
 
 void apply(FleetState& state, const event::BackupIntended& payload, const event::Event& event);
 /// Old logs have BackupTaken without an intent.

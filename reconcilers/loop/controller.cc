@@ -92,6 +92,8 @@ void Controller::start(Time now) {
   event.mutable_controller_started()->set_term(state().head.leader_term() + 1);
   if (state().head.installation().empty()) event.mutable_controller_started()->set_installation(options_.installation);
   event.mutable_controller_started()->set_task_user(options_.task_user);
+  if (!options_.name.empty()) event.mutable_controller_started()->set_controller(options_.name);
+  if (!options_.why_it_leads.empty()) event.mutable_controller_started()->set_why(options_.why_it_leads);
   if (options_.clock) *event.mutable_controller_started()->mutable_clock() = *options_.clock;
   journal_.append_fleet(std::move(event), event::ACTOR_KIND_CONTROLLER, now);
   tasks_.begin(std::min(before, now), now);

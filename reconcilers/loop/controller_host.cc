@@ -22,8 +22,9 @@
 #include "reconcilers/loop/companion_secrets.h"
 #include "reconcilers/loop/copy_runner.h"
 #include "reconcilers/loop/dropped_secrets.h"
+#include "reconcilers/loop/owed_answers.h"
 #include "reconcilers/loop/proxy_calls.h"
-#include "store/snapshots/snapshot_codec.h"
+#include "reconcilers/loop/snapshot_saver.h"
 
 namespace esaas::loop {
 namespace {
@@ -43,8 +44,7 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
   Impl(HostConfig config, store::EventLog& log, store::SnapshotStore* snapshots, state::FleetState recovered)
       : config_(std::move(config)),
         log_(log),
-        snapshots_(snapshots),
-        snapshot_seq_(recovered.seq()),
+        snapshots_(log, snapshots, config_.snapshot_events, recovered.seq()),
         inbox_(config_.queued_commands_max),
         writer_(store::make_group_commit_writer(log)),
         elasticsearch_(io_, config_.now),
@@ -62,26 +62,46 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
       if (!config_.only_reads) controller_.start(config_.now());
       run_turn();
     });
-    thread_ = std::thread([this] { io_.run(); });
+    thread_ = std::thread([this] {
+      while (may_act() && io_.run_one() > 0) continue;
+      ended_.set_value();
+    });
   }
 
   void stop() {
     if (!thread_.joinable()) return;
-    std::promise<void> settled;
-    asio::post(io_, [this, &settled] {
+    asio::post(io_, [this] {
       stopping_ = true;
       if (client_) client_->stop();
       run_turn();
-      controller_.when_durable([this, &settled] {
+      controller_.when_durable([this] {
         save_snapshot();
-        settled.set_value();
+        io_.stop();
       });
     });
     // A log that no longer answers must not keep the process from ending.
-    settled.get_future().wait_for(std::chrono::seconds{30});
+    ended_.get_future().wait_for(std::chrono::seconds{30});
     io_.stop();
     thread_.join();
     snapshot_pool_.join();
+  }
+
+  void end_term() {
+    is_over_ = true;
+    io_.stop();
+    owed_.end_term();
+  }
+
+  /// A process that was paused wakes up inside a step, so the steps that begin something ask again.
+  bool may_act() {
+    if (config_.may_act && !is_over_ && !config_.may_act()) end_term();
+    return !is_over_;
+  }
+
+  /// The callback to answer with; null when the term is over and the caller has been told.
+  template <typename T>
+  std::function<void(Result<T>)> owe(std::function<void(Result<T>)> answer) {
+    return owed_.owe(std::move(answer), [](const Error& why) { return Result<T>(std::unexpected(why)); });
   }
 
   // ---- Ports ----
@@ -104,7 +124,7 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
   }
 
   void mesos_send(mesos::wire::scheduler::Call call) override {
-    if (client_ && client_->ready()) client_->send(std::move(call));
+    if (client_ && client_->ready() && may_act()) client_->send(std::move(call));
   }
 
   void mesos_set_roles(const std::vector<std::string>& roles) override {
@@ -231,6 +251,7 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
 
   void post(std::function<void()> function) override {
     asio::post(io_, [this, function = std::move(function)] {
+      if (!may_act()) return;
       function();
       turn_soon();
     });
@@ -239,7 +260,8 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
   void fatal(const Error& error) override {
     write_note(Severity::kError, "commit_failed", {{"why", error.detail}});
     config_.on_fatal(error);
-    std::abort();  // on_fatal does not return; if it did, somebody would be told what is not on disk
+    if (!config_.may_act) std::abort();  // or somebody would be told what is not on disk
+    end_term();
   }
 
   void note(std::string_view what, std::vector<std::pair<std::string_view, std::string>> fields) override {
@@ -298,6 +320,12 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
   // ---- Front ----
 
   void submit(std::vector<Submission> submissions, Answers answers) {
+    if (config_.may_act) {
+      answers = owed_.owe(std::move(answers), [count = submissions.size()](const Error& why) {
+        return std::vector<Result<Accepted>>(count, std::unexpected(why));
+      });
+      if (!answers) return;
+    }
     CommandInbox::Item item{std::move(submissions), std::move(answers)};
     switch (inbox_.put(item)) {
       case CommandInbox::Put::kFirst: asio::post(io_, [this] { take_commands(); }); return;
@@ -432,12 +460,10 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
 
   void run_turn() {
     turn_planned_ = false;
-    if (config_.only_reads) return publish_status();
+    if (config_.only_reads || !may_act()) return publish_status();
     const auto next = controller_.turn(config_.now());
     publish_status();
-    if (config_.snapshot_events != 0 && controller_.durable_seq() >= snapshot_seq_ + config_.snapshot_events) {
-      save_snapshot();
-    }
+    if (snapshots_.is_due(controller_.durable_seq())) save_snapshot();
     if (!next || stopping_) return;
     timer_.expires_after(std::max<Duration>(*next - config_.now(), Duration{0}));
     timer_.async_wait([this](const boost::system::error_code& ended) {
@@ -454,6 +480,12 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
                             : client_          ? name_of(client_->problem())
                                                : "not_started";
     status_.framework_id = controller_.state().head.framework_id();
+    if (status_.mesos_connected == status_.mesos_host.empty()) {
+      const mesos::Endpoint master =
+          status_.mesos_connected ? leading_master().value_or(mesos::MasterAccess{}).master : mesos::Endpoint{};
+      status_.mesos_host = master.host;
+      status_.mesos_port = master.port;
+    }
     status_.stopped_reason = controller_.stopped_reason();
     status_.durable_seq = controller_.durable_seq();
     status_.sequenced_seq = controller_.state().seq();
@@ -483,28 +515,16 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
     });
   }
 
-  /// Encodes now, and writes on a thread of its own once all of it is durable. One at a time, and none below the
-  /// reserve of free space: it only makes starts quick.
+  /// None below the reserve of free space: it only makes starts quick.
   void save_snapshot() {
-    if (snapshots_ == nullptr || !writable_ || snapshot_under_way_ || controller_.state().seq() == 0) return;
-    snapshot_under_way_ = true;
-    auto snapshot = std::make_shared<store::Snapshot>();
-    snapshot->seq = controller_.state().seq();
-    snapshot->fleet = state::encode(controller_.state());
-    snapshot_seq_ = snapshot->seq;
-    controller_.when_durable(
-        [this, snapshot] { asio::post(snapshot_pool_, [this, snapshot] { write_snapshot(*snapshot); }); });
-  }
-
-  void write_snapshot(store::Snapshot& snapshot) {
-    const auto hash = log_.hash_of(snapshot.seq);
-    Result<void> saved = hash ? Result<void>{} : std::unexpected(hash.error());
-    if (hash) {
-      snapshot.hash = *hash;
-      saved = snapshots_->save(snapshot);
-    }
-    if (!saved) write_note(Severity::kWarning, "snapshot_failed", {{"why", saved.error().detail}});
-    snapshot_under_way_ = false;
+    const auto write = writable_ ? snapshots_.take(controller_.state()) : nullptr;
+    if (!write) return;
+    controller_.when_durable([this, write] {
+      asio::post(snapshot_pool_, [this, write] {
+        if (const auto saved = write(); !saved)
+          write_note(Severity::kWarning, "snapshot_failed", {{"why", saved.error().detail}});
+      });
+    });
   }
 
   void write_note(Severity severity, std::string_view what, std::vector<std::pair<std::string, std::string>> fields) {
@@ -513,8 +533,8 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
 
   HostConfig config_;
   store::EventLog& log_;
-  store::SnapshotStore* snapshots_;
-  std::uint64_t snapshot_seq_;
+  SnapshotSaver snapshots_;
+  OwedAnswers owed_;
   CommandInbox inbox_;
   PublishedState published_;
   asio::io_context io_{1};
@@ -536,7 +556,8 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
   bool turn_planned_ = false;
   bool stopping_ = false;
   bool writable_ = true;
-  std::atomic<bool> snapshot_under_way_ = false;
+  std::atomic<bool> is_over_ = false;
+  std::promise<void> ended_;
   mutable std::mutex status_mutex_;
   ControllerStatus status_;
   std::thread thread_;
@@ -550,42 +571,29 @@ ControllerHost::~ControllerHost() { impl_->stop(); }
 
 void ControllerHost::start() { impl_->start(); }
 void ControllerHost::stop() { impl_->stop(); }
+void ControllerHost::end_term() { impl_->end_term(); }
 
 void ControllerHost::submit(std::vector<Submission> submissions, Answers answers) {
   impl_->submit(std::move(submissions), std::move(answers));
 }
 void ControllerHost::preview(Submission submission, std::function<void(Result<Preview>)> answer) {
-  impl_->preview(std::move(submission), std::move(answer));
+  if (auto owed = impl_->owe(std::move(answer))) impl_->preview(std::move(submission), std::move(owed));
 }
 void ControllerHost::observe(std::string cluster, reconcile::Questions questions,
                              std::function<void(Result<reconcile::Observation>)> answer) {
-  impl_->observe(std::move(cluster), std::move(questions), std::move(answer));
+  if (auto owed = impl_->owe(std::move(answer)))
+    impl_->observe(std::move(cluster), std::move(questions), std::move(owed));
 }
 void ControllerHost::read_log(std::string cluster, std::string node, std::function<void(Result<TaskLog>)> answer) {
-  impl_->read_log(std::move(cluster), std::move(node), std::move(answer));
+  if (auto owed = impl_->owe(std::move(answer))) impl_->read_log(std::move(cluster), std::move(node), std::move(owed));
 }
 void ControllerHost::sign_digest(command::Caller caller, std::function<void(Result<std::uint64_t>)> answer) {
-  impl_->sign_digest(std::move(caller), std::move(answer));
+  if (auto owed = impl_->owe(std::move(answer))) impl_->sign_digest(std::move(caller), std::move(owed));
 }
-void ControllerHost::ledger(std::function<void(Result<reconcile::Ledger>)> answer) { impl_->ledger(std::move(answer)); }
-std::shared_ptr<const state::Cluster> ControllerHost::cluster(std::string_view name) const {
-  return impl_->published().cluster(name);
+void ControllerHost::ledger(std::function<void(Result<reconcile::Ledger>)> answer) {
+  if (auto owed = impl_->owe(std::move(answer))) impl_->ledger(std::move(owed));
 }
-FleetView ControllerHost::fleet() const { return impl_->published().fleet(); }
-Picture ControllerHost::picture() const { return impl_->published().picture(); }
-std::shared_ptr<const state::Fleet> ControllerHost::head() const { return impl_->published().head(); }
-std::shared_ptr<const state::Operation> ControllerHost::operation(std::string_view id) const {
-  return impl_->published().operation(id);
-}
-std::vector<std::shared_ptr<const state::Operation>> ControllerHost::operations() const {
-  return impl_->published().operations();
-}
-std::vector<std::string> ControllerHost::tenants() const { return impl_->published().tenants(); }
-std::shared_ptr<const state::Tenant> ControllerHost::tenant(std::string_view name) const {
-  return impl_->published().tenant(name);
-}
-std::optional<TokenView> ControllerHost::token(std::string_view hash) const { return impl_->published().token(hash); }
-std::vector<std::shared_ptr<const state::Token>> ControllerHost::tokens() const { return impl_->published().tokens(); }
+const PublishedState& ControllerHost::published() const { return impl_->published(); }
 ControllerStatus ControllerHost::status() const { return impl_->status(); }
 
 }  // namespace esaas::loop

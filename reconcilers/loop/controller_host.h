@@ -20,7 +20,7 @@
 #include "reconcilers/effects/mesos/client.h"
 #include "reconcilers/effects/mesos/resources.h"
 #include "reconcilers/loop/controller.h"
-#include "reconcilers/loop/front.h"
+#include "reconcilers/loop/published_front.h"
 #include "store/log/event_log.h"
 #include "store/log/free_space.h"
 #include "store/secrets/secret_store.h"
@@ -54,11 +54,15 @@ struct HostConfig {
   store::SecretStore* secrets = nullptr;
   /// For the program's log; any thread. May be null.
   std::function<void(Severity, std::string_view, std::vector<std::pair<std::string, std::string>>)> note;
-  /// A commit failed: what was sequenced is lost and the process has to end at once. Must not return.
+  /// A commit failed, and what was sequenced is lost. Without `may_act` it must end the process; with it, it returns
+  /// and the term is over.
   std::function<void(const Error&)> on_fatal;
+  /// The lease of a leader among several controllers; null: it is alone. Asked before every step. From its first false
+  /// on nothing is done or sent, and whoever waits for an answer is told that the outcome is unknown.
+  std::function<bool()> may_act;
 };
 
-class ControllerHost final : public Front {
+class ControllerHost final : public PublishedFront {
  public:
   /// `recovered` is the fold of all of `log`. `snapshots` may be null: none are written.
   ControllerHost(HostConfig config, store::EventLog& log, store::SnapshotStore* snapshots, state::FleetState recovered);
@@ -70,6 +74,8 @@ class ControllerHost final : public Front {
   /// Leaves Mesos without ending the framework (its tasks go on), lets what is sequenced become durable, writes a last
   /// snapshot, and ends the threads.
   void stop();
+  /// Ends the term at once, as a lease that ran out would. Any thread. Only with `may_act`.
+  void end_term();
 
   void submit(std::vector<Submission> submissions, Answers answers) override;
   void preview(Submission submission, std::function<void(Result<Preview>)> answer) override;
@@ -78,19 +84,11 @@ class ControllerHost final : public Front {
                std::function<void(Result<reconcile::Observation>)> answer) override;
   void read_log(std::string cluster, std::string node, std::function<void(Result<TaskLog>)> answer) override;
   void sign_digest(command::Caller caller, std::function<void(Result<std::uint64_t>)> answer) override;
-  [[nodiscard]] std::shared_ptr<const state::Cluster> cluster(std::string_view name) const override;
-  [[nodiscard]] FleetView fleet() const override;
-  [[nodiscard]] Picture picture() const override;
-  [[nodiscard]] std::shared_ptr<const state::Fleet> head() const override;
-  [[nodiscard]] std::shared_ptr<const state::Operation> operation(std::string_view id) const override;
-  [[nodiscard]] std::vector<std::shared_ptr<const state::Operation>> operations() const override;
-  [[nodiscard]] std::vector<std::string> tenants() const override;
-  [[nodiscard]] std::shared_ptr<const state::Tenant> tenant(std::string_view name) const override;
-  [[nodiscard]] std::optional<TokenView> token(std::string_view hash) const override;
-  [[nodiscard]] std::vector<std::shared_ptr<const state::Token>> tokens() const override;
   [[nodiscard]] ControllerStatus status() const override;
 
  private:
+  [[nodiscard]] const PublishedState& published() const override;
+
   class Impl;
   std::unique_ptr<Impl> impl_;
 };

@@ -17,6 +17,8 @@ struct ControllerOptions {
   reconcile::Settings settings;
   std::string version = "0.1.0";    ///< of the program, for ControllerStarted
   std::string principal = "esaas";  ///< of every reservation; the one that the master authenticates, if it does
+  std::string name;                 ///< of this controller among those that share the log; empty: it is alone
+  std::string why_it_leads;         ///< how the term before this one ended; empty: not known
   std::string task_user;            ///< tasks run as this user; empty: the agent's choice
   /// Of agents: the attribute that says at which address nodes are reached there; empty: the agent's own.
   std::string address_attribute;

@@ -71,6 +71,8 @@ struct ControllerStatus {
   bool mesos_connected = false;
   std::string mesos_problem;  ///< "none", or one word for what keeps the controller from being subscribed
   std::string framework_id;
+  std::string mesos_host;  ///< of the master that holds the subscription; empty without one
+  std::uint16_t mesos_port = 0;
   std::string stopped_reason;  ///< not empty: the framework is torn down or fenced
   std::uint64_t durable_seq = 0;
   std::uint64_t sequenced_seq = 0;

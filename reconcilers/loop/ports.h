@@ -122,7 +122,7 @@ class Ports {
   // ---- The rest ----
   /// Runs `function` on the controller's thread, soon, and then Controller::turn. May be called from any thread.
   virtual void post(std::function<void()> function) = 0;
-  /// A commit failed: the process has to end (design law 2).
+  /// A commit failed: this controller must never run again (design law 2).
   virtual void fatal(const Error& error) = 0;
   /// For the program's log: a snake_case name, and fields. Never a secret.
   virtual void note(std::string_view what, std::vector<std::pair<std::string_view, std::string>> fields) = 0;

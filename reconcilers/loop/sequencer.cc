@@ -8,16 +8,6 @@
 #include "store/log/clock_corrections.h"
 
 namespace esaas::loop {
-namespace {
-
-template <typename Map>
-auto copy_of(const Map& map, const std::string& key) -> std::shared_ptr<const typename Map::mapped_type> {
-  const auto found = map.find(key);
-  if (found == map.end()) return nullptr;
-  return std::make_shared<const typename Map::mapped_type>(found->second);
-}
-
-}  // namespace
 
 Sequencer::Sequencer(state::FleetState state, store::LogWriter& writer, PublishedState& published, Ports& ports)
     : state_(std::move(state)),
@@ -41,21 +31,9 @@ const event::Event& Sequencer::sequence(event::Event event, Time now) {
   event.set_min_reader_version(event::kSchemaVersion);
   event::make_storable(event);
   state::evolve(state_, event);
-  note_change(event);
+  pending_.changed.note(event, state_);
   pending_.batch.events.push_back(std::move(event));
   return pending_.batch.events.back();
-}
-
-void Sequencer::note_change(const event::Event& event) {
-  if (!event.cluster().empty()) pending_.clusters.insert(event.cluster());
-  // A request that is fulfilled at once is never an open operation.
-  if (!event.operation_id().empty() && !event.operation_requested().has_fulfilment())
-    pending_.operations.insert(event.operation_id());
-  if (event.cluster().empty() || event.has_orphan_release_intended()) pending_.head_changed = true;
-  if (!store::sets_clock(event)) return;
-  // The moments of all of them have moved.
-  for (const auto& [name, cluster] : state_.clusters) pending_.clusters.insert(name);
-  for (const auto& [id, operation] : state_.operations) pending_.operations.insert(id);
 }
 
 void Sequencer::remember(store::IdempotencyEntry entry) { pending_.batch.idempotency.push_back(std::move(entry)); }
@@ -70,21 +48,10 @@ void Sequencer::when_durable(std::function<void()> function) {
   }
 }
 
-PublishedState::Change Sequencer::snapshot_of_changes() const {
-  PublishedState::Change change;
-  change.seq = state_.seq();
-  for (const std::string& name : pending_.clusters) change.clusters.emplace_back(name, copy_of(state_.clusters, name));
-  for (const std::string& id : pending_.operations) {
-    change.operations.emplace_back(id, copy_of(state_.operations, id));
-  }
-  if (pending_.head_changed) change.head = std::make_shared<const state::Fleet>(state_.head);
-  return change;
-}
-
 void Sequencer::flush() {
   if (in_flight_ || pending_.batch.events.empty()) return;
   in_flight_ = true;
-  in_flight_change_ = snapshot_of_changes();
+  in_flight_change_ = pending_.changed.copy_from(state_);
   Part part = std::exchange(pending_, {});
   in_flight_waiting_ = std::move(part.waiting);
   auto done = [self = self_, &ports = ports_](Result<std::uint64_t> last_seq) {

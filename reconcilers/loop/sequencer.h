@@ -8,13 +8,12 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
-#include <set>
-#include <string>
 #include <vector>
 
 #include "core/base/time.h"
 #include "core/events/event.pb.h"
 #include "core/state/fleet_state.h"
+#include "reconcilers/loop/changed_objects.h"
 #include "reconcilers/loop/ports.h"
 #include "reconcilers/loop/published_state.h"
 #include "store/log/event_log.h"
@@ -48,13 +47,9 @@ class Sequencer {
   struct Part {
     store::Batch batch;
     std::vector<std::function<void()>> waiting;
-    std::set<std::string> clusters;    // changed, by name
-    std::set<std::string> operations;  // changed, by id
-    bool head_changed = false;         // tokens, tenants, the framework
+    ChangedObjects changed;
   };
 
-  void note_change(const event::Event& event);
-  [[nodiscard]] PublishedState::Change snapshot_of_changes() const;
   void durable(const Result<std::uint64_t>& last_seq);
 
   state::FleetState state_;

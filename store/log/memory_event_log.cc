@@ -68,10 +68,29 @@ Result<MemoryEventLog::Encoded> MemoryEventLog::encode(Batch batch) const {
   return encoded;
 }
 
-Result<void> MemoryEventLog::append(Batch batch) {
+Result<void> MemoryEventLog::append_replicated(Batch batch, const Replicate& replicate) {
   if (poison_) return std::unexpected(*poison_);
   ESAAS_CHECK(check_batch(batch, last_seq(), last_time_at_us()));
   ESAAS_TRY(Encoded encoded, encode(std::move(batch)));
+  if (replicate) ESAAS_CHECK(replicate(encoded.records, encoded.batch));
+  return commit(std::move(encoded));
+}
+
+Result<void> MemoryEventLog::append_records(std::span<const std::string> records,
+                                            std::vector<IdempotencyEntry> idempotency) {
+  if (poison_) return std::unexpected(*poison_);
+  Encoded encoded{.batch = {.idempotency = std::move(idempotency)}, .records = {records.begin(), records.end()}};
+  ESAAS_TRY(const Hash hash, hash_of(last_seq()));
+  RecordReader reader(last_seq() + 1, hash);
+  for (const std::string& record : records) {
+    ESAAS_TRY(const event::Event* event, reader.read(reader.next_seq(), record));
+    encoded.batch.events.push_back(*event);
+  }
+  ESAAS_CHECK(check_batch(encoded.batch, last_seq(), last_time_at_us()));
+  return commit(std::move(encoded));
+}
+
+Result<void> MemoryEventLog::commit(Encoded encoded) {
   const Fault fault = std::exchange(fault_, Fault::kNone);
   if (fault != Fault::kNone) {
     poison_ = fault_error_;

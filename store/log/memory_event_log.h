@@ -10,16 +10,18 @@
 #include <vector>
 
 #include "store/log/clock_corrections.h"
-#include "store/log/event_log.h"
+#include "store/log/record_log.h"
 
 namespace esaas::store {
 
-class MemoryEventLog final : public EventLog {
+class MemoryEventLog final : public RecordLog {
  public:
   MemoryEventLog();
   ~MemoryEventLog() override;
 
-  Result<void> append(Batch batch) override;
+  Result<void> append(Batch batch) override { return append_replicated(std::move(batch), nullptr); }
+  Result<void> append_replicated(Batch batch, const Replicate& replicate) override;
+  Result<void> append_records(std::span<const std::string> records, std::vector<IdempotencyEntry> idempotency) override;
   [[nodiscard]] std::uint64_t last_seq() const override;
   [[nodiscard]] std::int64_t last_time_at_us() const override;
   [[nodiscard]] Result<std::optional<IdempotencyEntry>> find_idempotency(std::string_view key) const override;
@@ -51,6 +53,7 @@ class MemoryEventLog final : public EventLog {
   };
 
   [[nodiscard]] Result<Encoded> encode(Batch batch) const;
+  Result<void> commit(Encoded encoded);
   Result<void> keep(Encoded encoded);
   [[nodiscard]] Result<std::int64_t> logged_time_of(std::uint64_t seq) const;
 

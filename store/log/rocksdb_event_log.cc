@@ -49,6 +49,7 @@ class RocksDbEventLog final : public DurableLog {
       : store_(std::move(store)),
         watermark_(std::move(watermark)),
         only_reads_(options.only_reads),
+        is_copy_(options.is_copy),
         index_tail_(options.index_tail_events),
         rebuild_(*store_, options) {
     if (only_reads_) {
@@ -63,7 +64,9 @@ class RocksDbEventLog final : public DurableLog {
   Result<void> recover();
   Result<void> keep_tables_few() { return merge_small_tables(*store_); }
 
-  Result<void> append(Batch batch) override;
+  Result<void> append(Batch batch) override { return append_replicated(std::move(batch), nullptr); }
+  Result<void> append_replicated(Batch batch, const Replicate& replicate) override;
+  Result<void> sync() override;
   Result<void> append_records(std::span<const std::string> records, std::vector<IdempotencyEntry> idempotency) override;
   [[nodiscard]] Result<std::vector<IdempotencyEntry>> idempotency_entries() const override;
   [[nodiscard]] std::optional<Error> index_failure() const override { return rebuild_.failure(); }
@@ -82,7 +85,7 @@ class RocksDbEventLog final : public DurableLog {
 
  private:
   Result<void> commit(Batch& batch, const Hash& hash);
-  Result<Hash> put_events(Batch& batch);
+  Result<Hash> put_events(Batch& batch, std::vector<std::string>* records);
   Result<Hash> put_records(std::span<const std::string> records, Batch& batch);
   void put_index_tail();
   void put_idempotency(const Batch& batch);
@@ -113,6 +116,7 @@ class RocksDbEventLog final : public DurableLog {
   std::string record_;
 
   const bool only_reads_;
+  const bool is_copy_;
   IndexTail index_tail_;
   IndexRebuild rebuild_;
 };
@@ -220,14 +224,22 @@ std::unexpected<Error> RocksDbEventLog::poisoned(Error error) {
   return std::unexpected(*poison_);
 }
 
-Result<void> RocksDbEventLog::append(Batch batch) {
+Result<void> RocksDbEventLog::append_replicated(Batch batch, const Replicate& replicate) {
   if (poison_) return std::unexpected(*poison_);
   write_batch_.Clear();
+  std::vector<std::string> records;
   // Before the check, which then finds the events in the cache: here they are fetched while others are hashed.
-  const Result<Hash> hash = put_events(batch);
+  const Result<Hash> hash = put_events(batch, replicate ? &records : nullptr);
   ESAAS_CHECK(check_batch(batch, last_seq(), last_time_at_us()));
   if (!hash) return std::unexpected(hash.error());
+  if (replicate) ESAAS_CHECK(replicate(records, batch));
   return commit(batch, *hash);
+}
+
+Result<void> RocksDbEventLog::sync() {
+  const auto status = store_->db().SyncWAL();
+  if (status.ok()) return {};
+  return std::unexpected(to_error(status, "cannot sync the log"));
 }
 
 Result<void> RocksDbEventLog::append_records(std::span<const std::string> records,
@@ -266,7 +278,7 @@ Result<void> RocksDbEventLog::commit(Batch& batch, const Hash& hash) {
   return {};
 }
 
-Result<Hash> RocksDbEventLog::put_events(Batch& batch) {
+Result<Hash> RocksDbEventLog::put_events(Batch& batch, std::vector<std::string>* records) {
   Hash hash = last_hash_;
   std::string key;
   // One string is lent to each event in turn: nobody reads the hash there once it is encoded.
@@ -281,6 +293,7 @@ Result<Hash> RocksDbEventLog::put_events(Batch& batch) {
     key.clear();
     append_big_endian(event.seq(), key);
     write_batch_.Put(store_->events(), key, record_);
+    if (records != nullptr) records->push_back(record_);
   }
   return hash;
 }
@@ -341,13 +354,14 @@ Result<void> RocksDbEventLog::purge_idempotency(std::int64_t newest_us, std::siz
 
 Result<void> RocksDbEventLog::write(std::uint64_t first, std::uint64_t last, const Hash& hash) {
   rocksdb::WriteOptions options;
-  options.sync = true;
+  options.sync = !is_copy_;
   const auto status = store_->db().Write(options, &write_batch_);
   if (!status.ok()) {
     return std::unexpected(
         to_error(status, "cannot append events " + std::to_string(first) + " to " + std::to_string(last)));
   }
-  return watermark_->advance(last, hash);
+  // The watermark of a copy moves only when it is opened: it must never be ahead of what is on the disk.
+  return is_copy_ ? Result<void>() : watermark_->advance(last, hash);
 }
 
 Result<std::optional<IdempotencyEntry>> RocksDbEventLog::get_idempotency(std::string_view key) const {

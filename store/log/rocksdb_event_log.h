@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "core/base/result.h"
-#include "store/log/event_log.h"
+#include "store/log/record_log.h"
 
 namespace rocksdb {
 class DB;
@@ -32,6 +32,9 @@ struct RocksDbLogOptions {
   bool create_if_missing = true;
   /// The log is held, and read, and nothing of it is changed: for a disk without room. Every append is refused.
   bool only_reads = false;
+  /// The events are durable elsewhere before they are appended, so appends do not wait for this disk. A power failure
+  /// may then take the newest ones.
+  bool is_copy = false;
   /// For tests of faults; must outlive the log. Null: the real file system.
   rocksdb::Env* env = nullptr;
   /// The index entries of so many of the newest events are kept in memory before they are stored (IndexTail).
@@ -49,13 +52,10 @@ struct RocksDbLogOptions {
 };
 
 /// The event log on disk, and what only that one can do.
-class DurableLog : public EventLog {
+class DurableLog : public RecordLog {
  public:
-  /// Appends what another log stored, byte for byte, from the event after last_seq() on, with the idempotency keys of
-  /// those events; durable when it returns. Only for a log that nobody else appends to. Errors as of `append`, and
-  /// kDataLoss: they are no records, or do not follow; nothing of them is there then.
-  virtual Result<void> append_records(std::span<const std::string> records,
-                                      std::vector<IdempotencyEntry> idempotency) = 0;
+  /// Makes durable what a log with `is_copy` has appended so far. Any thread. Errors: kInternal.
+  virtual Result<void> sync() = 0;
 
   /// The keys that have not expired at the newest event, in the order of their time.
   [[nodiscard]] virtual Result<std::vector<IdempotencyEntry>> idempotency_entries() const = 0;

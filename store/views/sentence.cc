@@ -43,7 +43,10 @@ std::string count(std::uint32_t number, std::string_view thing) {
 
 // The fleet.
 std::string say(const event::ControllerStarted& e) {
-  std::string text = "The controller started: version " + e.version() + ", term " + to_string(e.term()) + ".";
+  std::string text =
+      (e.has_controller() ? "Controller " + e.controller() + " became the leader" : "The controller started") +
+      ": version " + e.version() + ", term " + to_string(e.term()) + ".";
+  if (e.has_why()) text += " The term before it ended" + because(e.why());
   if (e.clock().corrected_since_seq() == 0) return text;
   const Duration by{e.clock().corrected_by_us()};
   return text + " The machine's clock had been set " + (by < Duration{0} ? "back" : "forward") + " by " +
@@ -291,6 +294,10 @@ std::string say(const event::TokenUsed& e) { return "Token " + e.token_id() + " 
 std::string say(const event::SigningKeyCreated& e) { return "Key " + e.key_id() + " signs digests from now on."; }
 std::string say(const event::DigestSigned& e) {
   return "The log up to event " + std::to_string(e.through_seq()) + " was signed with key " + e.key_id() + ".";
+}
+std::string say(const event::PlanDiffered& e) {
+  return "Standby " + e.controller() + " (version " + e.version() + ") would have acted otherwise at event " +
+         to_string(e.at_seq()) + because(e.what());
 }
 std::string say(const event::LogRestored& e) {
   return "This log was restored from " + e.source() + ", which ends at event " + std::to_string(e.through_seq()) + ".";

@@ -48,6 +48,10 @@ class ChainEnd final : public DurableLog {
 
   // An import asks for nothing of this.
   Result<void> append(Batch batch) override { return none_.append(std::move(batch)); }
+  Result<void> append_replicated(Batch batch, const Replicate& replicate) override {
+    return none_.append_replicated(std::move(batch), replicate);
+  }
+  Result<void> sync() override { return {}; }
   std::int64_t last_time_at_us() const override { return none_.last_time_at_us(); }
   Result<std::optional<IdempotencyEntry>> find_idempotency(std::string_view key) const override {
     return none_.find_idempotency(key);

@@ -173,6 +173,7 @@ TEST(OldLogs, KeepEveryKindOfEventOfTheFirstFormat) {
                                             "price_list_published",
                                             "proxy_access_changed",
                                             "rehearsal_ended",
+                                            "plan_differed",
                                             "rehearsal_intended",
                                             "repositories_found",
                                             "request_refused",
