@@ -40,14 +40,14 @@ esaas_library(esaas_routes
           routes/invoice_turn.cc routes/kept_secrets.cc routes/installation_routes.cc routes/ledger_routes.cc routes/log_routes.cc routes/look.cc routes/operation_body.cc routes/operation_list.cc routes/operation_routes.cc routes/page.cc routes/past_call.cc routes/past_routes.cc routes/pem.cc routes/present.cc routes/query.cc
           routes/audit_text.cc routes/report_routes.cc routes/route_table.cc routes/settings_routes.cc routes/sink_routes.cc routes/sink_secrets.cc routes/sink_status.cc routes/snapshot_routes.cc routes/submit.cc routes/tenant_routes.cc routes/tenant_use.cc routes/terms_routes.cc routes/invoice_page.cc routes/trace_text.cc routes/turn.cc routes/undo_route.cc routes/usage_text.cc routes/visible.cc
           routes/alert_text.cc routes/monitored.cc routes/attention.cc routes/cluster_filter.cc routes/data_sizes.cc routes/name_match.cc routes/quote_text.cc routes/sign_ins.cc
-          routes/why_routes.cc routes/advice_routes.cc routes/autoscaling_routes.cc routes/alert_routes.cc routes/signal_routes.cc routes/metric_routes.cc routes/security_routes.cc routes/cost_routes.cc routes/shard_routes.cc routes/search_routes.cc routes/fleet_routes.cc routes/people_routes.cc routes/oidc_routes.cc routes/session_routes.cc
+          routes/why_routes.cc routes/advice_routes.cc routes/autoscaling_routes.cc routes/alert_routes.cc routes/signal_routes.cc routes/metric_routes.cc routes/security_routes.cc routes/cost_routes.cc routes/shard_routes.cc routes/search_routes.cc routes/fleet_routes.cc routes/people_routes.cc routes/oidc_routes.cc routes/session_routes.cc routes/controller_routes.cc
   DEPS esaas_config esaas_reconcilers esaas_http esaas_http_client esaas_core esaas_store esaas_console esaas_description PkgConfig::PROMETHEUS
   PRIVATE_DEPS esaas_advice_history esaas_monitor_text esaas_tls PkgConfig::CJOSE PkgConfig::SODIUM OpenSSL::Crypto ICU::uc
   PRECOMPILED edge)
 
 esaas_library(esaas_config
   SOURCES auth/access.cc config/load.cc config/secret_file.cc config/sign_in.cc config/suggestion.cc config/table_reader.cc config/toml_text.cc
-          config/companions.cc config/sources.cc
+          config/companions.cc config/sources.cc config/ha.cc
   DEPS esaas_http esaas_logging esaas_mesos_protocol esaas_reconcilers
   PRIVATE_DEPS re2)
 
@@ -56,14 +56,15 @@ esaas_library(esaas_cli
           cli/event_reader.cc cli/alert_commands.cc cli/autoscale_commands.cc cli/signal_text.cc cli/top_command.cc
           cli/advice_command.cc cli/advice_replay.cc cli/import_command.cc cli/what_if_autoscaling.cc
           cli/log_commands.cc cli/logs_command.cc cli/operation_commands.cc cli/output.cc cli/past_commands.cc cli/plain_commands.cc cli/plan_command.cc cli/quota_commands.cc cli/replay.cc cli/replay_command.cc cli/report_commands.cc
-          cli/rollout_commands.cc cli/session.cc cli/settings_text.cc cli/verify_command.cc cli/sink_commands.cc cli/what_if_command.cc cli/why_commands.cc cli/workbook.cc cli/person_commands.cc cli/copy_commands.cc cli/security_commands.cc
+          cli/rollout_commands.cc cli/session.cc cli/settings_text.cc cli/verify_command.cc cli/sink_commands.cc cli/what_if_command.cc cli/why_commands.cc cli/workbook.cc cli/person_commands.cc cli/copy_commands.cc cli/security_commands.cc cli/ha_commands.cc
   DEPS esaas_config esaas_http esaas_http_client esaas_core esaas_store OpenSSL::SSL
-  PRIVATE_DEPS PkgConfig::XLSXWRITER yaml-cpp fmt::fmt esaas_advice_history esaas_marathon esaas_scaling
+  PRIVATE_DEPS PkgConfig::XLSXWRITER yaml-cpp fmt::fmt esaas_advice_history esaas_kafka_log esaas_marathon esaas_scaling
   PRECOMPILED cli)
 
 esaas_library(esaas_serve
   SOURCES serve/backup_keeper.cc serve/budget_watch.cc serve/cloud_event.cc serve/controller_identity.cc serve/controller_life.cc serve/embedded_process.cc serve/failed_commit.cc serve/first_token.cc serve/http_side.cc serve/life_clock.cc serve/past_keeper.cc serve/reading_life.cc serve/recovered_state.cc serve/serve.cc serve/sinks.cc serve/wiring.cc
-  DEPS esaas_config esaas_routes esaas_controller_host esaas_haproxy esaas_kafka esaas_kafka_files esaas_monitor esaas_sinks esaas_store esaas_webhook OpenSSL::SSL
+          serve/leader_duties.cc serve/replica.cc serve/standby_life.cc serve/stores.cc
+  DEPS esaas_config esaas_routes esaas_controller_host esaas_ha esaas_haproxy esaas_kafka esaas_kafka_files esaas_monitor esaas_sinks esaas_store esaas_webhook OpenSSL::SSL
   PRECOMPILED edge)
 
 add_executable(esaas main.cc)
@@ -72,6 +73,7 @@ target_link_libraries(esaas PRIVATE esaas_cli esaas_serve esaas_embedded esaas_w
 
 esaas_library(esaas_advice_history SOURCES routes/advice_history.cc DEPS esaas_advice esaas_history esaas_store)
 
+add_subdirectory(ha)
 add_subdirectory(marathon)
 add_subdirectory(monitor)
 add_subdirectory(package)

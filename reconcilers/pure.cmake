@@ -29,6 +29,6 @@ esaas_library(esaas_reconcilers
     following/following.cc following/released.cc following/stage_events.cc
     observe.cc reconcile.cc
     preview/consequences.cc preview/data_moved.cc preview/explain.cc preview/plan_since.cc preview/standing_plan.cc
-    preview/what_if.cc preview/what_if_policies.cc
+    preview/what_if.cc preview/what_if_policies.cc preview/plan_watch.cc
   DEPS esaas_core esaas_companion_text esaas_elasticsearch_text esaas_haproxy_text esaas_kibana_text
   PRIVATE_DEPS fmt::fmt re2 Boost::json)

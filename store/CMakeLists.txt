@@ -101,5 +101,13 @@ esaas_library(esaas_store
     views/usage_fold.cc
     views/usage_view.cc
     views/user_names.cc
+    secrets/sealing.cc
+    log/log_checkpoint.cc
   DEPS esaas_core Threads::Threads
   PRIVATE_DEPS esaas_store_proto esaas_rocksdb PkgConfig::SODIUM PkgConfig::ZSTD ICU::uc)
+
+esaas_proto_library(esaas_topic_proto PROTOS store/topic/topic.proto DEPS esaas_core_proto)
+esaas_library(esaas_topic
+  SOURCES topic/follower.cc topic/messages.cc topic/shared_secrets.cc topic/topic_log.cc
+  DEPS esaas_store esaas_topic_proto
+  PRIVATE_DEPS PkgConfig::SODIUM)

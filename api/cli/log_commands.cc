@@ -60,7 +60,7 @@ int run_fold(const std::string& data_dir, bool as_json) {
 }  // namespace
 
 void add_log_commands(CLI::App& app, const Session& session, Action& action) {
-  auto* log = app.add_subcommand("log", "Read the event log of a data directory while no server runs on it");
+  auto* log = app.add_subcommand("log", "Read or move the event log of a data directory while no server runs on it");
   log->require_subcommand(1);
   auto data_dir = std::make_shared<std::string>();
   auto* folded =
@@ -70,6 +70,7 @@ void add_log_commands(CLI::App& app, const Session& session, Action& action) {
       [data_dir, &session, &action] { action = [data_dir, &session] { return run_fold(*data_dir, session.json); }; });
   add_verify_command(*log, session, action);
   add_log_file_commands(*log, session, action);
+  add_move_command(*log, session, action);
 }
 
 }  // namespace esaas::api::cli

@@ -50,26 +50,9 @@ std::string read_choice(TableReader& reader, std::string_view key, const std::ve
 }
 
 void read_kafka(TableReader& reader, const std::filesystem::path& directory, model::KafkaCluster& kafka) {
-  reader.texts("brokers", kafka.brokers);
-  if (kafka.brokers.empty() || !all_match(kafka.brokers, R"(([\w.-]+|\[[0-9a-fA-F:]+\]):\d{1,5})")) {
-    reader.mistake("brokers", "must list at least one broker, each as HOST:PORT");
-  }
+  read_kafka_access(reader, directory, kafka);
   reader.texts("tenants", kafka.tenants);
   if (kafka.tenants.empty()) reader.mistake("tenants", "is missing: list who may read its topics, or [\"*\"] for all");
-  kafka.security_protocol =
-      read_choice(reader, "security_protocol", {"plaintext", "ssl", "sasl_plaintext", "sasl_ssl"});
-  kafka.sasl_mechanism = read_choice(reader, "sasl_mechanism", {"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"});
-  reader.text("sasl_username", kafka.sasl_username);
-  std::filesystem::path ca_file, password_file;
-  reader.path("ca_file", ca_file, directory);
-  reader.path("password_file", password_file, directory);
-  kafka.ca_file = ca_file.string();
-  kafka.password_file = password_file.string();
-  if (!kafka.uses_tls() && !ca_file.empty()) reader.mistake("ca_file", "needs the security_protocol ssl or sasl_ssl");
-  const char* detail =
-      kafka.uses_sasl() ? "is missing: SASL needs it" : "needs the security_protocol sasl_plaintext or sasl_ssl";
-  if (kafka.uses_sasl() == kafka.sasl_username.empty()) reader.mistake("sasl_username", detail);
-  if (kafka.uses_sasl() == password_file.empty()) reader.mistake("password_file", detail);
 }
 
 void read_program_source(TableReader& reader, model::ProgramSource& source) {
@@ -191,6 +174,27 @@ void read_companions(TableReader& top, const std::filesystem::path& directory, C
   }
   std::ranges::sort(catalogue.kinds, {}, &model::CompanionKind::name);
   config.companions = std::make_shared<const model::CompanionCatalogue>(std::move(catalogue));
+}
+
+void read_kafka_access(TableReader& reader, const std::filesystem::path& directory, model::KafkaCluster& kafka) {
+  reader.texts("brokers", kafka.brokers);
+  if (kafka.brokers.empty() || !all_match(kafka.brokers, R"(([\w.-]+|\[[0-9a-fA-F:]+\]):\d{1,5})")) {
+    reader.mistake("brokers", "must list at least one broker, each as HOST:PORT");
+  }
+  kafka.security_protocol =
+      read_choice(reader, "security_protocol", {"plaintext", "ssl", "sasl_plaintext", "sasl_ssl"});
+  kafka.sasl_mechanism = read_choice(reader, "sasl_mechanism", {"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"});
+  reader.text("sasl_username", kafka.sasl_username);
+  std::filesystem::path ca_file, password_file;
+  reader.path("ca_file", ca_file, directory);
+  reader.path("password_file", password_file, directory);
+  kafka.ca_file = ca_file.string();
+  kafka.password_file = password_file.string();
+  if (!kafka.uses_tls() && !ca_file.empty()) reader.mistake("ca_file", "needs the security_protocol ssl or sasl_ssl");
+  const char* detail =
+      kafka.uses_sasl() ? "is missing: SASL needs it" : "needs the security_protocol sasl_plaintext or sasl_ssl";
+  if (kafka.uses_sasl() == kafka.sasl_username.empty()) reader.mistake("sasl_username", detail);
+  if (kafka.uses_sasl() == password_file.empty()) reader.mistake("password_file", detail);
 }
 
 }  // namespace esaas::api::config

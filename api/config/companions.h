@@ -12,4 +12,7 @@ namespace esaas::api::config {
 void read_companions(TableReader& top, const std::filesystem::path& directory, Config& config,
                      std::vector<Mistake>& mistakes);
 
+/// The keys that say how a Kafka cluster is reached.
+void read_kafka_access(TableReader& reader, const std::filesystem::path& directory, model::KafkaCluster& kafka);
+
 }  // namespace esaas::api::config

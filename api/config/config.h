@@ -137,7 +137,8 @@ struct HaConfig {
   model::KafkaCluster kafka;
   std::string topic = "esaas-log";
   std::uint32_t replication_factor = 3;
-  std::chrono::milliseconds session_timeout{6'000};
+  std::chrono::milliseconds lease{4'000};            ///< a leader that Kafka has not confirmed for so long stops
+  std::chrono::milliseconds session_timeout{6'000};  ///< of the group that elects
 };
 
 struct LogConfig {

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "api/config/companions.h"
+#include "api/config/ha.h"
 #include "api/config/sign_in.h"
 #include "api/config/sources.h"
 #include "api/config/table_reader.h"
@@ -428,6 +429,7 @@ Config read_all(const toml::table& table, Reading& reading) {
   controller.done();
   read_backup(reader.table("backup"), config.backup, reading);
   read_monitoring(reader.table("monitoring"), config.monitoring, reading);
+  config.ha = read_ha(reader.table("ha"), reading.directory, reading.mistakes);
   TableReader billing(reader.table("billing"), "billing.", reading.mistakes);
   config.budget_check = std::chrono::seconds(
       billing.number("budget_check_s", static_cast<std::uint64_t>(config.budget_check.count()), 1, 86'400));

@@ -7,5 +7,5 @@ esaas_library(esaas_monitor_text
 
 esaas_library(esaas_monitor
   SOURCES alert_sync.cc autoscale.cc cluster_reads.cc failed_operations.cc fleet_monitor.cc lag_reads.cc web_service.cc
-  DEPS esaas_monitor_text esaas_advice_history esaas_controller_host esaas_kafka_lag esaas_scaling
+  DEPS esaas_monitor_text esaas_advice_history esaas_controller_host esaas_kafka_client esaas_scaling
   PRECOMPILED edge)

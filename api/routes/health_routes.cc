@@ -5,6 +5,7 @@
 #include <array>
 
 #include "api/routes/description.h"
+#include "api/routes/peers.h"
 #include "api/routes/query.h"
 
 namespace esaas::api {
@@ -17,19 +18,35 @@ Result<http::Response> get_healthz(Call& call) {
   return http::json_response(json::object{{"status", "ok"}, {"version", call.foundation.version}});
 }
 
+/// A standby takes changes by way of the leader, so its parts are the leader's.
+void tell_role(const Peers& peers, loop::ControllerStatus& status, json::object& body) {
+  const ControllerView self = peers.self();
+  const auto leader = peers.leader();
+  const bool is_standby = status.mesos_problem == "standby";
+  body["role"] = is_standby ? "standby" : "leader";
+  if (leader) body["leader"] = leader->name;
+  if (self.lag) body["lag_ms"] = self.lag->count() / 1'000;
+  if (!is_standby) return;
+  status.log_writable = leader && self.reaches_leader && peers.is_current();
+  status.mesos_connected = leader && leader->mesos_connected;
+  if (status.mesos_connected) status.mesos_problem = "none";
+}
+
 /// Ready: changes are taken. Says of each part whether it works, and no more: it needs no token.
 Result<http::Response> get_readyz(Call& call) {
   ESAAS_CHECK(Query(call.target).done());
-  const auto status = call.foundation.front.status();
+  auto status = call.foundation.front.status();
+  json::object body;
+  if (const Peers* peers = call.foundation.peers) tell_role(*peers, status, body);
   const bool ready = status.log_writable && status.mesos_connected && status.stopped_reason.empty();
-  auto response = http::json_response(json::object{{"ready", ready},
-                                                   {"log_writable", status.log_writable},
-                                                   {"mesos_connected", status.mesos_connected},
-                                                   {"mesos_problem", status.mesos_problem},
-                                                   {"framework_stopped", !status.stopped_reason.empty()},
-                                                   {"durable_seq", status.durable_seq},
-                                                   {"leader_term", status.leader_term}},
-                                      ready ? 200 : 503);
+  body.insert({{"ready", ready},
+               {"log_writable", status.log_writable},
+               {"mesos_connected", status.mesos_connected},
+               {"mesos_problem", status.mesos_problem},
+               {"framework_stopped", !status.stopped_reason.empty()},
+               {"durable_seq", status.durable_seq},
+               {"leader_term", status.leader_term}});
+  auto response = http::json_response(body, ready ? 200 : 503);
   if (!ready) response.headers.emplace_back("Retry-After", "1");
   return response;
 }

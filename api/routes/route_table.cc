@@ -12,6 +12,7 @@
 #include "api/routes/cluster_routes.h"
 #include "api/routes/companion_routes.h"
 #include "api/routes/console_routes.h"
+#include "api/routes/controller_routes.h"
 #include "api/routes/cost_routes.h"
 #include "api/routes/digest_routes.h"
 #include "api/routes/event_routes.h"
@@ -52,7 +53,8 @@ std::vector<Route> all_routes() {
         health_routes(),    installation_routes(), agent_routes(),        terms_routes(),       console_routes(),
         catalogue_routes(), settings_routes(),     session_routes(),      oidc_routes(),        people_routes(),
         fleet_routes(),     search_routes(),       shard_routes(),        cost_routes(),        security_routes(),
-        metric_routes(),    signal_routes(),       alert_routes(),        autoscaling_routes(), advice_routes()}) {
+        metric_routes(),    signal_routes(),       alert_routes(),        autoscaling_routes(), advice_routes(),
+        controller_routes()}) {
     routes.insert(routes.end(), part.begin(), part.end());
   }
   return routes;

@@ -43,27 +43,43 @@ ControllerLife::~ControllerLife() {
 Result<void> ControllerLife::start() {
   // Before anything is made or started: the embedded Mesos outlives a start that fails.
   ESAAS_CHECK(http::check_address_is_free(config_.http.address, config_.http.port));
-  std::error_code failed;
-  std::filesystem::create_directories(config_.data_dir, failed);
-  if (failed) {
-    return fail(ErrorCode::kInternal, "cannot create " + config_.data_dir.string() + ": " + failed.message(),
-                "data_dir");
-  }
-  ESAAS_TRY(log_, store::open_rocksdb_log({.directory = config::log_directory(config_.data_dir),
-                                           .cache_bytes = config_.cache_mib << 20U,
-                                           .on_index_failure = [](const Error& why) {
-                                             log::error("index_rebuild_failed", {{"why", why.detail}});
-                                           }}));
-  ESAAS_TRY(auto snapshots, store::SnapshotStore::open(config::snapshot_directory(config_.data_dir)));
-  snapshots_.emplace(std::move(snapshots));
-  ESAAS_TRY(state::FleetState fleet, recover_state(*log_, *snapshots_));
+  ESAAS_TRY(own_stores_, Stores::open(config_));
+  stores_ = own_stores_.get();
+  ESAAS_TRY(state::FleetState fleet, recover_state(*stores_->log, *stores_->snapshots));
+  ESAAS_TRY(own_secrets_, store::open_secret_store(config::secret_directory(config_.data_dir)));
+  kept_secrets_ = own_secrets_.get();
+  return control(*stores_->log, std::move(fleet),
+                 [](loop::HostConfig& host) { host.on_fatal = end_after_failed_commit; });
+}
+
+Result<void> ControllerLife::start_term(TermGround term) {
+  stores_ = &term.stores;
+  kept_secrets_ = &term.secrets;
+  peers_ = &term.peers;
+  return control(term.log, std::move(term.fleet), [&](loop::HostConfig& host) {
+    host.controller.name = config_.ha->name;
+    host.controller.why_it_leads = term.why;
+    host.may_act = term.may_act;
+    host.on_fatal = [this, tell = term.on_failed_commit](const Error& why) {
+      tell(why);
+      has_ended_ = true;
+    };
+  });
+}
+
+void ControllerLife::end_term() {
+  if (host_) host_->end_term();
+}
+
+Result<void> ControllerLife::control(store::EventLog& log, state::FleetState fleet,
+                                     const std::function<void(loop::HostConfig&)>& adjust) {
   begin_clock(fleet.head);
   ESAAS_CHECK(check_framework(fleet));
   ESAAS_CHECK(check_task_user(fleet));
-  ESAAS_TRY(kept_secrets_, store::open_secret_store(config::secret_directory(config_.data_dir)));
   ESAAS_CHECK(forget_secrets(fleet));
   ESAAS_TRY(loop::HostConfig host, host_config());
-  auto& controller = host_.emplace(std::move(host), *log_, &*snapshots_, std::move(fleet));
+  adjust(host);
+  auto& controller = host_.emplace(std::move(host), log, &*stores_->snapshots, std::move(fleet));
   controller.start();
   const auto token_file = config::admin_token_file(config_.data_dir);
   ESAAS_TRY(const bool made, ensure_first_token(controller, token_file, clock_->now()));
@@ -117,7 +133,7 @@ Result<void> ControllerLife::check_task_user(const state::FleetState& fleet) con
 Result<void> ControllerLife::forget_secrets(const state::FleetState& fleet) {
   std::error_code ignored;
   std::filesystem::remove(config::secret_directory(config_.data_dir) / store::kUnfinished, ignored);
-  ESAAS_TRY(const bool is_restored, store::was_restored_within(*log_, kRestoredLately, clock_->now()));
+  ESAAS_TRY(const bool is_restored, store::was_restored_within(*stores_->log, kRestoredLately, clock_->now()));
   if (is_restored) return {};
   const auto needed = store::secrets_of(fleet);
   ESAAS_TRY(const std::size_t erased, kept_secrets_->erase_unless([&](std::string_view id, std::uint32_t version) {
@@ -133,7 +149,7 @@ Result<loop::HostConfig> ControllerLife::host_config() {
   ESAAS_TRY(proxy_tls_, haproxy::client_context(identity));
   host.controller.settings.haproxy.controller_certificate = identity.certificate;
   host.proxy_tls = proxy_tls_.get();
-  host.secrets = kept_secrets_.get();
+  host.secrets = kept_secrets_;
   host.controller.incarnation = model::incarnation_of(clock_->now());
   host.controller.installation = model::installation_name(randombytes_random());
   if (config_.mesos.embedded) {
@@ -147,7 +163,6 @@ Result<loop::HostConfig> ControllerLife::host_config() {
   host.controller.clock = clock_->told();
   host.now = [&clock = *clock_] { return clock.now(); };
   host.note = note_of_controller;
-  host.on_fatal = end_after_failed_commit;
   return host;
 }
 
@@ -170,32 +185,18 @@ sinks::Runner& ControllerLife::start_sinks(loop::ControllerHost& controller) {
   sinks::RunnerOptions options;
   options.seed = static_cast<std::uint64_t>(to_us(clock_->now()));
   return sinks_.emplace(
-      options, controller, *log_,
+      options, controller, *stores_->log,
       [&secrets = *kept_secrets_](const model::Sink& sink) { return make_destination(sink, secrets); },
-      [&log = *log_](const model::Sink& sink, const event::Event& event) { return render_for(sink, event, log); });
-}
-
-Result<void> ControllerLife::keep_past_states() {
-  store::PastStatesOptions options;
-  options.directory = config::past_directory(config_.data_dir);
-  options.folded_max = kPastEventsFoldedMax;
-  ESAAS_TRY(past_states_, store::PastStates::open(*log_, options));
-  // Well before commands are refused for it.
-  const std::uint64_t spare_bytes = 2 * config_.free_space_reserve_mib * 1024 * 1024;
-  past_keeper_.emplace(
-      *past_states_,
-      [probe = store::probe_file_system(config_.data_dir), spare_bytes] {
-        return store::check_reserve(probe, spare_bytes);
-      },
-      [](const std::string& why) { log::warning("past_state_not_kept", {{"why", why}}); });
-  return {};
+      [&log = *stores_->log](const model::Sink& sink, const event::Event& event) {
+        return render_for(sink, event, log);
+      });
 }
 
 /// The reserve is for the log: a backup on another disk need not leave it.
 Result<void> ControllerLife::check_backup_room() const {
   const auto& folder = config_.backup.folder;
   const std::uint64_t reserve_bytes = config_.free_space_reserve_mib * 1024 * 1024;
-  return store::check_backup_room(*log_, folder, store::probe_file_system(store::existing_part_of(folder)),
+  return store::check_backup_room(*stores_->log, folder, store::probe_file_system(store::existing_part_of(folder)),
                                   store::are_on_one_file_system(config_.data_dir, folder) ? reserve_bytes : 0);
 }
 
@@ -203,26 +204,27 @@ Result<void> ControllerLife::serve_http(loop::ControllerHost& controller) {
   const SinkProgress progress = [&runner = start_sinks(controller)](std::string_view sink) {
     return runner.progress(sink);
   };
-  ESAAS_CHECK(keep_past_states());
+  ESAAS_CHECK(stores_->keep_past_states(config_));
   const auto now = [&clock = *clock_] { return clock.now(); };
-  backups_.emplace(
-      config_.backup,
-      BackupGround{.front = controller, .log = *log_, .secrets = *kept_secrets_, .now = now, .check_room = [this] {
-                     return check_backup_room();
-                   }});
-  monitor_ = start_fleet_monitor({config_, controller, *log_, kept_secrets_.get(), now});
+  backups_.emplace(config_.backup, BackupGround{.front = controller,
+                                                .log = *stores_->log,
+                                                .secrets = *kept_secrets_,
+                                                .now = now,
+                                                .check_room = [this] { return check_backup_room(); }});
+  monitor_ = start_fleet_monitor({config_, controller, *stores_->log, kept_secrets_, now});
   http_.emplace(HttpGround{.config = config_,
                            .version = version_,
                            .controller = controller,
-                           .log = *log_,
+                           .log = *stores_->log,
                            .secrets = *kept_secrets_,
                            .backups = *backups_,
-                           .past_states = *past_states_,
+                           .past_states = *stores_->past_states,
                            .sink_progress = progress,
                            .now = now,
-                           .monitor = monitor_.get()});
+                           .monitor = monitor_.get(),
+                           .peers = peers_});
   ESAAS_CHECK(http_->start());
-  budgets_.emplace(controller, *log_, config_.budget_check, now);
+  budgets_.emplace(controller, *stores_->log, config_.budget_check, now);
   return {};
 }
 

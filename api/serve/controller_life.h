@@ -3,8 +3,10 @@
 // one object: nothing of it is left for the next. Everything is built in the order in which it depends on each other,
 // and taken down in the opposite one.
 
+#include <atomic>
 #include <boost/asio/ssl/context.hpp>
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -15,17 +17,26 @@
 #include "api/serve/budget_watch.h"
 #include "api/serve/http_side.h"
 #include "api/serve/life_clock.h"
-#include "api/serve/past_keeper.h"
+#include "api/serve/stores.h"
 #include "api/serve/wiring.h"
 #include "core/state/fleet_state.h"
 #include "reconcilers/loop/controller_host.h"
 #include "reconcilers/loop/sinks/runner.h"
-#include "store/log/rocksdb_event_log.h"
 #include "store/secrets/secret_store.h"
-#include "store/snapshots/past_states.h"
-#include "store/snapshots/snapshot_store.h"
 
 namespace esaas::api {
+
+/// What the leader among several controllers takes over from the standby that it was. The references outlive the life.
+struct TermGround {
+  Stores& stores;
+  store::EventLog& log;  ///< appends through Kafka
+  store::SecretStore& secrets;
+  state::FleetState fleet;
+  const PeerGround& peers;
+  std::string why;  ///< the term before ended
+  std::function<bool()> may_act;
+  std::function<void(const Error&)> on_failed_commit;
+};
 
 class ControllerLife {
  public:
@@ -37,10 +48,20 @@ class ControllerLife {
 
   /// Until it serves. After an error there is nothing to do but to destroy it.
   Result<void> start();
-  /// Of one that has started.
+  /// The same for one term on a log in Kafka.
+  Result<void> start_term(TermGround term);
+  /// Stops all action at once, and tells who waits that the outcome is unknown.
+  void end_term();
+  /// A commit of the term has failed.
+  [[nodiscard]] bool has_ended() const { return has_ended_; }
+
+  // Of one that has started:
   [[nodiscard]] const LifeClock& clock() const { return *clock_; }
+  [[nodiscard]] loop::Front& front() { return *host_; }
 
  private:
+  Result<void> control(store::EventLog& log, state::FleetState fleet,
+                       const std::function<void(loop::HostConfig&)>& adjust);
   void begin_clock(const state::Fleet& head);
   [[nodiscard]] Result<void> check_framework(const state::FleetState& fleet) const;
   Result<void> check_task_user(const state::FleetState& fleet) const;
@@ -48,7 +69,6 @@ class ControllerLife {
   Result<loop::HostConfig> host_config();
   Result<boost::asio::ssl::context*> trust(const std::filesystem::path& ca_file);
   sinks::Runner& start_sinks(loop::ControllerHost& controller);
-  Result<void> keep_past_states();
   [[nodiscard]] Result<void> check_backup_room() const;
   Result<void> serve_http(loop::ControllerHost& controller);
 
@@ -58,11 +78,12 @@ class ControllerLife {
   std::optional<LifeClock> clock_;
   std::optional<boost::asio::ssl::context> tls_;
   std::unique_ptr<boost::asio::ssl::context> proxy_tls_;
-  std::unique_ptr<store::SecretStore> kept_secrets_;
-  std::unique_ptr<store::DurableLog> log_;
-  std::optional<store::SnapshotStore> snapshots_;
-  std::unique_ptr<store::PastStates> past_states_;
-  std::optional<PastKeeper> past_keeper_;
+  std::unique_ptr<store::SecretStore> own_secrets_;  // of a controller that is alone
+  std::unique_ptr<Stores> own_stores_;
+  store::SecretStore* kept_secrets_ = nullptr;
+  Stores* stores_ = nullptr;
+  const PeerGround* peers_ = nullptr;
+  std::atomic<bool> has_ended_ = false;
   std::optional<loop::ControllerHost> host_;
   std::optional<BackupKeeper> backups_;
   std::optional<BudgetWatch> budgets_;

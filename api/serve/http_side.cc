@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "api/logging/log.h"
+#include "api/routes/controller_routes.h"
 #include "api/routes/fleet_gauges.h"
 #include "api/serve/wiring.h"
 #include "store/log/free_space.h"
@@ -34,8 +35,9 @@ void HttpSide::stop() {
 
 Result<void> HttpSide::start() {
   add_gauges();
-  add_fleet_gauges(metrics_, ground_.controller);
-  add_sink_gauges(metrics_, ground_.controller, ground_.log, ground_.sink_progress);
+  if (!ground_.is_standby) add_leader_gauges();
+  const PeerGround* peers = ground_.peers;
+  if (peers != nullptr) add_peer_gauges(metrics_, peers->peers);
   ApiService& service = service_.emplace(Foundation{.front = ground_.controller,
                                                     .log = read_log_,
                                                     .reads = reads_,
@@ -53,23 +55,47 @@ Result<void> HttpSide::start() {
                                                     .cookies = http::Cookies(ground_.config.sign_in.secure_cookies),
                                                     .data_sizes = &data_sizes_,
                                                     .monitor = ground_.monitor,
-                                                    .companions = ground_.config.companions.get()});
+                                                    .companions = ground_.config.companions.get(),
+                                                    .peers = peers != nullptr ? &peers->peers : nullptr});
   http::ServerSettings settings = server_settings_of(ground_.config);
   settings.on_exception = [](std::string_view what) { log::error("request_failed", {{"why", std::string(what)}}); };
-  http::Server& server = server_.emplace(std::move(settings), service);
+  http::Service* first = &service;
+  if (peers != nullptr) {
+    settings.listener = peers->listener;
+    first = &peer_service_.emplace(ha::PeerService::Ground{.api = service,
+                                                           .front = ground_.controller,
+                                                           .log = ground_.log,
+                                                           .data_dir = ground_.config.data_dir,
+                                                           .reads = reads_,
+                                                           .peers = peers->peers,
+                                                           .link = peers->link,
+                                                           .leads = !ground_.is_standby});
+  }
+  http::Server& server = server_.emplace(std::move(settings), *first);
   ESAAS_CHECK(server.start());
   log::info("serving", {{"address", ground_.config.http.address}, {"port", std::to_string(server.port())}});
   return {};
 }
 
 void HttpSide::add_gauges() {
-  using Host = loop::ControllerHost;
+  const loop::Front& front = ground_.controller;
+  metrics_.add_gauge("esaas_log_durable_seq", "The newest event that is on disk",
+                     [&front] { return static_cast<double>(front.status().durable_seq); });
+  metrics_.add_gauge("esaas_log_events_to_index", "Events of an older program that still lack index entries",
+                     [this] { return static_cast<double>(ground_.log.events_to_index()); });
+  metrics_.add_gauge("esaas_log_index_rebuild_failed", "1 when the last try to index them failed",
+                     [this] { return ground_.log.index_failure() ? 1.0 : 0.0; });
+  metrics_.add_gauge("esaas_http_connections", "Open connections",
+                     [this] { return server_ ? static_cast<double>(server_->connections()) : 0.0; });
+}
+
+/// A standby has none of these, so that no alert fires for it and no sum counts the fleet twice.
+void HttpSide::add_leader_gauges() {
+  using Host = loop::Front;
   const auto gauge = [this](const char* name, const char* help, auto read) {
     metrics_.add_gauge(name, help,
                        [&controller = ground_.controller, read] { return static_cast<double>(read(controller)); });
   };
-  gauge("esaas_log_durable_seq", "The newest event that is on disk",
-        [](const Host& host) { return host.status().durable_seq; });
   gauge("esaas_log_pending_events", "Events that are sequenced and not on disk", [](const Host& host) {
     const auto status = host.status();
     return status.sequenced_seq - status.durable_seq;
@@ -78,10 +104,6 @@ void HttpSide::add_gauges() {
         [](const Host& host) { return host.status().log_writable ? 1 : 0; });
   gauge("esaas_log_disk_full", "1 while the log is only read, because its disk was full",
         [](const Host& host) { return host.status().mesos_problem == store::kDiskFull ? 1 : 0; });
-  metrics_.add_gauge("esaas_log_events_to_index", "Events of an older program that still lack index entries",
-                     [this] { return static_cast<double>(ground_.log.events_to_index()); });
-  metrics_.add_gauge("esaas_log_index_rebuild_failed", "1 when the last try to index them failed",
-                     [this] { return ground_.log.index_failure() ? 1.0 : 0.0; });
   gauge("esaas_mesos_connected", "1 while subscribed to a master",
         [](const Host& host) { return host.status().mesos_connected ? 1 : 0; });
   gauge("esaas_controller_queued_commands", "Commands that wait for the controller",
@@ -89,8 +111,8 @@ void HttpSide::add_gauges() {
   gauge("esaas_controller_leader_term", "Starts of a controller on this log",
         [](const Host& host) { return host.status().leader_term; });
   gauge("esaas_fleet_clusters", "Clusters that exist", [](const Host& host) { return host.fleet().clusters.size(); });
-  metrics_.add_gauge("esaas_http_connections", "Open connections",
-                     [this] { return server_ ? static_cast<double>(server_->connections()) : 0.0; });
+  add_fleet_gauges(metrics_, ground_.controller);
+  add_sink_gauges(metrics_, ground_.controller, ground_.log, ground_.sink_progress);
 }
 
 }  // namespace esaas::api

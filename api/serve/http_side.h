@@ -7,6 +7,7 @@
 #include <string>
 
 #include "api/config/config.h"
+#include "api/ha/peer_service.h"
 #include "api/http/server.h"
 #include "api/routes/api_service.h"
 #include "api/routes/backup_service.h"
@@ -17,7 +18,7 @@
 #include "api/routes/sign_ins.h"
 #include "api/routes/sink_status.h"
 #include "core/base/time.h"
-#include "reconcilers/loop/controller_host.h"
+#include "reconcilers/loop/front.h"
 #include "store/log/rocksdb_event_log.h"
 #include "store/log/stoppable_log.h"
 #include "store/secrets/secret_store.h"
@@ -25,11 +26,18 @@
 
 namespace esaas::api {
 
+/// What the API of a controller among several needs besides.
+struct PeerGround {
+  const Peers& peers;
+  ha::PeerLink& link;
+  std::shared_ptr<const http::Listener> listener;
+};
+
 /// All of it outlives the HttpSide.
 struct HttpGround {
   const config::Config& config;
   const std::string& version;
-  loop::ControllerHost& controller;
+  loop::Front& controller;
   store::DurableLog& log;
   store::SecretStore& secrets;
   BackupService& backups;
@@ -37,6 +45,8 @@ struct HttpGround {
   SinkProgress sink_progress;
   std::function<Time()> now;
   Monitor* monitor = nullptr;
+  const PeerGround* peers = nullptr;  ///< null: the controller is alone
+  bool is_standby = false;
 };
 
 class HttpSide {
@@ -54,6 +64,7 @@ class HttpSide {
 
  private:
   void add_gauges();
+  void add_leader_gauges();
 
   HttpGround ground_;
   ReadPool reads_;
@@ -63,6 +74,7 @@ class HttpSide {
   SignIns sign_ins_;
   DataSizes data_sizes_;
   std::optional<ApiService> service_;
+  std::optional<ha::PeerService> peer_service_;
   std::optional<http::Server> server_;
 };
 

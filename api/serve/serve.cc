@@ -8,12 +8,15 @@
 #include <iostream>
 #include <optional>
 
+#include "api/config/layout.h"
 #include "api/config/load.h"
+#include "api/ha/keys.h"
 #include "api/logging/log.h"
 #include "api/serve/controller_life.h"
 #include "api/serve/failed_commit.h"
 #include "api/serve/life_clock.h"
 #include "api/serve/reading_life.h"
+#include "api/serve/replica.h"
 #include "api/serve/wiring.h"
 #include "reconcilers/effects/kafka/files.h"
 #include "store/log/free_space.h"
@@ -55,6 +58,15 @@ class Service {
       : config_(std::move(config)), secrets_(std::move(secrets)), version_(std::move(version)), signals_(signals) {}
 
   int run() {
+    if (config_.ha) return replicate();
+    if (std::filesystem::exists(config::topic_position_file(config_.data_dir))) {
+      log::error(
+          "start_failed",
+          {{"why",
+            config_.data_dir.string() +
+                " holds a copy of a log in Kafka: restore the table [ha], or run `esaas log move --from-kafka`"}});
+      return kStartFailed;
+    }
     bool reads = takes_over_from_full_disk() || is_disk_full();
     for (;;) {
       const std::optional<int> ended = reads ? read() : control();
@@ -64,6 +76,18 @@ class Service {
   }
 
  private:
+  int replicate() {
+    std::optional<int> received;
+    const auto is_stopping = [&] {
+      if (!received) received = wait_for_signal(signals_, std::chrono::seconds{0});
+      return received.has_value();
+    };
+    const auto ended = run_replica(config_, secrets_, version_, is_stopping);
+    if (ended) return end_by(received.value_or(SIGTERM));
+    log::error("ending", {{"why", ended.error().detail}});
+    return kStartFailed;
+  }
+
   /// Each answers the exit code, or nothing when the other life is to follow.
   std::optional<int> control() {
     for (;;) {
@@ -138,7 +162,13 @@ int serve(const std::string& config_file, bool check_only, const std::string& ve
     std::cerr << config::to_text(secrets.error(), config_file);
     return kWrongConfig;
   }
-  for (const model::KafkaCluster& one : config->kafkas) {
+  if (const auto keys = config->ha ? ha::read_keys(config->ha->key_file.path) : ha::Keys(); !keys) {
+    std::cerr << config::to_text({{config->ha->key_file.line, "ha.key_file", keys.error().detail}}, config_file);
+    return kWrongConfig;
+  }
+  std::vector<model::KafkaCluster> kafkas = config->kafkas;
+  if (config->ha) kafkas.emplace_back(config->ha->kafka).name = "of [ha]";
+  for (const model::KafkaCluster& one : kafkas) {
     for (const auto& file : {kafka::read_password(one), kafka::read_authorities(one)}) {
       if (file) continue;
       std::cerr << config_file << ": kafka " << one.name << ": " << file.error().detail << "\n";

@@ -57,6 +57,7 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
   // ---- Life ----
 
   void start() {
+    publish_status();
     asio::post(io_, [this] {
       watch_free_space();
       if (!config_.only_reads) controller_.start(config_.now());

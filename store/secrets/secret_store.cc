@@ -7,35 +7,23 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <array>
 #include <cerrno>
 #include <charconv>
 #include <cstring>
 #include <fstream>
+#include <map>
 #include <mutex>
 #include <optional>
 
 #include "core/base/assert.h"
 #include "store/log/rocksdb_store.h"
+#include "store/secrets/sealing.h"
+#include "store/secrets/secret_listing.h"
 
 namespace esaas::store {
 namespace {
 
-constexpr std::size_t kKeyBytes = crypto_aead_xchacha20poly1305_ietf_KEYBYTES;
-constexpr std::size_t kNonceBytes = crypto_aead_xchacha20poly1305_ietf_NPUBBYTES;
-constexpr std::size_t kTagBytes = crypto_aead_xchacha20poly1305_ietf_ABYTES;
-using Key = std::array<unsigned char, kKeyBytes>;
-
-const unsigned char* bytes_of(std::string_view text) { return reinterpret_cast<const unsigned char*>(text.data()); }
-unsigned char* bytes_of(std::string& text) { return reinterpret_cast<unsigned char*>(text.data()); }
-
-/// Of one version; in the order of ids and versions. It is authenticated with what it is the key of.
-std::string record_key(std::string_view id, std::uint32_t version) {
-  std::string key(id);
-  key += '\0';
-  for (int shift = 24; shift >= 0; shift -= 8) key += static_cast<char>(version >> shift & 0xFF);
-  return key;
-}
+using Key = SealingKey;
 
 struct Named {
   std::string id;
@@ -47,25 +35,6 @@ std::optional<Named> parse_record_key(std::string_view key) {
   Named named{.id = std::string(key.substr(0, key.size() - 5))};
   for (const char c : key.substr(key.size() - 4)) named.version = named.version << 8 | static_cast<unsigned char>(c);
   return named;
-}
-
-std::string encrypt(const Key& key, std::string_view record, std::string_view value) {
-  std::string sealed(kNonceBytes + value.size() + kTagBytes, '\0');
-  randombytes_buf(sealed.data(), kNonceBytes);
-  crypto_aead_xchacha20poly1305_ietf_encrypt(bytes_of(sealed) + kNonceBytes, nullptr, bytes_of(value), value.size(),
-                                             bytes_of(record), record.size(), nullptr, bytes_of(sealed), key.data());
-  return sealed;
-}
-
-std::optional<std::string> decrypt(const Key& key, std::string_view record, std::string_view sealed) {
-  if (sealed.size() < kNonceBytes + kTagBytes) return std::nullopt;
-  std::string value(sealed.size() - kNonceBytes - kTagBytes, '\0');
-  const auto* box = bytes_of(sealed) + kNonceBytes;
-  const int opened =
-      crypto_aead_xchacha20poly1305_ietf_decrypt(bytes_of(value), nullptr, nullptr, box, sealed.size() - kNonceBytes,
-                                                 bytes_of(record), record.size(), bytes_of(sealed), key.data());
-  if (opened != 0) return std::nullopt;
-  return value;
 }
 
 /// As a file that only this user reads, there as a whole or not at all.
@@ -112,10 +81,10 @@ class RocksDbSecretStore final : public SecretStore {
   Result<std::uint32_t> put(std::string_view id, std::string_view value) override {
     const std::lock_guard lock(mutex_);
     ESAAS_TRY(const std::uint32_t newest, newest_version(id));
-    const std::string record = record_key(id, newest + 1);
+    const std::string record = secret_record_key(id, newest + 1);
     // The counter stays when a version is erased: no version is ever given twice.
     rocksdb::WriteBatch batch;
-    batch.Put(record, encrypt(key_, record, value));
+    batch.Put(record, seal(key_, record, value));
     batch.Put(counter_key(id), std::to_string(newest + 1));
     rocksdb::WriteOptions options;
     options.sync = true;
@@ -126,7 +95,7 @@ class RocksDbSecretStore final : public SecretStore {
   }
 
   Result<std::string> get(std::string_view id, std::uint32_t version) const override {
-    const std::string record = record_key(id, version);
+    const std::string record = secret_record_key(id, version);
     std::string sealed;
     const auto status = db_->Get(rocksdb::ReadOptions(), record, &sealed);
     if (status.IsNotFound()) {
@@ -134,7 +103,7 @@ class RocksDbSecretStore final : public SecretStore {
                   "there is no secret " + std::string(id) + " of version " + std::to_string(version));
     }
     if (!status.ok()) return std::unexpected(to_error(status, "cannot read a secret"));
-    auto value = decrypt(key_, record, sealed);
+    auto value = unseal(key_, record, sealed);
     if (!value) return fail(ErrorCode::kDataLoss, "secret " + std::string(id) + " cannot be decrypted");
     return std::move(*value);
   }
@@ -186,6 +155,42 @@ class RocksDbSecretStore final : public SecretStore {
     return {};
   }
 
+  Result<std::vector<ListedSecret>> list() const {
+    std::map<std::string, ListedSecret> listed;  // by record key
+    const std::unique_ptr<rocksdb::Iterator> each(db_->NewIterator(rocksdb::ReadOptions()));
+    // Counters come first: a newest version is taken for erased until its record follows.
+    for (each->SeekToFirst(); each->Valid(); each->Next()) {
+      ListedSecret secret;
+      if (auto named = parse_record_key(each->key().ToStringView())) {
+        secret = {.id = std::move(named->id), .version = named->version, .value = {}};
+        ESAAS_TRY(secret.value, get(secret.id, secret.version));
+      } else {
+        secret.id = each->key().ToStringView().substr(1);
+        ESAAS_TRY(secret.version, newest_version(secret.id));
+      }
+      listed[secret_record_key(secret.id, secret.version)] = secret;
+    }
+    if (!each->status().ok()) return std::unexpected(to_error(each->status(), "cannot read the secrets"));
+    std::vector<ListedSecret> secrets;
+    secrets.reserve(listed.size());
+    for (auto& [record, secret] : listed) secrets.push_back(std::move(secret));
+    return secrets;
+  }
+
+  Result<void> write(std::span<const ListedSecret> secrets) {
+    rocksdb::WriteBatch batch;
+    for (const ListedSecret& secret : secrets) {
+      const std::string record = secret_record_key(secret.id, secret.version);
+      if (secret.value) batch.Put(record, seal(key_, record, *secret.value));
+      batch.Put(counter_key(secret.id), std::to_string(secret.version));
+    }
+    rocksdb::WriteOptions options;
+    options.sync = true;
+    const auto written = db_->Write(options, &batch);
+    if (written.ok()) return {};
+    return std::unexpected(to_error(written, "cannot store the secrets"));
+  }
+
  private:
   /// No id begins with a zero byte.
   static std::string counter_key(std::string_view id) { return '\0' + std::string(id); }
@@ -206,9 +211,7 @@ class RocksDbSecretStore final : public SecretStore {
   Key key_;
 };
 
-}  // namespace
-
-Result<std::unique_ptr<SecretStore>> open_secret_store(const std::filesystem::path& directory) {
+Result<std::unique_ptr<RocksDbSecretStore>> open_in(const std::filesystem::path& directory) {
   ESAAS_ASSERT(sodium_init() >= 0, "libsodium does not start");
   std::error_code failed;
   std::filesystem::create_directories(directory, failed);
@@ -228,6 +231,22 @@ Result<std::unique_ptr<SecretStore>> open_secret_store(const std::filesystem::pa
   const auto status = rocksdb::DB::Open(options, (directory / "db").string(), &db);
   if (!status.ok()) return std::unexpected(to_error(status, "cannot open the secrets in " + directory.string()));
   return std::make_unique<RocksDbSecretStore>(std::unique_ptr<rocksdb::DB>(db), *key);
+}
+
+}  // namespace
+
+Result<std::unique_ptr<SecretStore>> open_secret_store(const std::filesystem::path& directory) {
+  return open_in(directory);
+}
+
+Result<std::vector<ListedSecret>> list_secret_store(const std::filesystem::path& directory) {
+  ESAAS_TRY(const auto secrets, open_in(directory));
+  return secrets->list();
+}
+
+Result<void> write_secret_store(const std::filesystem::path& directory, std::span<const ListedSecret> secrets) {
+  ESAAS_TRY(const auto made, open_in(directory));
+  return made->write(secrets);
 }
 
 }  // namespace esaas::store

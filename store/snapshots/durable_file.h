@@ -16,6 +16,9 @@ Result<void> write_durably(const std::filesystem::path& path, std::string_view b
 /// Makes durable what was renamed in or out of a directory. kInternal.
 Result<void> sync_directory(const std::filesystem::path& path);
 
+/// Makes durable what was written to a file in another way. kInternal.
+Result<void> sync_file(const std::filesystem::path& path);
+
 /// All bytes of a file. kInternal when it cannot be read.
 Result<std::string> read_whole(const std::filesystem::path& path);
 

@@ -4,31 +4,17 @@
 #include <librdkafka/rdkafka.h>
 
 #include <algorithm>
-#include <array>
 #include <chrono>
 #include <mutex>
 #include <set>
 #include <span>
 
-#include "reconcilers/effects/kafka/files.h"
+#include "reconcilers/effects/kafka/handle.h"
 
 namespace esaas::kafka {
 namespace {
 
-template <auto kDestroy>
-struct Destroy {
-  void operator()(auto* object) const { kDestroy(object); }
-};
-template <typename Object, auto kDestroy>
-using Owned = std::unique_ptr<Object, Destroy<kDestroy>>;
-void destroy_handle(rd_kafka_t* handle) { rd_kafka_destroy_flags(handle, RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE); }
-using Handle = Owned<rd_kafka_t, destroy_handle>;
 using Partitions = Owned<rd_kafka_topic_partition_list_t, rd_kafka_topic_partition_list_destroy>;
-using Deadline = std::chrono::steady_clock::time_point;
-
-std::unexpected<Error> unavailable(std::string_view what, rd_kafka_resp_err_t code) {
-  return fail(ErrorCode::kUnavailable, fmt::format("{}: {}", what, rd_kafka_err2str(code)));
-}
 
 std::span<rd_kafka_topic_partition_t> each_of(const Partitions& list) {
   return {list->elems, static_cast<std::size_t>(list->cnt)};
@@ -73,19 +59,13 @@ class Reading {
   }
 
  private:
-  /// At least 1: librdkafka gives 0 and less other meanings.
-  [[nodiscard]] int left_ms() const {
-    const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline_ - std::chrono::steady_clock::now());
-    return static_cast<int>(std::clamp<std::int64_t>(left.count(), 1, 3'600'000));
-  }
-
   /// 0: there is no such topic.
   Result<int> partition_count(const std::string& name) {
     const std::string what = "topic " + name;
     const Owned<rd_kafka_topic_t, rd_kafka_topic_destroy> topic(rd_kafka_topic_new(handle_, name.c_str(), nullptr));
     if (topic == nullptr) return unavailable(what, rd_kafka_last_error());
     const rd_kafka_metadata_t* answer = nullptr;
-    if (const auto code = rd_kafka_metadata(handle_, 0, topic.get(), &answer, left_ms()))
+    if (const auto code = rd_kafka_metadata(handle_, 0, topic.get(), &answer, left_ms(deadline_)))
       return unavailable(what, code);
     const Owned<const rd_kafka_metadata_t, rd_kafka_metadata_destroy> metadata(answer);
     if (metadata->topic_cnt != 1 || metadata->topics->err == RD_KAFKA_RESP_ERR_UNKNOWN_TOPIC_OR_PART) return 0;
@@ -97,14 +77,14 @@ class Reading {
   Result<Partitions> offsets_at(std::int64_t logical_offset) {
     Partitions list(rd_kafka_topic_partition_list_copy(partitions_.get()));
     for (rd_kafka_topic_partition_t& partition : each_of(list)) partition.offset = logical_offset;
-    if (const auto code = rd_kafka_offsets_for_times(handle_, list.get(), left_ms()))
+    if (const auto code = rd_kafka_offsets_for_times(handle_, list.get(), left_ms(deadline_)))
       return unavailable("offsets", code);
     return list;
   }
 
   Result<Partitions> commits_of(rd_kafka_t* group) {
     Partitions list(rd_kafka_topic_partition_list_copy(partitions_.get()));
-    if (const auto code = rd_kafka_committed(group, list.get(), left_ms()))
+    if (const auto code = rd_kafka_committed(group, list.get(), left_ms(deadline_)))
       return unavailable("committed offsets", code);
     return list;
   }
@@ -114,46 +94,6 @@ class Reading {
   Partitions partitions_{rd_kafka_topic_partition_list_new(0)};
 };
 
-using Properties = std::map<std::string, std::string>;
-
-Result<Properties> properties_of(const model::KafkaCluster& kafka) {
-  Properties properties{{"bootstrap.servers", fmt::format("{}", fmt::join(kafka.brokers, ","))},
-                        {"client.id", "esaas-lag"},
-                        {"allow.auto.create.topics", "false"},
-                        {"reconnect.backoff.max.ms", "2000"},
-                        {"security.protocol", kafka.security_protocol}};
-  if (kafka.uses_tls()) properties["ssl.endpoint.identification.algorithm"] = "https";
-  if (!kafka.ca_file.empty()) {
-    ESAAS_TRY(properties["ssl.ca.pem"], read_authorities(kafka));
-  }
-  if (kafka.uses_sasl()) {
-    properties["sasl.mechanism"] = kafka.sasl_mechanism;
-    properties["sasl.username"] = kafka.sasl_username;
-    ESAAS_TRY(properties["sasl.password"], read_password(kafka));
-  }
-  return properties;
-}
-
-/// `last_error` is set within rd_kafka_poll.
-Result<Handle> open_handle(const Properties& properties, std::string& last_error) {
-  Owned<rd_kafka_conf_t, rd_kafka_conf_destroy> conf(rd_kafka_conf_new());
-  std::array<char, 512> why{};
-  for (const auto& [name, value] : properties) {
-    if (rd_kafka_conf_set(conf.get(), name.c_str(), value.c_str(), why.data(), why.size()) != RD_KAFKA_CONF_OK) {
-      return fail(ErrorCode::kUnavailable, why.data());
-    }
-  }
-  rd_kafka_conf_set_log_cb(conf.get(), nullptr);
-  rd_kafka_conf_set_opaque(conf.get(), &last_error);
-  rd_kafka_conf_set_error_cb(conf.get(), [](rd_kafka_t*, int code, const char* text, void* opaque) {
-    if (code != RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN) *static_cast<std::string*>(opaque) = text;
-  });
-  Handle handle(rd_kafka_new(RD_KAFKA_CONSUMER, conf.get(), why.data(), why.size()));
-  if (handle == nullptr) return fail(ErrorCode::kUnavailable, why.data());
-  std::ignore = conf.release();  // the handle owns it now
-  return handle;
-}
-
 }  // namespace
 
 class LagReader::Connection {
@@ -162,16 +102,16 @@ class LagReader::Connection {
 
   Result<Lag> read(const std::string& group, const std::vector<std::string>& topics, Deadline deadline) {
     const std::lock_guard lock(mutex_);
-    ESAAS_TRY(Properties properties, properties_of(kafka_));
+    ESAAS_TRY(Properties properties, properties_of(kafka_, "esaas-lag"));
     if (properties != properties_) {
-      ESAAS_TRY(handle_, open_handle(properties, last_error_));
+      ESAAS_TRY(handle_, open_handle(RD_KAFKA_CONSUMER, properties, last_error_));
       properties_ = properties;
     }
     // rd_kafka_ListConsumerGroupOffsets needs no second handle, but in 2.0.2 it crashes the process when the group's
     // coordinator goes down or refuses (lag_faults_test.cc).
     properties["group.id"] = group;
     properties["enable.auto.commit"] = "false";
-    ESAAS_TRY(const Handle of_group, open_handle(properties, last_error_));
+    ESAAS_TRY(const Handle of_group, open_handle(RD_KAFKA_CONSUMER, properties, last_error_));
     auto lag = Reading(handle_.get(), deadline).lag_of(of_group.get(), {topics.begin(), topics.end()});
     rd_kafka_poll(handle_.get(), 0);
     if (lag || lag.error().code == ErrorCode::kNotFound) last_error_.clear();

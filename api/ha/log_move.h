@@ -1,0 +1,32 @@
+#pragma once
+// `esaas log move`: a log with its idempotency keys and secrets from a data directory into Kafka, and back. No server
+// may run on the directory, and none may lead the topic. A move that was interrupted goes on when it is run again, and
+// until it is verified the topic is closed to controllers.
+
+#include <cstdint>
+#include <functional>
+#include <string>
+
+#include "api/config/config.h"
+#include "core/base/hash.h"
+#include "core/base/result.h"
+
+namespace esaas::api::ha {
+
+struct Moved {
+  std::uint64_t events = 0;
+  Hash chain_hash{};  ///< of the newest event, the same on both sides
+  std::size_t secrets = 0;
+};
+
+/// Told of each step, as a sentence for a person.
+using MoveProgress = std::function<void(const std::string&)>;
+
+/// The directory becomes a copy of the topic. Precondition: config.ha is set. Errors: kConflict (a controller leads the
+/// topic, or it has other events), kUnavailable (Kafka, or a server holds the directory), kNotFound, kDataLoss.
+Result<Moved> move_to_kafka(const config::Config& config, const MoveProgress& progress);
+
+/// The directory, which may be empty, becomes an embedded log, and the topic is closed. Errors: as above.
+Result<Moved> move_from_kafka(const config::Config& config, const MoveProgress& progress);
+
+}  // namespace esaas::api::ha

@@ -1,0 +1,245 @@
+#include "api/ha/membership.h"
+
+#include <sodium/randombytes.h>
+
+#include <boost/asio/co_spawn.hpp>
+#include <condition_variable>
+#include <utility>
+
+#include "api/ha/steady_time.h"
+#include "api/logging/log.h"
+
+namespace esaas::api::ha {
+namespace {
+
+namespace asio = boost::asio;
+using Role = ControllerView::Role;
+
+constexpr std::chrono::milliseconds kElectionWait{50};
+constexpr std::chrono::seconds kProbeTimeout{1};
+constexpr std::chrono::seconds kAnnounceTimeout{1};
+/// A difference stays in the presence for so long, and the leader logs it once. So many at a time bound the events.
+constexpr Duration kDifferenceShown = std::chrono::seconds{10};
+constexpr std::size_t kDifferencesShownMax = 16;
+constexpr std::size_t kUsesAtOnce = 64;
+
+asio::awaitable<bool> answers(PeerLink& link, std::string url) {
+  const auto connection = co_await link.connect(std::move(url), kafka::within(kProbeTimeout));
+  if (!connection) co_return false;
+  http_client::Request request{.target = "/healthz"};
+  const auto answer = co_await (*connection)->exchange(std::move(request), 4'096);
+  co_return answer && answer->head.status == 200;
+}
+
+/// The subscription would notice a silent network only after five heartbeats, 75 s.
+asio::awaitable<bool> accepts(asio::io_context& io, http_client::Peer master) {
+  http_client::Connection connection(io);
+  connection.set_deadline(kafka::within(kProbeTimeout));
+  const auto opened = co_await connection.open(std::move(master));
+  co_return opened.has_value();
+}
+
+bool run_probe(asio::io_context& io, asio::awaitable<bool> probe) {
+  std::optional<bool> succeeded;
+  asio::co_spawn(io, std::move(probe),
+                 [&](const std::exception_ptr& thrown, bool answer) { succeeded = !thrown && answer; });
+  while (!succeeded) io.run_one();
+  return *succeeded;
+}
+
+ControllerView view_of(const store::topic::Presence& presence, Role role, std::uint64_t leading) {
+  ControllerView view{.name = presence.controller(),
+                      .url = presence.url(),
+                      .version = presence.version(),
+                      .role = role,
+                      .seq = presence.seq()};
+  if (role == Role::kGone) return view;
+  if (presence.has_lag_us()) view.lag = Duration{presence.lag_us()};
+  view.problem = presence.problem();
+  view.reaches_leader = role == Role::kLeader || (leading != 0 && presence.reaches() == leading);
+  view.mesos_connected = presence.mesos_connected();
+  view.plan_differences = presence.plan_differences();
+  return view;
+}
+
+}  // namespace
+
+Membership::Membership(const config::HaConfig& config, std::string version, SharedTopic& shared, PeerLink& link)
+    : config_(config), version_(std::move(version)), process_(randombytes_random()), shared_(shared), link_(link) {}
+
+Result<void> Membership::start() {
+  ESAAS_TRY(auto election, kafka::Election::open(config_.kafka, config_.topic, config_.topic, config_.session_timeout));
+  elector_ =
+      std::jthread([this, election = std::move(election)](const std::stop_token& stop) { take_part(stop, *election); });
+  announcer_ = std::jthread([this](const std::stop_token& stop) { announce(stop); });
+  return {};
+}
+
+void Membership::set(Standing standing) {
+  const std::lock_guard lock(mutex_);
+  if (!standing.mesos || !standing_.mesos) reaches_mesos_ = standing.mesos.has_value();  // it has just subscribed
+  standing_ = std::move(standing);
+}
+
+void Membership::take_part(const std::stop_token& stop, kafka::Election& election) {
+  std::string refusal;
+  while (!stop.stop_requested()) {
+    std::unique_lock lock(mutex_);
+    const bool stands = standing_.generation == 0 && standing_.problem.empty() && !standing_.abstains;
+    lock.unlock();
+    const Result<bool> chosen = election.poll(stands, kElectionWait);
+    if (chosen && is_heir_.exchange(*chosen) != *chosen && *chosen) log::info("elected_heir");
+    if (!chosen && std::exchange(refusal, chosen.error().detail) != chosen.error().detail) {
+      log::warning("election_refused", {{"why", refusal}});
+    }
+  }
+}
+
+void Membership::announce(const std::stop_token& stop) {
+  std::mutex mutex;
+  std::condition_variable_any never;
+  std::unique_lock resting(mutex);
+  for (bool has_namesake = false; !stop.stop_requested();) {
+    const kafka::Deadline next = kafka::within(loop::kPresenceEvery);
+    probe();
+    const bool meets_namesake = shared_.with([&](const loop::Succession& others) {
+      const auto own = others.members().find(config_.name);
+      return own != others.members().end() && own->second.presence.process() != process_;
+    });
+    if (meets_namesake && !std::exchange(has_namesake, true))
+      log::error("two_controllers_have_one_name", {{"name", config_.name}});
+    const Time now = steady_now();
+    std::vector<store::topic::Shared> messages(1);
+    *messages.front().mutable_presence() = presence();
+    {
+      const std::lock_guard lock(mutex_);
+      for (auto& [key, use] : std::exchange(uses_, {})) *messages.emplace_back().mutable_token_use() = std::move(use);
+      std::erase_if(untold_, [&](const auto& shown) { return now - shown.first > kDifferenceShown; });
+      for (const auto& [since, difference] : untold_) *messages.front().mutable_presence()->add_untold() = difference;
+    }
+    if (shared_.write(messages, kafka::within(kAnnounceTimeout))) {
+      const std::lock_guard lock(mutex_);
+      heard_at_ = now;
+    }
+    never.wait_until(resting, stop, next, [] { return false; });
+  }
+}
+
+void Membership::probe() {
+  std::unique_lock lock(mutex_);
+  const Standing standing = standing_;
+  lock.unlock();
+  asio::io_context io;
+  const std::uint64_t leading = leading_generation();
+  const auto other = standing.generation == 0 ? leader() : std::nullopt;
+  const bool reaches_leader = other && run_probe(io, answers(link_, other->url));
+  const bool reaches_master = standing.mesos && run_probe(io, accepts(io, *standing.mesos));
+  lock.lock();
+  reaches_ = reaches_leader ? leading : 0;
+  if (standing.mesos && standing_.mesos) reaches_mesos_ = reaches_master;
+}
+
+bool Membership::should_claim() const {
+  const Time now = steady_now();
+  const bool is_vacant = shared_.with([&](const loop::Succession& others) { return !others.may_another_act(now); });
+  const std::lock_guard lock(mutex_);
+  // One that does not hear Kafka hears no heartbeats either, and must not take that for a vacancy.
+  return is_vacant && is_heir_ && standing_.problem.empty() && !standing_.abstains &&
+         now - heard_at_ < 2 * loop::kPresenceEvery;
+}
+
+bool Membership::reaches_mesos() const {
+  const std::lock_guard lock(mutex_);
+  return reaches_mesos_;
+}
+
+void Membership::relay(const command::Caller& use) {
+  const std::lock_guard lock(mutex_);
+  if (uses_.size() >= kUsesAtOnce) return;
+  const auto [entry, is_new] = uses_.try_emplace(use.token_id + " " + use.address);
+  if (!is_new) return;
+  entry->second.set_token_id(use.token_id);
+  entry->second.set_address(use.address);
+  entry->second.set_method(use.method);
+  entry->second.set_url(use.url);
+  entry->second.set_person(use.person);
+  entry->second.set_tenant(use.tenant);
+}
+
+void Membership::relay(const reconcile::PlanWatch::Difference& difference) {
+  const std::lock_guard lock(mutex_);
+  ++plan_differences_;
+  if (untold_.size() >= kDifferencesShownMax) return;
+  store::topic::Difference& shown = untold_.emplace_back(steady_now(), store::topic::Difference()).second;
+  shown.set_cluster(difference.cluster);
+  shown.mutable_differed()->set_controller(config_.name);
+  shown.mutable_differed()->set_version(version_);
+  shown.mutable_differed()->set_at_seq(difference.seq);
+  shown.mutable_differed()->set_what(difference.what);
+}
+
+store::topic::Presence Membership::presence() const {
+  store::topic::Presence presence;
+  presence.set_controller(config_.name);
+  presence.set_url(config_.url);
+  presence.set_version(version_);
+  presence.set_process(process_);
+  const std::lock_guard lock(mutex_);
+  presence.set_seq(standing_.seq);
+  presence.set_problem(standing_.problem);
+  presence.set_reaches(reaches_);
+  presence.set_mesos_connected(standing_.mesos.has_value());
+  presence.set_plan_differences(plan_differences_);
+  const auto current_at = shared_.with([&](loop::Succession& others) { return others.current_at(standing_.seq); });
+  if (current_at) presence.set_lag_us((steady_now() - *current_at).count());
+  if (standing_.generation != 0) presence.set_lag_us(0);
+  return presence;
+}
+
+std::uint64_t Membership::leading_generation() const {
+  return shared_.with([](const loop::Succession& others) {
+    const auto* leader = others.leader(steady_now());
+    return leader == nullptr ? 0 : leader->generation();
+  });
+}
+
+ControllerView Membership::self() const {
+  std::unique_lock lock(mutex_);
+  const Role role = standing_.generation != 0 ? Role::kLeader : Role::kStandby;
+  lock.unlock();
+  return view_of(presence(), role, leading_generation());
+}
+
+std::optional<ControllerView> Membership::leader() const {
+  if (ControllerView own = self(); own.role == Role::kLeader) return own;
+  return shared_.with([&](const loop::Succession& others) -> std::optional<ControllerView> {
+    const auto* leader = others.leader(steady_now());
+    if (leader == nullptr || leader->controller() == config_.name) return std::nullopt;
+    const auto member = others.members().find(leader->controller());
+    if (member == others.members().end()) return std::nullopt;
+    return view_of(member->second.presence, Role::kLeader, leader->generation());
+  });
+}
+
+std::vector<ControllerView> Membership::all() const {
+  std::map<std::string, ControllerView> views{{config_.name, self()}};
+  if (auto leading = leader()) views.try_emplace(leading->name, *leading);
+  const std::uint64_t leading = leading_generation();
+  shared_.with([&](const loop::Succession& others) {
+    for (const auto& [name, member] : others.members()) {
+      views.try_emplace(
+          name, view_of(member.presence, member.is_there(steady_now()) ? Role::kStandby : Role::kGone, leading));
+    }
+  });
+  std::vector<ControllerView> sorted;
+  sorted.reserve(views.size());
+  for (auto& [name, view] : views) sorted.push_back(std::move(view));
+  return sorted;
+}
+
+bool Membership::is_current() const {
+  const auto lag = self().lag;
+  return lag && *lag < config_.lease;
+}
+
+}  // namespace esaas::api::ha

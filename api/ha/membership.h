@@ -1,0 +1,82 @@
+#pragma once
+// Membership: this controller among the others. One thread takes part in the election; another probes the leader (on a
+// standby) or Mesos (on the leader), and writes this controller's presence. Thread-safe.
+//
+// The election chooses the heir: the one standby that claims the log when no lease holds. A leader leaves the group, so
+// a rebalance never disturbs it, and a failover never waits for one.
+
+#include <atomic>
+#include <map>
+#include <mutex>
+#include <stop_token>
+#include <thread>
+
+#include "api/ha/peer_link.h"
+#include "api/ha/shared_topic.h"
+#include "api/routes/peers.h"
+#include "core/commands/decide.h"
+#include "reconcilers/effects/kafka/election.h"
+#include "reconcilers/preview/plan_watch.h"
+
+namespace esaas::api::ha {
+
+class Membership final : public Peers {
+ public:
+  /// What the controller's main thread knows of it.
+  struct Standing {
+    std::uint64_t generation = 0;  ///< of the term in which it leads; 0: it is a standby
+    std::uint64_t seq = 0;
+    std::string problem = {};                     ///< why it cannot lead
+    bool abstains = false;                        ///< it could, but has just made way
+    std::optional<http_client::Peer> mesos = {};  ///< the master that a leader is subscribed to
+  };
+
+  /// The references outlive it.
+  Membership(const config::HaConfig& config, std::string version, SharedTopic& shared, PeerLink& link);
+
+  /// Call once, when the topics exist. kUnavailable: Kafka's settings cannot be used.
+  Result<void> start();
+  void set(Standing standing);
+
+  /// This standby is the heir, Kafka hears it, and no lease holds.
+  [[nodiscard]] bool should_claim() const;
+  /// The last probe of a leader's master succeeded.
+  [[nodiscard]] bool reaches_mesos() const;
+
+  /// For the leader to log.
+  void relay(const command::Caller& use);
+  void relay(const reconcile::PlanWatch::Difference& difference);
+
+  [[nodiscard]] ControllerView self() const override;
+  [[nodiscard]] std::optional<ControllerView> leader() const override;
+  [[nodiscard]] std::vector<ControllerView> all() const override;
+  [[nodiscard]] bool is_current() const override;
+
+ private:
+  void take_part(const std::stop_token& stop, kafka::Election& election);
+  void announce(const std::stop_token& stop);
+  void probe();
+  [[nodiscard]] store::topic::Presence presence() const;
+  [[nodiscard]] std::uint64_t leading_generation() const;
+
+  const config::HaConfig& config_;
+  const std::string version_;
+  const std::uint64_t process_;
+  SharedTopic& shared_;
+  PeerLink& link_;
+  std::atomic<bool> is_heir_ = false;
+
+  mutable std::mutex mutex_;
+  Standing standing_{.problem = "it is starting"};
+  std::uint64_t reaches_ = 0;
+  bool reaches_mesos_ = false;
+  Time heard_at_{};  // when its newest presence that Kafka gave back was sent
+  std::uint64_t plan_differences_ = 0;
+  std::vector<std::pair<Time, store::topic::Difference>> untold_;
+  std::map<std::string, store::topic::TokenUse> uses_;  // by token and address
+
+  std::jthread announcer_;
+  std::jthread elector_;
+};
+
+}  // namespace esaas::api::ha

@@ -1,0 +1,213 @@
+#include "api/ha/seed.h"
+
+#include <re2/re2.h>
+
+#include <boost/asio/co_spawn.hpp>
+#include <utility>
+#include <vector>
+
+#include "api/config/layout.h"
+#include "api/http/co_try.h"
+#include "api/routes/turn.h"
+#include "reconcilers/effects/kafka/deadline.h"
+#include "store/log/log_checkpoint.h"
+#include "store/snapshots/durable_file.h"
+
+namespace esaas::api::ha {
+namespace {
+
+namespace asio = boost::asio;
+namespace fs = std::filesystem;
+
+constexpr std::size_t kPieceBytes = 1U << 20U;
+constexpr std::size_t kLineBytesMax = 256;
+constexpr std::chrono::seconds kSilenceMax{35};
+constexpr char kOutgoing[] = "seed.outgoing";
+constexpr char kIncoming[] = "seed.incoming";
+
+/// Hard links to all that a seed holds, so that neither compactions nor new snapshots take a file away meanwhile.
+class Outgoing {
+ public:
+  Outgoing(const fs::path& data_dir, Turn turn)
+      : data_dir_(data_dir), folder_(data_dir / kOutgoing), turn_(std::move(turn)) {}
+  Outgoing(const Outgoing&) = delete;
+  Outgoing& operator=(const Outgoing&) = delete;
+  ~Outgoing() {
+    std::error_code ignored;
+    fs::remove_all(folder_, ignored);
+  }
+
+  /// The log comes last, so it reaches at least as far as the position and the snapshots.
+  Result<bool> link(const store::DurableLog& log) {
+    std::error_code ignored;  // each of these only saves time
+    for (const auto directory : {&config::snapshot_directory, &config::past_directory}) {
+      fs::create_directories(directory(folder_), ignored);
+      for (const auto& entry : fs::directory_iterator(directory(data_dir_), ignored)) {
+        if (entry.path().extension() != ".tmp")
+          fs::create_hard_link(entry, directory(folder_) / entry.path().filename(), ignored);
+      }
+    }
+    fs::create_directories(config::log_directory(folder_), ignored);
+    fs::copy_file(config::topic_position_file(data_dir_), config::topic_position_file(folder_), ignored);
+    ESAAS_CHECK(store::checkpoint_log(log, config::log_directory(folder_)));
+    for (const auto& entry : fs::recursive_directory_iterator(folder_, ignored)) {
+      if (entry.is_regular_file(ignored)) files_.emplace_back(entry.path(), entry.file_size(ignored));
+    }
+    return true;
+  }
+
+  /// Empty after the last.
+  Result<std::string> next_piece() {
+    if (bytes_left_ > 0) {
+      std::string piece(std::min<std::uint64_t>(bytes_left_, kPieceBytes), '\0');
+      bytes_left_ -= piece.size();
+      if (file_.read(piece.data(), static_cast<std::streamsize>(piece.size()))) return piece;
+      return fail(ErrorCode::kInternal, "cannot read a file below " + folder_.string());
+    }
+    if (files_.empty()) return std::exchange(has_ended_, true) ? "" : "end\n";
+    const auto [path, bytes] = files_.back();
+    files_.pop_back();
+    file_ = std::ifstream(path, std::ios::binary);
+    bytes_left_ = bytes;
+    return std::to_string(bytes) + " " + path.lexically_relative(folder_).string() + "\n";
+  }
+
+ private:
+  const fs::path data_dir_;
+  const fs::path folder_;
+  const Turn turn_;
+  std::vector<std::pair<fs::path, std::uint64_t>> files_;
+  std::ifstream file_;
+  std::uint64_t bytes_left_ = 0;
+  bool has_ended_ = false;
+};
+
+class SeedStream final : public http::BodyStream {
+ public:
+  SeedStream(std::shared_ptr<http::Exchange> exchange, std::shared_ptr<Outgoing> outgoing, ReadPool& reads)
+      : exchange_(std::move(exchange)), outgoing_(std::move(outgoing)), reads_(reads) {}
+
+  asio::awaitable<Result<bool>> next(std::string& piece) override {
+    if (exchange_->stopping()) co_return fail(ErrorCode::kUnavailable, "the server is stopping");
+    std::function<Result<std::string>()> read = [outgoing = outgoing_] { return outgoing->next_piece(); };
+    ESAAS_CO_TRY(piece, co_await reads_.run<std::string>(exchange_, std::move(read), ReadKind::kScan));
+    co_return !piece.empty();
+  }
+
+ private:
+  std::shared_ptr<http::Exchange> exchange_;
+  std::shared_ptr<Outgoing> outgoing_;
+  ReadPool& reads_;
+};
+
+asio::awaitable<Result<void>> download(PeerLink& link, std::string url, SeedUnpacker& unpacker,
+                                       const std::function<bool()>& goes_on) {
+  const auto opened = co_await link.connect(url, kafka::within(kSilenceMax));
+  if (!opened) co_return fail(ErrorCode::kUnavailable, url + ": " + opened.error().why);
+  http::Request own;
+  own.target = "/seed";
+  http_client::Request request{.target = own.target, .headers = {{kPeerHeader, link.vouch(own, kOwnRequest)}}};
+  const auto head = co_await (*opened)->ask(std::move(request), std::nullopt);
+  if (!head) co_return fail(ErrorCode::kUnavailable, url + ": " + head.error().why);
+  if (head->status != 200) co_return fail(ErrorCode::kUnavailable, url + " answered " + std::to_string(head->status));
+  while (!unpacker.is_whole()) {
+    (*opened)->set_deadline(kafka::within(kSilenceMax));
+    const auto piece = co_await (*opened)->next_piece();
+    if (!piece || piece->empty() || !goes_on())
+      co_return fail(ErrorCode::kUnavailable, "the seed from " + url + " ended early");
+    ESAAS_CO_CHECK(unpacker.take(*piece));
+  }
+  co_return Result<void>();
+}
+
+/// The log comes last: a directory that has one is not seeded again.
+Result<void> put_seed_in_place(const fs::path& incoming, const fs::path& data_dir) {
+  ESAAS_CHECK(store::acknowledge_all(config::log_directory(incoming)));
+  for (const auto directory : {&config::snapshot_directory, &config::past_directory, &config::log_directory}) {
+    std::error_code error;
+    fs::create_directories(directory(incoming), error);
+    ESAAS_CHECK(store::sync_directory(directory(incoming)));
+    fs::remove_all(directory(data_dir), error);
+    fs::rename(directory(incoming), directory(data_dir), error);
+    if (error)
+      return fail(ErrorCode::kInternal, "cannot create " + directory(data_dir).string() + ": " + error.message());
+  }
+  return store::sync_directory(data_dir);
+}
+
+}  // namespace
+
+asio::awaitable<Result<http::Response>> offer_seed(std::shared_ptr<http::Exchange> exchange,
+                                                   const store::DurableLog& log, fs::path data_dir, ReadPool& reads) {
+  Turn turn = take_turn(log, "seed");
+  if (turn == nullptr) co_return fail(ErrorCode::kResourceExhausted, "another standby is being seeded");
+  auto outgoing = std::make_shared<Outgoing>(data_dir, std::move(turn));
+  std::function<Result<bool>()> link = [outgoing, &log] { return outgoing->link(log); };
+  ESAAS_CO_CHECK(co_await reads.run<bool>(exchange, std::move(link), ReadKind::kScan));
+  http::Response response;
+  response.content_type = "application/octet-stream";
+  response.stream = std::make_unique<SeedStream>(exchange, std::move(outgoing), reads);
+  co_return response;
+}
+
+Result<void> fetch_seed(PeerLink& link, const std::string& url, const fs::path& data_dir,
+                        const std::function<bool()>& goes_on) {
+  SeedUnpacker unpacker(data_dir / kIncoming);
+  asio::io_context io;
+  std::optional<Result<void>> done;
+  asio::co_spawn(io, download(link, url, unpacker, goes_on),
+                 [&](const std::exception_ptr& thrown, Result<void> outcome) {
+                   done = thrown ? fail(ErrorCode::kInternal, "the download of the seed failed") : std::move(outcome);
+                 });
+  while (!done) io.run_one();
+  if (*done) done = put_seed_in_place(data_dir / kIncoming, data_dir);
+  remove_unfinished_seeds(data_dir);
+  return *done;
+}
+
+void remove_unfinished_seeds(const fs::path& data_dir) {
+  std::error_code ignored;
+  for (const char* folder : {kOutgoing, kIncoming}) fs::remove_all(data_dir / folder, ignored);
+}
+
+Result<void> SeedUnpacker::take(std::string_view piece) {
+  while (!piece.empty()) {
+    if (bytes_left_ > 0) {
+      const std::string_view bytes = piece.substr(0, bytes_left_);
+      file_.write(bytes.data(), static_cast<std::streamsize>(bytes.size()));
+      piece.remove_prefix(bytes.size());
+      bytes_left_ -= bytes.size();
+      if (bytes_left_ == 0) ESAAS_CHECK(end_file());
+      continue;
+    }
+    const std::size_t end = piece.find('\n');
+    line_ += piece.substr(0, end);
+    if (is_whole_ || line_.size() > kLineBytesMax) return fail(ErrorCode::kDataLoss, "the seed is malformed");
+    if (end == std::string_view::npos) break;
+    piece.remove_prefix(end + 1);
+    ESAAS_CHECK(begin_file(std::exchange(line_, {})));
+  }
+  return {};
+}
+
+Result<void> SeedUnpacker::begin_file(const std::string& line) {
+  is_whole_ = line == "end";
+  if (is_whole_) return {};
+  static const re2::RE2 kFileLine(R"((\d+) (log/TOPIC|(?:log/db|snapshots|past)/\w[\w.-]*))");
+  std::string name;
+  if (!re2::RE2::FullMatch(line, kFileLine, &bytes_left_, &name))
+    return fail(ErrorCode::kDataLoss, "the seed names an unknown file");
+  path_ = folder_ / name;
+  std::error_code ignored;
+  fs::create_directories(path_.parent_path(), ignored);
+  file_ = std::ofstream(path_, std::ios::binary | std::ios::trunc);
+  return bytes_left_ == 0 || !file_ ? end_file() : Result<void>();
+}
+
+Result<void> SeedUnpacker::end_file() {
+  file_.close();
+  if (!file_) return fail(ErrorCode::kInternal, "cannot write " + path_.string());
+  return store::sync_file(path_);
+}
+
+}  // namespace esaas::api::ha

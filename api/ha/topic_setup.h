@@ -1,0 +1,23 @@
+#pragma once
+// The two topics of a log: what they must be like, and making them so.
+
+#include <string>
+
+#include "api/config/config.h"
+#include "reconcilers/effects/kafka/topics.h"
+
+namespace esaas::api::ha {
+
+inline std::string shared_topic_of(const config::HaConfig& config) { return config.topic + "-shared"; }
+
+kafka::TopicShape log_topic_shape(std::uint32_t replicas);
+kafka::TopicShape shared_topic_shape(std::uint32_t replicas);
+
+/// kInvalidArgument, naming every setting under which Kafka could lose what it acknowledged. Pure.
+Result<void> check_shape(const std::string& topic, const kafka::TopicShape& found, const kafka::TopicShape& wanted);
+
+/// Checks both topics; with `may_create`, creates them if the log's is missing. Errors: kUnavailable (try again),
+/// kNotFound (the log's topic is missing), kDataLoss (only the shared one is), kInvalidArgument.
+Result<void> ensure_topics(const config::HaConfig& config, kafka::Topics& topics, bool may_create);
+
+}  // namespace esaas::api::ha

@@ -1,0 +1,65 @@
+#include "api/routes/controller_routes.h"
+
+#include <algorithm>
+#include <array>
+#include <boost/json/array.hpp>
+#include <boost/json/object.hpp>
+
+#include "api/routes/query.h"
+
+namespace esaas::api {
+namespace {
+
+namespace json = boost::json;
+
+json::object controller_json(const ControllerView& view) {
+  json::object object{{"name", view.name},
+                      {"role", name_of(view.role)},
+                      {"url", view.url},
+                      {"version", view.version},
+                      {"seq", view.seq}};
+  if (view.role == ControllerView::Role::kGone) return object;
+  if (view.lag) object["lag_ms"] = view.lag->count() / 1'000;
+  object["reaches_leader"] = view.reaches_leader;
+  object["plan_differences"] = view.plan_differences;
+  if (!view.problem.empty()) object["problem"] = view.problem;
+  return object;
+}
+
+Result<http::Response> list_controllers(Call& call) {
+  ESAAS_CHECK(Query(call.target).done());
+  const Peers* peers = call.foundation.peers;
+  json::array items;
+  if (peers != nullptr) {
+    for (const ControllerView& view : peers->all()) items.push_back(controller_json(view));
+  }
+  return http::json_response(
+      json::object{{"log", peers != nullptr ? "kafka" : "embedded"}, {"items", std::move(items)}});
+}
+
+constexpr std::array kRoutes{Route{http::Verb::kGet, "/v1/controllers", auth::kFleetReaders, &list_controllers}};
+
+}  // namespace
+
+std::span<const Route> controller_routes() { return kRoutes; }
+
+void add_peer_gauges(Metrics& metrics, const Peers& peers) {
+  metrics.add_gauge("esaas_ha_leads", "1 on the leader, 0 on a standby",
+                    [&peers] { return peers.self().role == ControllerView::Role::kLeader ? 1.0 : 0.0; });
+  metrics.add_gauge("esaas_ha_has_leader", "1 while this controller knows a leader",
+                    [&peers] { return peers.leader() ? 1.0 : 0.0; });
+  metrics.add_gauge("esaas_ha_lag_seconds", "Since this controller last had every acknowledged event; -1: never yet",
+                    [&peers] {
+                      const auto lag = peers.self().lag;
+                      return lag ? std::chrono::duration<double>(*lag).count() : -1.0;
+                    });
+  metrics.add_gauge("esaas_ha_standbys", "Standbys that could take over", [&peers] {
+    return static_cast<double>(std::ranges::count_if(peers.all(), [](const ControllerView& one) {
+      return one.role == ControllerView::Role::kStandby && one.problem.empty();
+    }));
+  });
+  metrics.add_gauge("esaas_ha_plan_differences", "Differences from the leader's plans that this process has found",
+                    [&peers] { return static_cast<double>(peers.self().plan_differences); });
+}
+
+}  // namespace esaas::api

@@ -1,0 +1,66 @@
+#include "api/serve/standby_life.h"
+
+#include <utility>
+
+#include "api/ha/steady_time.h"
+#include "api/serve/recovered_state.h"
+#include "api/serve/wiring.h"
+
+namespace esaas::api {
+
+StandbyLife::StandbyLife(const config::Config& config, const std::string& version, Stores& stores,
+                         store::SecretStore& secrets, ha::Membership& membership, state::FleetState fleet)
+    : config_(config),
+      version_(version),
+      stores_(stores),
+      secrets_(secrets),
+      membership_(membership),
+      settings_(host_config_of(config, {}, version).controller.settings),
+      snapshots_(*stores.log, &*stores.snapshots, config.snapshot_events, fleet.seq()),
+      standby_(std::move(fleet), *stores.log, settings_,
+               [&membership](const command::Caller& use) { membership.relay(use); }) {}
+
+StandbyLife::~StandbyLife() {
+  if (http_) http_->stop();
+}
+
+Result<void> StandbyLife::serve(const PeerGround& peers) {
+  ESAAS_CHECK(stores_.keep_past_states(config_));
+  backups_.emplace(
+      config_.backup,
+      BackupGround{.front = standby_, .log = *stores_.log, .secrets = secrets_, .now = system_now, .only_lists = true});
+  http_.emplace(HttpGround{.config = config_,
+                           .version = version_,
+                           .controller = standby_,
+                           .log = *stores_.log,
+                           .secrets = secrets_,
+                           .backups = *backups_,
+                           .past_states = *stores_.past_states,
+                           .sink_progress = [](std::string_view) { return std::nullopt; },
+                           .now = system_now,
+                           .peers = &peers,
+                           .is_standby = true});
+  return http_->start();
+}
+
+Result<void> StandbyLife::advance() {
+  const auto leader = membership_.leader();
+  const bool leader_acts = leader && leader->mesos_connected && membership_.is_current();
+  ESAAS_TRY(const auto differences, standby_.advance(leader_acts, ha::steady_now()));
+  for (const auto& difference : differences) {
+    log::warning("plan_differs", {{"cluster", difference.cluster}, {"what", difference.what}});
+    membership_.relay(difference);
+  }
+  if (snapshots_.is_due(seq())) save_snapshot();
+  return {};
+}
+
+void StandbyLife::save_snapshot() {
+  auto write = snapshots_.take(standby_.state());
+  if (!write) return;
+  saving_ = std::async(std::launch::async, [write = std::move(write)] {
+    if (const auto saved = write(); !saved) log::warning("snapshot_failed", {{"why", saved.error().detail}});
+  });
+}
+
+}  // namespace esaas::api

@@ -1,0 +1,51 @@
+#pragma once
+// StandbyLife: `serve` while another controller leads. It shows the state of its copy of the log and forwards the rest;
+// Mesos, Elasticsearch, sinks and backups are the leader's.
+
+#include <future>
+#include <optional>
+#include <string>
+
+#include "api/ha/membership.h"
+#include "api/serve/backup_keeper.h"
+#include "api/serve/http_side.h"
+#include "api/serve/stores.h"
+#include "reconcilers/loop/snapshot_saver.h"
+#include "reconcilers/loop/standby/standby.h"
+
+namespace esaas::api {
+
+class StandbyLife {
+ public:
+  /// What is given by reference outlives it. `fleet` is a fold of the beginning of the copy.
+  StandbyLife(const config::Config& config, const std::string& version, Stores& stores, store::SecretStore& secrets,
+              ha::Membership& membership, state::FleetState fleet);
+  StandbyLife(const StandbyLife&) = delete;
+  StandbyLife& operator=(const StandbyLife&) = delete;
+  ~StandbyLife();
+
+  /// Begins to answer requests. Errors: those of the server.
+  Result<void> serve(const PeerGround& peers);
+  /// Folds what the copy has gained, compares plans, and saves a snapshot when one is due. Errors: the log's.
+  Result<void> advance();
+  void save_snapshot();
+
+  [[nodiscard]] std::uint64_t seq() const { return standby_.state().seq(); }
+  /// For the controller that takes this life's place; afterwards there is nothing to do but to destroy it.
+  [[nodiscard]] state::FleetState promote() { return standby_.promote(); }
+
+ private:
+  const config::Config& config_;
+  const std::string& version_;
+  Stores& stores_;
+  store::SecretStore& secrets_;
+  ha::Membership& membership_;
+  const reconcile::Settings settings_;
+  loop::SnapshotSaver snapshots_;
+  std::future<void> saving_;
+  loop::Standby standby_;
+  std::optional<BackupKeeper> backups_;
+  std::optional<HttpSide> http_;
+};
+
+}  // namespace esaas::api

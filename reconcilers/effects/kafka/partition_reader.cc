@@ -1,0 +1,62 @@
+#include "reconcilers/effects/kafka/partition_reader.h"
+
+#include "reconcilers/effects/kafka/handle.h"
+
+namespace esaas::kafka {
+namespace {
+
+static_assert(PartitionReader::kBeginning == RD_KAFKA_OFFSET_BEGINNING);
+
+class RdKafkaReader final : public PartitionReader {
+ public:
+  Result<void> open(const Properties& properties, const std::string& topic, std::int64_t offset) {
+    ESAAS_TRY(handle_, open_handle(RD_KAFKA_CONSUMER, properties, last_error_));
+    topic_.reset(rd_kafka_topic_new(handle_.get(), topic.c_str(), nullptr));
+    is_started_ = topic_ != nullptr && rd_kafka_consume_start(topic_.get(), 0, offset) == 0;
+    if (is_started_) return {};
+    return unavailable("cannot read " + topic, rd_kafka_last_error());
+  }
+
+  ~RdKafkaReader() override {
+    message_.reset();
+    if (is_started_) rd_kafka_consume_stop(topic_.get(), 0);
+  }
+
+  Incoming next(std::chrono::milliseconds wait) override {
+    message_.reset(rd_kafka_consume(topic_.get(), 0, static_cast<int>(wait.count())));
+    if (message_ != nullptr && message_->err == RD_KAFKA_RESP_ERR_NO_ERROR) {
+      return {Incoming::Kind::kMessage, message_->offset, {static_cast<const char*>(message_->payload), message_->len}};
+    }
+    rd_kafka_poll(handle_.get(), 0);  // errors of connections would pile up
+    if (message_ == nullptr) return {};
+    if (message_->err == RD_KAFKA_RESP_ERR__PARTITION_EOF) return {Incoming::Kind::kEnd, message_->offset};
+    return {message_->err == RD_KAFKA_RESP_ERR__AUTO_OFFSET_RESET ? Incoming::Kind::kOutOfRange
+                                                                  : Incoming::Kind::kNothing};
+  }
+
+ private:
+  std::string last_error_;
+  Handle handle_;
+  Owned<rd_kafka_topic_t, rd_kafka_topic_destroy> topic_;
+  Owned<rd_kafka_message_t, rd_kafka_message_destroy> message_;
+  bool is_started_ = false;
+};
+
+}  // namespace
+
+Result<std::unique_ptr<PartitionReader>> PartitionReader::open(const model::KafkaCluster& kafka,
+                                                               const std::string& topic, std::int64_t offset) {
+  ESAAS_TRY(Properties properties, impatient_properties_of(kafka, "esaas"));
+  properties["isolation.level"] = "read_uncommitted";
+  properties["enable.partition.eof"] = "true";
+  properties["auto.commit.enable"] = "false";
+  properties["auto.offset.reset"] = "error";
+  properties["check.crcs"] = "true";
+  properties["fetch.error.backoff.ms"] = "100";
+  properties["fetch.message.max.bytes"] = "8388608";
+  auto reader = std::make_unique<RdKafkaReader>();
+  ESAAS_CHECK(reader->open(properties, topic, offset));
+  return reader;
+}
+
+}  // namespace esaas::kafka

@@ -1,0 +1,52 @@
+#include "reconcilers/loop/standby/succession.h"
+
+#include <algorithm>
+
+namespace esaas::loop {
+namespace {
+
+/// Two steady clocks may run at different rates: NTP slews by 0.05 % at most.
+constexpr std::int64_t kDriftDivisor = 100;
+constexpr Duration kMemberRemembered = std::chrono::hours{24};
+constexpr std::size_t kMarksMax = 1'024;
+
+}  // namespace
+
+void Succession::take(const store::topic::Heartbeat& heartbeat, Time now) {
+  std::erase_if(lease_ends_, [&](const auto& lease) { return lease.second <= now; });
+  if (heartbeat.resigns() || heartbeat.generation() == ended_) {
+    lease_ends_.erase(heartbeat.generation());
+  } else {
+    lease_ends_[heartbeat.generation()] = now + Duration{heartbeat.lease_us() + heartbeat.lease_us() / kDriftDivisor};
+  }
+  if (!newest_ || heartbeat.generation() >= newest_->generation()) newest_ = heartbeat;
+  if (marks_.size() == kMarksMax) marks_.pop_front();
+  marks_.emplace_back(heartbeat.seq(), now);
+}
+
+void Succession::take(const store::topic::Presence& presence, Time now) {
+  std::erase_if(members_, [&](const auto& member) { return now - member.second.heard_at > kMemberRemembered; });
+  members_[presence.controller()] = {presence, now};
+}
+
+void Succession::end(std::uint64_t generation) {
+  ended_ = generation;
+  lease_ends_.erase(generation);
+}
+
+const store::topic::Heartbeat* Succession::leader(Time now) const {
+  if (!newest_) return nullptr;
+  const auto lease = lease_ends_.find(newest_->generation());
+  return lease != lease_ends_.end() && now < lease->second ? &*newest_ : nullptr;
+}
+
+bool Succession::may_another_act(Time now, std::uint64_t own) const {
+  return std::ranges::any_of(lease_ends_, [&](const auto& lease) { return lease.first != own && now < lease.second; });
+}
+
+std::optional<Time> Succession::current_at(std::uint64_t seq) {
+  for (; !marks_.empty() && marks_.front().first <= seq; marks_.pop_front()) current_at_ = marks_.front().second;
+  return current_at_;
+}
+
+}  // namespace esaas::loop

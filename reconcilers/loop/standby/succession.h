@@ -1,0 +1,61 @@
+#pragma once
+// Succession: what one controller knows of the others from the shared topic: who leads, who is there, and until when an
+// earlier leader may still act. Moments are those of its own steady clock at which it read the messages, so no two
+// machines' clocks are ever compared. Not thread-safe.
+
+#include <chrono>
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/base/time.h"
+#include "store/topic/topic.pb.h"
+
+namespace esaas::loop {
+
+/// Each controller writes its Presence this often, and counts as gone after kPresenceLasts without one.
+inline constexpr Duration kPresenceEvery = std::chrono::milliseconds{500};
+inline constexpr Duration kPresenceLasts = std::chrono::seconds{3};
+
+class Succession {
+ public:
+  struct Member {
+    store::topic::Presence presence;
+    Time heard_at;
+    [[nodiscard]] bool is_there(Time now) const { return now - heard_at < kPresenceLasts; }
+  };
+
+  void take(const store::topic::Heartbeat& heartbeat, Time now);
+  void take(const store::topic::Presence& presence, Time now);
+  /// This process's own term, which it knows to be over, whether or not Kafka could be told.
+  void end(std::uint64_t generation);
+
+  /// The newest writer while its lease may hold; else null.
+  [[nodiscard]] const store::topic::Heartbeat* leader(Time now) const;
+  /// The last word of the newest writer, whether it leads or not; null before any.
+  [[nodiscard]] const store::topic::Heartbeat* newest() const { return newest_ ? &*newest_ : nullptr; }
+  /// Whether a writer other than `own` may still act. Certain only for a writer that has read its own first heartbeat:
+  /// no acknowledged heartbeat of an earlier one follows that.
+  [[nodiscard]] bool may_another_act(Time now, std::uint64_t own = 0) const;
+
+  /// The newest moment at which a copy that ends with `seq` is known to have had all that was acknowledged; nothing
+  /// before the first. `seq` never decreases.
+  std::optional<Time> current_at(std::uint64_t seq);
+
+  /// By name. Those that were gone for a day are forgotten.
+  [[nodiscard]] const std::map<std::string, Member>& members() const { return members_; }
+
+ private:
+  std::optional<store::topic::Heartbeat> newest_;
+  std::map<std::uint64_t, Time> lease_ends_;          // by generation
+  std::uint64_t ended_ = 0;                           // the generation of this process's last term
+  std::deque<std::pair<std::uint64_t, Time>> marks_;  // seqs of heartbeats that the copy has not reached
+  std::optional<Time> current_at_;
+  std::map<std::string, Member> members_;
+};
+
+}  // namespace esaas::loop

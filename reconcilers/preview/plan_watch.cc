@@ -1,0 +1,88 @@
+#include "reconcilers/preview/plan_watch.h"
+
+#include <algorithm>
+
+#include "reconcilers/effects/elasticsearch/launch.h"
+#include "reconcilers/preview/standing_plan.h"
+
+namespace esaas::reconcile {
+namespace {
+
+/// What the reconcilers do while they know nothing but the log, they would do with more knowledge too.
+std::string actions_from_the_log(const state::FleetState& state, const state::Cluster& cluster,
+                                 const Settings& settings) {
+  const Time now = from_us(state.head.time_at_us());
+  const state::Tenant* tenant = state.find_tenant(cluster.tenant());
+  const OfferSet no_offers;
+  const Plan plan = reconcile({.cluster = cluster,
+                               .operation = state.find_operation(cluster.active_operation()),
+                               .side_operations = state::side_operations_of(state, cluster),
+                               .tenant = tenant,
+                               .fleet = &state,
+                               .offers = no_offers,
+                               .settings = settings,
+                               .now = now,
+                               .next_seq = state.seq() + 1});
+  std::set<std::string> names;
+  for (const Action& action : plan.actions) {
+    // How far an operation is depends on what Elasticsearch says.
+    if (!std::ranges::all_of(action.events, &event::Event::has_operation_step_changed)) names.insert(action.name);
+  }
+  if (is_at_rest(cluster)) {
+    for (const Action& action : plan_at_rest(cluster, tenant, settings, now).actions) names.insert(action.name);
+  }
+  std::string text;
+  for (const std::string& name : names) text += (text.empty() ? "" : ", ") + name;
+  return text;
+}
+
+/// Empty when there is none. The rest of a launch depends on what Elasticsearch said to the leader.
+std::string launch_difference(const model::LaunchInputs& launched, const Settings& settings) {
+  if (launched.program().empty()) return {};  // a companion
+  const std::string ours = es::program_of(settings.catalogue, launched.version());
+  if (ours == launched.program()) return {};
+  if (ours.empty()) return "its catalogue lacks version " + launched.version();
+  return "its catalogue has another archive, image, Java or profile for version " + launched.version();
+}
+
+}  // namespace
+
+void PlanWatch::plan_at(const std::string& cluster, Time due) {
+  Watched& watched = watched_[cluster];
+  due_.erase({watched.due, cluster});
+  watched.due = due;
+  watched.suspected.clear();
+  due_.emplace(due, cluster);
+}
+
+void PlanWatch::begin(const state::FleetState& state, Time now) {
+  for (const auto& [name, cluster] : state.clusters) plan_at(name, now + kGrace);
+}
+
+void PlanWatch::take(const event::Event& event, Time now) {
+  if (event.cluster().empty() || event.has_plan_differed()) return;
+  plan_at(event.cluster(), now + kGrace);
+  std::string what = launch_difference(event.task_launch_intended().inputs(), settings_);
+  if (!what.empty() && told_launches_.insert(what).second)
+    found_.push_back({event.cluster(), event.seq(), std::move(what)});
+}
+
+std::vector<PlanWatch::Difference> PlanWatch::look(const state::FleetState& state, Time now) {
+  while (!due_.empty() && due_.begin()->first <= now) {
+    const std::string name = std::move(due_.extract(due_.begin()).value().second);
+    const state::Cluster* cluster = state.find_cluster(name);
+    const std::string actions = cluster == nullptr ? "" : actions_from_the_log(state, *cluster, settings_);
+    Watched& watched = watched_[name];
+    if (actions.empty()) {
+      watched_.erase(name);
+    } else if (actions != watched.suspected) {
+      plan_at(name, now + kGrace);
+      watched.suspected = actions;
+    } else if (std::exchange(watched.told, actions) != actions) {
+      found_.push_back({name, state.seq(), "it would do what the leader has not done: " + actions});
+    }
+  }
+  return std::exchange(found_, {});
+}
+
+}  // namespace esaas::reconcile

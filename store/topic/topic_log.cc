@@ -1,0 +1,34 @@
+#include "store/topic/topic_log.h"
+
+#include <utility>
+
+#include "store/topic/messages.h"
+
+namespace esaas::store::topic {
+
+Result<void> TopicLog::append(Batch batch) {
+  if (poison_) return std::unexpected(*poison_);
+  bool was_sent = false;
+  std::int64_t offset = 0;
+  const auto send = [&](std::span<const std::string> records, const Batch& checked) -> Result<void> {
+    was_sent = true;
+    ESAAS_TRY(offset, writer_.send(encode_batch(checked.events.front().seq(), records, checked.idempotency)));
+    return {};
+  };
+  if (auto appended = copy_.append_replicated(std::move(batch), send); !appended) {
+    if (was_sent) poison_ = appended.error();
+    return appended;
+  }
+  const std::lock_guard lock(mutex_);
+  Position& position = position_.emplace();
+  position.set_offset(offset);
+  position.set_seq(copy_.last_seq());
+  return {};
+}
+
+std::optional<Position> TopicLog::position() const {
+  const std::lock_guard lock(mutex_);
+  return position_;
+}
+
+}  // namespace esaas::store::topic
