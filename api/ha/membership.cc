@@ -77,6 +77,9 @@ Result<void> Membership::start() {
 
 void Membership::set(Standing standing) {
   const std::lock_guard lock(mutex_);
+  if (!standing.problem.empty() && standing.problem != standing_.problem) {
+    log::info("cannot_lead", {{"why", standing.problem}});
+  }
   if (!standing.mesos || !standing_.mesos) reaches_mesos_ = standing.mesos.has_value();  // it has just subscribed
   standing_ = std::move(standing);
 }

@@ -27,7 +27,7 @@ SharedTopic::SharedTopic(const config::HaConfig& config, const Keys& keys)
 
 Result<void> SharedTopic::start() {
   ESAAS_TRY(reader_, kafka::PartitionReader::open(config_.kafka, topic_, kafka::PartitionReader::kBeginning));
-  ESAAS_TRY(auto producer, kafka::Producer::open(config_.kafka, ""));
+  ESAAS_TRY(auto producer, kafka::Producer::open(config_.kafka, {topic_}, ""));
   const std::lock_guard lock(mutex_);
   producer_ = std::move(producer);
   thread_ = std::jthread([this](const std::stop_token& stop) { run(stop); });

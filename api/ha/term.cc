@@ -21,7 +21,7 @@ constexpr int kHeartbeatsPerTransaction = 15 * kHeartbeatsPerLease;
 }  // namespace
 
 Result<std::unique_ptr<kafka::Producer>> open_fenced_producer(const config::HaConfig& config) {
-  return kafka::Producer::open(config.kafka, config.topic);
+  return kafka::Producer::open(config.kafka, {config.topic, shared_topic_of(config)}, config.topic);
 }
 
 Term::Term(const config::HaConfig& config, SharedTopic& shared, const store::EventLog& copy,

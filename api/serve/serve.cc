@@ -179,8 +179,8 @@ int serve(const std::string& config_file, bool check_only, const std::string& ve
     std::cout << config_file << " is valid\n";
     return 0;
   }
+  const sigset_t signals = block_signals();  // first: the log has a thread too
   log::start(config->log.level, config->log.format);
-  const sigset_t signals = block_signals();
   return Service(std::move(*config), std::move(*secrets), version, signals).run();
 }
 

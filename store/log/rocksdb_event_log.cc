@@ -237,6 +237,7 @@ Result<void> RocksDbEventLog::append_replicated(Batch batch, const Replicate& re
 }
 
 Result<void> RocksDbEventLog::sync() {
+  if (only_reads_) return {};  // it was synced when it was opened
   const auto status = store_->db().SyncWAL();
   if (status.ok()) return {};
   return std::unexpected(to_error(status, "cannot sync the log"));

@@ -23,8 +23,16 @@ class RdKafkaReader final : public PartitionReader {
   }
 
   Incoming next(std::chrono::milliseconds wait) override {
+    // librdkafka tells of the end only after an empty fetch, which never comes while others keep writing.
+    if (!has_told_end_ && end_ >= 0 && next_offset_ >= end_) {
+      has_told_end_ = true;
+      return {Incoming::Kind::kEnd, next_offset_};
+    }
     message_.reset(rd_kafka_consume(topic_.get(), 0, static_cast<int>(wait.count())));
     if (message_ != nullptr && message_->err == RD_KAFKA_RESP_ERR_NO_ERROR) {
+      next_offset_ = message_->offset + 1;
+      std::int64_t start = 0;
+      if (end_ < 0) rd_kafka_get_watermark_offsets(handle_.get(), rd_kafka_topic_name(topic_.get()), 0, &start, &end_);
       return {Incoming::Kind::kMessage, message_->offset, {static_cast<const char*>(message_->payload), message_->len}};
     }
     rd_kafka_poll(handle_.get(), 0);  // errors of connections would pile up
@@ -40,6 +48,9 @@ class RdKafkaReader final : public PartitionReader {
   Owned<rd_kafka_topic_t, rd_kafka_topic_destroy> topic_;
   Owned<rd_kafka_message_t, rd_kafka_message_destroy> message_;
   bool is_started_ = false;
+  std::int64_t next_offset_ = 0;
+  std::int64_t end_ = -1;  // of the partition, at the first fetch
+  bool has_told_end_ = false;
 };
 
 }  // namespace

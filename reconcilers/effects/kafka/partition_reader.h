@@ -17,7 +17,7 @@ struct Incoming {
   enum class Kind : std::uint8_t {
     kNothing,  ///< within the wait; the brokers may be away
     kMessage,
-    kEnd,         ///< all that the partition had was given out
+    kEnd,         ///< all that the partition had when reading began was given out; it may come again
     kOutOfRange,  ///< the partition does not have the offset; nothing more will come
   };
   Kind kind = Kind::kNothing;

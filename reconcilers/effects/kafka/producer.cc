@@ -35,9 +35,12 @@ class RdKafkaProducer final : public Producer {
     rd_kafka_poll(handle_.get(), 0);
   }
 
-  Result<void> open(const Properties& properties) {
+  Result<void> open(const Properties& properties, const std::vector<std::string>& topics) {
     ESAAS_TRY(handle_, open_handle(RD_KAFKA_PRODUCER, properties, last_error_,
                                    [](rd_kafka_conf_t* conf) { rd_kafka_conf_set_dr_msg_cb(conf, &on_report); }));
+    // This looks up their brokers now. A first message would wait for librdkafka's next scan, up to a second.
+    for (const std::string& topic : topics)
+      topics_.emplace_back(rd_kafka_topic_new(handle_.get(), topic.c_str(), nullptr));
     return {};
   }
 
@@ -113,11 +116,13 @@ class RdKafkaProducer final : public Producer {
   std::mutex mutex_;
   std::string last_error_;
   Handle handle_;
+  std::vector<Owned<rd_kafka_topic_t, rd_kafka_topic_destroy>> topics_;
 };
 
 }  // namespace
 
 Result<std::unique_ptr<Producer>> Producer::open(const model::KafkaCluster& kafka,
+                                                 const std::vector<std::string>& topics,
                                                  const std::string& transactional_id) {
   ESAAS_TRY(Properties properties, impatient_properties_of(kafka, "esaas"));
   properties["acks"] = "all";
@@ -132,7 +137,7 @@ Result<std::unique_ptr<Producer>> Producer::open(const model::KafkaCluster& kafk
     properties["transaction.timeout.ms"] = "600000";
   }
   auto producer = std::make_unique<RdKafkaProducer>();
-  ESAAS_CHECK(producer->open(properties));
+  ESAAS_CHECK(producer->open(properties, topics));
   return producer;
 }
 

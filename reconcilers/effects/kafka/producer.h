@@ -11,6 +11,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/base/result.h"
 #include "core/model/kafka_cluster.h"
@@ -31,8 +32,10 @@ struct Offsets {
 /// All errors are kUnavailable. After one, a producer with a transactional id is of no further use.
 class Producer {
  public:
-  /// Fences nobody yet. Without a transactional id, messages may be repeated.
-  static Result<std::unique_ptr<Producer>> open(const model::KafkaCluster& kafka, const std::string& transactional_id);
+  /// For these topics. Fences nobody yet. Without a transactional id, messages may be repeated.
+  static Result<std::unique_ptr<Producer>> open(const model::KafkaCluster& kafka,
+                                                const std::vector<std::string>& topics,
+                                                const std::string& transactional_id);
   virtual ~Producer() = default;
 
   /// When it returns, nothing of an earlier producer will reach a topic.
