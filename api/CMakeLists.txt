@@ -58,7 +58,7 @@ esaas_library(esaas_cli
           cli/log_commands.cc cli/logs_command.cc cli/operation_commands.cc cli/output.cc cli/past_commands.cc cli/plain_commands.cc cli/plan_command.cc cli/quota_commands.cc cli/replay.cc cli/replay_command.cc cli/report_commands.cc
           cli/rollout_commands.cc cli/session.cc cli/settings_text.cc cli/verify_command.cc cli/sink_commands.cc cli/what_if_command.cc cli/why_commands.cc cli/workbook.cc cli/person_commands.cc cli/copy_commands.cc cli/security_commands.cc cli/ha_commands.cc
   DEPS esaas_config esaas_http esaas_http_client esaas_core esaas_store OpenSSL::SSL
-  PRIVATE_DEPS PkgConfig::XLSXWRITER yaml-cpp fmt::fmt esaas_advice_history esaas_kafka_log esaas_marathon esaas_scaling
+  PRIVATE_DEPS PkgConfig::SODIUM PkgConfig::XLSXWRITER yaml-cpp fmt::fmt esaas_advice_history esaas_kafka_log esaas_marathon esaas_scaling
   PRECOMPILED cli)
 
 esaas_library(esaas_serve

@@ -13,6 +13,11 @@ info:
     lead to is followed at `/v1/operations/{operation}`. Errors are RFC 9457 problem details that name the field and the
     rule. Unknown fields and query parameters are refused, and so is a field that one object has twice. A token of one tenant
     finds other tenants' things as 404.
+
+    Where several controllers share a log, any of them takes any request. Answers have the headers ESaaS-Controller and
+    ESaaS-Role (who answered), ESaaS-Log-Seq (its newest event) and, from a standby, ESaaS-Lag-Ms (how old its copy is at
+    most). A 503 with the rule `no_leader` changed nothing. After one with the rule `outcome_unknown`, repeat the request
+    with the same Idempotency-Key.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - url: http://127.0.0.1:9080
@@ -1372,6 +1377,15 @@ paths:
       responses:
         '200': {description: 'Versions from the configuration', content: {application/json: {schema: {$ref: '#/components/schemas/catalogue'}, example: {items: [{product: elasticsearch, version: 7.17.28, plugins: [analysis-icu], has_repositories: true, default_for: ''}, {product: kibana, version: 7.17.28, plugins: [], has_repositories: false, default_for: 7.17.28}]}}}}
         default: {$ref: '#/components/responses/problem'}
+  /v1/controllers:
+    get:
+      operationId: list_controllers
+      summary: List the controllers that share the log, as the one that answers knows them
+      x-roles: voa
+      x-no-at: of these processes, as they are
+      responses:
+        '200': {description: No items with an embedded log, content: {application/json: {schema: {type: object, required: [log, items], properties: {log: {type: string, enum: [embedded, kafka]}, items: {type: array, items: {$ref: '#/components/schemas/controller'}}}}, example: {log: kafka, items: [{name: esaas-1, role: leader, url: 'https://esaas-1.example:9080', version: 0.1.0, seq: 812, lag_ms: 0, reaches_leader: true, plan_differences: 0}]}}}}
+        default: {$ref: '#/components/responses/problem'}
   /v1/installation:
     get:
       operationId: get_installation
@@ -1838,7 +1852,8 @@ paths:
       summary: "Readiness: 200 if changes are accepted, else 503 with the reason"
       description: >-
         Without log_writable changes are refused for want of free space. With the mesos_problem disk_full the log is only read
-        besides; the controller goes on by itself when there is room.
+        besides; the controller goes on by itself when there is room. A standby is ready while its copy is current and it
+        reaches a leader that is subscribed to Mesos.
       security: []
       x-roles: open
       x-no-at: of this process, as it is
@@ -2705,6 +2720,22 @@ components:
         framework_stopped: {type: boolean}
         durable_seq: {type: integer}
         leader_term: {type: integer}
+        role: {type: string, enum: [leader, standby], description: Only where several controllers share the log}
+        leader: {type: string, description: Its name; absent while none leads}
+        lag_ms: {type: integer}
+    controller:
+      type: object
+      required: [name, role, url, version, seq]
+      properties:
+        name: {type: string}
+        role: {type: string, enum: [leader, standby, gone]}
+        url: {type: string}
+        version: {type: string}
+        seq: {type: integer, description: Its newest event}
+        lag_ms: {type: integer, description: Since it last had every acknowledged event; absent before the first time}
+        reaches_leader: {type: boolean}
+        plan_differences: {type: integer, description: Found by its process}
+        problem: {type: string, description: Why it cannot lead; absent if it can}
     ledger:
       type: object
       required: [items, asked_at, seq, lines, imbalances, balanced, ours, theirs]

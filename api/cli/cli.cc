@@ -20,7 +20,7 @@ namespace esaas::api::cli {
 namespace {
 
 void add_session_options(CLI::App& app, Session& session) {
-  app.add_option("--server", session.server, "URL of the API")
+  app.add_option("--server", session.server, "URL of the API; of several controllers, their URLs with commas")
       ->envname("ESAAS_SERVER")
       ->capture_default_str()
       ->take_last();

@@ -1,15 +1,21 @@
 #include "api/cli/client.h"
 
+#include <sodium/randombytes.h>
+
 #include <boost/asio/awaitable.hpp>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ssl/context.hpp>
 
+#include <algorithm>
 #include <charconv>
 #include <cstdint>
 #include <exception>
 #include <optional>
+#include <thread>
 
+#include "api/config/secret_file.h"
+#include "core/base/hash.h"
 #include "core/base/proto_json.h"
 #include "reconcilers/effects/http/connection.h"
 
@@ -22,12 +28,31 @@ using Take = std::function<bool(std::string_view piece)>;
 namespace {
 
 constexpr std::uint64_t kAnswerBytesMax = std::uint64_t{1} << 30U;
+constexpr std::chrono::seconds kFailoverMax{30};
+constexpr std::chrono::seconds kProbeWait{2};
+constexpr std::chrono::milliseconds kRetryPause{500};
 
 std::optional<std::uint16_t> port_of(std::string_view text) {
   std::uint16_t port = 0;
   const auto [end, fault] = std::from_chars(text.data(), text.data() + text.size(), port);
   if (fault != std::errc() || end != text.data() + text.size()) return std::nullopt;
   return port;
+}
+
+bool has_idempotency_key(const Query& query) {
+  return std::ranges::any_of(query.headers, [](const auto& header) { return header.first == "Idempotency-Key"; });
+}
+
+/// A token takes no key, since its secret is shown once, and a batch has one for each operation. With a key the server
+/// stores a hash of the body, which a password is better kept out of.
+Query with_idempotency_key(Query query) {
+  const std::string_view path = std::string_view(query.target).substr(0, query.target.find('?'));
+  const bool takes_none = path.ends_with("/tokens") || path.ends_with("/batch") || query.body.contains("password\"");
+  if (query.method == "GET" || takes_none || has_idempotency_key(query)) return query;
+  std::string random(16, '\0');
+  randombytes_buf(random.data(), random.size());
+  query.headers.emplace_back("Idempotency-Key", to_hex(random));
+  return query;
 }
 
 std::string_view describe(http_client::Step step) {
@@ -67,6 +92,15 @@ Result<ServerAddress> parse_server(std::string_view url) {
                 "server");
   }
   return address;
+}
+
+Result<std::vector<ServerAddress>> parse_servers(std::string_view urls) {
+  std::vector<ServerAddress> addresses;
+  for (std::size_t begin = 0, end = 0; end != std::string_view::npos; begin = end + 1) {
+    end = urls.find(',', begin);
+    ESAAS_TRY(addresses.emplace_back(), parse_server(config::trimmed(urls.substr(begin, end - begin))));
+  }
+  return addresses;
 }
 
 class Client::Impl {
@@ -164,15 +198,40 @@ Result<Reply> Client::Impl::perform(const Query& query, const Take* take, std::c
   return std::move(*outcome);
 }
 
-Client::Client(ServerAddress address, std::string token, std::string ca_file)
-    : impl_(std::make_unique<Impl>(std::move(address), std::move(token), std::move(ca_file))) {}
-Client::~Client() = default;
-Result<Reply> Client::send(const Query& query, std::chrono::seconds deadline) {
-  return impl_->perform(query, nullptr, deadline);
+Client::Client(const std::vector<ServerAddress>& addresses, const std::string& token, const std::string& ca_file) {
+  for (const ServerAddress& address : addresses) servers_.push_back(std::make_unique<Impl>(address, token, ca_file));
 }
+Client::~Client() = default;
+
+/// A paused controller accepts connections and then says nothing, so each is asked a quick question first.
+Client::Impl& Client::choose() {
+  if (servers_.size() == 1) return *servers_.front();
+  Impl* answering = nullptr;
+  for (const auto& server : servers_) {
+    const auto reply = server->perform({.target = "/readyz"}, nullptr, kProbeWait);
+    if (reply && reply->status == 200) return *server;
+    if (reply && answering == nullptr) answering = server.get();
+  }
+  return answering != nullptr ? *answering : *servers_.front();
+}
+
+Result<Reply> Client::send(const Query& asked, std::chrono::seconds deadline) {
+  const Query query = servers_.size() > 1 ? with_idempotency_key(asked) : asked;
+  const bool is_repeatable = query.method == "GET" || has_idempotency_key(query);
+  std::optional<Reply> unknown;  // outweighs a later "nothing was changed"
+  for (const auto end = Clock::now() + kFailoverMax;; std::this_thread::sleep_for(kRetryPause)) {
+    Result<Reply> reply = choose().perform(query, nullptr, deadline);
+    const std::string rule = reply && reply->status == 503 ? expect_success(*reply).error().rule : "";
+    if (rule == "outcome_unknown") unknown = *reply;
+    const bool is_lost = !reply && servers_.size() > 1 && reply.error().code != ErrorCode::kInvalidArgument;
+    if (rule != "no_leader" && !(is_repeatable && (is_lost || rule == "outcome_unknown"))) return reply;
+    if (Clock::now() >= end) return unknown ? *unknown : reply;
+  }
+}
+
 Result<Reply> Client::stream(const Query& query, const std::function<bool(std::string_view)>& take,
                              std::chrono::seconds silence) {
-  return impl_->perform(query, &take, silence);
+  return choose().perform(query, &take, silence);
 }
 
 Result<Reply> expect_success(Reply reply) {

@@ -1,5 +1,9 @@
 #pragma once
 // The HTTP client of the command line. Blocking, with a deadline on every wait; one request at a time. Not thread-safe.
+//
+// It rides out a failover: of several controllers it asks one that is ready, and it repeats a request for up to 30 s
+// while no controller leads. A change that may have been applied is repeated only with an Idempotency-Key, which it is
+// given when there are several controllers.
 
 #include <boost/json/value.hpp>
 
@@ -23,6 +27,8 @@ struct ServerAddress {
 
 /// "http://127.0.0.1:9080" or "https://api.example"; nothing may follow the port but a slash.
 Result<ServerAddress> parse_server(std::string_view url);
+/// The same of one URL or of several, separated by commas.
+Result<std::vector<ServerAddress>> parse_servers(std::string_view urls);
 
 struct Reply {
   unsigned status = 0;
@@ -44,13 +50,13 @@ struct Query {
 class Client {
  public:
   /// `ca_file` empty: the system's certificates. `token` is sent with every request.
-  Client(ServerAddress address, std::string token, std::string ca_file);
+  Client(const std::vector<ServerAddress>& addresses, const std::string& token, const std::string& ca_file);
   ~Client();
   Client(const Client&) = delete;
   Client& operator=(const Client&) = delete;
 
   /// kUnavailable: no connection, or it was cut; kDeadlineExceeded. A status of 400 and above is a Reply.
-  Result<Reply> send(const Query& query, std::chrono::seconds deadline = std::chrono::seconds(60));
+  Result<Reply> send(const Query& asked, std::chrono::seconds deadline = std::chrono::seconds(60));
 
   /// Hands the body of an answer on piece by piece until it ends or `take` answers false. A status other than 200 is
   /// given back as a Reply without a piece. `silence` is the longest wait for a piece.
@@ -59,7 +65,9 @@ class Client {
 
  private:
   class Impl;
-  std::unique_ptr<Impl> impl_;
+  Impl& choose();
+
+  std::vector<std::unique_ptr<Impl>> servers_;
 };
 
 /// A Reply of 400 and above as the error that its problem tells; `Reply` as it is otherwise.

@@ -35,9 +35,9 @@ Result<std::string> read_token(const std::string& file) {
 }  // namespace
 
 Result<std::unique_ptr<Client>> Session::connect() const {
-  ESAAS_TRY(auto address, parse_server(server));
-  ESAAS_TRY(auto token, read_token(token_file));
-  return std::make_unique<Client>(std::move(address), std::move(token), ca_file);
+  ESAAS_TRY(const auto addresses, parse_servers(server));
+  ESAAS_TRY(const auto token, read_token(token_file));
+  return std::make_unique<Client>(addresses, token, ca_file);
 }
 
 Result<json::object> to_object(const Reply& reply) {

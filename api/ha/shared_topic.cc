@@ -54,7 +54,7 @@ void SharedTopic::take(const kafka::Incoming& incoming) {
   } else if (incoming.kind == kafka::Incoming::Kind::kEnd) {
     is_read_ = true;
     // Nothing tells how old they are, so each counts as new: a lease is never taken for shorter than it is.
-    for (const auto& [name, heartbeat] : std::exchange(last_words_, {})) succession_.take(heartbeat, now);
+    for (const auto& [generation, heartbeat] : std::exchange(last_words_, {})) succession_.take(heartbeat, now);
   } else {
     next_offset_ = incoming.offset + 1;
   }
@@ -69,7 +69,7 @@ void SharedTopic::take(const kafka::Incoming& incoming) {
 
 void SharedTopic::take(const store::topic::Heartbeat& heartbeat, Time now) {
   if (!is_read_) {
-    last_words_[heartbeat.controller()] = heartbeat;
+    last_words_[heartbeat.generation()] = heartbeat;
     return;
   }
   succession_.take(heartbeat, now);

@@ -70,7 +70,7 @@ class SharedTopic {
   std::int64_t next_offset_ = 0;
   bool is_read_ = false;
   std::optional<Error> failure_;
-  std::map<std::string, store::topic::Heartbeat> last_words_;  // by controller, until all is read
+  std::map<std::uint64_t, store::topic::Heartbeat> last_words_;  // by generation, until all is read
   store::topic::Gate::State gate_ = store::topic::Gate::OPEN;
   Time heartbeat_at_{};
   std::optional<std::pair<Time, Duration>> skew_;

@@ -87,6 +87,7 @@ const std::map<std::string, std::string> kExpected{
     {"PUT /v1/tenants/{tenant}/budget", "ba"},
     {"DELETE /v1/tenants/{tenant}/budget", "ba"},
     {"GET /v1/ledger", "VOA"},
+    {"GET /v1/controllers", "voa"},
     {"GET /v1/installation", "voa"},
     {"GET /v1/catalogue", "VOA"},
     {"GET /v1/agents", "voa"},

@@ -578,3 +578,65 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations: {summary: 'Prometheus has metrics of 0 of 3 clusters. Check its service discovery.'}
       - {alertname: EsaasClustersNotDiscovered, eval_time: 12m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_ha_has_leader', values: 0x90}
+    alert_rule_test:
+      - alertname: EsaasNoLeader
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: 'No controller has led for 1 minute. Check Kafka, and run `esaas controllers`.'}
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_ha_has_leader', values: 0x89 1}
+    alert_rule_test:
+      - {alertname: EsaasNoLeader, eval_time: 90m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_ha_standbys', values: 0x90}
+    alert_rule_test:
+      - alertname: EsaasNoStandby
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: 'No standby could take over from the leader. Run `esaas controllers`.'}
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_ha_standbys', values: 1x90}
+    alert_rule_test:
+      - {alertname: EsaasNoStandby, eval_time: 90m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_ha_lag_seconds', values: 45x90}
+      - {series: 'esaas_ha_has_leader', values: 1x90}
+    alert_rule_test:
+      - alertname: EsaasStandbyLags
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: 'A standby is 45 seconds behind the leader.'}
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_ha_lag_seconds', values: 0.4x90}
+      - {series: 'esaas_ha_has_leader', values: 1x90}
+    alert_rule_test:
+      - {alertname: EsaasStandbyLags, eval_time: 90m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_ha_plan_differences', values: 0x79 1x10}
+    alert_rule_test:
+      - alertname: EsaasPlansDiffer
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: 'A standby would act otherwise than the leader. See the events of the kind plan_differed.'}
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_ha_plan_differences', values: 1x90}
+    alert_rule_test:
+      - {alertname: EsaasPlansDiffer, eval_time: 90m, exp_alerts: []}

@@ -5,7 +5,8 @@ esaas_test(event_log_test
   SOURCES event_log_suite_test.cc memory_event_log_test.cc record_codec_test.cc index_codec_test.cc tail_test.cc
           log_writer_test.cc free_space_test.cc words_test.cc index_coverage_test.cc index_tail_test.cc
           audit_words_test.cc finger_list_test.cc posting_table_test.cc text_hash_test.cc
-  DEPS esaas_store_samples)
+  DEPS esaas_store_samples esaas_topic)
+esaas_test(topic_test SOURCES topic_test.cc shared_secrets_test.cc DEPS esaas_store_samples esaas_topic)
 esaas_test(finger_memtable_test SOURCES finger_memtable_test.cc DEPS esaas_store esaas_rocksdb)
 
 esaas_test(store_views_test

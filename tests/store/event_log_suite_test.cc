@@ -1,4 +1,4 @@
-// One suite for every EventLog: what the interface promises holds in memory and on disk.
+// One suite for every EventLog: what the interface promises holds in memory, on disk and on a topic.
 
 #include <gtest/gtest.h>
 
@@ -7,8 +7,12 @@
 #include "store/log/event_log.h"
 #include "store/log/memory_event_log.h"
 #include "store/log/rocksdb_event_log.h"
+#include "tests/store/fake_topic.h"
 #include "tests/store/sample_events.h"
 #include "tests/store/temp_directory.h"
+#ifdef ESAAS_ON_KAFKA
+#include "tests/api/ha/log_on_kafka.h"
+#endif
 
 namespace esaas::store {
 namespace {
@@ -83,7 +87,23 @@ using OnDisk = OnDiskWith<kIndexTailEvents>;
 using OnDiskAtOnce = OnDiskWith<1>;
 using OnDiskSoon = OnDiskWith<100>;
 
-using Kinds = ::testing::Types<InMemory, OnDisk, OnDiskAtOnce, OnDiskSoon>;
+/// A restart is a failover to a machine with an empty disk: all comes from the topic.
+struct OnTopic {
+  testing::FakeTopic topic;
+  std::unique_ptr<MemoryEventLog> copy = std::make_unique<MemoryEventLog>();
+  std::unique_ptr<EventLog> log = std::make_unique<topic::TopicLog>(*copy, topic);
+  void restart() {
+    copy = std::make_unique<MemoryEventLog>();
+    EXPECT_TRUE(topic.read_into(*copy));
+    log = std::make_unique<topic::TopicLog>(*copy, topic);
+  }
+};
+
+#ifdef ESAAS_ON_KAFKA
+using Kinds = ::testing::Types<api::ha::LogOnKafka>;
+#else
+using Kinds = ::testing::Types<InMemory, OnDisk, OnDiskAtOnce, OnDiskSoon, OnTopic>;
+#endif
 TYPED_TEST_SUITE(EventLogSuite, Kinds);
 
 TYPED_TEST(EventLogSuite, IsEmptyAtFirst) {

@@ -251,6 +251,29 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: 'The controller has had no Mesos master for 2 minutes. Failed nodes are not replaced.'
+      - alert: EsaasNoLeader
+        expr: max(esaas_ha_has_leader) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: 'No controller has led for 1 minute. Check Kafka, and run `esaas controllers`.'
+      - alert: EsaasNoStandby
+        expr: max(esaas_ha_standbys) == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'No standby could take over from the leader. Run `esaas controllers`.'
+      - alert: EsaasStandbyLags
+        expr: esaas_ha_lag_seconds > 30 and on () max(esaas_ha_has_leader) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'A standby is {{ $value | printf "%.0f" }} seconds behind the leader.'
+      - alert: EsaasPlansDiffer
+        expr: delta(esaas_ha_plan_differences[1h]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: 'A standby would act otherwise than the leader. See the events of the kind plan_differed.'
       - alert: EsaasCommandsQueued
         expr: esaas_controller_queued_commands > 0
         for: 5m

@@ -4,3 +4,5 @@ esaas_test(controller_test
           mesos_intents_test.cc mesos_outcomes_test.cc offer_pool_test.cc offer_view_test.cc orphans_test.cc proxy_certificates_test.cc quota_test.cc requests_test.cc reservations_test.cc task_container_test.cc transient_places_test.cc
   DEPS esaas_loop
   PRECOMPILED wire)
+
+esaas_test(standby_test SOURCES standby_test.cc DEPS esaas_standby esaas_store_samples)
