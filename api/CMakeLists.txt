@@ -63,7 +63,7 @@ esaas_library(esaas_cli
 
 esaas_library(esaas_serve
   SOURCES serve/backup_keeper.cc serve/budget_watch.cc serve/cloud_event.cc serve/controller_identity.cc serve/controller_life.cc serve/embedded_process.cc serve/failed_commit.cc serve/first_token.cc serve/http_side.cc serve/life_clock.cc serve/past_keeper.cc serve/reading_life.cc serve/recovered_state.cc serve/serve.cc serve/sinks.cc serve/wiring.cc
-          serve/leader_duties.cc serve/replica.cc serve/standby_life.cc serve/stores.cc
+          serve/leader_duties.cc serve/local_copy.cc serve/replica.cc serve/standby_life.cc serve/stores.cc
   DEPS esaas_config esaas_routes esaas_controller_host esaas_ha esaas_haproxy esaas_kafka esaas_kafka_files esaas_monitor esaas_sinks esaas_store esaas_webhook OpenSSL::SSL
   PRECOMPILED edge)
 

@@ -430,6 +430,11 @@ Config read_all(const toml::table& table, Reading& reading) {
   read_backup(reader.table("backup"), config.backup, reading);
   read_monitoring(reader.table("monitoring"), config.monitoring, reading);
   config.ha = read_ha(reader.table("ha"), reading.directory, reading.mistakes);
+  if (config.ha && config.mesos.embedded) {
+    reader.mistake("ha",
+                   "cannot be combined with mesos.embedded, which would give each controller a Mesos of its own: "
+                   "name one in mesos.master");
+  }
   TableReader billing(reader.table("billing"), "billing.", reading.mistakes);
   config.budget_check = std::chrono::seconds(
       billing.number("budget_check_s", static_cast<std::uint64_t>(config.budget_check.count()), 1, 86'400));

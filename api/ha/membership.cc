@@ -242,7 +242,8 @@ std::vector<ControllerView> Membership::all() const {
 
 bool Membership::is_current() const {
   const auto lag = self().lag;
-  return lag && *lag < config_.lease;
+  const std::lock_guard lock(mutex_);
+  return standing_.generation != 0 || (standing_.is_verified && lag && *lag < config_.lease);
 }
 
 }  // namespace esaas::api::ha

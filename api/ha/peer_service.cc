@@ -20,6 +20,7 @@ namespace asio = boost::asio;
 
 constexpr std::string_view kSeqHeader = "ESaaS-Log-Seq";
 constexpr std::chrono::seconds kCatchUpMax{1};
+constexpr std::uint64_t kUnacknowledgedMax = 65'536;
 constexpr std::chrono::milliseconds kCatchUpLookMax{16};
 
 constexpr auto kAboutItself =
@@ -79,9 +80,7 @@ asio::awaitable<http::Response> PeerService::answer_client(std::shared_ptr<http:
   }
   if (forwarded && forwarded->status != 503) co_return std::move(*forwarded);
   if (!own) own = co_await answer_here(exchange);
-  // A stream that resumes beyond this copy's end is early, not wrong.
-  const bool is_early = own->status == 400 && own->body.contains("\"within_the_log\"");
-  co_return is_early ? problem_for(exchange->request, loop::no_leader()) : std::move(*own);
+  co_return std::move(*own);
 }
 
 asio::awaitable<Result<http::Response>> PeerService::answer_peer(std::shared_ptr<http::Exchange> exchange) {
@@ -99,12 +98,25 @@ asio::awaitable<http::Response> PeerService::answer_here(std::shared_ptr<http::E
   std::optional<ControllerView> standby;
   if (!ground_.leads) standby = ground_.peers.self();
   auto response = co_await ground_.api.handle(exchange);
+  if (is_early(exchange->request, response)) {
+    response = problem_for(exchange->request, {ErrorCode::kUnavailable, "this controller does not have that event yet",
+                                               "", "event_not_here_yet"});
+  }
   response.headers.emplace_back("ESaaS-Controller", name_);
   response.headers.emplace_back("ESaaS-Role", standby ? "standby" : "leader");
   response.headers.emplace_back(kSeqHeader, std::to_string(standby ? standby->seq : ground_.log.last_seq()));
   if (standby && standby->lag)
     response.headers.emplace_back("ESaaS-Lag-Ms", std::to_string(standby->lag->count() / 1'000));
   co_return response;
+}
+
+/// A stream that resumes beyond this controller's end is early, not wrong. That goes for the leader too: a standby may
+/// read a batch before the leader has its acknowledgement.
+bool PeerService::is_early(const http::Request& request, const http::Response& response) const {
+  if (response.status != 400 || !response.body.contains("\"within_the_log\"")) return false;
+  std::uint64_t seen = 0;
+  std::from_chars(request.last_event_id.data(), request.last_event_id.data() + request.last_event_id.size(), seen);
+  return !ground_.leads || (seen > 0 && seen <= ground_.log.last_seq() + kUnacknowledgedMax);
 }
 
 asio::awaitable<void> PeerService::catch_up(http::Exchange& exchange, const http::Response& of_leader) const {

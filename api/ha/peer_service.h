@@ -47,6 +47,7 @@ class PeerService final : public http::Service {
   enum class Way : std::uint8_t { kHere, kHereFirst, kLeaderFirst, kLeader };
 
   [[nodiscard]] Way way_of(const http::Request& request) const;
+  [[nodiscard]] bool is_early(const http::Request& request, const http::Response& response) const;
   boost::asio::awaitable<http::Response> answer_client(std::shared_ptr<http::Exchange> exchange);
   boost::asio::awaitable<Result<http::Response>> answer_peer(std::shared_ptr<http::Exchange> exchange);
   boost::asio::awaitable<http::Response> answer_here(std::shared_ptr<http::Exchange> exchange);

@@ -109,6 +109,7 @@ asio::awaitable<Result<void>> download(PeerLink& link, std::string url, SeedUnpa
   http_client::Request request{.target = own.target, .headers = {{kPeerHeader, link.vouch(own, kOwnRequest)}}};
   const auto head = co_await (*opened)->ask(std::move(request), std::nullopt);
   if (!head) co_return fail(ErrorCode::kUnavailable, url + ": " + head.error().why);
+  if (head->status == 429) co_return fail(ErrorCode::kResourceExhausted, url + " is seeding another standby");
   if (head->status != 200) co_return fail(ErrorCode::kUnavailable, url + " answered " + std::to_string(head->status));
   while (!unpacker.is_whole()) {
     (*opened)->set_deadline(kafka::within(kSilenceMax));

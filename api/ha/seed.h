@@ -24,7 +24,7 @@ boost::asio::awaitable<Result<http::Response>> offer_seed(std::shared_ptr<http::
                                                           ReadPool& reads);
 
 /// Fills a data directory that has no log from the controller at `url`. Blocks while `goes_on`. After an error the
-/// directory still has none. Errors: kUnavailable, kDataLoss, kInternal.
+/// directory still has none. Errors: kResourceExhausted (it is seeding another), kUnavailable, kDataLoss, kInternal.
 Result<void> fetch_seed(PeerLink& link, const std::string& url, const std::filesystem::path& data_dir,
                         const std::function<bool()>& goes_on);
 

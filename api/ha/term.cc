@@ -73,9 +73,19 @@ Result<std::int64_t> Term::send(std::span<const std::string> messages) {
   outgoing.reserve(messages.size());
   for (const std::string& message : messages) outgoing.push_back({.key = {}, .value = message});
   const auto sent = producer_->send(config_.topic, outgoing, lease_deadline());
-  if (sent) return sent->first;
-  end(sent.error());
-  return std::unexpected(sent.error());
+  if (!sent) {
+    end(sent.error());
+    return std::unexpected(sent.error());
+  }
+  const std::lock_guard lock(mutex_);
+  last_send_ = {copy_.last_seq(), steady_now()};
+  return sent->first;
+}
+
+bool Term::is_copy_stuck() const {
+  const std::lock_guard lock(mutex_);
+  return watches_copy_ && last_send_ && last_send_->first == copy_.last_seq() &&
+         steady_now() - last_send_->second > config_.lease;
 }
 
 store::topic::Shared Term::heartbeat() const {
@@ -105,6 +115,7 @@ void Term::beat(const std::stop_token& stop) {
   for (int beats = 1;; ++beats) {
     never.wait_for(lock, stop, config_.lease / kHeartbeatsPerLease, [] { return false; });
     if (stop.stop_requested() || !holds()) return;
+    if (is_copy_stuck()) return end({ErrorCode::kUnavailable, "its disk took no event for " + to_text(config_.lease)});
     if (beats == kHeartbeatsPerTransaction) {
       beats = 0;
       if (const auto renewed = producer_->renew_transaction(lease_deadline()); !renewed) return end(renewed.error());

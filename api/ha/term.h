@@ -44,6 +44,9 @@ class Term final : public store::topic::Writer {
   [[nodiscard]] std::string why_ended() const;
   Result<std::int64_t> send(std::span<const std::string> messages) override;
 
+  /// From now on the term also ends when the copy does not take a sent batch within a lease. A leader whose disk hangs
+  /// would otherwise keep its lease for ever.
+  void watch_copy() { watches_copy_ = true; }
   void set_handovers(std::uint32_t handovers) { handovers_ = handovers; }
   /// Ends the term and tells the others that they need not wait. Only when nothing acts under it any more.
   void resign(const std::string& why);
@@ -54,6 +57,7 @@ class Term final : public store::topic::Writer {
   void beat(const std::stop_token& stop);
   [[nodiscard]] kafka::Deadline lease_deadline() const;
   void end(const Error& why);
+  [[nodiscard]] bool is_copy_stuck() const;
   void stop_beating();
 
   const config::HaConfig& config_;
@@ -63,8 +67,10 @@ class Term final : public store::topic::Writer {
   std::int64_t claim_offset_ = 0;
   std::optional<loop::Lease> lease_;
   std::atomic<std::uint32_t> handovers_ = 0;
+  std::atomic<bool> watches_copy_ = false;
   mutable std::mutex mutex_;
   std::optional<Error> failure_;
+  std::optional<std::pair<std::uint64_t, Time>> last_send_;  // where the copy ended, and when Kafka acknowledged
   std::jthread thread_;
 };
 

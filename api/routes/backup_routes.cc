@@ -12,6 +12,7 @@
 #include "api/routes/read_pool.h"
 #include "api/routes/submit.h"
 #include "core/base/time.h"
+#include "reconcilers/loop/owed_answers.h"
 #include "store/log/event_log.h"
 
 namespace esaas::api {
@@ -43,6 +44,7 @@ Result<http::Response> list_backups(Call& call) {
   PageBuilder page(read_page(query));
   ESAAS_CHECK(query.done());
   const BackupService* service = call.foundation.backups;
+  if (service == nullptr && call.foundation.peers != nullptr) return std::unexpected(loop::no_leader());
   const BackupStatus status = service == nullptr ? BackupStatus{} : service->status();
   for (const store::Backup& backup : status.backups) {
     const std::string key = padded(backup.id);

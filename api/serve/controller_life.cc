@@ -217,7 +217,7 @@ Result<void> ControllerLife::serve_http(loop::ControllerHost& controller) {
                            .controller = controller,
                            .log = *stores_->log,
                            .secrets = *kept_secrets_,
-                           .backups = *backups_,
+                           .backups = &*backups_,
                            .past_states = *stores_->past_states,
                            .sink_progress = progress,
                            .now = now,

@@ -48,7 +48,7 @@ Result<void> HttpSide::start() {
                                                     .version = ground_.version,
                                                     .secrets = &ground_.secrets,
                                                     .sink_progress = ground_.sink_progress,
-                                                    .backups = &ground_.backups,
+                                                    .backups = ground_.backups,
                                                     .past_states = &ground_.past_states,
                                                     .catalogue = offerings_of(ground_.config),
                                                     .sign_ins = &sign_ins_,

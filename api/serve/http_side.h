@@ -40,7 +40,7 @@ struct HttpGround {
   loop::Front& controller;
   store::DurableLog& log;
   store::SecretStore& secrets;
-  BackupService& backups;
+  BackupService* backups;  ///< null on a standby
   store::PastStates& past_states;
   SinkProgress sink_progress;
   std::function<Time()> now;

@@ -71,7 +71,7 @@ Result<void> ReadingLife::start() {
                            .controller = host,
                            .log = *log_,
                            .secrets = *no_secrets_,
-                           .backups = *backups_,
+                           .backups = &*backups_,
                            .past_states = *past_states_,
                            .sink_progress = [](std::string_view) { return std::nullopt; },
                            .now = system_now});

@@ -3,46 +3,28 @@
 #include <thread>
 #include <utility>
 
-#include "api/config/layout.h"
 #include "api/ha/membership.h"
-#include "api/ha/seed.h"
 #include "api/ha/steady_time.h"
 #include "api/ha/term.h"
-#include "api/ha/topic_copy.h"
 #include "api/ha/topic_setup.h"
 #include "api/http/listening.h"
 #include "api/serve/controller_life.h"
 #include "api/serve/leader_duties.h"
-#include "api/serve/recovered_state.h"
+#include "api/serve/local_copy.h"
 #include "api/serve/standby_life.h"
 #include "reconcilers/loop/standby/handover.h"
-#include "store/log/free_space.h"
 
 namespace esaas::api {
 namespace {
 
-namespace fs = std::filesystem;
 using ha::steady_now;
 
 constexpr std::chrono::milliseconds kTick{20};
-constexpr Duration kPositionEvery = std::chrono::seconds{10};
 constexpr Duration kAfterFailedAttempt = std::chrono::milliseconds{250};
 /// One that made way stays out of the election until another leads, at most so long.
 constexpr Duration kAbstention = std::chrono::seconds{10};
 /// For a claimant to read the topic up to its claim; it had caught up before.
 constexpr Duration kClaimRead = std::chrono::seconds{60};
-
-/// The topic is fine, and the copy can be made anew from it.
-bool is_of_the_copy(const Error& error) {
-  return error.code == ErrorCode::kDataLoss &&
-         (error.rule == store::topic::kCopyDiverged || error.rule == "copy_broken");
-}
-
-template <typename T>
-Result<T> blame_copy(Result<T> result) {
-  if (!result && result.error().code == ErrorCode::kDataLoss) result.error().rule = "copy_broken";
-  return result;
-}
 
 class Replica {
  public:
@@ -61,84 +43,35 @@ class Replica {
     ESAAS_CHECK(http::check_address_is_free(config_.http.address, config_.http.port));
     for (;;) {
       const Result<void> ended = serve_copy();
+      if (ended || !LocalCopy::can_be_remade(ended.error())) return ended;
       membership_.set({.problem = "its copy of the log is being made"});
       peers_.listener.reset();
       copy_.reset();
-      stores_.reset();
-      if (ended || !is_of_the_copy(ended.error())) return ended;
-      ESAAS_CHECK(set_copy_aside(ended.error()));
+      ESAAS_CHECK(LocalCopy::set_aside(config_, ended.error()));
     }
   }
 
  private:
-  // ---- The copy ----
-
   Result<void> serve_copy() {
-    if (!fs::exists(config::log_directory(config_.data_dir))) ESAAS_CHECK(seed());
+    if (!LocalCopy::exists(config_)) ESAAS_CHECK(seed());
     if (is_stopping_()) return {};
-    ESAAS_TRY(stores_, blame_copy(Stores::open(config_)));
-    ha::remove_unfinished_seeds(config_.data_dir);
-    copy_.emplace(ha_, *stores_->log, config::topic_position_file(config_.data_dir));
+    ESAAS_CHECK(copy_.emplace(config_).open());
     while (!is_stopping_()) {
-      ESAAS_TRY(state::FleetState fleet, recover());
+      ESAAS_TRY(state::FleetState fleet, copy_->recover());
       ESAAS_TRY(auto promoted, stand_by(std::move(fleet)));
       if (promoted) ESAAS_CHECK(lead(std::move(*promoted)));
     }
-    return copy_->has_caught_up() || peers_.listener ? copy_->save_position() : Result<void>();
+    return copy_->is_whole() ? copy_->topic().save_position() : Result<void>();
   }
 
-  /// From the most advanced controller; if none gives a seed, the whole topic is read.
   Result<void> seed() {
-    Result<bool> is_connected = false;
-    while (!is_stopping_() && (is_connected = connect(true)) && !*is_connected) std::this_thread::sleep_for(kTick);
-    ESAAS_CHECK(is_connected);
-    std::this_thread::sleep_for(3 * loop::kPresenceEvery);
-    std::vector<ControllerView> others = membership_.all();
-    std::erase_if(others, [&](const auto& one) {
-      return one.name == ha_.name || one.seq == 0 || !one.problem.empty() || !one.lag;
-    });
-    // A standby before the leader, which has other work.
-    std::ranges::sort(others, {}, [&](const auto& one) {
-      return std::pair(*one.lag >= ha_.lease, one.role == ControllerView::Role::kLeader);
-    });
-    for (const ControllerView& other : others) {
-      const auto fetched = ha::fetch_seed(*link_, other.url, config_.data_dir, [this] { return !is_stopping_(); });
-      if (fetched) log::info("seeded", {{"from", other.name}});
-      if (fetched || is_stopping_()) break;
-      log::warning("seed_failed", {{"from", other.name}, {"why", fetched.error().detail}});
+    for (; !is_stopping_(); std::this_thread::sleep_for(kTick)) {
+      ESAAS_TRY(const bool is_connected, connect(true));
+      if (!is_connected) continue;
+      std::this_thread::sleep_for(3 * loop::kPresenceEvery);  // the others tell of themselves
+      if (LocalCopy::seed(config_, membership_.all(), *link_, is_stopping_)) break;
     }
     return {};
-  }
-
-  /// A power failure may have taken events of the copy that a snapshot has.
-  Result<state::FleetState> recover() {
-    auto fleet = recover_state(*stores_->log, *stores_->snapshots);
-    if (fleet || fleet.error().code != ErrorCode::kDataLoss) return fleet;
-    log::warning("snapshot_not_used", {{"why", fleet.error().detail}});
-    ESAAS_TRY(const auto files, stores_->snapshots->list());
-    std::error_code ignored;
-    for (const fs::path& file : files) fs::remove(file, ignored);
-    return blame_copy(recover_state(*stores_->log, *stores_->snapshots));
-  }
-
-  /// Never deleted: if Kafka has lost events, this is where they still are.
-  Result<void> set_copy_aside(const Error& why) {
-    const fs::path log = config::log_directory(config_.data_dir);
-    const fs::path aside = log.string() + ".dropped-" + std::to_string(to_us(system_now()) / 1'000);
-    log::error("copy_dropped", {{"why", why.detail}, {"kept_in", aside.string()}});
-    std::error_code error;
-    fs::remove_all(config::snapshot_directory(config_.data_dir), error);
-    fs::remove_all(config::past_directory(config_.data_dir), error);
-    fs::rename(log, aside, error);
-    if (!error) return {};
-    return fail(ErrorCode::kInternal, "cannot rename " + log.string() + ": " + error.message());
-  }
-
-  void save_position_sometimes() {
-    if (steady_now() < position_due_) return;
-    position_due_ = steady_now() + kPositionEvery;
-    if (const auto saved = copy_->save_position(); !saved)
-      log::warning("position_not_saved", {{"why", saved.error().detail}});
   }
 
   // ---- Kafka ----
@@ -184,17 +117,17 @@ class Replica {
 
   /// The state to lead with; nothing when the process stops.
   Result<std::optional<state::FleetState>> stand_by(state::FleetState fleet) {
-    StandbyLife life(config_, version_, *stores_, shared_.secrets(), membership_, std::move(fleet));
+    StandbyLife life(config_, version_, copy_->stores(), shared_.secrets(), membership_, std::move(fleet));
     membership_.set({.seq = life.seq(), .problem = "it is catching up"});
-    // A copy that is still being made would accept tokens that were revoked long ago.
-    bool is_whole = peers_.listener || fs::exists(config::topic_position_file(config_.data_dir));
     for (bool serves = false; !is_stopping_();) {
-      if (is_whole && !std::exchange(serves, true)) ESAAS_CHECK(serve(life));
+      if (copy_->is_whole() && !std::exchange(serves, true)) ESAAS_CHECK(serve(life));
       ESAAS_TRY(const std::string problem, follow(life));
       if (membership_.leader()) abstains_until_ = {};
-      membership_.set({.seq = life.seq(), .problem = problem, .abstains = steady_now() < abstains_until_});
-      is_whole = is_whole || copy_->has_caught_up();
-      if (is_whole) save_position_sometimes();
+      membership_.set({.seq = life.seq(),
+                       .problem = problem,
+                       .abstains = steady_now() < abstains_until_,
+                       .is_verified = copy_->fits_topic()});
+      ESAAS_CHECK(copy_->tend());
       if (!serves || !problem.empty()) continue;
       ESAAS_TRY(const bool has_won, try_to_claim(life));
       if (has_won) return life.promote();
@@ -213,32 +146,26 @@ class Replica {
 
   /// One turn. Answers why this controller cannot lead now; empty: it can.
   Result<std::string> follow(StandbyLife& life) {
-    ESAAS_TRY(const bool is_connected, connect(stores_->log->last_seq() == 0));
-    const Result<void> followed = is_connected ? copy_->follow(kTick) : Result<void>();
+    ESAAS_TRY(const bool is_connected, connect(copy_->log().last_seq() == 0));
+    const Result<void> followed = is_connected ? copy_->topic().follow(kTick) : Result<void>();
     if (!followed && followed.error().code != ErrorCode::kUnsupportedVersion) return std::unexpected(followed.error());
     if (!is_connected || !followed) std::this_thread::sleep_for(kTick);
-    ESAAS_CHECK(blame_copy(life.advance()));
+    ESAAS_CHECK(LocalCopy::blame(life.advance()));
     if (!is_connected) return "it has not reached Kafka";
     if (!followed && !std::exchange(needs_upgrade_, true))
       log::error("needs_upgrade", {{"why", followed.error().detail}});
     if (!followed) return "it needs an upgrade: " + followed.error().detail;
     if (shared_.gate() != store::topic::Gate::OPEN) return "`esaas log move` has not finished";
-    if (!copy_->has_caught_up()) return "it is catching up";
-    if (copy_->follower().topic_seq() == 0 && life.seq() > 0) return not_moved_yet();
-    return own_problem();
+    if (!copy_->topic().has_caught_up()) return "it is catching up";
+    if (copy_->topic().follower().topic_seq() == 0 && life.seq() > 0) return not_moved_yet();
+    return copy_->fits_topic() ? own_problem() : "its copy has events that the topic lacks";
   }
 
-  std::string own_problem() {
+  [[nodiscard]] std::string own_problem() const {
     if (const auto skew = shared_.clock_skew(); skew && std::chrono::abs(*skew) >= state::kClockStep) {
       return "its clock differs from the leader's by more than a minute";
     }
-    if (steady_now() >= disk_due_) {
-      disk_due_ = steady_now() + loop::kPresenceEvery;
-      has_room_ =
-          store::check_reserve(store::probe_file_system(config_.data_dir), config_.free_space_reserve_mib << 20U)
-              .has_value();
-    }
-    return has_room_ ? "" : "its disk is below the reserve of free space";
+    return copy_->has_room() ? "" : "its disk is below the reserve of free space";
   }
 
   /// True: `term_` is the only writer, nobody else can act, and `life` has folded all of the log.
@@ -250,7 +177,7 @@ class Replica {
     predecessor_ = shared_.with([](const loop::Succession& others) {
       return others.newest() == nullptr ? store::topic::Heartbeat() : *others.newest();
     });
-    term_ = std::make_unique<ha::Term>(ha_, shared_, *stores_->log, std::move(producer_));
+    term_ = std::make_unique<ha::Term>(ha_, shared_, copy_->log(), std::move(producer_));
     term_->set_handovers(predecessor_.handovers());
     if (const auto claimed = term_->claim(); !claimed) {
       disposal_.take(std::move(term_));
@@ -263,24 +190,25 @@ class Replica {
 
   Result<bool> read_up_to_claim(StandbyLife& life) {
     const Time deadline = steady_now() + kClaimRead;
-    while (!copy_->has_read(term_->claim_offset()) || !term_->is_alone()) {
+    while (!copy_->topic().has_read(term_->claim_offset()) || !term_->is_alone()) {
       ESAAS_TRY(const std::string problem, follow(life));
       if (!problem.empty() || !term_->holds() || is_stopping_() || steady_now() > deadline) return false;
     }
-    ESAAS_CHECK(copy_->follower().check_end());
+    ESAAS_CHECK(copy_->topic().follower().check_end());
     return shared_.gate() == store::topic::Gate::OPEN;
   }
 
   // ---- Leading ----
 
   Result<void> lead(state::FleetState fleet) {
-    copy_->pause();
-    store::topic::TopicLog log(*stores_->log, *term_);
+    copy_->topic().pause();
+    term_->watch_copy();
+    store::topic::TopicLog log(copy_->log(), *term_);
     std::optional<Error> failed_commit;
     Result<std::string> ended = std::string();
     {
       ControllerLife life(config_, secrets_, version_);
-      const auto started = life.start_term({.stores = *stores_,
+      const auto started = life.start_term({.stores = copy_->stores(),
                                             .log = log,
                                             .secrets = shared_.secrets(),
                                             .fleet = std::move(fleet),
@@ -295,7 +223,7 @@ class Replica {
       if (!term_->holds() || !started) life.end_term();
     }
     if (failed_commit && failed_commit->code != ErrorCode::kUnavailable) ended = std::unexpected(*failed_commit);
-    copy_->advance(log.position());
+    copy_->topic().advance(log.position());
     if (ended && ended->empty()) ended = ha_.name + " lost its lease: " + term_->why_ended();
     resign(ended ? *ended : ha_.name + " failed: " + ended.error().detail);
     ESAAS_CHECK(ended);
@@ -303,7 +231,7 @@ class Replica {
   }
 
   /// Until the term is to end, and why; empty: the lease was lost.
-  std::string watch(ControllerLife& life, const store::topic::TopicLog& log) {
+  Result<std::string> watch(ControllerLife& life, const store::topic::TopicLog& log) {
     log::info("leading", {{"generation", std::to_string(term_->generation())}});
     quiet_until_ = {};
     loop::Handover handover(ha_.name, term_->generation(), ha_.lease, predecessor_.handovers(), steady_now());
@@ -325,8 +253,8 @@ class Replica {
       if (why && !condition.was_displaced) abstains_until_ = steady_now() + kAbstention;
       if (why) return *why;
       duties.look();
-      copy_->advance(log.position());
-      save_position_sometimes();
+      copy_->topic().advance(log.position());
+      ESAAS_CHECK(copy_->tend());
     }
     return {};
   }
@@ -338,7 +266,7 @@ class Replica {
 
   void resign(const std::string& why) {
     log::warning("term_ended", {{"why", why}});
-    membership_.set({.seq = stores_->log->last_seq(), .problem = "it is catching up"});
+    membership_.set({.seq = copy_->log().last_seq(), .problem = "it is catching up"});
     term_->resign(why);
     disposal_.take(std::move(term_));
   }
@@ -355,18 +283,14 @@ class Replica {
   ha::Disposal disposal_;
   std::unique_ptr<kafka::Topics> topics_;
   std::unique_ptr<kafka::Producer> producer_;  // connected beforehand, for the next claim
-  std::unique_ptr<Stores> stores_;
-  std::optional<ha::TopicCopy> copy_;
+  std::optional<LocalCopy> copy_;
   std::unique_ptr<ha::Term> term_;
   store::topic::Heartbeat predecessor_;
   bool has_topics_ = false;
-  bool has_room_ = true;
   bool needs_upgrade_ = false;
   Time next_attempt_{};
   Time quiet_until_{};
   Time abstains_until_{};
-  Time position_due_{};
-  Time disk_due_{};
 };
 
 }  // namespace

@@ -26,15 +26,12 @@ StandbyLife::~StandbyLife() {
 
 Result<void> StandbyLife::serve(const PeerGround& peers) {
   ESAAS_CHECK(stores_.keep_past_states(config_));
-  backups_.emplace(
-      config_.backup,
-      BackupGround{.front = standby_, .log = *stores_.log, .secrets = secrets_, .now = system_now, .only_lists = true});
   http_.emplace(HttpGround{.config = config_,
                            .version = version_,
                            .controller = standby_,
                            .log = *stores_.log,
                            .secrets = secrets_,
-                           .backups = *backups_,
+                           .backups = nullptr,
                            .past_states = *stores_.past_states,
                            .sink_progress = [](std::string_view) { return std::nullopt; },
                            .now = system_now,

@@ -7,7 +7,6 @@
 #include <string>
 
 #include "api/ha/membership.h"
-#include "api/serve/backup_keeper.h"
 #include "api/serve/http_side.h"
 #include "api/serve/stores.h"
 #include "reconcilers/loop/snapshot_saver.h"
@@ -44,7 +43,6 @@ class StandbyLife {
   loop::SnapshotSaver snapshots_;
   std::future<void> saving_;
   loop::Standby standby_;
-  std::optional<BackupKeeper> backups_;
   std::optional<HttpSide> http_;
 };
 

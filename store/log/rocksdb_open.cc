@@ -243,8 +243,10 @@ Result<std::unique_ptr<RocksDbStore>> RocksDbStore::open_in(const RocksDbLogOpti
   if (way == Way::kToReadAndHold) ESAAS_CHECK(store->hold(options));
   std::vector<rocksdb::ColumnFamilyHandle*> handles;
   rocksdb::DB* db = nullptr;
-  const auto settings = database_options(options, fresh);
+  auto settings = database_options(options, fresh);
   const bool only_reads = way == Way::kToRead || way == Way::kToReadAndHold;
+  // A read-only database answers "not found" for a key that it finds in the row cache.
+  if (only_reads) settings.row_cache = nullptr;
   const auto status =
       only_reads ? rocksdb::DB::OpenForReadOnly(settings, path.string(), families(options.cache_bytes), &handles, &db)
                  : rocksdb::DB::Open(settings, path.string(), families(options.cache_bytes), &handles, &db);

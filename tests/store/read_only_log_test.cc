@@ -50,6 +50,16 @@ class ReadOnlyLog : public ::testing::Test {
   testing::SampleEvents samples_;
 };
 
+TEST_F(ReadOnlyLog, AnEventInATableIsFoundAgainAndAgain) {
+  fill(*must_open(), 2);
+  must_open();  // which puts the write-ahead log into a table
+  const auto log = must_open(true);
+  for (int time = 0; time < 3; ++time) {
+    EXPECT_TRUE(log->read_one(7));
+    EXPECT_TRUE(log->hash_of(40));
+  }
+}
+
 TEST_F(ReadOnlyLog, AfterACommitThatFoundNoRoomAllThatWasAcknowledgedIsRead) {
   auto log = must_open();
   fill(*log, 20);

@@ -56,6 +56,16 @@ TEST(Fence, ABatchOfSeveralMegabytesPassesADefaultBroker) {
   EXPECT_EQ(Claimant(leader.config).copy->hash_of(30'000), leader.copy->hash_of(30'000));
 }
 
+TEST(Fence, ALeaderWhoseDiskHangsLosesItsLease) {
+  config::HaConfig config = new_topics();
+  config.lease = 3s;
+  Claimant leader(config);
+  leader.term->watch_copy();
+  ASSERT_TRUE(leader.term->send(std::vector<std::string>{"a batch that never reaches the copy"}));
+  ASSERT_TRUE(eventually([&] { return !leader.term->holds(); }));
+  EXPECT_THAT(leader.term->why_ended(), ::testing::HasSubstr("its disk took no event"));
+}
+
 TEST(TopicCopyOnKafka, APositionThatDoesNotFitOnlyCostsTime) {
   Claimant leader(new_topics());
   TopicLog log(*leader.copy, *leader.term);

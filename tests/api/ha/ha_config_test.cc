@@ -17,7 +17,7 @@ namespace {
 using ::testing::AllOf;
 using ::testing::HasSubstr;
 
-constexpr char kAlone[] = "data_dir = \"d\"\n[mesos]\nembedded = true\n";
+constexpr char kAlone[] = "data_dir = \"d\"\n[mesos]\nmaster = \"http://m:5050\"\n";
 
 TEST(HaConfig, TheExampleIsValidAndTellsTheDefaults) {
   std::ifstream example(test::source_dir() + "/api/config/esaas.example.toml");
@@ -42,6 +42,11 @@ TEST(HaConfig, NamesEveryMistake) {
       config::to_text(config.error(), "f"),
       AllOf(HasSubstr("ha.name must name"), HasSubstr("f:5: ha.url must name"), HasSubstr("ha.key_file is missing"),
             HasSubstr("f:6: ha.lease_ms"), HasSubstr("f:7: ha.topik"), HasSubstr("ha.kafka is missing")));
+}
+
+TEST(HaConfig, RefusesAMesosForEachController) {
+  const auto config = config::parse("data_dir = \"d\"\n[mesos]\nembedded = true\n[ha]\n", "/");
+  EXPECT_THAT(config::to_text(config.error(), "f"), HasSubstr("ha cannot be combined with mesos.embedded"));
 }
 
 TEST(HaKey, IsTheSameHoweverItsFileWasSaved) {

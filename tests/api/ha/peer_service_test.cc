@@ -168,6 +168,14 @@ TEST_F(TwoControllers, WithoutALeaderReadsGoOnAndChangesAreRefused) {
   EXPECT_EQ(client_.request("GET", "/v1/events").status, 503U) << "a stream is to come back";
 }
 
+TEST_F(TwoControllers, ALeaderToldOfAnEventThatItHasNotConfirmedYetAsksTheReaderBack) {
+  leader_.refuse(3, {ErrorCode::kInvalidArgument, "the log ends earlier", "from", "within_the_log"});
+  TestClient reader(leader_.server.port());
+  EXPECT_EQ(reader.request("GET", "/v1/events", "", {{"Last-Event-ID", "1"}}).status, 503U);
+  EXPECT_EQ(reader.request("GET", "/v1/events", "", {{"Last-Event-ID", "9999999"}}).status, 400U);
+  EXPECT_EQ(reader.request("GET", "/v1/events?from=5").status, 400U);
+}
+
 TEST_F(TwoControllers, AChangeThatASilentLeaderHasIsGivenUpWithItsLease) {
   auto answer = std::async(std::launch::async, [&] { return client_.request("POST", "/hang"); });
   while (leader_.routes.asked == 0) std::this_thread::yield();

@@ -1,0 +1,60 @@
+#pragma once
+// LocalCopy: the data directory of a controller among several. The topic is the truth, so whatever is wrong with the
+// copy is mended by making it anew. One thread.
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "api/ha/peer_link.h"
+#include "api/ha/topic_copy.h"
+#include "api/routes/peers.h"
+#include "api/serve/stores.h"
+#include "core/state/fleet_state.h"
+
+namespace esaas::api {
+
+class LocalCopy {
+ public:
+  static bool exists(const config::Config& config);
+  /// Downloads a copy from one of `controllers`. If none gives one, the directory stays empty and the topic is read.
+  /// False: one of them was busy, and is worth asking again.
+  static bool seed(const config::Config& config, std::vector<ControllerView> controllers, ha::PeerLink& link,
+                   const std::function<bool()>& is_stopping);
+  /// Marks damage that was found by reading the copy, as opposed to the topic.
+  static Result<void> blame(Result<void> read);
+  static bool can_be_remade(const Error& error);
+  /// Renames the log of a copy that is closed. It is never deleted: if Kafka has lost events, they are still in it.
+  static Result<void> set_aside(const config::Config& config, const Error& why);
+
+  /// `config` outlives it.
+  explicit LocalCopy(const config::Config& config) : config_(config) {}
+  /// Call once; the other methods need its success.
+  Result<void> open();
+  Result<state::FleetState> recover();
+  /// To be called often: looks at the disk, and saves the position from time to time. Fails when the log is gone,
+  /// or has events that the topic lacks.
+  Result<void> tend();
+
+  /// It has reached the end of the topic once. One that is still being made would accept tokens revoked long ago.
+  [[nodiscard]] bool is_whole() const { return is_whole_; }
+  /// Since reading last began, it has been seen to end where the topic does.
+  [[nodiscard]] bool fits_topic() const { return topic_->has_caught_up() && topic_->follower().check_end(); }
+  [[nodiscard]] bool has_room() const { return has_room_; }
+  [[nodiscard]] Stores& stores() { return *stores_; }
+  [[nodiscard]] store::DurableLog& log() { return *stores_->log; }
+  [[nodiscard]] ha::TopicCopy& topic() { return *topic_; }
+
+ private:
+  const config::Config& config_;
+  std::unique_ptr<Stores> stores_;
+  std::optional<ha::TopicCopy> topic_;
+  bool is_whole_ = false;
+  bool has_room_ = true;
+  std::optional<Time> longer_since_;  // than the topic
+  Time disk_due_{};
+  Time position_due_{};
+};
+
+}  // namespace esaas::api
