@@ -23,8 +23,8 @@ constexpr std::chrono::milliseconds kTick{20};
 constexpr Duration kAfterFailedAttempt = std::chrono::milliseconds{250};
 /// One that made way stays out of the election until another leads, at most so long.
 constexpr Duration kAbstention = std::chrono::seconds{10};
-/// For a claimant to read the topic up to its claim; it had caught up before.
-constexpr Duration kClaimRead = std::chrono::seconds{60};
+/// A standby that lacks more events than it takes in about a second leaves the log to another.
+constexpr std::uint64_t kBehindMax = 100'000;
 
 class Replica {
  public:
@@ -156,9 +156,16 @@ class Replica {
       log::error("needs_upgrade", {{"why", followed.error().detail}});
     if (!followed) return "it needs an upgrade: " + followed.error().detail;
     if (shared_.gate() != store::topic::Gate::OPEN) return "`esaas log move` has not finished";
-    if (!copy_->topic().has_caught_up()) return "it is catching up";
+    const std::uint64_t acknowledged = newest_heartbeat().seq();
+    if (!copy_->topic().has_caught_up() || acknowledged > life.seq() + kBehindMax) return "it is catching up";
     if (copy_->topic().follower().topic_seq() == 0 && life.seq() > 0) return not_moved_yet();
     return copy_->fits_topic() ? own_problem() : "its copy has events that the topic lacks";
+  }
+
+  [[nodiscard]] store::topic::Heartbeat newest_heartbeat() const {
+    return shared_.with([](const loop::Succession& others) {
+      return others.newest() == nullptr ? store::topic::Heartbeat() : *others.newest();
+    });
   }
 
   [[nodiscard]] std::string own_problem() const {
@@ -174,9 +181,7 @@ class Replica {
       ESAAS_TRY(producer_, ha::open_fenced_producer(ha_));
     }
     if (steady_now() < next_attempt_ || !membership_.should_claim()) return false;
-    predecessor_ = shared_.with([](const loop::Succession& others) {
-      return others.newest() == nullptr ? store::topic::Heartbeat() : *others.newest();
-    });
+    predecessor_ = newest_heartbeat();
     term_ = std::make_unique<ha::Term>(ha_, shared_, copy_->log(), std::move(producer_));
     term_->set_handovers(predecessor_.handovers());
     if (const auto claimed = term_->claim(); !claimed) {
@@ -189,9 +194,12 @@ class Replica {
   }
 
   Result<bool> read_up_to_claim(StandbyLife& life) {
-    const Time deadline = steady_now() + kClaimRead;
+    // It holds the lease meanwhile, so it gives up when its reader stands still.
+    Time deadline = steady_now() + ha_.lease;
     while (!copy_->topic().has_read(term_->claim_offset()) || !term_->is_alone()) {
+      const std::uint64_t before = life.seq();
       ESAAS_TRY(const std::string problem, follow(life));
+      if (life.seq() > before || copy_->topic().has_read(term_->claim_offset())) deadline = steady_now() + ha_.lease;
       if (!problem.empty() || !term_->holds() || is_stopping_() || steady_now() > deadline) return false;
     }
     ESAAS_CHECK(copy_->topic().follower().check_end());
