@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "core/base/encoding.h"
+#include "core/base/line_ends.h"
 #include "core/base/text.h"
 
 namespace esaas::api::config {
@@ -67,7 +68,7 @@ std::expected<toml::table, Mistake> parse_masked(std::string_view text) {
   if (const std::uint32_t line = line_that_is_not_utf8(text); line != 0) {
     return std::unexpected(Mistake{line, "", "is not UTF-8"});
   }
-  auto parsed = toml::parse(mask(text));
+  auto parsed = toml::parse(without_lone_carriage_returns(mask(text)));
   if (parsed) return std::move(parsed).table();
   const auto& error = parsed.error();
   return std::unexpected(Mistake{static_cast<std::uint32_t>(error.source().begin.line), "",

@@ -9,11 +9,13 @@
 #include <filesystem>
 #include <fstream>
 
+#include "api/cli/data_file.h"
 #include "api/cli/output.h"
 #include "api/cli/settings_text.h"
 #include "api/cli/yaml_text.h"
 #include "tests/api/run_words.h"
 #include "tests/api/test_api.h"
+#include "tests/store/temp_directory.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -50,6 +52,18 @@ TEST(YamlText, NamesWhatIsWrongAndWhere) {
     aliases += "]\n";
   }
   EXPECT_THAT(as_json(aliases), HasSubstr("1,000,000 values"));
+}
+
+TEST(DataFile, TakesAnyLineEndAndNamesWhatItCannotTake) {
+  const store::testing::TempDirectory directory;
+  const auto read = [path = (directory.path() / "f").string()](const std::string& text) {
+    std::ofstream(path) << text;
+    const auto value = read_data_file(path);
+    return value ? json::serialize(*value) : value.error().detail;
+  };
+  EXPECT_EQ(read("a: 1\rb: 2\r\nc: 3\r"), R"({"a":1,"b":2,"c":3})");
+  EXPECT_THAT(read(" \n"), HasSubstr("is empty"));
+  EXPECT_THAT(read("// prices\n{}"), HasSubstr("comments"));
 }
 
 TEST(SettingsText, TakesSettingsAsElasticsearchWritesThem) {

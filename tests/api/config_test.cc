@@ -327,6 +327,10 @@ std::string mistakes_of(std::string_view text) {
   return config ? std::string() : to_text(config.error(), "f");
 }
 
+TEST(ConfigText, AnyLineEndWorks) {
+  EXPECT_EQ(mistakes_of("data_dir = \"d\" # old\r[mesos]\r\nembedded = true\r"), "");
+}
+
 TEST(ConfigText, AnyCharacterMayStandInCommentsAndStrings) {
   const auto data_dir_of = [](std::string_view value) {
     const auto config = parse("\xEF\xBB\xBF# \xE6\x95\xB0\xE6\x8D\xAE\ndata_dir = " + std::string(value) +

@@ -1,11 +1,15 @@
 #include "reconcilers/effects/kafka/partition_reader.h"
 
+#include <optional>
+
 #include "reconcilers/effects/kafka/handle.h"
 
 namespace esaas::kafka {
 namespace {
 
 static_assert(PartitionReader::kBeginning == RD_KAFKA_OFFSET_BEGINNING);
+constexpr std::chrono::seconds kDoubt{60};
+constexpr std::chrono::milliseconds kResumeAfter{200};
 
 class RdKafkaReader final : public PartitionReader {
  public:
@@ -23,6 +27,7 @@ class RdKafkaReader final : public PartitionReader {
   }
 
   Incoming next(std::chrono::milliseconds wait) override {
+    if (!is_started_ && is_over(resume_at_)) is_started_ = rd_kafka_consume_start(topic_.get(), 0, next_offset_) == 0;
     // librdkafka tells of the end only after an empty fetch, which never comes while others keep writing.
     if (!has_told_end_ && end_ >= 0 && next_offset_ >= end_) {
       has_told_end_ = true;
@@ -31,18 +36,34 @@ class RdKafkaReader final : public PartitionReader {
     message_.reset(rd_kafka_consume(topic_.get(), 0, static_cast<int>(wait.count())));
     if (message_ != nullptr && message_->err == RD_KAFKA_RESP_ERR_NO_ERROR) {
       next_offset_ = message_->offset + 1;
+      doubted_until_.reset();
       std::int64_t start = 0;
       if (end_ < 0) rd_kafka_get_watermark_offsets(handle_.get(), rd_kafka_topic_name(topic_.get()), 0, &start, &end_);
       return {Incoming::Kind::kMessage, message_->offset, {static_cast<const char*>(message_->payload), message_->len}};
     }
     rd_kafka_poll(handle_.get(), 0);  // errors of connections would pile up
     if (message_ == nullptr) return {};
-    if (message_->err == RD_KAFKA_RESP_ERR__PARTITION_EOF) return {Incoming::Kind::kEnd, message_->offset};
-    return {message_->err == RD_KAFKA_RESP_ERR__AUTO_OFFSET_RESET ? Incoming::Kind::kOutOfRange
-                                                                  : Incoming::Kind::kNothing};
+    if (message_->err == RD_KAFKA_RESP_ERR__PARTITION_EOF) {
+      doubted_until_.reset();
+      return {Incoming::Kind::kEnd, message_->offset};
+    }
+    return message_->err == RD_KAFKA_RESP_ERR__AUTO_OFFSET_RESET ? doubt_out_of_range() : Incoming{};
   }
 
  private:
+  /// A broker that wakes from a pause believes for a moment that it still leads the partition, and its log is shorter.
+  /// librdkafka 2.0.2 does not know leader epochs, so it cannot tell that from a truncated topic.
+  Incoming doubt_out_of_range() {
+    if (next_offset_ == 0) return {Incoming::Kind::kOutOfRange};
+    if (!doubted_until_) doubted_until_ = within(kDoubt);
+    if (is_over(*doubted_until_)) return {Incoming::Kind::kOutOfRange};
+    message_.reset();
+    rd_kafka_consume_stop(topic_.get(), 0);
+    resume_at_ = within(kResumeAfter);
+    is_started_ = false;
+    return {};
+  }
+
   std::string last_error_;
   Handle handle_;
   Owned<rd_kafka_topic_t, rd_kafka_topic_destroy> topic_;
@@ -51,6 +72,8 @@ class RdKafkaReader final : public PartitionReader {
   std::int64_t next_offset_ = 0;
   std::int64_t end_ = -1;  // of the partition, at the first fetch
   bool has_told_end_ = false;
+  std::optional<Deadline> doubted_until_;
+  Deadline resume_at_;
 };
 
 }  // namespace
