@@ -41,10 +41,11 @@ class Outgoing {
   Result<bool> link(const store::DurableLog& log) {
     std::error_code ignored;  // each of these only saves time
     for (const auto directory : {&config::snapshot_directory, &config::past_directory}) {
-      fs::create_directories(directory(folder_), ignored);
-      for (const auto& entry : fs::directory_iterator(directory(data_dir_), ignored)) {
-        if (entry.path().extension() != ".tmp")
-          fs::create_hard_link(entry, directory(folder_) / entry.path().filename(), ignored);
+      for (const auto& entry : fs::recursive_directory_iterator(directory(data_dir_), ignored)) {
+        if (!entry.is_regular_file(ignored) || entry.path().extension() == ".tmp") continue;
+        const fs::path linked = folder_ / entry.path().lexically_relative(data_dir_);
+        fs::create_directories(linked.parent_path(), ignored);
+        fs::create_hard_link(entry, linked, ignored);
       }
     }
     fs::create_directories(config::log_directory(folder_), ignored);
@@ -194,7 +195,7 @@ Result<void> SeedUnpacker::take(std::string_view piece) {
 Result<void> SeedUnpacker::begin_file(const std::string& line) {
   is_whole_ = line == "end";
   if (is_whole_) return {};
-  static const re2::RE2 kFileLine(R"((\d+) (log/TOPIC|(?:log/db|snapshots|past)/\w[\w.-]*))");
+  static const re2::RE2 kFileLine(R"((\d+) (log/TOPIC|(?:log/db|snapshots|past/version-\d+)/\w[\w.-]*))");
   std::string name;
   if (!re2::RE2::FullMatch(line, kFileLine, &bytes_left_, &name))
     return fail(ErrorCode::kDataLoss, "the seed names an unknown file");

@@ -1,7 +1,8 @@
 #pragma once
-// A seed: a running controller's log, snapshots and position as one stream, from which a new standby starts instead of
-// reading the whole topic. It holds no secret. The stream is a line "SIZE PATH" and the bytes for each file, then the
-// line "end". RocksDB and the snapshots have checksums of their own, and the topic confirms the newest event's hash.
+// A seed: a running controller's log, snapshots, past states and position as one stream, from which a new standby
+// starts instead of reading the whole topic. It holds no secret. The stream is a line "SIZE PATH" and the bytes for
+// each file, then the line "end". RocksDB and the snapshots have checksums of their own, and the topic confirms the
+// newest event's hash.
 
 #include <boost/asio/awaitable.hpp>
 #include <filesystem>

@@ -15,6 +15,7 @@
 #include "api/routes/route_table.h"
 #include "reconcilers/loop/owed_answers.h"
 #include "store/snapshots/durable_file.h"
+#include "store/snapshots/past_states.h"
 #include "tests/api/fake_front.h"
 #include "tests/api/test_client.h"
 #include "tests/store/sample_events.h"
@@ -204,6 +205,10 @@ TEST_F(TwoControllers, ASeedIsTheLogWithItsSnapshots) {
   ASSERT_TRUE(leader_.log->append(store::testing::SampleEvents().batch(20'000)));
   std::filesystem::create_directory(config::snapshot_directory(leader_.directory.path()));
   ASSERT_TRUE(store::write_durably(config::snapshot_directory(leader_.directory.path()) / "one", "state"));
+  const auto past_states = [&](const store::testing::TempDirectory& home) {
+    return store::PastStates::open(*leader_.log, {.directory = config::past_directory(home.path())}).value();
+  };
+  ASSERT_EQ(past_states(leader_.directory)->keep_next(), true);
   const store::testing::TempDirectory fresh;
   const std::string url = standby_.peers.leader()->url;
   PeerLink stranger{Keys{}};
@@ -212,6 +217,7 @@ TEST_F(TwoControllers, ASeedIsTheLogWithItsSnapshots) {
   EXPECT_EQ(store::open_rocksdb_log({.directory = config::log_directory(fresh.path())}).value()->hash_of(20'000),
             leader_.log->hash_of(20'000));
   EXPECT_EQ(store::read_whole(config::snapshot_directory(fresh.path()) / "one"), "state");
+  EXPECT_GT(past_states(fresh)->kept_seq(), 0U);
   const store::testing::TempDirectory stopped;
   EXPECT_FALSE(fetch_seed(standby_.link, url, stopped.path(), [] { return false; }));
   EXPECT_TRUE(std::filesystem::is_empty(stopped.path()));
@@ -220,11 +226,11 @@ TEST_F(TwoControllers, ASeedIsTheLogWithItsSnapshots) {
 TEST(Seed, IsTakenInAnyPiecesAndStaysInItsFolder) {
   const store::testing::TempDirectory directory;
   SeedUnpacker unpacker(directory.path());
-  for (const char byte : std::string("3 log/db/a\nx\ny0 past/b\nend\n")) ASSERT_TRUE(unpacker.take({&byte, 1}));
+  for (const char byte : std::string("3 log/db/a\nx\ny0 snapshots/b\nend\n")) ASSERT_TRUE(unpacker.take({&byte, 1}));
   EXPECT_TRUE(unpacker.is_whole());
   EXPECT_EQ(store::read_whole(directory.path() / "log/db/a"), "x\ny");
   for (const char* line :
-       {"1 ../a\n", "1 log/db/../../a\n", "1 past/..\n", "1 secrets/key\n", "-1 past/a\n", "past/a\n"}) {
+       {"1 ../a\n", "1 log/db/../../a\n", "1 snapshots/..\n", "1 secrets/key\n", "-1 past/a\n", "past/a\n"}) {
     EXPECT_FALSE(SeedUnpacker(directory.path()).take(line)) << line;
   }
   EXPECT_FALSE(SeedUnpacker(directory.path()).take(std::string(1'000, '1')));
