@@ -16,6 +16,8 @@ namespace asio = boost::asio;
 using Role = ControllerView::Role;
 
 constexpr std::chrono::milliseconds kElectionWait{50};
+/// The heir before this one may be in the middle of its claim.
+constexpr Duration kHeirSettles = std::chrono::seconds{1};
 constexpr std::chrono::seconds kProbeTimeout{1};
 constexpr std::chrono::seconds kAnnounceTimeout{1};
 /// A difference stays in the presence for so long, and the leader logs it once. So many at a time bound the events.
@@ -91,7 +93,10 @@ void Membership::take_part(const std::stop_token& stop, kafka::Election& electio
     const bool stands = standing_.generation == 0 && standing_.problem.empty() && !standing_.abstains;
     lock.unlock();
     const Result<bool> chosen = election.poll(stands, kElectionWait);
-    if (chosen && is_heir_.exchange(*chosen) != *chosen && *chosen) log::info("elected_heir");
+    if (chosen && *chosen != (heir_since_.load() != Time::max())) {
+      heir_since_ = *chosen ? steady_now() : Time::max();
+      if (*chosen) log::info("elected_heir");
+    }
     if (!chosen && std::exchange(refusal, chosen.error().detail) != chosen.error().detail) {
       log::warning("election_refused", {{"why", refusal}});
     }
@@ -147,7 +152,7 @@ bool Membership::should_claim() const {
   const bool is_vacant = shared_.with([&](const loop::Succession& others) { return !others.may_another_act(now); });
   const std::lock_guard lock(mutex_);
   // One that does not hear Kafka hears no heartbeats either, and must not take that for a vacancy.
-  return is_vacant && is_heir_ && standing_.problem.empty() && !standing_.abstains &&
+  return is_vacant && heir_since_.load() < now - kHeirSettles && standing_.problem.empty() && !standing_.abstains &&
          now - heard_at_ < 2 * loop::kPresenceEvery;
 }
 
@@ -243,7 +248,8 @@ std::vector<ControllerView> Membership::all() const {
 bool Membership::is_current() const {
   const auto lag = self().lag;
   const std::lock_guard lock(mutex_);
-  return standing_.generation != 0 || (standing_.is_verified && lag && *lag < config_.lease);
+  if (standing_.lease_holds) return standing_.lease_holds();
+  return standing_.is_verified && lag && *lag < config_.lease;
 }
 
 }  // namespace esaas::api::ha

@@ -6,6 +6,7 @@
 // a rebalance never disturbs it, and a failover never waits for one.
 
 #include <atomic>
+#include <functional>
 #include <map>
 #include <mutex>
 #include <stop_token>
@@ -30,6 +31,7 @@ class Membership final : public Peers {
     bool abstains = false;                        ///< it could, but has just made way
     bool is_verified = false;                     ///< a standby's copy has been compared with the topic
     std::optional<http_client::Peer> mesos = {};  ///< the master that a leader is subscribed to
+    std::function<bool()> lease_holds = nullptr;  ///< of a leader
   };
 
   /// The references outlive it.
@@ -65,7 +67,7 @@ class Membership final : public Peers {
   const std::uint64_t process_;
   SharedTopic& shared_;
   PeerLink& link_;
-  std::atomic<bool> is_heir_ = false;
+  std::atomic<Time> heir_since_ = Time::max();
 
   mutable std::mutex mutex_;
   Standing standing_{.problem = "it is starting"};

@@ -94,6 +94,8 @@ asio::awaitable<Result<http::Response>> PeerService::answer_peer(std::shared_ptr
 }
 
 asio::awaitable<http::Response> PeerService::answer_here(std::shared_ptr<http::Exchange> exchange) {
+  // A leader that wakes from a pause may have a successor, and would pass off old answers as the newest.
+  if (ground_.leads && !ground_.peers.is_current()) co_return problem_for(exchange->request, loop::no_leader());
   // A standby states what it had before the read, a leader what it has after a change.
   std::optional<ControllerView> standby;
   if (!ground_.leads) standby = ground_.peers.self();

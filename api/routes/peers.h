@@ -39,7 +39,7 @@ class Peers {
   [[nodiscard]] virtual std::optional<ControllerView> leader() const = 0;
   /// By name, this one among them.
   [[nodiscard]] virtual std::vector<ControllerView> all() const = 0;
-  /// Whether this one's answers are as good as the leader's: it lags by less than a lease.
+  /// Whether this one's answers can be relied on: a leader's lease holds, a standby lags by less than one.
   [[nodiscard]] virtual bool is_current() const = 0;
 };
 

@@ -211,6 +211,7 @@ class Replica {
   Result<void> lead(state::FleetState fleet) {
     copy_->topic().pause();
     term_->watch_copy();
+    membership_.set(as_leader());
     store::topic::TopicLog log(copy_->log(), *term_);
     std::optional<Error> failed_commit;
     Result<std::string> ended = std::string();
@@ -248,7 +249,7 @@ class Replica {
       if (is_stopping_()) return ha_.name + " was stopped";
       if (life.clock().is_over(read_clocks())) return "the system clock of " + ha_.name + " was changed";
       const loop::ControllerStatus status = life.front().status();
-      ha::Membership::Standing standing{.generation = term_->generation(), .seq = status.durable_seq};
+      ha::Membership::Standing standing = as_leader();
       if (status.mesos_connected) standing.mesos = {status.mesos_host, status.mesos_port};
       membership_.set(std::move(standing));
       const bool is_torn_down = !life.front().head()->framework_stopped().empty();
@@ -265,6 +266,12 @@ class Replica {
       ESAAS_CHECK(copy_->tend());
     }
     return {};
+  }
+
+  ha::Membership::Standing as_leader() {
+    return {.generation = term_->generation(), .seq = copy_->log().last_seq(), .lease_holds = [&term = *term_] {
+              return term.holds();
+            }};
   }
 
   [[nodiscard]] std::string why_the_term_before_ended() const {

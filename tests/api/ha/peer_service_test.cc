@@ -177,6 +177,13 @@ TEST_F(TwoControllers, ALeaderToldOfAnEventThatItHasNotConfirmedYetAsksTheReader
   EXPECT_EQ(reader.request("GET", "/v1/events?from=5").status, 400U);
 }
 
+TEST_F(TwoControllers, ALeaderWithoutItsLeaseAnswersNothing) {
+  leader_.peers.current = false;
+  EXPECT_EQ(TestClient(leader_.server.port()).request("GET", "/v1/clusters").problem_rule(), "no_leader");
+  EXPECT_EQ(who_answers("/v1/fleet"), "b");
+  EXPECT_EQ(leader_.routes.asked, 0);
+}
+
 TEST_F(TwoControllers, AChangeThatASilentLeaderHasIsGivenUpWithItsLease) {
   auto answer = std::async(std::launch::async, [&] { return client_.request("POST", "/hang"); });
   while (leader_.routes.asked == 0) std::this_thread::yield();
