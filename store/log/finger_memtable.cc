@@ -1,7 +1,10 @@
 #include "store/log/finger_memtable.h"
 
+#include <atomic>
 #include <cstddef>
+#include <mutex>
 #include <utility>
+#include <vector>
 
 #include "store/log/finger_list.h"
 
@@ -76,12 +79,43 @@ class LookupIterator final : public ListIterator {
   static inline thread_local LookupIterator* alive_ = nullptr;
 };
 
+/// Memory that a flushed memtable leaves to the next one. The allocator would give it back to the kernel, and the
+/// appender would wait for each page of it anew. Thread-safe.
+class SpareBlocks {
+ public:
+  using Block = std::unique_ptr<char[]>;
+  static constexpr std::size_t kBlockBytes = 256U << 10U;
+
+  Block take() {
+    const std::lock_guard lock(mutex_);
+    if (blocks_.empty()) return std::make_unique_for_overwrite<char[]>(kBlockBytes);
+    Block block = std::move(blocks_.back());
+    blocks_.pop_back();
+    return block;
+  }
+  void keep(std::vector<Block> blocks) {
+    const std::lock_guard lock(mutex_);
+    for (Block& block : blocks) {
+      if (blocks_.size() < kSpareBytesMax / kBlockBytes) blocks_.push_back(std::move(block));
+    }
+  }
+
+ private:
+  /// The largest memtable of the log.
+  static constexpr std::size_t kSpareBytesMax = 32U << 20U;
+
+  std::mutex mutex_;
+  std::vector<Block> blocks_;
+};
+
 class FingerMemtable final : public rocksdb::MemTableRep {
  public:
-  FingerMemtable(const KeyOrder& order, rocksdb::Allocator* allocator) : MemTableRep(allocator), order_(order) {}
+  FingerMemtable(const KeyOrder& order, rocksdb::Allocator* allocator, std::shared_ptr<SpareBlocks> spare)
+      : MemTableRep(allocator), order_(order), spare_(std::move(spare)) {}
+  ~FingerMemtable() override { spare_->keep(std::move(blocks_)); }
 
   rocksdb::KeyHandle Allocate(std::size_t bytes, char** entry) override {
-    *entry = list_.make_entry(bytes, [&](std::size_t room) { return MemTableRep::Allocate(room, entry); });
+    *entry = list_.make_entry(bytes, [&](std::size_t room) { return find_room(room); });
     return *entry;
   }
   void Insert(rocksdb::KeyHandle handle) override {
@@ -97,7 +131,7 @@ class FingerMemtable final : public rocksdb::MemTableRep {
     LookupIterator::delete_if_left();
   }
   /// Beyond what came from RocksDB's allocator.
-  std::size_t ApproximateMemoryUsage() override { return 0; }
+  std::size_t ApproximateMemoryUsage() override { return block_bytes_.load(std::memory_order_relaxed); }
 
   Iterator* GetIterator(rocksdb::Arena* arena) override {
     return arena != nullptr ? ArenaIterator::make(list_, order_) : new ListIterator(list_, order_);
@@ -107,7 +141,24 @@ class FingerMemtable final : public rocksdb::MemTableRep {
   }
 
  private:
+  void* find_room(std::size_t bytes) {
+    // A large entry would leave much of a block unused.
+    if (char* ignored = nullptr; bytes > SpareBlocks::kBlockBytes / 8) return MemTableRep::Allocate(bytes, &ignored);
+    if (bytes > room_) {
+      blocks_.push_back(spare_->take());
+      room_ = SpareBlocks::kBlockBytes;
+      block_bytes_ += room_;
+    }
+    char* memory = blocks_.back().get() + (SpareBlocks::kBlockBytes - room_);
+    room_ -= bytes;
+    return memory;
+  }
+
   const KeyOrder& order_;
+  const std::shared_ptr<SpareBlocks> spare_;
+  std::vector<SpareBlocks::Block> blocks_;
+  std::size_t room_ = 0;  // in the last block
+  std::atomic<std::size_t> block_bytes_ = 0;
   FingerList list_;
 };
 
@@ -118,8 +169,11 @@ class FingerMemtables final : public rocksdb::MemTableRepFactory {
   using MemTableRepFactory::CreateMemTableRep;
   rocksdb::MemTableRep* CreateMemTableRep(const KeyOrder& order, rocksdb::Allocator* allocator,
                                           const rocksdb::SliceTransform*, rocksdb::Logger*) override {
-    return new FingerMemtable(order, allocator);
+    return new FingerMemtable(order, allocator, spare_);
   }
+
+ private:
+  const std::shared_ptr<SpareBlocks> spare_ = std::make_shared<SpareBlocks>();
 };
 
 }  // namespace

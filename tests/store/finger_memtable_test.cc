@@ -117,5 +117,23 @@ TEST_F(FingerMemtableTest, IsReadWhileItIsWritten) {
   }
 }
 
+TEST_F(FingerMemtableTest, CountsItsMemoryAndUsesItAgainAfterAFlush) {
+  for (const char fill : {'a', 'b', 'c'}) {
+    std::uint64_t written = 0;
+    for (std::size_t i = 0; i < 300; ++i) {
+      const std::string key = std::to_string(i);
+      model_[key] = std::string(i % 100 == 0 ? 300'000 : 100 * i, fill);
+      written += model_[key].size();
+      ASSERT_TRUE(db_->Put({}, key, model_[key]).ok());
+    }
+    std::uint64_t counted = 0;
+    ASSERT_TRUE(db_->GetIntProperty("rocksdb.cur-size-active-mem-table", &counted));
+    EXPECT_GT(counted, written);
+    EXPECT_LT(counted, 2 * written);
+    expect_as(model_, iterator());
+    ASSERT_TRUE(db_->Flush({}).ok());
+  }
+}
+
 }  // namespace
 }  // namespace esaas::store
