@@ -18,8 +18,10 @@
 #include "store/log/index_codec.h"
 #include "store/log/index_rebuild.h"
 #include "store/log/index_tail.h"
+#include "store/log/known_ends.h"
 #include "store/log/prefetch.h"
 #include "store/log/record_codec.h"
+#include "store/log/resident_operations.h"
 #include "store/log/rocksdb_cursor.h"
 #include "store/log/rocksdb_store.h"
 #include "store/log/small_tables.h"
@@ -105,6 +107,8 @@ class RocksDbEventLog final : public DurableLog {
   std::unique_ptr<Watermark> watermark_;
   Tail tail_;
   SharedCorrections clocks_;
+  mutable KnownEnds known_ends_;
+  mutable ResidentOperations resident_{*store_};
   std::atomic<std::uint64_t> last_seq_{0};
   std::atomic<std::int64_t> last_time_at_us_{0};
 
@@ -407,12 +411,13 @@ Result<std::unique_ptr<Cursor>> RocksDbEventLog::read(std::uint64_t from_seq, Re
 }
 
 Result<void> RocksDbEventLog::get_record(std::uint64_t seq, std::string& record) const {
-  const std::string name = "event " + std::to_string(seq);
-  if (seq == 0 || seq > last_seq()) return fail(ErrorCode::kNotFound, "the log has no " + name);
+  const auto name = [seq] { return "event " + std::to_string(seq); };
+  if (seq == 0 || seq > last_seq()) return fail(ErrorCode::kNotFound, "the log has no " + name());
+  if (resident_.find(seq, record)) return {};
   const auto status = store_->db().Get(rocksdb::ReadOptions(), store_->events(), seq_key(seq), &record);
   if (status.ok()) return {};
-  if (status.IsNotFound()) return fail(ErrorCode::kDataLoss, "missing from the log: " + name);
-  return std::unexpected(to_error(status, "cannot read " + name));
+  if (status.IsNotFound()) return fail(ErrorCode::kDataLoss, "missing from the log: " + name());
+  return std::unexpected(to_error(status, "cannot read " + name()));
 }
 
 Result<event::Event> RocksDbEventLog::read_one(std::uint64_t seq) const {
@@ -432,6 +437,8 @@ Result<Hash> RocksDbEventLog::hash_of(std::uint64_t seq) const {
 }
 
 Result<std::vector<std::uint64_t>> RocksDbEventLog::read_index(const IndexQuery& query) const {
+  if (const auto end = known_ends_.find(query)) return std::vector{*end};
+  resident_.note_query(query.kind, last_seq());
   const std::uint64_t last = std::min(query.to_seq, last_seq());
   // The tail before the store: what leaves the tail meanwhile is in the store by then, at the worst in both.
   ESAAS_TRY(IndexTail::Found found, index_tail_.find(query, last));
@@ -440,6 +447,7 @@ Result<std::vector<std::uint64_t>> RocksDbEventLog::read_index(const IndexQuery&
   const bool is_enough = found.is_after_stored || (query.newest_first && newest.size() >= query.limit);
   if (is_filed_by_event && is_enough) return std::move(newest);
   ESAAS_TRY(std::vector<std::uint64_t> stored, read_stored_index(query, last));
+  if (!stored.empty()) known_ends_.note(query, stored.front());
   if (newest.empty()) return stored;
   std::vector<std::uint64_t> seqs;
   seqs.reserve(stored.size() + newest.size());

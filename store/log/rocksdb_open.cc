@@ -17,6 +17,7 @@
 #include "store/log/finger_memtable.h"
 #include "store/log/free_space.h"
 #include "store/log/rocksdb_store.h"
+#include "store/log/uncached_wal.h"
 
 namespace esaas::store {
 namespace {
@@ -28,9 +29,14 @@ constexpr std::string_view kFormatBefore = "esaas event log 1";
 /// In this order everywhere.
 constexpr std::array<const char*, 3> kFamilies = {"events", "idx", "idempotency"};
 
-rocksdb::DBOptions database_options(const RocksDbLogOptions& options, bool fresh) {
+std::unique_ptr<rocksdb::Env> environment(const RocksDbLogOptions& options) {
+  const rocksdb::Env* below = options.env != nullptr ? options.env : rocksdb::Env::Default();
+  return rocksdb::NewCompositeEnv(std::make_shared<UncachedWalFiles>(below->GetFileSystem()));
+}
+
+rocksdb::DBOptions database_options(rocksdb::Env& env, bool fresh) {
   rocksdb::DBOptions db;
-  db.env = options.env != nullptr ? options.env : rocksdb::Env::Default();
+  db.env = &env;
   db.create_if_missing = fresh;
   db.create_missing_column_families = fresh;
   // A torn tail is a write that never finished and was never acknowledged; anything else stops the opening.
@@ -149,8 +155,7 @@ rocksdb::ColumnFamilyOptions idempotency_options(const Cache& cache) {
   return family_options(4U << 20U, table);
 }
 
-std::vector<rocksdb::ColumnFamilyDescriptor> families(std::size_t cache_bytes) {
-  const Cache cache = rocksdb::NewLRUCache(cache_bytes);
+std::vector<rocksdb::ColumnFamilyDescriptor> families(const Cache& cache) {
   return {{rocksdb::kDefaultColumnFamilyName, family_options(1U << 20U, table_options(4U << 10U, cache))},
           {kFamilies[0], events_options(cache)},
           {kFamilies[1], index_options(cache)},
@@ -222,7 +227,6 @@ Result<std::unique_ptr<RocksDbStore>> RocksDbStore::open_and_hold(const RocksDbL
 
 /// By the file that RocksDB itself locks when it opens a database to write.
 Result<void> RocksDbStore::hold(const RocksDbLogOptions& options) {
-  env_ = options.env != nullptr ? options.env : rocksdb::Env::Default();
   const auto path = database_path(options);
   const auto status = env_->LockFile((path / "LOCK").string(), &lock_);
   if (!status.ok()) return std::unexpected(to_error(status, "cannot lock the event log in " + path.string()));
@@ -240,14 +244,16 @@ Result<std::unique_ptr<RocksDbStore>> RocksDbStore::open_in(const RocksDbLogOpti
     ESAAS_CHECK(check_remains(path));
   }
   std::unique_ptr<RocksDbStore> store(new RocksDbStore);
+  store->env_ = environment(options);
+  store->cache_ = rocksdb::NewLRUCache(options.cache_bytes);
   if (way == Way::kToReadAndHold) ESAAS_CHECK(store->hold(options));
   std::vector<rocksdb::ColumnFamilyHandle*> handles;
   rocksdb::DB* db = nullptr;
-  const auto settings = database_options(options, fresh);
+  const auto settings = database_options(*store->env_, fresh);
   const bool only_reads = way == Way::kToRead || way == Way::kToReadAndHold;
   const auto status =
-      only_reads ? rocksdb::DB::OpenForReadOnly(settings, path.string(), families(options.cache_bytes), &handles, &db)
-                 : rocksdb::DB::Open(settings, path.string(), families(options.cache_bytes), &handles, &db);
+      only_reads ? rocksdb::DB::OpenForReadOnly(settings, path.string(), families(store->cache_), &handles, &db)
+                 : rocksdb::DB::Open(settings, path.string(), families(store->cache_), &handles, &db);
   if (status.IsInvalidArgument()) {
     return fail(ErrorCode::kUnsupportedVersion, what + ": it has unexpected column families: " + status.ToString());
   }

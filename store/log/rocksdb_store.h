@@ -2,7 +2,9 @@
 // RocksDbStore: the open database with its column families, and how RocksDB's answers become ours. Private to the log.
 // Thread-safe as RocksDB is; closes when destroyed.
 
+#include <rocksdb/cache.h>
 #include <rocksdb/db.h>
+#include <rocksdb/env.h>
 
 #include <memory>
 #include <string>
@@ -31,6 +33,8 @@ class RocksDbStore {
   [[nodiscard]] rocksdb::ColumnFamilyHandle* events() const { return events_; }
   [[nodiscard]] rocksdb::ColumnFamilyHandle* index() const { return index_; }
   [[nodiscard]] rocksdb::ColumnFamilyHandle* idempotency() const { return idempotency_; }
+  /// Of the blocks of all families.
+  [[nodiscard]] rocksdb::Cache& cache() const { return *cache_; }
 
   /// The log is of format 1 (format.md): all of its events have their index entries, as far as their program knew any.
   [[nodiscard]] bool is_of_format_before() const { return is_of_format_before_; }
@@ -44,13 +48,14 @@ class RocksDbStore {
   Result<void> hold(const RocksDbLogOptions& options);
   Result<void> check_format(bool fresh);
 
+  std::unique_ptr<rocksdb::Env> env_;  // outlives db_
+  std::shared_ptr<rocksdb::Cache> cache_;
   std::unique_ptr<rocksdb::DB> db_;
   rocksdb::ColumnFamilyHandle* meta_ = nullptr;
   rocksdb::ColumnFamilyHandle* events_ = nullptr;
   rocksdb::ColumnFamilyHandle* index_ = nullptr;
   rocksdb::ColumnFamilyHandle* idempotency_ = nullptr;
   bool is_of_format_before_ = false;
-  rocksdb::Env* env_ = nullptr;
   rocksdb::FileLock* lock_ = nullptr;  // only of one that is held without being open to write
 };
 

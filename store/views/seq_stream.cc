@@ -38,13 +38,16 @@ class PostingStream final : public SeqStream {
     (query_.newest_first ? query_.to_seq : query_.from_seq) = seq;
     ESAAS_TRY(page_, log_.read_index(query_));
     is_last_ = page_.size() < query_.limit;
-    query_.limit = std::min(4 * query_.limit, kPageMax);
+    query_.limit = std::min(8 * query_.limit, kPageMax);
     position_ = 0;
     return within_page(seq);
   }
 
  private:
   std::optional<std::uint64_t> within_page(std::uint64_t seq) {
+    // A stream that is walked by itself is asked for one after the other.
+    if (position_ < page_.size() && is_before(page_[position_], seq, direction_)) ++position_;
+    if (position_ < page_.size() && !is_before(page_[position_], seq, direction_)) return page_[position_];
     const auto found = find(page_, position_, seq, direction_);
     position_ = static_cast<std::size_t>(found - page_.begin());
     return found == page_.end() ? std::nullopt : std::optional(*found);
@@ -118,7 +121,7 @@ CommonSeqs::CommonSeqs(std::vector<std::unique_ptr<SeqStream>> streams, std::uin
 
 Result<std::optional<std::uint64_t>> CommonSeqs::next() {
   std::size_t agree = 0;
-  for (std::size_t at = 0; is_within(next_); at = (at + 1) % streams_.size()) {
+  for (std::size_t at = 0; is_within(next_); at = at + 1 < streams_.size() ? at + 1 : 0) {
     ESAAS_TRY(const auto found, streams_[at]->seek(next_));
     if (!found || !is_within(*found)) break;
     agree = *found == next_ ? agree + 1 : 1;

@@ -387,5 +387,30 @@ TYPED_TEST(EventLogSuite, TellsTheTailOfEveryAppendOnceItIsVisible) {
   EXPECT_EQ(told, (std::vector<std::uint64_t>{1, 2, 4}));
 }
 
+TYPED_TEST(EventLogSuite, FindsTheFirstEndOfAnOperationAlikeWhenAskedAgain) {
+  const auto finish = [&](const std::string& id) {
+    auto event = plain_event(this->log().last_seq() + 1);
+    event.mutable_operation_finished()->set_id(id);
+    this->append({{event}, {}});
+  };
+  const auto first_end = [&](const std::string& id, std::uint64_t from, std::uint64_t to = UINT64_MAX) {
+    return this->index({.kind = IndexKind::kOperationEnd, .value = id, .from_seq = from, .to_seq = to, .limit = 1});
+  };
+  using Seqs = std::vector<std::uint64_t>;
+  this->append_plain(1);
+  EXPECT_EQ(first_end("a", 1), Seqs{});
+  for (const char* id : {"a", "b", "a"}) finish(id);
+  this->append_plain(50);
+  for (int time = 0; time < 2; ++time) {
+    EXPECT_EQ(first_end("a", 1), Seqs{2});
+    EXPECT_EQ(first_end("a", 1), Seqs{2});
+    EXPECT_EQ(first_end("a", 1, 1), Seqs{});
+    EXPECT_EQ(this->index({.kind = IndexKind::kOperationEnd, .value = "a"}), (Seqs{2, 4}));
+    EXPECT_EQ(this->index({.kind = IndexKind::kOperationEnd, .value = "a", .newest_first = true, .limit = 1}), Seqs{4});
+    EXPECT_EQ(first_end("a", 3), Seqs{4});
+    EXPECT_EQ(first_end("b", 1), Seqs{3});
+  }
+}
+
 }  // namespace
 }  // namespace esaas::store

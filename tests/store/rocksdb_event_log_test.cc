@@ -8,8 +8,11 @@
 
 #include <atomic>
 #include <fstream>
+#include <map>
 #include <thread>
 
+#include "store/log/resident_operations.h"
+#include "store/log/uncached_wal.h"
 #include "tests/store/fault_file_system.h"
 #include "tests/store/log_check.h"
 #include "tests/store/sample_events.h"
@@ -359,6 +362,94 @@ TEST_F(RocksDbLog, KeepsWhatIsColdInZstdWithADictionary) {
   }
   ASSERT_TRUE(db->Close().ok());
   EXPECT_EQ(*check_log(*must_open()), 20'000U);
+}
+
+TEST_F(RocksDbLog, OnlyWhatIsSyncedOfAWalLeavesTheKernelsCache) {
+  struct File : rocksdb::FSWritableFileOwnerWrapper {
+    using FSWritableFileOwnerWrapper::FSWritableFileOwnerWrapper;
+    rocksdb::IOStatus InvalidateCache(std::size_t offset, std::size_t length) override {
+      ends->push_back(offset + length);
+      return rocksdb::IOStatus::NotSupported();
+    }
+    std::vector<std::size_t>* ends = nullptr;
+  };
+  struct Files : rocksdb::FileSystemWrapper {
+    using FileSystemWrapper::FileSystemWrapper;
+    const char* Name() const override { return "Files"; }
+    rocksdb::IOStatus NewWritableFile(const std::string& name, const rocksdb::FileOptions& options,
+                                      std::unique_ptr<rocksdb::FSWritableFile>* file,
+                                      rocksdb::IODebugContext* debug) override {
+      auto status = target()->NewWritableFile(name, options, file, debug);
+      auto watched = std::make_unique<File>(std::move(*file));
+      watched->ends = &ends;
+      *file = std::move(watched);
+      return status;
+    }
+    std::vector<std::size_t> ends;
+  };
+  const auto below = std::make_shared<Files>(files_);
+  UncachedWalFiles files(below);
+  constexpr std::size_t kStep = UncachedWalFiles::kStepBytes;
+  for (const char* name : {"000007.sst", "000008.log"}) {
+    std::unique_ptr<rocksdb::FSWritableFile> file;
+    ASSERT_TRUE(files.NewWritableFile(directory_.path() / name, {}, &file, nullptr).ok());
+    for (const bool fails : {false, false, false, false, true}) {
+      ASSERT_TRUE(file->Append(std::string(kStep * 5 / 8, 'x'), {}, nullptr).ok());
+      files_->fail_syncs(fails);
+      EXPECT_NE(file->Sync({}, nullptr).ok(), fails);
+    }
+  }
+  EXPECT_EQ(below->ends, (std::vector{kStep, 2 * kStep}));
+}
+
+TEST_F(RocksDbLog, KeepsTheNewestOperationsInMemoryWithinItsCache) {
+  constexpr std::size_t kCacheBytes = 512U << 10U;
+  constexpr std::uint64_t kEvents = ResidentOperations::kLogEventsMin;
+  const RocksDbLogOptions options{.directory = directory_.path(), .cache_bytes = kCacheBytes};
+  std::map<std::uint64_t, Hash> operations;
+  {
+    const auto log = open_rocksdb_log(options).value();
+    while (log->last_seq() < 2 * kEvents) {
+      const Batch batch = samples_.batch(ResidentOperations::kSpanEvents);
+      ASSERT_TRUE(log->append(batch));
+      ASSERT_TRUE(log->read_index({.kind = IndexKind::kAudit, .limit = 1}));
+      for (const auto& event : batch.events) {
+        if (!event.has_operation_requested() && !event.has_operation_finished()) continue;
+        operations[event.seq()] = log->hash_of(event.seq()).value();
+      }
+    }
+    for (const auto& [seq, hash] : operations) ASSERT_EQ(log->hash_of(seq).value(), hash) << seq;
+  }
+  const auto store = RocksDbStore::open_to_read(options).value();
+  for (int i = 0; i < 200; ++i) {  // ends whether its work waits, runs or is done
+    ResidentOperations ended_early(*store);
+    ended_early.note_query(IndexKind::kAudit, kEvents);
+    std::this_thread::sleep_for(std::chrono::microseconds(i % 2 * i * 10));
+  }
+  const auto fresh = RocksDbStore::open_to_read(options).value();
+  ResidentOperations resident(*fresh);
+  const auto found_after = [&](IndexKind kind, std::uint64_t last_seq) {
+    resident.note_query(kind, last_seq);
+    while (!resident.is_at_rest()) std::this_thread::sleep_for(std::chrono::milliseconds(1));
+    std::vector<std::uint64_t> found;
+    std::string record;
+    for (std::uint64_t seq = 1; seq <= 2 * kEvents; ++seq) {
+      if (!resident.find(seq, record)) continue;
+      EXPECT_EQ(blake2b_256(record), operations.at(seq)) << seq;
+      found.push_back(seq);
+    }
+    return found;
+  };
+  EXPECT_TRUE(found_after(IndexKind::kCluster, kEvents).empty());
+  EXPECT_TRUE(found_after(IndexKind::kClusterAudit, kEvents - 1).empty());
+  for (const std::uint64_t last : {kEvents, kEvents + ResidentOperations::kSpanEvents, 2 * kEvents}) {
+    const auto found = found_after(IndexKind::kClusterAudit, last);
+    ASSERT_FALSE(found.empty());
+    EXPECT_GT(found.front(), last - kEvents / 2) << "the oldest made room";
+    EXPECT_EQ(std::ssize(found), std::distance(operations.find(found.front()), operations.upper_bound(last)));
+    EXPECT_LT(fresh->cache().GetCapacity(), kCacheBytes * 3 / 4);
+    EXPECT_GE(fresh->cache().GetCapacity(), kCacheBytes / 2);
+  }
 }
 
 }  // namespace
