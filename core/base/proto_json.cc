@@ -11,6 +11,7 @@
 #include <charconv>
 #include <cmath>
 #include <limits>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -70,8 +71,8 @@ bool is_unspecified(const EnumValueDescriptor& value) {
   return value.number() == 0 && value.name().ends_with("_UNSPECIFIED");
 }
 
-json::value scalar_to_json(const Message& message, const FieldDescriptor& field, int index) {
-  const Reflection& reflection = *message.GetReflection();
+json::value scalar_to_json(const Message& message, const Reflection& reflection, const FieldDescriptor& field,
+                           int index) {
   const bool repeated = index >= 0;
   std::string scratch;
   switch (field.cpp_type()) {
@@ -96,7 +97,7 @@ json::value scalar_to_json(const Message& message, const FieldDescriptor& field,
     case FieldDescriptor::CPPTYPE_STRING: {
       const std::string& text = repeated ? reflection.GetRepeatedStringReference(message, &field, index, &scratch)
                                          : reflection.GetStringReference(message, &field, &scratch);
-      return json::value(field.type() == FieldDescriptor::TYPE_BYTES ? to_hex(text) : text);
+      return field.type() == FieldDescriptor::TYPE_BYTES ? json::value(to_hex(text)) : json::value(text);
     }
     case FieldDescriptor::CPPTYPE_MESSAGE:
       return to_json(repeated ? reflection.GetRepeatedMessage(message, &field, index)
@@ -106,8 +107,7 @@ json::value scalar_to_json(const Message& message, const FieldDescriptor& field,
 }
 
 /// Unset messages, members of an unset oneof, moments at 0, empty bytes and UNSPECIFIED say nothing and are not shown.
-bool is_shown(const Message& message, const FieldDescriptor& field) {
-  const Reflection& reflection = *message.GetReflection();
+bool is_shown(const Message& message, const Reflection& reflection, const FieldDescriptor& field) {
   if (field.is_repeated()) return true;
   if (field.has_presence() || is_moment(field) || field.type() == FieldDescriptor::TYPE_BYTES) {
     return reflection.HasField(message, &field);
@@ -168,17 +168,31 @@ std::string_view type_name(const json::value& value) {
   return "a value";
 }
 
-/// Reads one JSON object into one message; `path_` is the field that is being read, for the error.
+/// Where in a body a value is. Put into words only for an error.
+struct Path {
+  const Path* outer = nullptr;  ///< null: the body itself
+  std::string_view member = {};
+  std::optional<std::size_t> item = {};  ///< of an array, in place of a member
+
+  [[nodiscard]] std::string text() const {
+    if (outer == nullptr) return {};
+    const std::string before = outer->text();
+    if (item) return before + "[" + std::to_string(*item) + "]";
+    return before.empty() ? shortened(member) : before + "." + shortened(member);
+  }
+};
+
+/// Reads one JSON object into one message; `path` is the field that is being read, for the error.
 class Reader {
  public:
-  Result<void> object(const json::value& value, Message& message, const std::string& path, std::size_t depth) {
+  Result<void> object(const json::value& value, Message& message, const Path& path, std::size_t depth) {
     if (depth > kDepthMax) return refuse(path, "nested too deeply", "nesting_max_32");
     if (!value.is_object()) return wrong_type(path, "an object", value);
     const Descriptor& type = *message.GetDescriptor();
     for (const auto& member : value.get_object()) {
       const std::string_view name{member.key().data(), member.key().size()};
       const FieldDescriptor* field = find(type, name);
-      const std::string member_path = path.empty() ? std::string(shortened(name)) : path + "." + shortened(name);
+      const Path member_path{.outer = &path, .member = name};
       if (field == nullptr) return unknown(type, member_path, name);
       if (member.value().is_null()) return wrong_type(member_path, "a value", member.value());
       ESAAS_CHECK(member_value(member.value(), message, *field, member_path, depth));
@@ -194,29 +208,30 @@ class Reader {
     return nullptr;
   }
 
-  static Result<void> refuse(const std::string& path, const std::string& what, const std::string& rule) {
-    return fail(ErrorCode::kInvalidArgument, (path.empty() ? "the body" : path) + ": " + what, path, rule);
+  static Result<void> refuse(const Path& path, const std::string& what, const std::string& rule) {
+    const std::string field = path.text();
+    return fail(ErrorCode::kInvalidArgument, (field.empty() ? "the body" : field) + ": " + what, field, rule);
   }
 
-  static Result<void> wrong_type(const std::string& path, const std::string& wanted, const json::value& value) {
+  static Result<void> wrong_type(const Path& path, const std::string& wanted, const json::value& value) {
     return refuse(path, "must be " + wanted + ", not " + std::string(type_name(value)), "type");
   }
 
-  static Result<void> unknown(const Descriptor& type, const std::string& path, std::string_view name) {
+  static Result<void> unknown(const Descriptor& type, const Path& path, std::string_view name) {
     std::vector<std::string> names;
     names.reserve(static_cast<std::size_t>(type.field_count()));
     for (int i = 0; i < type.field_count(); ++i) names.emplace_back(json_name(*type.field(i)));
     return refuse(path, "unknown field" + suggestion(name, names), "known_fields");
   }
 
-  Result<void> member_value(const json::value& value, Message& message, const FieldDescriptor& field,
-                            const std::string& path, std::size_t depth) {
+  Result<void> member_value(const json::value& value, Message& message, const FieldDescriptor& field, const Path& path,
+                            std::size_t depth) {
     const Reflection& reflection = *message.GetReflection();
     if (field.is_repeated()) {
       if (!value.is_array()) return wrong_type(path, "an array", value);
       std::size_t i = 0;
       for (const json::value& item : value.get_array()) {
-        ESAAS_CHECK(one(item, message, field, path + "[" + std::to_string(i++) + "]", depth));
+        ESAAS_CHECK(one(item, message, field, Path{.outer = &path, .item = i++}, depth));
       }
       return {};
     }
@@ -226,7 +241,7 @@ class Reader {
     return one(value, message, field, path, depth);
   }
 
-  Result<void> one(const json::value& value, Message& message, const FieldDescriptor& field, const std::string& path,
+  Result<void> one(const json::value& value, Message& message, const FieldDescriptor& field, const Path& path,
                    std::size_t depth) {
     const Reflection& reflection = *message.GetReflection();
     switch (field.cpp_type()) {
@@ -248,8 +263,7 @@ class Reader {
     }
   }
 
-  static Result<void> text(const json::value& value, Message& message, const FieldDescriptor& field,
-                           const std::string& path) {
+  static Result<void> text(const json::value& value, Message& message, const FieldDescriptor& field, const Path& path) {
     if (!value.is_string()) return wrong_type(path, "a string", value);
     if (field.type() == FieldDescriptor::TYPE_BYTES) return refuse(path, "cannot be set", "read_only");
     const json::string& given = value.get_string();
@@ -262,7 +276,7 @@ class Reader {
   }
 
   static Result<void> enumerator(const json::value& value, Message& message, const FieldDescriptor& field,
-                                 const std::string& path) {
+                                 const Path& path) {
     if (!value.is_string()) return wrong_type(path, "a string", value);
     const std::string_view given{value.get_string().data(), value.get_string().size()};
     const EnumDescriptor& type = *field.enum_type();
@@ -284,7 +298,7 @@ class Reader {
   }
 
   static Result<void> number(const json::value& value, Message& message, const FieldDescriptor& field,
-                             const std::string& path) {
+                             const Path& path) {
     if (is_moment(field)) return moment(value, message, field, path);
     switch (field.cpp_type()) {
       case FieldDescriptor::CPPTYPE_INT32: return integer<std::int32_t>(value, message, field, path);
@@ -295,7 +309,7 @@ class Reader {
   }
 
   static Result<void> moment(const json::value& value, Message& message, const FieldDescriptor& field,
-                             const std::string& path) {
+                             const Path& path) {
     if (!value.is_string()) return wrong_type(path, "an RFC 3339 timestamp", value);
     const auto time = parse_rfc3339({value.get_string().data(), value.get_string().size()});
     if (!time) return refuse(path, time.error().detail, "rfc3339");
@@ -317,7 +331,7 @@ class Reader {
 
   template <typename Integer>
   static Result<void> integer(const json::value& value, Message& message, const FieldDescriptor& field,
-                              const std::string& path) {
+                              const Path& path) {
     using Limits = std::numeric_limits<Integer>;
     const auto unit = unit_of(field.name());
     const bool is_fraction = value.is_double() && !is_whole(value.get_double());
@@ -501,22 +515,25 @@ std::string_view habit_at(std::string_view text, std::size_t offset) {
 
 json::object to_json(const Message& message) {
   json::object object;
-  for_each_field(message, *message.GetReflection(), [&](const FieldDescriptor& field) {
-    if (!is_shown(message, field)) return;
+  const Reflection& reflection = *message.GetReflection();
+  for_each_field(message, reflection, [&](const FieldDescriptor& field) {
+    if (!is_shown(message, reflection, field)) return;
     if (!field.is_repeated()) {
-      object.emplace(json_name(field), scalar_to_json(message, field, -1));
+      object.emplace(json_name(field), scalar_to_json(message, reflection, field, -1));
       return;
     }
     json::array array;
-    const int size = message.GetReflection()->FieldSize(message, &field);
+    const int size = reflection.FieldSize(message, &field);
     array.reserve(static_cast<std::size_t>(size));
-    for (int item = 0; item < size; ++item) array.push_back(scalar_to_json(message, field, item));
+    for (int item = 0; item < size; ++item) array.push_back(scalar_to_json(message, reflection, field, item));
     object.emplace(json_name(field), std::move(array));
   });
   return object;
 }
 
-Result<void> from_json(const json::value& value, Message& message) { return Reader{}.object(value, message, "", 0); }
+Result<void> from_json(const json::value& value, Message& message) {
+  return Reader{}.object(value, message, Path{}, 0);
+}
 
 Result<json::value> parse_json(std::string_view text) {
   if (is_utf16(text)) {
