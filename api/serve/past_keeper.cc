@@ -3,6 +3,7 @@
 #include <chrono>
 #include <condition_variable>
 #include <mutex>
+#include <utility>
 
 namespace esaas::api {
 namespace {
@@ -11,6 +12,11 @@ using Clock = std::chrono::steady_clock;
 
 constexpr std::chrono::seconds kUntilNextLook{10};
 constexpr std::chrono::minutes kAfterAFailure{5};
+constexpr std::chrono::seconds kDuringABurst{1};
+/// From here on, to fold each event a second time takes a noticeable share of a core.
+constexpr double kBurstEventsPerSecond = 20'000;
+/// Half of what is folded for one question (kPastEventsFoldedMax).
+constexpr std::uint64_t kNotKeptMax = 500'000;
 
 /// True when the thread shall go on.
 bool rest(const std::stop_token& stop, Clock::duration duration) {
@@ -22,6 +28,11 @@ bool rest(const std::stop_token& stop, Clock::duration duration) {
 }
 
 }  // namespace
+
+bool waits_for_burst(std::uint64_t appended, std::chrono::nanoseconds within, std::uint64_t not_kept) {
+  return not_kept<kNotKeptMax&& static_cast<double>(appended)> kBurstEventsPerSecond *
+         std::chrono::duration<double>(within).count();
+}
 
 PastKeeper::PastKeeper(store::PastStates& states, std::function<Result<void>()> has_room,
                        std::function<void(const std::string&)> warn)
@@ -37,8 +48,16 @@ Result<bool> PastKeeper::keep_next() {
 
 void PastKeeper::run(const std::stop_token& stop) {
   Clock::duration pause{};
+  auto looked_at = Clock::now();
+  std::uint64_t seen = states_.last_seq();
   while (rest(stop, pause)) {
     const auto begin = Clock::now();
+    const std::uint64_t last = states_.last_seq();
+    if (waits_for_burst(last - std::exchange(seen, last), begin - std::exchange(looked_at, begin),
+                        last - states_.kept_seq())) {
+      pause = kDuringABurst;
+      continue;
+    }
     const auto kept = keep_next();
     if (!kept) {
       warn_(kept.error().detail);

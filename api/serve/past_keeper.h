@@ -1,7 +1,9 @@
 #pragma once
 // PastKeeper: the thread that keeps states of the past as the log grows, and those of a log that has none yet. It works
-// for as long as it rests, so that it never takes more than half of a core.
+// for as long as it rests, so that it never takes more than half of a core, and it lets a burst of events pass first.
 
+#include <chrono>
+#include <cstdint>
 #include <functional>
 #include <stop_token>
 #include <string>
@@ -10,6 +12,10 @@
 #include "store/snapshots/past_states.h"
 
 namespace esaas::api {
+
+/// Whether the keeper waits, because the log has grown by `appended` events `within` this time and needs the cores.
+/// Never with so many events `not_kept` that a question about the past is near to being refused.
+[[nodiscard]] bool waits_for_burst(std::uint64_t appended, std::chrono::nanoseconds within, std::uint64_t not_kept);
 
 class PastKeeper {
  public:

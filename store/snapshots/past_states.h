@@ -52,6 +52,8 @@ class PastStates {
 
   /// The newest event of which a state is kept; 0: none.
   [[nodiscard]] std::uint64_t kept_seq() const;
+  /// The newest event of the log.
+  [[nodiscard]] std::uint64_t last_seq() const { return log_.last_seq(); }
 
  private:
   struct Remembered {

@@ -8,6 +8,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "api/serve/past_keeper.h"
+#include "api/serve/recovered_state.h"
+
 namespace esaas::api {
 namespace {
 
@@ -116,6 +119,14 @@ TEST(Companions, AreStartedAsTheConfigurationSays) {
   EXPECT_EQ(artifact->directory, "kibana");
   EXPECT_EQ(artifact->node, "node/bin/node");
   EXPECT_EQ(artifact->elasticsearch, "5.6.16");
+}
+
+TEST(PastKeeperTest, WaitsForABurstUntilItIsFarBehind) {
+  using std::chrono::milliseconds;
+  EXPECT_TRUE(waits_for_burst(5'000, milliseconds(50), 100'000));
+  EXPECT_FALSE(waits_for_burst(5'000, milliseconds(10'000), 100'000));
+  EXPECT_FALSE(waits_for_burst(0, milliseconds(0), 100'000));
+  EXPECT_FALSE(waits_for_burst(5'000, milliseconds(50), kPastEventsFoldedMax / 2));
 }
 
 }  // namespace
