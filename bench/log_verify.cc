@@ -5,15 +5,17 @@
 //   tree_one_core, tree_all_cores
 //                  that, and the nodes of the Merkle tree: all that has to be hashed to verify
 //   read_one_core  the records from RocksDB and nothing done with them: the other thing that cannot be left out
+//   read_and_tree_all_cores
+//                  both, with a thread for each core and nothing checked: what reading and hashing allow on these cores
 //   verify         everything: records from disk (in the page cache), chain, Merkle roots, signatures, kept digests
 //   verify_one     the same with one thread that reads and hashes
 //
 // 1,000,000 events of a fleet at work (10,000 at smoke size) with a digest every 50,000 (1,000), fixed seed. Counters:
 // bytes/s of records; cpu_bytes/s, the same for each second of a core's time, of all threads together, which others on
-// the machine change less. Budget: verify at 1 GB/s, or at hash_all_cores. Of what a record takes, four tenths are its
-// hash, one its share of the tree, and four to read it: zstd, and RocksDB's way from record to record. Where the cores
-// that hash also read, no number of them reaches the hash's speed, and the budget is met with as many as it takes for
-// 1 GB/s, which is 1 GB/s divided by verify_one's cpu_bytes/s.
+// the machine change less. Budget: verify at 80 % of read_and_tree_all_cores; and at 1 GB/s, or at hash_all_cores. Of
+// what a record takes, four tenths are its hash, one its share of the tree, and four to read it: zstd, and RocksDB's
+// way from record to record. Where the cores that hash also read, no number of them reaches the hash's speed, and the
+// budget is met with as many as it takes for 1 GB/s, which is 1 GB/s divided by verify_one's cpu_bytes/s.
 
 #include <benchmark/benchmark.h>
 #include <sys/resource.h>
@@ -140,6 +142,25 @@ void verify_with(benchmark::State& state, std::size_t threads) {
 
 std::size_t cores() { return std::max(1U, std::thread::hardware_concurrency()); }
 
+void read_and_tree_all_cores(benchmark::State& state) {
+  const VerifiedLog& log = VerifiedLog::instance();
+  const auto stored = store::open_stored_records(log.directory());
+  ESAAS_ASSERT(stored.has_value(), stored.error().detail);
+  const auto hash_part = [&](std::size_t part) {
+    store::MerkleTree over;
+    const std::size_t events = log.records().size();
+    const auto read =
+        (*stored)->read(events * part / cores() + 1, events * (part + 1) / cores(),
+                        [&](std::string_view, std::string_view record) { over.add(blake2b_256(record)); });
+    ESAAS_ASSERT(read.has_value(), read.error().detail);
+    benchmark::DoNotOptimize(over.root());
+  };
+  measure(state, [&] {
+    std::vector<std::jthread> parts;
+    for (std::size_t part = 0; part < cores(); ++part) parts.emplace_back(hash_part, part);
+  });
+}
+
 void hash_one_core(benchmark::State& state) { hash_with(state, 1, false); }
 void hash_all_cores(benchmark::State& state) { hash_with(state, cores(), false); }
 void tree_one_core(benchmark::State& state) { hash_with(state, 1, true); }
@@ -152,6 +173,7 @@ BENCHMARK(hash_all_cores)->Unit(benchmark::kMillisecond)->UseRealTime();
 BENCHMARK(tree_one_core)->Unit(benchmark::kMillisecond)->UseRealTime();
 BENCHMARK(tree_all_cores)->Unit(benchmark::kMillisecond)->UseRealTime();
 BENCHMARK(read_one_core)->Unit(benchmark::kMillisecond)->UseRealTime();
+BENCHMARK(read_and_tree_all_cores)->Unit(benchmark::kMillisecond)->UseRealTime();
 BENCHMARK(verify)->Unit(benchmark::kMillisecond)->UseRealTime();
 BENCHMARK(verify_one)->Unit(benchmark::kMillisecond)->UseRealTime();
 

@@ -1,5 +1,8 @@
 #include "store/log/record_header.h"
 
+#include <bit>
+#include <cstring>
+
 #include "core/base/hash.h"
 #include "store/log/record_codec.h"
 
@@ -31,6 +34,19 @@ class WireWalk {
     return false;
   }
 
+  /// Passes over a varint. Times have eight bytes, and a loop over them costs as much as the rest of a header.
+  bool skip_varint() {
+    std::uint64_t eight = 0;
+    if (std::endian::native == std::endian::little && end_ - at_ >= 8) {
+      std::memcpy(&eight, at_, sizeof eight);
+      if (const std::uint64_t last_bytes = ~eight & 0x8080808080808080U; last_bytes != 0) {
+        at_ += std::countr_zero(last_bytes) / 8 + 1;
+        return true;
+      }
+    }
+    return varint(eight);
+  }
+
   bool bytes(std::uint64_t size, std::string_view& value) {
     if (size > static_cast<std::uint64_t>(end_ - at_)) return false;
     value = {at_, static_cast<std::size_t>(size)};
@@ -56,7 +72,7 @@ bool next_field(WireWalk& walk, WireField& field) {
   field.number = tag >> 3U;
   field.type = tag & 7U;
   switch (field.type) {
-    case 0: return walk.varint(field.value);
+    case 0: return field.number == kSeqField ? walk.varint(field.value) : walk.skip_varint();
     case 1: return walk.bytes(8, field.bytes);
     case 2: return walk.varint(field.value) && walk.bytes(field.value, field.bytes);
     case 5: return walk.bytes(4, field.bytes);

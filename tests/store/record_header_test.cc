@@ -31,6 +31,22 @@ TEST(RecordHeader, IsThatOfTheEvent) {
   }
 }
 
+TEST(RecordHeader, PassesOverNumbersOfEveryLength) {
+  for (unsigned bit = 0; bit < 64; ++bit) {
+    event::Event event = testing::plain_event(7);
+    event.set_cause_seq(std::uint64_t{1} << bit);
+    const auto header = read_record_header(record_for(event));
+    ASSERT_TRUE(header.has_value()) << bit;
+    EXPECT_EQ(header->prev_hash, std::string(32, 'h'));
+  }
+  const std::string record = record_for(testing::plain_event(7));
+  for (std::size_t bytes = 0; bytes < 12; ++bytes) {
+    const std::string unended = record + '\x40' + std::string(bytes, '\x80');  // cause_seq
+    EXPECT_FALSE(read_record_header(unended).has_value()) << bytes;
+    EXPECT_EQ(read_record_header(unended + '\x01').has_value(), bytes < 10) << bytes;
+  }
+}
+
 TEST(RecordHeader, WhatIsCutOffOrSaidTwiceIsNone) {
   const std::string record = record_for(testing::plain_event(7));
   const std::string fields = record.substr(kRecordHeaderBytes);
