@@ -132,3 +132,8 @@ class Controller:
 
     def json(self, *words, **options):
         return json.loads(self.run(*words, "--json", **options).stdout)
+
+    def create_cluster(self, name, nodes, tenant="shop"):
+        """Of small nodes. Answers the operation."""
+        return self.json("cluster", "create", name, "--tenant", tenant, "--nodes", nodes, "--cpus-milli", 500, "--mem-mib", 512,
+                         "--disk-mib", 1024)["operation_id"]
