@@ -19,7 +19,7 @@ import time
 from pathlib import Path
 
 from documents import ask
-from ha_clients import History, Labeller, NodeWatch, Operator, Reader, last_seq, own_log
+from ha_clients import History, Labeller, NodeWatch, Operator, Poller, Reader, last_seq, own_log
 from ha_faults import DEPOSING, OF_BROKERS, OF_CONTROLLERS, Faults
 from ha_lab import TOPIC, NamespaceLab
 
@@ -62,6 +62,7 @@ class Chaos:
         self.writers = [Labeller(f"writer{number}", lab, self.history, seed, STEADY, through)
                         for number, through in enumerate([*([each] for each in lab.controllers), None, None])]
         self.readers = [Reader(f"reader{number}", lab, self.history, seed) for number in range(2)]
+        self.pollers = [Poller(f"poller-{each.name}", lab, self.history, seed, [each]) for each in lab.controllers]
         self.operator = Operator("operator", lab, self.history, seed, BUSY)
 
     def report(self, what):
@@ -81,7 +82,7 @@ class Chaos:
         ask(address, "/documents", {"settings": {"number_of_shards": 2, "number_of_replicas": 0}}, "PUT", timeout=30)
         self.watch = NodeWatch(self.lab, self.history, STEADY)
         assert len(self.watch.steady) == 3, self.watch.steady
-        for client in (*self.writers, *self.readers, self.operator, self.watch):
+        for client in (*self.writers, *self.readers, *self.pollers, self.operator, self.watch):
             client.start()
         self.report("the clusters run")
 
@@ -119,7 +120,7 @@ class Chaos:
                 self.failovers[kind].append(time.time() - since)
 
     def collect(self):
-        for client in (self.operator, *self.writers):
+        for client in (self.operator, *self.writers, *self.pollers):
             client.stop()
         requests = list(self.lab.relay.requests)  # before the log, which then has their terms
         through = last_seq(self.lab.leader())

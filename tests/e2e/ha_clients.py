@@ -168,6 +168,22 @@ class Reader(ControllerClient):
                 return
 
 
+class Poller(ControllerClient):
+    """Notes how current answers say they are. A leader's must have everything. A standby counts its lag from when it read a
+    heartbeat, which may have been on its way for a lease."""
+
+    def run(self):
+        lease = self.lab.ha["lease_ms"] / 1000
+        while not self._stopping.wait(0.2):
+            began = time.time()
+            with contextlib.suppress(*BROKEN):
+                said = self.random.choice(self.through).request("GET", "/v1/tenants", timeout=0.5).headers
+                if said["ESaaS-Role"] == "leader" or "ESaaS-Lag-Ms" in said:
+                    may_lag = 0 if said["ESaaS-Role"] == "leader" else int(said["ESaaS-Lag-Ms"]) / 1000 + lease
+                    self.history.note("read", controller=said["ESaaS-Controller"], role=said["ESaaS-Role"], began=began,
+                                      seq=int(said["ESaaS-Log-Seq"]), may_lag=may_lag)
+
+
 class NodeWatch(Client):
     """Which processes Elasticsearch has, by /proc. Those of the cluster `steady` are there from now on."""
 

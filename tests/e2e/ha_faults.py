@@ -10,8 +10,8 @@ from ha_lab import NamespaceLab
 PARTITIONS = {"kafka": ("kafka",), "mesos": ("mesos",), "controllers": ("controllers",),
               "all_but_clients": ("kafka", "mesos", "controllers"), "everything": NamespaceLab.PARTS}
 # A leader has to be replaced while one of these lasts.
-DEPOSING = ("kill", "terminate", "pause_long", "wipe_stopped", *(f"cut_from_{name}" for name in PARTITIONS))
-OF_CONTROLLERS = (*DEPOSING, "pause_short", "wipe_running")
+DEPOSING = ("kill", "terminate", "pause_long", "wipe_stopped", "wipe_running", *(f"cut_from_{name}" for name in PARTITIONS))
+OF_CONTROLLERS = (*DEPOSING, "pause_short")
 OF_BROKERS = ("kill_broker", "pause_broker")
 
 

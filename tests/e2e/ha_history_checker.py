@@ -4,6 +4,7 @@ It imports nothing of the product or of the tests. HISTORY has one JSON object a
 since 1970, of one clock.
 
     attempt   key, began, ended, status (null: no answer), rule, seq. The key is also the request's reason, which the log keeps
+    read      controller, began, seq, may_lag: what the answer's headers said; it has every write that is older than that
     streamed  reader, seq, crc (CRC-32 of the event's text), in the order received; every reader begins at event 1
     stream    controller, status: a stream that was refused
     log       controller, events (their texts): each controller's at the end, up to the same event
@@ -16,8 +17,10 @@ since 1970, of one clock.
 """
 
 import base64
+import bisect
 import collections
 import hashlib
+import itertools
 import json
 import math
 import sys
@@ -129,6 +132,14 @@ class Checker:
                 yield "out_of_order", f"{earliest_end[1]} was acknowledged before {key} was sent, and follows it in the log"
             for attempt in filter(is_acknowledged, attempts):
                 earliest_end = min(earliest_end, (attempt["ended"], key))
+
+    def check_reads(self):
+        acknowledged = sorted((each["ended"], each["seq"]) for each in self.of["attempt"] if is_acknowledged(each))
+        newest = [0, *itertools.accumulate((seq for _, seq in acknowledged), max)]
+        for read in self.of["read"]:
+            due = newest[bisect.bisect(acknowledged, (read["began"] - read["may_lag"], 0))]
+            if read["seq"] < due:
+                yield "stale_read", f"event {due} is missing from {json.dumps(read)}"
 
     def check_operations(self):
         ends = collections.defaultdict(list)

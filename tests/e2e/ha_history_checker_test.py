@@ -131,6 +131,10 @@ class HistoryCheckerTest(unittest.TestCase):
         self.attempts[3]["rule"] = "no_leader"
         self.expect("out_of_order")
 
+    def test_a_read_that_is_older_than_it_says(self):
+        for seq, may_lag, rules in ((4, 0, ()), (3, 0, ["stale_read"]), (3, 2, ()), (1, 2, ["stale_read"])):
+            self.expect(*rules, history=[*self.history(), {"type": "read", "began": 113, "seq": seq, "may_lag": may_lag}])
+
     def test_an_operation_that_fails_or_never_ends(self):
         for end in ({"operation_finished": {"id": "op", "status": "failed"}}, {}):
             self.payloads[-1] = end

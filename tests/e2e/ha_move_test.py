@@ -116,7 +116,7 @@ class Move(HaStory):
         pids = self.lab.wait("the new node starts", lambda: len(found := self.lab.node_pids()) == 2 and found)
         self.first.kill()
         assert self.second.get(f"/v1/operations/{operation}")["status"] == "running"
-        self.lab.leader()
+        self.second.run("--server", f"{self.first.url},{self.second.url}", "tenant", "create", "during")  # it waits for a leader
         self.second.run("operation", "wait", operation, "--timeout", 240)
         self.pids = pids
         self.assert_nothing_is_lost(self.second)
