@@ -27,6 +27,8 @@ class Standbys(HaStory):
         for each in self.lab.controllers:
             each.more = f'[backup]\ndirectory = "{self.backups}"\n'
         self.lab.start_controllers()
+        for each in self.standbys():  # they asked at the same time
+            assert "seeded" in each.log.read_text(), each.end_of_log()
         standby = self.standbys()[0]
         standby.run("tenant", "create", "shop")
         standby.run("operation", "wait", standby.create_cluster("search", 1), "--timeout", 240)
