@@ -27,8 +27,9 @@ using ha::steady_now;
 constexpr std::chrono::milliseconds kTick{20};
 constexpr Duration kPositionEvery = std::chrono::seconds{10};
 constexpr Duration kAfterFailedAttempt = std::chrono::milliseconds{250};
-/// One that made way stays out of the election until another leads, at most so long.
-constexpr Duration kAbstention = std::chrono::seconds{10};
+/// One that made way stays out of the election until another leads, at most so long: if none can, it must
+/// itself be back within the 10 s of a failover.
+constexpr Duration kAbstention = std::chrono::seconds{5};
 /// For a claimant to read the topic up to its claim; it had caught up before.
 constexpr Duration kClaimRead = std::chrono::seconds{60};
 
