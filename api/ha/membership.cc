@@ -88,7 +88,9 @@ void Membership::take_part(const std::stop_token& stop, kafka::Election& electio
   std::string refusal;
   while (!stop.stop_requested()) {
     std::unique_lock lock(mutex_);
-    const bool stands = standing_.generation == 0 && standing_.problem.empty() && !standing_.abstains;
+    // An heir that does not hear Kafka would never claim, and would keep the others from it.
+    const bool hears = steady_now() - heard_at_ < loop::kPresenceLasts;
+    const bool stands = hears && standing_.generation == 0 && standing_.problem.empty() && !standing_.abstains;
     lock.unlock();
     const Result<bool> chosen = election.poll(stands, kElectionWait);
     if (chosen && is_heir_.exchange(*chosen) != *chosen && *chosen) log::info("elected_heir");
