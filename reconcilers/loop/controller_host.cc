@@ -49,9 +49,8 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
         writer_(store::make_group_commit_writer(log)),
         elasticsearch_(io_, config_.now),
         controller_(config_.controller, std::move(recovered), log, *writer_, published_, *this) {
-    if (config_.secrets != nullptr) {
+    if (config_.secrets != nullptr)
       published_.on_replaced([this](const PublishedState::Change& replaced) { erase_dropped_secrets(replaced); });
-    }
   }
 
   // ---- Life ----
@@ -130,11 +129,12 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
 
   void mesos_set_roles(const std::vector<std::string>& roles) override {
     config_.framework.roles = roles;
-    if (client_) client_->update_framework_info(mesos::framework_info(config_.framework));
+    if (client_ && may_act()) client_->update_framework_info(mesos::framework_info(config_.framework));
   }
 
   /// One after the other: what the agents have is read with the roles that are shown.
   void mesos_ask_agents() override {
+    if (!may_act()) return;
     operator_.ask_roles([this](const Result<std::set<std::string, std::less<>>>& roles) {
       if (!roles) write_note(Severity::kWarning, "mesos_roles_not_shown", {{"why", roles.error().detail}});
       controller_.audit().roles_shown(roles.value_or(std::set<std::string, std::less<>>{}));
@@ -147,6 +147,7 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
 
   void mesos_update_quota(const std::string& tenant, std::uint64_t seq,
                           const mesos::wire::quota::QuotaConfig& config) override {
+    if (!may_act()) return;
     operator_.update_quota(config, [this, tenant, seq](const Result<void>& outcome) {
       controller_.quotas().answered(tenant, seq, outcome, config_.now());
       turn_soon();
@@ -154,6 +155,7 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
   }
 
   void mesos_ask_quotas() override {
+    if (!may_act()) return;
     operator_.ask_quota([this](const Result<mesos::wire::master::Response::GetQuota>& quotas) {
       controller_.quotas().told(quotas, config_.now());
       turn_soon();
@@ -170,6 +172,7 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
   }
 
   void elasticsearch_observe(ClusterAddress address, reconcile::Questions questions) override {
+    if (!may_act()) return;
     std::string name = address.cluster;
     elasticsearch_.observe(keys_.target_of(std::move(address)), std::move(questions), config_.elasticsearch_timeout,
                            [this, name = std::move(name)](reconcile::Observation observation) {
@@ -179,6 +182,7 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
   }
 
   void elasticsearch_put(ClusterAddress address, event::Event intent) override {
+    if (!may_act()) return;
     es::SettingRequest request = es::setting_request(intent, address.version);
     std::string name = address.cluster;
     elasticsearch_.put_setting(keys_.target_of(std::move(address)), std::move(request), config_.elasticsearch_timeout,
@@ -189,20 +193,21 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
   }
 
   void elasticsearch_request(ClusterAddress address, event::Event intent) override {
+    if (!may_act()) return;
     const auto& payload = intent.elasticsearch_request_intended();
     const auto answered = [this, name = address.cluster, seq = intent.seq()](const Result<es::RequestAnswer>& answer) {
       controller_.requests().answered(name, seq, answer, config_.now());
       turn_soon();
     };
     es::SettingRequest request{payload.method(), payload.path(), payload.body()};
-    if (!keys_.add_hash(address.keys, payload, request.body)) {
+    if (!keys_.add_hash(address.keys, payload, request.body))
       return post([answered] { answered(es::RequestAnswer{400, "The password is not in the secret store."}); });
-    }
     elasticsearch_.request(keys_.target_of(std::move(address)), std::move(request),
                            config_.elasticsearch_request_timeout, answered);
   }
 
   void proxy_follow(CompanionAddress address, model::ProxyAccess access, event::Event intent) override {
+    if (!may_act()) return;
     proxies_.follow(
         address, access, intent, [this, address, seq = intent.seq()](const Result<haproxy::Answer>& answer) {
           const auto heard =
@@ -302,9 +307,8 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
     turn_soon();
   }
   void roles_refused(const std::map<std::string, std::string>& why_by_role) override {
-    for (const auto& [role, why] : why_by_role) {
+    for (const auto& [role, why] : why_by_role)
       write_note(Severity::kWarning, "mesos_role_refused", {{"role", role}, {"why", why}});
-    }
     controller_.offers().refuse({why_by_role.begin(), why_by_role.end()}, config_.now());
     turn_soon();
   }
@@ -395,18 +399,15 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
     if (!cluster) return answer(fail(ErrorCode::kNotFound, "there is no cluster " + name));
     ClusterAddress address = address_of(*cluster);
     if (address.nodes.empty()) return answer(fail(ErrorCode::kUnavailable, "no node of cluster " + name + " runs"));
-    if (observations_under_way_ >= kObservationsMax) {
+    if (observations_under_way_ >= kObservationsMax)
       return answer(
           fail(ErrorCode::kResourceExhausted, "too many pending requests to Elasticsearch", "", "observations_max"));
-    }
     ++observations_under_way_;
     elasticsearch_.observe(
         keys_.target_of(std::move(address)), std::move(questions), config_.elasticsearch_timeout,
         [this, name, answer = std::move(answer)](reconcile::Observation observation) {
           --observations_under_way_;
-          if (observation.health.status() != model::HEALTH_STATUS_UNKNOWN) {
-            return answer(std::move(observation));
-          }
+          if (observation.health.status() != model::HEALTH_STATUS_UNKNOWN) return answer(std::move(observation));
           answer(fail(ErrorCode::kUnavailable, "no node of cluster " + name + " answered the request"));
         });
   }
@@ -417,9 +418,8 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
     const state::Node* node = cluster ? state::find_node(*cluster, name) : nullptr;
     if (node == nullptr) return answer(fail(ErrorCode::kNotFound, "there is no node " + name));
     if (!node->has_task()) return answer(fail(ErrorCode::kNotFound, "node " + name + " has not been started yet"));
-    if (logs_under_way_ >= kLogsMax) {
+    if (logs_under_way_ >= kLogsMax)
       return answer(fail(ErrorCode::kResourceExhausted, "too many pending log reads", "", "logs_max"));
-    }
     ++logs_under_way_;
     const state::Task& task = node->task();
     sandboxes_.read(sandbox_of(task.agent_id(), task.task_id()),
@@ -445,11 +445,11 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
   }
 
   void take_commands() {
+    if (!may_act()) return;  // a refusal needs no write, so the fence would not stop it
     check_free_space();
     const Time now = config_.now();
-    for (CommandInbox::Item& item : inbox_.take_all()) {
+    for (CommandInbox::Item& item : inbox_.take_all())
       controller_.submit(std::move(item.submissions), std::move(item.answers), now);
-    }
     run_turn();
   }
 
