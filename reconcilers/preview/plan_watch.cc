@@ -8,21 +8,54 @@
 namespace esaas::reconcile {
 namespace {
 
-/// What the reconcilers do while they know nothing but the log, they would do with more knowledge too.
+Plan plan_with(const Observation* observation, const state::FleetState& state, const state::Cluster& cluster,
+               const Settings& settings) {
+  const OfferSet no_offers;
+  return reconcile({.cluster = cluster,
+                    .operation = state.find_operation(cluster.active_operation()),
+                    .side_operations = state::side_operations_of(state, cluster),
+                    .tenant = state.find_tenant(cluster.tenant()),
+                    .fleet = &state,
+                    .observation = observation,
+                    .offers = no_offers,
+                    .settings = settings,
+                    .now = from_us(state.head.time_at_us()),
+                    .next_seq = state.seq() + 1});
+}
+
+/// As far as the log knows.
+bool answers(const state::Cluster& cluster) {
+  const model::HealthStatus health = cluster.health().status();
+  return cluster.phase() == state::CLUSTER_PHASE_RUNNING && health != model::HEALTH_STATUS_UNSPECIFIED &&
+         health != model::HEALTH_STATUS_UNKNOWN;
+}
+
+/// Before it sends Elasticsearch something or stops a node, a leader heeds shards, indices and settings, which are not
+/// in the log.
+bool heeds_elasticsearch(const event::Event& event) {
+  return event.has_elasticsearch_request_intended() || event.has_allocation_intended() ||
+         event.has_exclusions_intended() || event.has_voting_exclusions_intended() ||
+         event.has_minimum_master_nodes_intended() || event.has_task_kill_intended() ||
+         event.has_node_restart_began() || event.has_node_restart_prepared() || event.has_full_restart_began() ||
+         event.has_full_restart_prepared();
+}
+
+/// What the leader has to do whatever Elasticsearch says. Reconcilers take a missing observation for silence, and in
+/// silence they go on with some things that an answer could put off. So of a cluster that answers, an action counts
+/// only if it is planned with an answer too, and depends on nothing that the imagined answer lacks.
 std::string actions_from_the_log(const state::FleetState& state, const state::Cluster& cluster,
                                  const Settings& settings) {
   const Time now = from_us(state.head.time_at_us());
   const state::Tenant* tenant = state.find_tenant(cluster.tenant());
-  const OfferSet no_offers;
-  const Plan plan = reconcile({.cluster = cluster,
-                               .operation = state.find_operation(cluster.active_operation()),
-                               .side_operations = state::side_operations_of(state, cluster),
-                               .tenant = tenant,
-                               .fleet = &state,
-                               .offers = no_offers,
-                               .settings = settings,
-                               .now = now,
-                               .next_seq = state.seq() + 1});
+  Plan plan = plan_with(nullptr, state, cluster, settings);
+  if (!plan.actions.empty() && answers(cluster)) {
+    const Observation observation = imagined_observation(cluster, now);
+    const Plan answered = plan_with(&observation, state, cluster, settings);
+    std::erase_if(plan.actions, [&](const Action& action) {
+      return std::ranges::count(answered.actions, action.name, &Action::name) == 0 ||
+             std::ranges::any_of(action.events, heeds_elasticsearch);
+    });
+  }
   std::set<std::string> names;
   for (const Action& action : plan.actions) {
     // How far an operation is depends on what Elasticsearch says.
