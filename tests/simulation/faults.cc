@@ -12,9 +12,9 @@ using std::chrono::seconds;
 
 }  // namespace
 
-Faults::Faults(test::SimulationClock& clock, test::Prng prng, ControllerProcess& process, MesosSide& mesos,
-               MesosLink& link, ElasticsearchLink& elasticsearch_link, ProxyLink& proxy_link,
-               ModelElasticsearch& elasticsearch, Journal& journal)
+Faults::Faults(test::SimulationClock& clock, test::Prng prng, Controllers& process, MesosSide& mesos, MesosLink& link,
+               ElasticsearchLink& elasticsearch_link, ProxyLink& proxy_link, ModelElasticsearch& elasticsearch,
+               Journal& journal)
     : clock_(clock),
       prng_(prng),
       process_(process),

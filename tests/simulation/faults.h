@@ -6,8 +6,9 @@
 #include <map>
 #include <string>
 
-#include "tests/simulation/controller_process.h"
+#include "tests/simulation/controllers.h"
 #include "tests/simulation/elasticsearch_link.h"
+#include "tests/simulation/faulty_log_writer.h"
 #include "tests/simulation/mesos_link.h"
 #include "tests/simulation/mesos_side.h"
 #include "tests/simulation/proxy_link.h"
@@ -17,7 +18,7 @@ namespace esaas::simulation {
 
 class Faults {
  public:
-  Faults(test::SimulationClock& clock, test::Prng prng, ControllerProcess& process, MesosSide& mesos, MesosLink& link,
+  Faults(test::SimulationClock& clock, test::Prng prng, Controllers& process, MesosSide& mesos, MesosLink& link,
          ElasticsearchLink& elasticsearch_link, ProxyLink& proxy_link, ModelElasticsearch& elasticsearch,
          Journal& journal);
 
@@ -48,7 +49,7 @@ class Faults {
 
   test::SimulationClock& clock_;
   test::Prng prng_;
-  ControllerProcess& process_;
+  Controllers& process_;
   MesosSide& mesos_;
   MesosLink& link_;
   ElasticsearchLink& elasticsearch_link_;

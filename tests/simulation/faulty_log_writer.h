@@ -16,6 +16,13 @@ namespace esaas::simulation {
 
 enum class AppendFault : std::uint8_t { kNone, kCrashBefore, kCrashAfter };
 
+/// What a simulation decides and learns of the appends to its log.
+struct AppendHooks {
+  std::function<AppendFault(const store::Batch&)> fault;
+  std::function<Duration()> delay;
+  std::function<void(const event::Event&)> durable;  ///< each event, before it is folded
+};
+
 class FaultyLogWriter final : public store::LogWriter {
  public:
   struct Hooks {

@@ -37,9 +37,9 @@ int main(int argc, char** argv) {
   app.add_option("--from", first, "the first seed")->capture_default_str();
   app.add_option("--seeds", count, "how many seeds")->capture_default_str();
   auto* one = app.add_option("--seed", seed, "only this one");
-  app.add_option("--minutes", minutes, "of virtual time with faults")
-      ->check(CLI::Range(1, 100'000))
-      ->capture_default_str();
+  auto* length = app.add_option("--minutes", minutes, "of virtual time with faults")
+                     ->check(CLI::Range(1, 100'000))
+                     ->capture_default_str();
   app.add_option("--jobs", jobs, "threads")->check(CLI::Range(1U, 64U))->capture_default_str();
   std::string save_log;
   app.add_option("--save-log", save_log, "keeps the log of --seed in this folder (tests/store/log_fixture.h)")
@@ -48,12 +48,15 @@ int main(int argc, char** argv) {
   app.add_flag("--evacuate", range.options.evacuates, "operators have agents left by what runs there");
   app.add_flag("--neighbours", range.options.has_neighbours,
                "another installation on the master, refused roles, agents taken down and forgotten");
+  app.add_flag("--replicated", range.options.is_replicated,
+               "two controllers share a log in a model of Kafka; 3 minutes unless told");
   app.add_flag("--verbose", verbose, "prints every event, fault and request");
   CLI11_PARSE(app, argc, argv);
   range.first = one->count() > 0 ? seed : first;
   range.count = one->count() > 0 ? 1 : count;
   range.jobs = jobs;
-  range.options.active = std::chrono::minutes{minutes};
+  if (range.options.is_replicated) range.options = esaas::simulation::replicated(range.options);
+  if (length->count() > 0) range.options.active = std::chrono::minutes{minutes};
   range.options.verbose = verbose;
   if (!save_log.empty()) return keep_log(range, save_log);
   const auto summary = esaas::simulation::run_seeds(range);

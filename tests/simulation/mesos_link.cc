@@ -57,7 +57,7 @@ void MesosLink::subscribe_later() {
 }
 
 void MesosLink::subscribe() {
-  if (!mesos_.master_up()) return subscribe_later();
+  if (!mesos_.master_up() || !hooks_.is_reachable()) return subscribe_later();
   Call call;
   call.set_type(Call::SUBSCRIBE);
   *call.mutable_subscribe()->mutable_framework_info() = info_of(framework_id_, roles_in_force());
@@ -67,7 +67,7 @@ void MesosLink::subscribe() {
     if (std::ranges::find(roles, role) != roles.end()) call.mutable_subscribe()->add_suppressed_roles(role);
   }
   ++connection_;
-  broken_ = false;
+  broken_ = owes_roles_ = false;
   delivered_until_.clear();
   calls_until_ = clock_.now();
   const auto answer = mesos_.model().subscribe(call, {}, clock_.now());
@@ -81,6 +81,7 @@ void MesosLink::subscribe() {
 
 void MesosLink::confirm() {
   unconfirmed_ = false;
+  if (owes_roles_) set_roles(std::vector<std::string>(roles_));
   for (const Event& event : std::exchange(held_, {})) hand_over(event);
 }
 
@@ -104,13 +105,15 @@ void MesosLink::operate(mesos::wire::master::Call call,
                         std::function<void(loop::Controller&, Result<Response>&)> answer) {
   clock_.after(latency(), [this, process = process_, call = std::move(call), answer = std::move(answer)] {
     Result<Response> response = fail(ErrorCode::kUnavailable, "no master answers");
-    if (mesos_.master_up() && !broken_) {
+    if (mesos_.master_up() && !broken_ && hooks_.is_reachable()) {
       response = mesos_.model().operate(call, clock_.now());
       mesos_.pump();
     }
     clock_.after(latency(), [this, process, answer, response = std::move(response)]() mutable {
       if (process != process_) return;  // nobody is left who asked
-      hooks_.to_controller([&](loop::Controller& controller) { answer(controller, response); });
+      hooks_.to_controller([answer, response = std::move(response)](loop::Controller& controller) mutable {
+        answer(controller, response);
+      });
     });
   });
 }
@@ -173,6 +176,8 @@ void MesosLink::note_suppression(const Call& call) {
 void MesosLink::set_roles(const std::vector<std::string>& roles) {
   roles_ = roles;
   if (!stream_) return;
+  owes_roles_ = defers_roles_ && (framework_id_.empty() || unconfirmed_);
+  if (owes_roles_) return;
   const auto in_force = roles_in_force();
   std::vector<std::string> suppressed;
   std::ranges::copy_if(in_force, std::back_inserter(suppressed),
@@ -197,7 +202,7 @@ void MesosLink::tell_refused_roles() {
   for (const std::string& role : refused_roles_) {
     if (std::ranges::find(roles_, role) != roles_.end()) why[role] = "Not authorized to use role " + role;
   }
-  hooks_.to_controller([&](loop::Controller& controller) { controller.offers().refuse(why, clock_.now()); });
+  hooks_.to_controller([this, why](loop::Controller& controller) { controller.offers().refuse(why, clock_.now()); });
 }
 
 void MesosLink::process_ended() {
@@ -286,7 +291,8 @@ void MesosLink::deliver(const Event& event) {
     ++connection_;
     stream_.reset();
     const bool for_good = why.find("removed") != std::string::npos;
-    hooks_.to_controller([&](loop::Controller& controller) { controller.mesos_stopped(for_good, why, clock_.now()); });
+    hooks_.to_controller(
+        [this, for_good, why](loop::Controller& controller) { controller.mesos_stopped(for_good, why, clock_.now()); });
     return;
   }
   if (event.type() == Event::HEARTBEAT) return;
@@ -295,8 +301,9 @@ void MesosLink::deliver(const Event& event) {
     framework_id_ = event.subscribed().framework_id().value();
     unconfirmed_ = is_new;
     tell_refused_roles();
-    hooks_.to_controller(
-        [&](loop::Controller& controller) { controller.mesos_subscribed(event.subscribed(), is_new, clock_.now()); });
+    hooks_.to_controller([this, event, is_new](loop::Controller& controller) {
+      controller.mesos_subscribed(event.subscribed(), is_new, clock_.now());
+    });
     return;
   }
   if (unconfirmed_) {
@@ -314,7 +321,7 @@ void MesosLink::hand_over(const Event& event) {
     }
     journal_.note(std::move(text));
   }
-  hooks_.to_controller([&](loop::Controller& controller) { controller.mesos_event(event, clock_.now()); });
+  hooks_.to_controller([this, event](loop::Controller& controller) { controller.mesos_event(event, clock_.now()); });
 }
 
 }  // namespace esaas::simulation

@@ -25,6 +25,7 @@ class MesosLink {
     std::function<void(Input)> to_controller;                             ///< now, if it runs
     std::function<void(const mesos::wire::scheduler::Call&)> check_call;  ///< as it is sent
     std::function<void(const mesos::wire::scheduler::Event&)> seen;       ///< as the master sends it
+    std::function<bool()> is_reachable;                                   ///< for a new connection
   };
 
   MesosLink(test::SimulationClock& clock, test::Prng prng, MesosSide& mesos, Journal& journal, Hooks hooks);
@@ -48,6 +49,9 @@ class MesosLink {
   void break_connection(Duration unnoticed);
   /// From now on events are repeated and late more often; or no longer.
   void set_rough(bool rough) { rough_ = rough; }
+  /// Roles that are set before a new framework id is durable are sent once it is.
+  void defer_early_roles() { defers_roles_ = true; }
+  [[nodiscard]] bool master_up() const { return mesos_.master_up(); }
   [[nodiscard]] bool connected() const { return stream_.has_value(); }
 
  private:
@@ -90,6 +94,8 @@ class MesosLink {
   std::map<std::string, Time> delivered_until_;  // per channel
   Time calls_until_;
   bool rough_ = false;
+  bool defers_roles_ = false;
+  bool owes_roles_ = false;
 };
 
 }  // namespace esaas::simulation

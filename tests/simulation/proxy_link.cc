@@ -31,7 +31,7 @@ void ProxyLink::answer(const loop::CompanionAddress& address, std::uint64_t seq,
                        Time when) {
   clock_.at(when, [this, process = process_, address, seq, answer = std::move(answer)] {
     if (process != process_) return;
-    to_controller_([&](loop::Controller& controller) {
+    to_controller_([this, address, seq, answer](loop::Controller& controller) {
       controller.companions().proxy_answered(address.cluster, address.node, seq, answer, clock_.now());
     });
   });

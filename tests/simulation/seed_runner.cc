@@ -36,7 +36,8 @@ std::string describe_failure(std::uint64_t seed, const SimulationReport& report,
          fmt::format("repeat: esaas_simulation --seed {} --minutes {}{} --verbose\n", seed,
                      std::chrono::duration_cast<std::chrono::minutes>(options.active).count(),
                      (options.leads_out ? std::string(" --lead-out") : "") + (options.evacuates ? " --evacuate" : "") +
-                         (options.has_neighbours ? " --neighbours" : ""));
+                         (options.has_neighbours ? " --neighbours" : "") +
+                         (options.is_replicated ? " --replicated" : ""));
 }
 
 void add(std::map<std::string, std::uint64_t>& sums, const std::map<std::string, std::uint64_t>& more) {
@@ -72,6 +73,7 @@ struct Totals {
     sums.steps += report.steps;
     sums.virtual_time += report.virtual_time;
     add(sums.faults, report.faults);
+    add(sums.replication, report.replication);
     add(sums.event_counts, report.event_counts);
     add(sums.holds_at_the_end, report.holds_at_the_end);
   }
@@ -104,12 +106,14 @@ SeedSummary run_seeds(const SeedRange& range) {
                   range.count, range.first, totals.summary.failed, to_text(totals.sums.virtual_time), totals.sums.steps,
                   totals.sums.events, totals.sums.operations, totals.sums.documents);
   totals.summary.text += in_line("faults:", totals.sums.faults);
+  if (range.options.is_replicated) totals.summary.text += in_line("replication:", totals.sums.replication);
   totals.summary.text += in_line("held at the end:", totals.sums.holds_at_the_end);
   for (const auto& [rule, seeds] : totals.held) {
     totals.summary.text += fmt::format("  {} in seeds {}\n", rule, fmt::join(seeds, ", "));
   }
   totals.summary.text += in_line("events:", totals.sums.event_counts);
   totals.summary.event_counts = totals.sums.event_counts;
+  totals.summary.replication = totals.sums.replication;
   return std::move(totals.summary);
 }
 

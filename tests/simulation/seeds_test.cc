@@ -46,6 +46,24 @@ TEST(Seeds, OthersOnTheMasterLoseNothingAndTakeNothing) {
   EXPECT_EQ(summary.failed, 0U);
 }
 
+TEST(Seeds, TwoControllersLoseNothingAndNeverActAtOnce) {
+  SeedSummary summary = run_seeds({.first = 1, .count = 60, .jobs = threads(), .options = replicated()});
+  std::printf("%s", summary.text.c_str());
+  EXPECT_EQ(summary.failed, 0U);
+  for (const char* kind :
+       {"failovers", "handovers", "outcomes_unknown", "answers_replayed", "write_arrived_late", "write_fenced",
+        "paused_in_a_write", "unsynced_events_lost", "seeds_fetched", "tasks_kept"}) {
+    EXPECT_GT(summary.replication[kind], 0U) << kind;
+  }
+}
+
+TEST(Seeds, TwoControllersFailWithoutTheFenceOrTheWaitForTheLease) {
+  for (const Flaw flaw : {Flaw::kNoFence, Flaw::kNoWaitForLease}) {
+    EXPECT_GT(run_seeds({.first = 1, .count = 20, .jobs = threads(), .options = replicated({.flaw = flaw})}).failed,
+              0U);
+  }
+}
+
 TEST(Seeds, FreshOnesHoldAllInvariants) {
   const auto since_epoch = std::chrono::steady_clock::now().time_since_epoch().count();
   const std::uint64_t first =
@@ -65,6 +83,8 @@ TEST(Seeds, OneSeedGivesOneRun) {
     const SimulationReport report = simulation.run();
     return std::pair(report.steps, state::encode(simulation.state()));
   };
+  EXPECT_EQ(run(), run());
+  options = replicated(options);
   EXPECT_EQ(run(), run());
 }
 

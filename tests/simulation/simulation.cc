@@ -12,6 +12,8 @@
 #include "core/state/node_facts.h"
 #include "reconcilers/effects/mesos/resources.h"
 #include "reconcilers/loop/quota_work.h"
+#include "tests/simulation/controller_process.h"
+#include "tests/simulation/replicated/replica_faults.h"
 
 namespace esaas::simulation {
 namespace {
@@ -20,8 +22,6 @@ namespace wire = mesos::wire;
 
 /// What happened last may look settled until somebody could have seen it. Part of the time to settle, not beside it.
 constexpr Duration kSeenAfter = std::chrono::seconds{30};
-/// Long enough for whoever asked for what cannot start to see it.
-constexpr Duration kRetriesSeen = std::chrono::minutes{45};
 using std::chrono::minutes;
 using std::chrono::seconds;
 
@@ -152,6 +152,14 @@ std::size_t masters_on_their_way_in(const state::Cluster& cluster, Time now) {
 
 }  // namespace
 
+SimulationOptions replicated(SimulationOptions options) {
+  options.is_replicated = true;
+  options.active = minutes{3};
+  options.retries_seen = minutes{3};
+  options.quiet = minutes{1};
+  return options;
+}
+
 Simulation::Simulation(SimulationOptions options)
     : options_(options),
       prng_(options.seed),
@@ -160,31 +168,54 @@ Simulation::Simulation(SimulationOptions options)
       mesos_(clock_, prng_.fork(), elasticsearch_, proxies_, journal_,
              make_agents(prng_.between(5, 8), options.seed % 4)),
       append_fault_([](const store::Batch&) { return AppendFault::kNone; }),
-      process_(clock_, log_, ledger_, journal_, controller_options(),
-               {.append_fault = [this](const store::Batch& batch) { return append_fault_(batch); },
-                .append_delay = [this] { return faults_.append_delay(); },
-                .durable = [this](const event::Event& event) { effects_.check(event); },
-                .read_log = [this](const std::string& task) { return mesos_.runner().log_of(task); }}),
+      around_{.clock = clock_,
+              .ledger = ledger_,
+              .journal = journal_,
+              .mesos = &mesos_link_,
+              .elasticsearch = &elasticsearch_link_,
+              .proxies = &proxy_link_,
+              .read_log = [this](const std::string& task) { return mesos_.runner().log_of(task); }},
+      process_(make_controllers()),
       mesos_link_(clock_, prng_.fork(), mesos_, journal_,
-                  {.to_controller = [this](const MesosLink::Input& input) { process_.input(input); },
+                  {.to_controller = [this](const MesosLink::Input& input) { process_->input(input); },
                    .check_call = [this](const auto& call) { effects_.check(call); },
-                   .seen = [this](const auto& event) { effects_.seen(event); }}),
+                   .seen = [this](const auto& event) { effects_.seen(event); },
+                   .is_reachable = [this] { return process_->reaches_mesos(); }}),
       elasticsearch_link_(clock_, prng_.fork(), elasticsearch_, journal_,
-                          [this](const ElasticsearchLink::Input& input) { process_.input(input); }),
-      proxy_link_(clock_, prng_.fork(), proxies_, [this](const ProxyLink::Input& input) { process_.input(input); }),
-      workload_(clock_, prng_.fork(), process_, ledger_, elasticsearch_, journal_),
+                          [this](const ElasticsearchLink::Input& input) { process_->input(input); }),
+      proxy_link_(clock_, prng_.fork(), proxies_, [this](const ProxyLink::Input& input) { process_->input(input); }),
+      workload_(clock_, prng_.fork(), *process_, ledger_, elasticsearch_, journal_),
       owners_(clock_, prng_.fork(), ledger_, elasticsearch_, journal_),
-      faults_(clock_, prng_.fork(), process_, mesos_, mesos_link_, elasticsearch_link_, proxy_link_, elasticsearch_,
+      faults_(clock_, prng_.fork(), *process_, mesos_, mesos_link_, elasticsearch_link_, proxy_link_, elasticsearch_,
               journal_),
       operators_(clock_, prng_.fork(), workload_, ledger_, journal_),
       neighbours_(clock_, test::Prng(~options.seed), mesos_, mesos_link_, journal_),
       began_(clock_.now()) {
   journal_.set_verbose(options.verbose);
-  process_.connect(mesos_link_, elasticsearch_link_, proxy_link_);
+  if (pair_ != nullptr) replica_faults_ = std::make_unique<ReplicaFaults>(*pair_, prng_.fork());
+}
+
+Simulation::~Simulation() = default;
+
+std::unique_ptr<Controllers> Simulation::make_controllers() {
+  AppendHooks hooks{.fault = [this](const store::Batch& batch) { return append_fault_(batch); },
+                    .delay = [this] { return faults_.append_delay(); },
+                    .durable = [this](const event::Event& event) { effects_.check(event); }};
+  if (!options_.is_replicated) {
+    return std::make_unique<ControllerProcess>(around_, log_, controller_options(), std::move(hooks));
+  }
+  // These two are most of the work of a life in which a cluster waits.
+  loop::ControllerOptions options = controller_options();
+  options.poll_fast = seconds{1};
+  options.ledger_period = minutes{1};
+  auto pair =
+      std::make_unique<ReplicaPair>(around_, log_, std::move(options), std::move(hooks), prng_.fork(), options_.flaw);
+  pair_ = pair.get();
+  return pair;
 }
 
 void Simulation::boot() {
-  process_.start();
+  process_->start();
   watch();
 }
 
@@ -206,18 +237,21 @@ bool Simulation::until(const std::function<bool()>& is_so, Duration limit) {
 SimulationReport Simulation::run() {
   boot();
   append_fault_ = [this](const store::Batch&) { return faults_.at_append(); };
-  workload_.start(prng_.between(1, 3));
+  const Appetite smaller{.clusters_max = 2, .says_where = options_.seed % 5 == 0};
+  workload_.start(prng_.between(1, 3), options_.is_replicated ? smaller : Appetite{});
   owners_.start();
   faults_.start();
   if (options_.evacuates) operators_.start();
   if (options_.has_neighbours) neighbours_.start();
+  if (replica_faults_) replica_faults_->start();
   pass(options_.active);
+  if (replica_faults_) replica_faults_->stop();
   faults_.stop();
   workload_.stop();
   owners_.stop();
   operators_.stop();
   neighbours_.stop();
-  settle(kRetriesSeen);
+  settle(options_.retries_seen);
   if (correct_settings() || !stands_still()) settle(options_.settle_max);
   note_holds();
   if (options_.leads_out) {
@@ -225,6 +259,7 @@ SimulationReport Simulation::run() {
     check_exits();
   }
   if (journal_.violations().empty()) check_settled();
+  if (replica_faults_ && journal_.violations().empty()) check_failovers();
   workload_.stop_documents();
   pass(minutes{2});
   if (journal_.violations().empty()) check_quotas();
@@ -305,7 +340,8 @@ void Simulation::check_documents() {
 }
 
 bool Simulation::settled() const {
-  if (!ledger_.state().operations.empty() || workload_.unanswered() > 0 || !process_.running()) return false;
+  if (!ledger_.state().operations.empty() || workload_.unanswered() > 0 || process_->controller() == nullptr)
+    return false;
   return std::ranges::all_of(ledger_.state().clusters, [](const auto& entry) { return lack_of(entry.second).empty(); });
 }
 
@@ -404,7 +440,7 @@ void Simulation::check_quotas() {
 void Simulation::check_ledger() {
   const auto answer = std::make_shared<std::optional<Result<reconcile::Ledger>>>();  // it may come after all
   for (int tries = 0; tries < 12 && (!*answer || !**answer); ++tries) {              // the master may be away
-    process_.input([&](loop::Controller& controller) {
+    process_->input([this, answer](loop::Controller& controller) {
       controller.audit().ask([answer](Result<reconcile::Ledger> ledger) { *answer = std::move(ledger); }, clock_.now());
     });
     pass(seconds{10});
@@ -417,10 +453,31 @@ void Simulation::check_ledger() {
 }
 
 void Simulation::check_same_state() {
-  if (!process_.running() || process_.controller()->durable_seq() != process_.controller()->state().seq()) return;
-  if (state::encode(process_.controller()->state()) != state::encode(ledger_.state())) {
+  if (process_->controller() == nullptr ||
+      process_->controller()->durable_seq() != process_->controller()->state().seq())
+    return;
+  if (state::encode(process_->controller()->state()) != state::encode(ledger_.state())) {
     journal_.violate("the controller's state is not the fold of the log");
   }
+}
+
+/// While nothing goes wrong but controllers and Kafka, clusters at rest keep their tasks.
+void Simulation::check_failovers() {
+  std::set<std::string> tasks;
+  for (const auto& [name, cluster] : ledger_.state().clusters) {
+    if (cluster.phase() != state::CLUSTER_PHASE_RUNNING || !lack_of(cluster).empty()) continue;
+    for (const state::Node& node : cluster.nodes()) tasks.insert(node.task().task_id());
+  }
+  pair_->crash("killed", seconds{10});
+  replica_faults_->start();
+  pass(minutes{1});
+  replica_faults_->stop();
+  settle(minutes{1});
+  pair_->ground().counts["tasks_kept"] += tasks.size();
+  for (const std::string& task : mesos_.runner().live_tasks()) {
+    if (!ledger_.kill_intended(task)) tasks.erase(task);
+  }
+  for (const std::string& task : tasks) journal_.violate("task " + task + " did not outlive the failovers");
 }
 
 void Simulation::check_quiet() {
@@ -516,6 +573,7 @@ SimulationReport Simulation::report() const {
   report.virtual_time = clock_.now() - began_;
   report.faults = faults_.counts();
   report.faults.insert(neighbours_.counts().begin(), neighbours_.counts().end());
+  if (pair_ != nullptr) report.replication = pair_->ground().counts;
   report.event_counts = ledger_.counts();
   report.holds_at_the_end = holds_at_the_end_;
   report.notes.assign(journal_.notes().begin(), journal_.notes().end());

@@ -9,7 +9,7 @@
 //   1. active: users ask, faults happen
 //   2. settling: no new wishes, everything whole; all operations must end and all clusters be as wanted, or hold by a
 //   rule. With `leads_out`, clusters that stand still get help (way_out.h): only a delete must never be the only way on
-//   3. quiet: nothing happens, so the log must not grow
+//   3. quiet: nothing happens, so the log must not grow. Before that, two controllers fail over: no node may restart
 //   4. teardown: every cluster is deleted; no task, no volume, no reservation may be left
 //
 // ## What is checked
@@ -23,10 +23,11 @@
 #include <vector>
 
 #include "store/log/memory_event_log.h"
-#include "tests/simulation/controller_process.h"
+#include "tests/simulation/controllers.h"
 #include "tests/simulation/effect_checks.h"
 #include "tests/simulation/elasticsearch_link.h"
 #include "tests/simulation/faults.h"
+#include "tests/simulation/hosted_controller.h"
 #include "tests/simulation/journal.h"
 #include "tests/simulation/ledger.h"
 #include "tests/simulation/mesos_link.h"
@@ -37,14 +38,20 @@
 #include "tests/simulation/operators.h"
 #include "tests/simulation/owners.h"
 #include "tests/simulation/proxy_link.h"
+#include "tests/simulation/replicated/flaw.h"
 #include "tests/simulation/way_out.h"
 #include "tests/simulation/workload.h"
 
 namespace esaas::simulation {
 
+class ReplicaFaults;
+class ReplicaPair;
+
 struct SimulationOptions {
   std::uint64_t seed = 1;
   Duration active = std::chrono::minutes{6};
+  /// Long enough for whoever asked for what cannot start to see it.
+  Duration retries_seen = std::chrono::minutes{45};
   /// Each wait that is too long lets the next operation of a queue begin, ten minutes after the one before.
   Duration settle_max = std::chrono::hours{8};
   Duration stands_still_after = std::chrono::minutes{17};  ///< above the period of reconciliation with Mesos
@@ -53,7 +60,12 @@ struct SimulationOptions {
   bool evacuates = false;       ///< operators have agents left by what runs there, and use them again
   bool leads_out = false;       ///< takes hours of virtual time for a cluster that stands still
   bool verbose = false;
+  bool is_replicated = false;  ///< two controllers on a model of Kafka
+  Flaw flaw = Flaw::kNone;     ///< of those
 };
+
+/// With two controllers, and smaller, shorter lives: heartbeats make every second of virtual time cost something.
+SimulationOptions replicated(SimulationOptions options = {});
 
 struct SimulationReport {
   std::vector<std::string> violations;
@@ -63,6 +75,7 @@ struct SimulationReport {
   std::uint64_t steps = 0;       ///< callbacks run
   Duration virtual_time{0};
   std::map<std::string, std::uint64_t> faults;
+  std::map<std::string, std::uint64_t> replication;  ///< its faults, and what came of them
   std::map<std::string, std::uint64_t> event_counts;
   std::map<std::string, std::uint64_t> holds_at_the_end;  ///< of clusters that did not converge by themselves, by rule
   std::vector<std::string> notes;                         ///< the last ones
@@ -71,6 +84,7 @@ struct SimulationReport {
 class Simulation {
  public:
   explicit Simulation(SimulationOptions options);
+  ~Simulation();
 
   SimulationReport run();
 
@@ -91,7 +105,9 @@ class Simulation {
   ModelProxies& proxies() { return proxies_; }
   MesosSide& mesos() { return mesos_; }
   MesosLink& mesos_link() { return mesos_link_; }
-  ControllerProcess& process() { return process_; }
+  Controllers& process() { return *process_; }
+  /// Precondition: it is replicated.
+  ReplicaPair& pair() { return *pair_; }
   Workload& workload() { return workload_; }
   /// Decides each append of the log's writer from now on.
   void set_append_fault(std::function<AppendFault(const store::Batch&)> fault) { append_fault_ = std::move(fault); }
@@ -100,6 +116,7 @@ class Simulation {
   [[nodiscard]] bool stands_still() const;
   [[nodiscard]] bool is_empty() const;
   static bool keeps_data(const state::Cluster& cluster);
+  std::unique_ptr<Controllers> make_controllers();
   void watch();
   void check_documents();
   void check_restarts();
@@ -112,6 +129,7 @@ class Simulation {
   void check_exits();
   void check_settled();
   void check_same_state();
+  void check_failovers();
   void check_quiet();
   void check_places();
   void check_proxies();
@@ -130,7 +148,10 @@ class Simulation {
   MesosSide mesos_;
   EffectChecks effects_{clock_, ledger_, elasticsearch_, proxies_, journal_};
   std::function<AppendFault(const store::Batch&)> append_fault_;
-  ControllerProcess process_;
+  Surroundings around_;
+  ReplicaPair* pair_ = nullptr;  // the process, if it is replicated
+  std::unique_ptr<Controllers> process_;
+  std::unique_ptr<ReplicaFaults> replica_faults_;
   MesosLink mesos_link_;
   ElasticsearchLink elasticsearch_link_;
   ProxyLink proxy_link_;

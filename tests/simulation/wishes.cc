@@ -15,8 +15,6 @@ namespace {
 using std::chrono::milliseconds;
 using std::chrono::seconds;
 
-constexpr std::size_t kClustersMax = 4;
-
 model::NodeGroup* add_group(model::ClusterSpec& spec, const std::string& name, std::uint32_t count,
                             std::initializer_list<model::NodeRole> roles) {
   model::NodeGroup* group = spec.add_node_groups();
@@ -45,7 +43,7 @@ void Workload::act_later() {
 
 void Workload::act() {
   const auto& clusters = ledger_.state().clusters;
-  if (clusters.size() < kClustersMax && (clusters.empty() || prng_.chance(1, 4))) return create_cluster();
+  if (clusters.size() < appetite_.clusters_max && (clusters.empty() || prng_.chance(1, 4))) return create_cluster();
   if (prng_.chance(1, 5)) return control_operation();
   if (prng_.chance(1, 15)) return set_quota();
   if (clusters.empty()) return;
@@ -76,7 +74,7 @@ void Workload::create_cluster() {
       add_group(spec, "master", 3, {kMaster});
       add_group(spec, "data", static_cast<std::uint32_t>(prng_.between(1, 2)), {kData});
   }
-  if (prng_.chance(1, 2)) {
+  if (appetite_.says_where && prng_.chance(1, 2)) {
     for (model::NodeGroup& group : *spec.mutable_node_groups()) say_where(group);
   }
   if (prng_.chance(1, 12)) set_cache(*spec.mutable_node_groups(0)->add_settings(), true);

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "reconcilers/loop/owed_answers.h"
+
 namespace esaas::simulation {
 namespace {
 
@@ -14,7 +16,7 @@ constexpr Duration kPatience = seconds{8};
 
 }  // namespace
 
-Workload::Workload(test::SimulationClock& clock, test::Prng prng, ControllerProcess& process, const Ledger& ledger,
+Workload::Workload(test::SimulationClock& clock, test::Prng prng, Controllers& process, const Ledger& ledger,
                    ModelElasticsearch& elasticsearch, Journal& journal)
     : clock_(clock),
       prng_(prng),
@@ -23,7 +25,8 @@ Workload::Workload(test::SimulationClock& clock, test::Prng prng, ControllerProc
       elasticsearch_(elasticsearch),
       journal_(journal) {}
 
-void Workload::start(std::uint64_t tenants) {
+void Workload::start(std::uint64_t tenants, Appetite appetite) {
+  appetite_ = appetite;
   for (std::uint64_t i = 0; i < tenants; ++i) {
     tenants_.push_back("team" + std::to_string(i));
     ask(command::CreateTenant{tenants_.back()});
@@ -58,13 +61,13 @@ std::string Workload::ask(const std::string& cluster, model::Request request) {
   return ask(command::Command(std::move(operation)));
 }
 
+void Workload::submit(const std::string& key) {
+  process_.submit(requests_.at(key).submission,
+                  [this, key](const std::vector<Result<loop::Accepted>>& answers) { take_answer(key, answers.at(0)); });
+}
+
 void Workload::send(const std::string& key) {
-  process_.input([&](loop::Controller& controller) {
-    controller.submit(
-        {requests_.at(key).submission},
-        [this, key](const std::vector<Result<loop::Accepted>>& answers) { take_answer(key, answers.at(0)); },
-        clock_.now());
-  });
+  submit(key);
   // Whoever hears nothing asks again with the same key.
   clock_.after(kPatience, [this, key] {
     if (!requests_.at(key).answered) send(key);
@@ -75,6 +78,10 @@ void Workload::ask_again(const std::string& key) { send(key); }
 
 void Workload::take_answer(const std::string& key, const Result<loop::Accepted>& answer) {
   Request& request = requests_.at(key);
+  if (!answer && answer.error().rule == loop::outcome_unknown().rule) {
+    clock_.after(prng_.between(milliseconds{100}, seconds{3}), [this, key] { submit(key); });
+    return;
+  }
   if (!answer) {
     const bool is_busy = answer.error().code == ErrorCode::kResourceExhausted && answer.error().rule != "tenant_quota";
     if (is_busy || answer.error().code == ErrorCode::kUnavailable) return;  // asked again later

@@ -12,20 +12,26 @@
 #include <vector>
 
 #include "reconcilers/loop/front.h"
-#include "tests/simulation/controller_process.h"
+#include "tests/simulation/controllers.h"
 #include "tests/simulation/ledger.h"
 #include "tests/simulation/model_elasticsearch.h"
 #include "tests/support/prng.h"
 
 namespace esaas::simulation {
 
+/// How much users ask for.
+struct Appetite {
+  std::size_t clusters_max = 4;
+  bool says_where = true;  ///< constraints, with which many clusters wait for ever
+};
+
 class Workload {
  public:
-  Workload(test::SimulationClock& clock, test::Prng prng, ControllerProcess& process, const Ledger& ledger,
+  Workload(test::SimulationClock& clock, test::Prng prng, Controllers& process, const Ledger& ledger,
            ModelElasticsearch& elasticsearch, Journal& journal);
 
   /// Makes the tenants, and then acts at random moments until `stop`.
-  void start(std::uint64_t tenants);
+  void start(std::uint64_t tenants, Appetite appetite);
   /// No new wishes: what was asked for may come to its end. Continues what is paused and opens what is closed.
   void stop();
   /// Asks for the end of every cluster.
@@ -57,6 +63,7 @@ class Workload {
     std::string refusal;
   };
 
+  void submit(const std::string& key);
   void send(const std::string& key);
   void take_answer(const std::string& key, const Result<loop::Accepted>& answer);
   void act_later();
@@ -83,12 +90,13 @@ class Workload {
 
   test::SimulationClock& clock_;
   test::Prng prng_;
-  ControllerProcess& process_;
+  Controllers& process_;
   const Ledger& ledger_;
   ModelElasticsearch& elasticsearch_;
   Journal& journal_;
   std::vector<std::string> tenants_;
   std::map<std::string, Request> requests_;  // by key
+  Appetite appetite_;
   std::uint64_t keys_made_ = 0;
   std::uint64_t clusters_made_ = 0;
   std::uint64_t snapshots_made_ = 0;

@@ -1,0 +1,156 @@
+#include "tests/simulation/hosted_controller.h"
+
+#include <fmt/format.h>
+
+#include "tests/simulation/elasticsearch_link.h"
+#include "tests/simulation/mesos_link.h"
+#include "tests/simulation/proxy_link.h"
+
+namespace esaas::simulation {
+
+void Surroundings::hang_up() const {
+  mesos->process_ended();
+  elasticsearch->process_ended();
+  proxies->process_ended();
+}
+
+HostedController::HostedController(Surroundings& around, loop::ControllerOptions options, state::FleetState state,
+                                   const store::EventLog& log, store::LogWriter& writer, Hooks hooks)
+    : around_(around),
+      clock_(around.clock),
+      log_(log),
+      hooks_(std::move(hooks)),
+      scope_(clock_, hooks_.thread),
+      controller_(std::move(options), std::move(state), log, writer, published_, *this) {}
+
+HostedController::~HostedController() {
+  if (alarm_) clock_.cancel(*alarm_);
+}
+
+void HostedController::start(bool writable) {
+  controller_.set_writable(writable);
+  controller_.start(clock_.now());
+  turn_soon();
+}
+
+bool HostedController::may_act() {
+  is_over_ = is_over_ || !hooks_.may_act();
+  return !is_over_;
+}
+
+bool HostedController::goes_out() { return may_act() && hooks_.goes_out(); }
+
+void HostedController::input(const Controllers::Input& input) {
+  if (hooks_.thread == nullptr || !hooks_.thread->is_paused()) return step(input);
+  scope_.bind([this, input] { step(input); })();
+}
+
+/// The host asks before it waits for a step and not after, so the first step after a pause runs unasked.
+void HostedController::step(const Controllers::Input& input) {
+  if (is_over_) return;
+  input(controller_);
+  if (may_act()) turn_soon();
+}
+
+void HostedController::input_after(Duration delay, Controllers::Input input) {
+  scope_.after(delay, [this, input = std::move(input)] { step(input); });
+}
+
+void HostedController::turn_soon() {
+  if (!std::exchange(turn_due_, true)) scope_.after(Duration{0}, [this] { turn(); });
+}
+
+void HostedController::turn() {
+  turn_due_ = false;
+  if (!may_act()) return;
+  const std::optional<Time> next = controller_.turn(clock_.now());
+  if (alarm_) clock_.cancel(*alarm_);
+  alarm_.reset();
+  if (next) alarm_ = scope_.after(*next - clock_.now(), [this] { turn_soon(); });
+}
+
+void HostedController::mesos_start(const std::string& framework_id, const std::vector<std::string>& roles) {
+  if (goes_out()) around_.mesos->start(framework_id, roles);
+}
+void HostedController::mesos_confirm_framework_id() {
+  if (goes_out()) around_.mesos->confirm();
+}
+void HostedController::mesos_send(mesos::wire::scheduler::Call call) {
+  if (goes_out()) around_.mesos->send(std::move(call));
+}
+void HostedController::mesos_set_roles(const std::vector<std::string>& roles) {
+  if (goes_out()) around_.mesos->set_roles(roles);
+}
+
+void HostedController::mesos_ask_agents() {
+  if (goes_out()) around_.mesos->ask_agents();
+}
+void HostedController::mesos_update_quota(const std::string& tenant, std::uint64_t seq,
+                                          const mesos::wire::quota::QuotaConfig& config) {
+  if (goes_out()) around_.mesos->update_quota(tenant, seq, config);
+}
+void HostedController::mesos_ask_quotas() {
+  if (goes_out()) around_.mesos->ask_quotas();
+}
+
+void HostedController::mesos_read_failure(loop::FailedTask task) {
+  input_after(std::chrono::milliseconds{5}, [this, task = std::move(task)](loop::Controller& controller) {
+    controller.failures().read(task, around_.read_log(task.task_id), clock_.now());
+  });
+}
+
+void HostedController::elasticsearch_observe(loop::ClusterAddress address, reconcile::Questions questions) {
+  if (goes_out()) around_.elasticsearch->observe(std::move(address), std::move(questions));
+}
+
+void HostedController::elasticsearch_put(loop::ClusterAddress address, event::Event intent) {
+  if (!around_.ledger.setting_intended(intent)) {
+    around_.journal.violate("a setting is sent before its intent is durable");
+  }
+  if (goes_out()) around_.elasticsearch->put(std::move(address), std::move(intent));
+}
+
+void HostedController::elasticsearch_request(loop::ClusterAddress address, event::Event intent) {
+  if (intent.seq() == 0 || intent.seq() > log_.last_seq()) {
+    around_.journal.violate("a request is sent before its intent is durable");
+  }
+  if (goes_out()) around_.elasticsearch->request(std::move(address), std::move(intent));
+}
+
+void HostedController::proxy_follow(loop::CompanionAddress address, model::ProxyAccess, event::Event intent) {
+  if (intent.seq() > log_.last_seq()) around_.journal.violate("a proxy is told before the intent is durable");
+  if (goes_out()) around_.proxies->follow(std::move(address), std::move(intent));
+}
+
+void HostedController::companion_probe(loop::CompanionAddress address, model::HealthCheck) {
+  input_after(std::chrono::milliseconds{5}, [this, address = std::move(address)](loop::Controller& controller) {
+    controller.companions().probed(address.cluster, address.node, {}, clock_.now());
+  });
+}
+
+void HostedController::digest_sign(event::DigestSigned asked) {
+  input_after(std::chrono::milliseconds{20}, [this, asked = std::move(asked)](loop::Controller& controller) {
+    controller.digests().answered(store::sign_digest(log_, around_.secrets, asked), clock_.now());
+  });
+}
+
+void HostedController::post(std::function<void()> function) {
+  scope_.after(Duration{0}, [this, function = std::move(function)] {
+    if (!may_act()) return;
+    function();
+    turn_soon();
+  });
+}
+
+void HostedController::fatal(const Error& error) {
+  scope_.after(Duration{0}, [fatal = hooks_.fatal, error] { fatal(error); });
+}
+
+void HostedController::note(std::string_view what, std::vector<std::pair<std::string_view, std::string>> fields) {
+  if (!around_.journal.verbose()) return;
+  std::string text(what);
+  for (const auto& [name, value] : fields) text += fmt::format(" {}={}", name, value);
+  around_.journal.note(std::move(text));
+}
+
+}  // namespace esaas::simulation

@@ -1,0 +1,46 @@
+#pragma once
+// ModelMembership: stands where ha::Membership stands in the program: it takes part in the election, probes the leader,
+// and writes one process's presence. One thread.
+
+#include <functional>
+#include <string>
+
+#include "tests/simulation/replicated/model_shared_topic.h"
+
+namespace esaas::simulation {
+
+class ModelMembership {
+ public:
+  struct Standing {
+    std::uint64_t generation = 0;  ///< of the term in which it leads; 0: it is a standby
+    std::uint64_t seq = 0;
+    std::string problem = {};
+    bool abstains = false;
+    bool mesos_connected = false;
+  };
+
+  /// `peer_answers`: whether the other controller would answer a request now.
+  ModelMembership(CommonGround& ground, Machine& machine, ModelSharedTopic& shared, std::function<bool()> peer_answers);
+
+  /// Also takes part in the election, so it is called at least once a second.
+  void set(Standing standing);
+  [[nodiscard]] bool should_claim() const;
+  /// The presence of the other controller, if that leads; else null.
+  [[nodiscard]] const store::topic::Presence* other_leader() const;
+  [[nodiscard]] bool is_current() const;
+
+ private:
+  void announce();
+
+  CommonGround& ground_;
+  Machine& machine_;
+  ModelSharedTopic& shared_;
+  const std::function<bool()> peer_answers_;
+  const Scope scope_;
+  const std::uint64_t member_;
+  Standing standing_{.problem = "it is starting"};
+  bool is_heir_ = false;
+  Time heard_at_;  // when its newest presence that Kafka gave back was sent
+};
+
+}  // namespace esaas::simulation

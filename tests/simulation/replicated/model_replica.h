@@ -1,0 +1,104 @@
+#pragma once
+// ModelReplica: one process of a controller among two. It stands where api/serve/replica.cc stands in the program, and
+// takes the same steps in the same order: it stands by, claims, leads, resigns and stands by again.
+// One thread; do not destroy it within its own steps.
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "reconcilers/loop/owed_answers.h"
+#include "reconcilers/loop/standby/handover.h"
+#include "reconcilers/loop/standby/standby.h"
+#include "tests/simulation/replicated/model_membership.h"
+#include "tests/simulation/replicated/model_topic_copy.h"
+#include "tests/simulation/replicated/term_writer.h"
+
+namespace esaas::simulation {
+
+class ModelReplica {
+ public:
+  struct Hooks {
+    std::function<bool()> peer_answers;
+    std::function<Disk()> fetch_seed;    ///< for a machine without a copy
+    std::function<void()> takes_links;   ///< before each effect of the newest term
+    std::function<void()> leaves_links;  ///< its term is over
+    TermWriter::Hooks writer;
+  };
+
+  ModelReplica(CommonGround& ground, Machine& machine, loop::ControllerOptions options, Hooks hooks);
+
+  /// Just before it is killed: clients that wait see their connections break.
+  void die();
+
+  /// Null unless it leads.
+  [[nodiscard]] HostedController* hosted() { return leading_ ? &leading_->hosted : nullptr; }
+  /// It leads, and its lease holds.
+  [[nodiscard]] bool may_act() const { return leading_ && ground_.clock.now() < term_->ends_at(); }
+  /// As a standby it would pass a change on to the other controller.
+  [[nodiscard]] bool forwards() const { return membership_.other_leader() != nullptr; }
+  void submit(const loop::Submission& submission, loop::Front::Answers answers);
+  /// Holds its copy and its state against the topic.
+  void check();
+
+ private:
+  enum class Phase : std::uint8_t {
+    kSeeding,
+    kStandingBy,
+    kClaiming,
+    kReadingUpToClaim,
+    kLeading,
+    kStopping,  ///< it makes way, and writes out what it has sequenced
+    kResigning,
+  };
+  /// What there is for one term.
+  struct Leading {
+    Leading(ModelReplica& replica, state::FleetState state);
+
+    loop::OwedAnswers owed;
+    loop::Handover handover;
+    TermWriter writer;
+    HostedController hosted;
+    std::string why_it_stops;
+    bool has_stopped = false;
+  };
+
+  void tick();
+  void look_soon();
+  void look();
+  void seed();
+  void stand_by();
+  std::string follow();
+  void try_to_claim();
+  void read_up_to_claim();
+  void lead();
+  [[nodiscard]] loop::ControllerOptions options_of_term() const;
+  [[nodiscard]] HostedController::Hooks hooks_of_term();
+  void watch();
+  void end_term();
+  void resign(const std::string& why);
+  void note(const std::string& text) const;
+
+  CommonGround& ground_;
+  Machine& machine_;
+  const loop::ControllerOptions options_;
+  const Hooks hooks_;
+  const Scope scope_;
+  ModelSharedTopic shared_;
+  ModelMembership membership_;
+  std::optional<ModelTopicCopy> copy_;
+  std::optional<loop::Standby> standby_;
+  std::optional<ModelTerm> term_;
+  std::unique_ptr<Leading> leading_;
+  store::topic::Heartbeat predecessor_;
+  Phase phase_ = Phase::kSeeding;
+  bool look_due_ = false;
+  std::uint64_t checked_seq_ = 0;
+  std::optional<Time> seeds_at_;
+  Time next_attempt_;
+  Time abstains_until_;
+  Time claim_read_by_;
+};
+
+}  // namespace esaas::simulation
