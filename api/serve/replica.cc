@@ -21,8 +21,9 @@ using ha::steady_now;
 
 constexpr std::chrono::milliseconds kTick{20};
 constexpr Duration kAfterFailedAttempt = std::chrono::milliseconds{250};
-/// One that made way stays out of the election until another leads, at most so long.
-constexpr Duration kAbstention = std::chrono::seconds{10};
+/// One that made way stays out of the election until another leads, at most so long: if none can, it must itself be
+/// back within the 10 s of a failover.
+constexpr Duration kAbstention = std::chrono::seconds{5};
 /// A standby that lacks more events than it takes in about a second leaves the log to another.
 constexpr std::uint64_t kBehindMax = 100'000;
 
