@@ -1,5 +1,5 @@
-"""One Kafka broker in KRaft mode on loopback, on jars that .ci/fetch-kafka fetched, and Kafka's own console consumer. Maybe
-with a second listener over TLS, for a user with a password."""
+"""Kafka in KRaft mode, on jars that .ci/fetch-kafka fetched, and Kafka's own console consumer: one broker on loopback, maybe
+with a second listener over TLS for a user with a password, or a cluster of several, maybe on machines of their own."""
 
 import contextlib
 import os
@@ -8,6 +8,7 @@ import socket
 import subprocess
 import tempfile
 import time
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 JAVA_OPTIONS = ["-Xms128m", "-Xmx160m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"]
@@ -60,21 +61,23 @@ listener.name.sasl_ssl.plain.sasl.jaas.config={modules}.plain.PlainLoginModule r
 
 
 class Broker:
-    """`ports`: of the broker, and of its controller. Its data lives below `root`, across kills and starts."""
+    """`ports`: of the broker, and of its controller. Its data lives below `root`, across kills and starts. `within` is written
+    before its command: the machine that has the address `host`. `settings` replace those of a broker that is alone."""
 
-    def __init__(self, jars, java, root, ports, secured=None):
+    def __init__(self, jars, java, root, ports, secured=None, host="127.0.0.1", within=(), settings=None):
         self.jars, self.java, self.root, self.secured = jars, java, Path(root), secured
+        self.host, self.within = host, within
         self.port, controller_port = ports
         self.process = None
         self.root.mkdir(parents=True, exist_ok=True)
         self.properties = self.root / "server.properties"
-        listeners = f"PLAINTEXT://127.0.0.1:{self.port}" + (f",SASL_SSL://{secured.address}" if secured else "")
+        listeners = f"PLAINTEXT://{self.address}" + (f",SASL_SSL://{secured.address}" if secured else "")
         # One partition, so that what is read is in the order in which it was written.
         self.properties.write_text(f"""
 process.roles=broker,controller
 node.id=1
-controller.quorum.voters=1@127.0.0.1:{controller_port}
-listeners={listeners},CONTROLLER://127.0.0.1:{controller_port}
+controller.quorum.voters=1@{host}:{controller_port}
+listeners={listeners},CONTROLLER://{host}:{controller_port}
 advertised.listeners={listeners}
 controller.listener.names=CONTROLLER
 log.dirs={self.root}/log
@@ -88,7 +91,7 @@ log.cleaner.dedupe.buffer.size=8388608
 group.initial.rebalance.delay.ms=0
 broker.session.timeout.ms=1500
 broker.heartbeat.interval.ms=300
-""" + (secured.properties(self.root) if secured else ""))
+""" + (secured.properties(self.root) if secured else "") + "".join(f"{k}={v}\n" for k, v in (settings or {}).items()))
         user = ["--add-scram", f"SCRAM-SHA-512=[name={secured.user},password={secured.password}]"] if secured else []
         formatted = run_java(java, jars, "kafka.tools.StorageTool", "format", "--cluster-id", "MkU3OEVBNTcwNTJENDM2Qg",
                              "--config", self.properties, *user)
@@ -96,16 +99,22 @@ broker.heartbeat.interval.ms=300
 
     @property
     def address(self):
-        return f"127.0.0.1:{self.port}"
+        return f"{self.host}:{self.port}"
 
     def start(self):
-        output = open(self.root / "output", "ab")
-        self.process = subprocess.Popen([self.java, *JAVA_OPTIONS, "-cp", f"{self.jars}/*", "kafka.Kafka", self.properties],
-                                        stdout=output, stderr=output, stdin=subprocess.DEVNULL)
-        deadline = time.monotonic() + 60
+        self.launch()
+        self.wait_listening()
+
+    def launch(self):
+        with open(self.root / "output", "ab") as output:
+            self.process = subprocess.Popen([*self.within, self.java, *JAVA_OPTIONS, "-cp", f"{self.jars}/*", "kafka.Kafka",
+                                             self.properties], stdout=output, stderr=output, stdin=subprocess.DEVNULL)
+
+    def wait_listening(self):
+        deadline = time.monotonic() + 120
         while time.monotonic() < deadline:
             with socket.socket() as probe:
-                if probe.connect_ex(("127.0.0.1", self.port)) == 0:
+                if probe.connect_ex((self.host, self.port)) == 0:
                     return
             if self.process.poll() is not None:
                 break
@@ -134,6 +143,56 @@ broker.heartbeat.interval.ms=300
             headers, key, value = line.split("\t", 2)
             messages.append((dict(header.split(":", 1) for header in headers.split(",")), key, value))
         return messages
+
+
+class Cluster:
+    """A broker for each of `places`: (host, ports, within). Each also votes in KRaft. Topics have as many replicas as there are
+    brokers, two of which must be in sync. The time-outs are those of an operator who wants a dead broker replaced in seconds."""
+
+    def __init__(self, jars, java, root, places, settings=None):
+        self.jars, self.java = jars, java
+        replicas, in_sync = len(places), min(len(places), 2)
+        common = {
+            "controller.quorum.voters": ",".join(f"{at + 1}@{host}:{ports[1]}" for at, (host, ports, _) in enumerate(places)),
+            "auto.create.topics.enable": "false",
+            "default.replication.factor": replicas, "min.insync.replicas": in_sync,
+            "offsets.topic.replication.factor": replicas,
+            "transaction.state.log.replication.factor": replicas, "transaction.state.log.min.isr": in_sync,
+            "transaction.state.log.num.partitions": 1,
+            "broker.session.timeout.ms": 3000, "broker.heartbeat.interval.ms": 500, "replica.lag.time.max.ms": 5000,
+            "group.min.session.timeout.ms": 2000,
+            **(settings or {}),
+        }
+
+        def make(at):
+            host, ports, within = places[at]
+            return Broker(jars, java, Path(root, f"broker{at}"), ports, host=host, within=within,
+                          settings={**common, "node.id": at + 1})
+
+        with ThreadPoolExecutor() as pool:
+            self.brokers = list(pool.map(make, range(replicas)))
+
+    @property
+    def addresses(self):
+        return [each.address for each in self.brokers]
+
+    def start(self):
+        """All at once: none listens before a majority votes."""
+        for each in self.brokers:
+            each.launch()
+        for each in self.brokers:
+            each.wait_listening()
+
+    def kill(self):
+        for each in self.brokers:
+            each.kill()
+
+    def topics(self, *arguments):
+        """kafka-topics.sh"""
+        done = run_java(self.java, self.jars, "kafka.admin.TopicCommand", "--bootstrap-server", ",".join(self.addresses),
+                        *arguments, timeout=120)
+        assert done.returncode == 0, done.stdout + done.stderr
+        return done.stdout
 
 
 @contextlib.contextmanager
