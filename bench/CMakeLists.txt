@@ -11,6 +11,17 @@ function(esaas_bench name)
   set_tests_properties(${name} PROPERTIES LABELS bench TIMEOUT 120 ENVIRONMENT ESAAS_BENCH_SMOKE=1)
 endfunction()
 
+# The real program on Kafka. At smoke size it has one broker; without Kafka's jars it is skipped.
+function(esaas_kafka_bench name)
+  cmake_parse_arguments(ARG "" "" "SOURCES;DEPS" ${ARGN})
+  add_executable(${name} ${ARG_SOURCES})
+  target_link_libraries(${name} PRIVATE ${ARG_DEPS} esaas_http_load esaas_allocator)
+  add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} ${PROJECT_SOURCE_DIR}/bench/with_kafka.py 1
+                                $<TARGET_FILE:${name}> $<TARGET_FILE:esaas>)
+  set_tests_properties(${name} PROPERTIES LABELS bench TIMEOUT 300 ENVIRONMENT ESAAS_BENCH_SMOKE=1 RUN_SERIAL ON
+                                          SKIP_RETURN_CODE 77)
+endfunction()
+
 if(TARGET esaas_store_samples)
   esaas_bench(append_throughput SOURCES append_throughput.cc DEPS esaas_store_samples esaas_rocksdb)
   esaas_bench(replay SOURCES replay.cc DEPS esaas_store_samples)
@@ -39,6 +50,8 @@ if(TARGET esaas_loop)
 endif()
 if(TARGET esaas)
   add_subdirectory(http_vs_etcd)
-esaas_http_bench(console_reads)
+  esaas_http_bench(console_reads)
+  esaas_kafka_bench(kafka_log SOURCES kafka_log.cc DEPS esaas_kafka_log rdkafka)
+  add_subdirectory(fleet_scale)
   esaas_bench(monitoring SOURCES monitoring.cc DEPS esaas_http_load esaas_monitored_fleet)
 endif()

@@ -1,0 +1,4 @@
+esaas_kafka_bench(fleet_scale
+  SOURCES fleet_scale.cc generator.cc loopback.cc master_books.cc readers.cc stand_in_elasticsearch.cc stand_in_master.cc
+          ${PROJECT_SOURCE_DIR}/tests/reconcilers/loop/fake_ports.cc
+  DEPS esaas_loop esaas_mesos esaas_elasticsearch)
