@@ -65,12 +65,24 @@ Result<EventStream::Read> EventStream::read_piece(const store::EventLog& log, co
   return read;
 }
 
+bool EventStream::take_recent(std::string& text) {
+  const EventFeed::Recents events = foundation_.feed.after(seq_);
+  for (const auto& recent : events) {
+    seq_ = recent->event.seq();
+    if (!is_wanted(recent->event, *scope_)) continue;
+    std::call_once(recent->rendered, [&] { append_event(recent->event, recent->text); });
+    if (text.append(recent->text).size() >= kPieceBytes) break;
+  }
+  return !events.empty();
+}
+
 asio::awaitable<Result<bool>> EventStream::next(std::string& piece) {
   if (!begun_) {
     begun_ = true;
     piece = "retry: 1000\n\n";
     co_return true;
   }
+  piece.clear();
   while (!exchange_->stopping() && !ended_) {
     if (!is_of_the_past_) {
       ESAAS_CO_CHECK(auth::check_still_valid(foundation_.front, credential_, scope_->caller, foundation_.now()));
@@ -85,7 +97,12 @@ asio::awaitable<Result<bool>> EventStream::next(std::string& piece) {
       ended_ = true;
       co_return true;
     }
-    if (!is_of_the_past_ && foundation_.feed.wake_after(seq_, this, exchange_->begin_wait())) {
+    if (!is_of_the_past_ && take_recent(piece)) {
+      if (piece.empty()) continue;
+      co_return true;
+    }
+    if (!is_of_the_past_ && foundation_.feed.wake_after(seq_, follows_, this, exchange_->begin_wait())) {
+      follows_ = true;
       const bool woken = co_await exchange_->wait(foundation_.limits.heartbeat_interval, http::Exchange::OnStop::kEnd);
       if (exchange_->client_gone()) break;
       if (!woken && !exchange_->stopping()) {

@@ -1,8 +1,8 @@
 #pragma once
-// EventStream: one reader of /v1/events. It remembers a seq and nothing else; each piece is read from the log when the
-// piece before has been written, so that a slow reader costs one piece of memory however far it is behind; one that
-// takes none for Limits::write_timeout is cut off, and there are Limits::streams_max readers at most. The reader's
-// token is checked again with every piece: a revoked token ends the stream.
+// EventStream: one reader of /v1/events. It remembers a seq and nothing else; each piece is read from the log, or the
+// feed, when the piece before has been written, so that a slow reader costs one piece of memory however far it is
+// behind; one that takes none for Limits::write_timeout is cut off, and there are Limits::streams_max readers at most.
+// The reader's token is checked again with every piece: a revoked token ends the stream.
 //
 // One that asks for a snapshot gets the objects of the fleet first, as they are at one durable seq, and then the events
 // behind that seq. Meanwhile it holds on to those objects (event_snapshot.h).
@@ -51,6 +51,8 @@ class EventStream final : public http::BodyStream {
   };
   static bool is_wanted(const event::Event& event, const Scope& scope);
   static Result<Read> read_piece(const store::EventLog& log, const Scope& scope, std::uint64_t after_seq);
+  /// False when the feed does not hold the next event.
+  bool take_recent(std::string& text);
 
   const Foundation& foundation_;
   std::shared_ptr<http::Exchange> exchange_;
@@ -61,6 +63,7 @@ class EventStream final : public http::BodyStream {
   const bool is_of_the_past_;
   bool begun_ = false;
   bool ended_ = false;
+  bool follows_ = false;  ///< it has been at the end of the log
   Turn seat_;
 };
 

@@ -98,6 +98,38 @@ TEST(EventStream, GivesEveryEventOnceAndInOrderWhileMoreAreWritten) {
   writer.join();
 }
 
+TEST(EventStream, ManyReadersAtTheEndGetAllWhetherItTricklesOrFloods) {
+  TestApi api;
+  api.create_cluster("search");
+  std::uint64_t seen = api.front.log.last_seq();
+  std::vector<std::unique_ptr<StreamClient>> streams;
+  for (int i = 0; i < 20; ++i) streams.push_back(std::make_unique<StreamClient>(api, api.admin_token, ""));
+  for (const int nodes : {1, 1, 30, static_cast<int>(EventFeed::kRecentMax) + 50, 1, 2}) {
+    api.add_nodes("search", nodes);
+    const std::uint64_t last = api.front.log.last_seq();
+    for (const auto& stream : streams) {
+      for (std::uint64_t seq = seen + 1; seq <= last; ++seq) ASSERT_EQ(stream->next().seq, seq);
+    }
+    seen = last;
+  }
+}
+
+TEST(EventStream, TheFeedReadsAnEventForAllWhoWaitForIt) {
+  TestApi api;
+  api.create_cluster("search");
+  StreamClient stream(api, api.admin_token, "");
+  // Until the stream has been waiting when an event came.
+  std::uint64_t seq = 0;
+  for (int i = 0; i < 1'000 && (seq == 0 || api.feed().after(seq - 1).empty()); ++i) {
+    api.add_nodes("search", 1);
+    seq = stream.next().seq;
+  }
+  const auto recent = api.feed().after(seq - 1);
+  ASSERT_FALSE(recent.empty());
+  EXPECT_EQ(recent.front()->event.seq(), seq);
+  EXPECT_TRUE(api.feed().after(0).empty());
+}
+
 TEST(EventStream, ResumesAfterTheLastIdWithoutAGapOrARepeat) {
   TestApi api;
   api.create_cluster("search");

@@ -49,6 +49,7 @@ class TestApi {
   std::string last_token_id;                  ///< of the token that `make_token` made last
   std::atomic<Duration> ahead = Duration{0};  ///< of kTestNow: what the API takes for now
   http::Server& server() { return *server_; }
+  EventFeed& feed() { return feed_; }
   void stop() { server_->stop(); }
 
  private:
