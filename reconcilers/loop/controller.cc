@@ -24,6 +24,22 @@ constexpr int kRoundsPerTurn = 8;
 constexpr std::size_t kBacklogMax = 32'768;
 /// After a subscription: by then the master has the roles, and agents that came back with it.
 constexpr Duration kFirstLedger = std::chrono::seconds{10};
+/// Of the clusters at rest so many are looked at in the turn that looks at all, and the others kRestingPace apart.
+constexpr std::int64_t kRestingAtOnce = 256;
+constexpr Duration kRestingPace = std::chrono::microseconds{200};
+
+/// Commands wait while a turn runs, so no turn takes all of a large fleet.
+void look_at_all(const state::FleetState& state, ClusterSchedule& schedule, Time now) {
+  std::int64_t place = -kRestingAtOnce;
+  for (const auto& [name, cluster] : state.clusters) {
+    if (reconcile::wants_observation(cluster) || reconcile::wants_offers(cluster, now) || ++place <= 0) {
+      schedule.mark_dirty(name);
+    } else {
+      const Time due = now + kRestingPace * place;
+      schedule.checks.set(name, std::min(due, schedule.checks.of(name).value_or(due)));
+    }
+  }
+}
 
 /// What an offer has goes to who has waited for it longest; ties go by name, and who waits for nothing comes last.
 std::vector<std::string> by_waiting(const state::FleetState& state, const std::set<std::string>& names) {
@@ -101,10 +117,8 @@ void Controller::start(Time now) {
   repository_roots_.own_folder = command::own_repositories_folder(state().head);
   conditions_.stopped_reason = state().head.framework_stopped();
   digests_.begin(now);
-  for (const auto& [name, cluster] : state().clusters) {
-    schedule_.mark_dirty(name);
-    polls_.ask_at_once(name, now);
-  }
+  look_at_all(state(), schedule_, now);
+  polls_.begin(now);
   journal_.when_durable([this] {
     if (!conditions_.stopped_reason.empty()) return;
     // One that is named becomes the log's only when a master has answered to it: it may be mistyped.
@@ -152,7 +166,7 @@ void Controller::mesos_subscribed(const wire::scheduler::Event::Subscribed& even
     conditions_.asks_for_tasks = true;
     offers_.revive_all(now);
   });
-  for (const auto& [name, cluster] : journal_.state().clusters) schedule_.mark_dirty(name);
+  look_at_all(state(), schedule_, now);
 }
 
 void Controller::mesos_disconnected() {

@@ -28,6 +28,10 @@ constexpr std::uint32_t kPatientPolls = 180;
 /// Each poll that is on its way makes the pauses of all longer by this much: a fleet that has lost a rack is asked by
 /// its thousands, and the controller has other things to do.
 constexpr Duration kPauseEach = std::chrono::milliseconds{5};
+/// Clusters at rest are asked at this pace, as long as that keeps their observations fresh.
+constexpr Duration kIdlePace = std::chrono::milliseconds{1};
+/// At a start. The others follow at kIdlePace: all at once would need more sockets than a process has.
+constexpr std::int64_t kAskedAtOnce = 128;
 /// To an answer that changed something: what is asked after it shows that, and a step waits to see it.
 constexpr Duration kMoment = std::chrono::milliseconds{1};
 
@@ -83,6 +87,23 @@ void ClusterPolls::ask_at_once(const std::string& cluster, Time now) {
   if (!under_way_.contains(cluster)) due_.set(cluster, now);
 }
 
+void ClusterPolls::begin(Time now) {
+  std::int64_t place = -kAskedAtOnce;
+  const auto& clusters = journal_.state().clusters;
+  const Duration pace = std::min(kIdlePace, idle_interval() / (std::ssize(clusters) + 1));
+  for (const bool is_busy : {true, false}) {
+    for (const auto& [name, cluster] : clusters) {
+      if (reconcile::wants_observation(cluster) == is_busy)
+        due_.set(name, now + pace * std::max<std::int64_t>(++place, 0));
+    }
+  }
+}
+
+Duration ClusterPolls::idle_interval() const {
+  const Duration paced = kIdlePace * std::ssize(journal_.state().clusters);
+  return std::max(options_.poll_idle, std::min(paced, options_.settings.observation_age_max * 2 / 3));
+}
+
 void ClusterPolls::plan(const std::string& name, Time now) {
   const state::Cluster* cluster = journal_.state().find_cluster(name);
   if (cluster == nullptr || under_way_.contains(name)) return;
@@ -101,7 +122,7 @@ bool ClusterPolls::is_overtaken(const std::string& cluster, const reconcile::Obs
 }
 
 Duration ClusterPolls::interval_of(const state::Cluster& cluster) const {
-  if (!reconcile::wants_observation(cluster)) return options_.poll_idle;
+  if (!reconcile::wants_observation(cluster)) return idle_interval();
   const auto newest = observations_.find(cluster.name());
   if (newest != observations_.end() && is_overtaken(cluster.name(), newest->second)) return kMoment;
   const auto beyond_patience = [&](const std::map<std::string, std::uint32_t>& polls) {

@@ -28,6 +28,8 @@ class ClusterPolls {
 
   /// The newest answer; null before the first.
   [[nodiscard]] const reconcile::Observation* newest(const std::string& cluster) const;
+  /// Asks every cluster soon, those first whose answer decides something.
+  void begin(Time now);
   /// Asks the cluster now.
   void ask_at_once(const std::string& cluster, Time now);
   /// Asks again as soon as what happens with the cluster needs it.
@@ -49,6 +51,7 @@ class ClusterPolls {
 
  private:
   [[nodiscard]] bool is_overtaken(const std::string& cluster, const reconcile::Observation& observation) const;
+  [[nodiscard]] Duration idle_interval() const;
   [[nodiscard]] Duration interval_of(const state::Cluster& cluster) const;
 
   const ControllerOptions& options_;

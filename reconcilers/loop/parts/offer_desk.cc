@@ -83,17 +83,20 @@ std::string_view OfferDesk::refusal_of(const std::string& role) const {
 void OfferDesk::take_roles(Time now) {
   const std::vector<std::string> all = roles();
   ports_.mesos_set_roles(all);
-  std::erase_if(subscribed_, [&](const auto& item) { return std::ranges::find(all, item.first) == all.end(); });
+  const std::set<std::string_view> known(all.begin(), all.end());
+  std::erase_if(subscribed_, [&](const auto& item) { return !known.contains(item.first); });
   if (!conditions_.connected) return;
-  for (const std::string& role : all) subscribed_.try_emplace(role, Role{.revived = true, .since = now});
+  for (const std::string& role : all) {
+    if (!subscribed_.contains(role)) note_revived(role, now);
+  }
 }
 
 /// What a call says of a role that the framework does not have, the master drops, and all else that it says with it.
 void OfferDesk::refuse(std::map<std::string, std::string, std::less<>> why_by_role, Time now) {
   std::swap(refused_, why_by_role);
   for (const auto& [role, why] : refused_) subscribed_.erase(role);
-  for (const auto& [role, why] : why_by_role) {
-    if (conditions_.connected && !refused_.contains(role)) subscribed_[role] = {.revived = true, .since = now};
+  for (const std::string& role : roles_in_force()) {
+    if (conditions_.connected && why_by_role.contains(role)) note_revived(role, now);
   }
   for (const auto& [name, cluster] : journal_.state().clusters) {
     const std::string role = model::role_of_tenant(cluster.tenant());
@@ -121,7 +124,12 @@ void OfferDesk::subscribed() {
 void OfferDesk::revive_all(Time now) {
   const auto all = roles_in_force();
   if (!all.empty()) ports_.mesos_send(calls::revive(all));
-  for (const std::string& role : all) subscribed_[role] = {.revived = true, .since = now};
+  for (const std::string& role : all) note_revived(role, now);
+}
+
+void OfferDesk::note_revived(const std::string& role, Time now) {
+  subscribed_[role] = {.revived = true, .since = now};
+  restless_.insert(role);
 }
 
 /// Who waits for more room than any offer has need not look at them each time: of a full installation all would. Their
@@ -150,6 +158,7 @@ void OfferDesk::note_want(const std::string& name, const std::string& role, cons
     informed_.erase(name);
   } else {
     clusters.insert(name);
+    for (std::string& each : roles_with(role)) restless_.insert(std::move(each));
     // Anything new about a cluster that waits may be served by offers that were declined before.
     const std::uint64_t signature = want_signature(*cluster);
     const auto [known, is_new] = last_want_.try_emplace(name, signature);
@@ -163,7 +172,10 @@ void OfferDesk::note_want(const std::string& name, const std::string& role, cons
 }
 
 void OfferDesk::seek(const std::string& role) {
-  for (std::string& each : roles_with(role)) orphaned_.insert(std::move(each));
+  for (const std::string& each : roles_with(role)) {
+    orphaned_.insert(each);
+    restless_.insert(each);
+  }
 }
 
 bool OfferDesk::is_wanted(const std::string& role) const {
@@ -190,24 +202,27 @@ void OfferDesk::settle(Time now) {
 }
 
 void OfferDesk::settle_roles(Time now) {
-  for (const std::string& name : roles()) {
-    const auto found = subscribed_.find(name);
-    if (found == subscribed_.end()) continue;  // not subscribed with this role yet
-    Role& role = found->second;
-    const bool wants = is_wanted(name);
-    const bool is_orphaned = orphaned_.contains(name);
-    if (!wants && !is_orphaned && role.revived && now - role.since >= options_.suppress_after) {
-      ports_.mesos_send(calls::suppress({name}));
-      role.revived = false;
-    }
-    const bool due = is_orphaned || (wants && (!role.revived || revive_due_.contains(name)));
-    if (due && now - role.since >= options_.revive_interval) {
-      ports_.mesos_send(calls::revive({name}));
-      role = {.revived = true, .since = now};
-      revive_due_.erase(name);
-      orphaned_.erase(name);
-    }
+  std::erase_if(restless_, [&](const std::string& name) { return !settle_role(name, now); });
+}
+
+bool OfferDesk::settle_role(const std::string& name, Time now) {
+  const auto found = subscribed_.find(name);
+  if (found == subscribed_.end()) return false;  // not subscribed with this role yet
+  Role& role = found->second;
+  const bool wants = is_wanted(name);
+  const bool is_orphaned = orphaned_.contains(name);
+  if (!wants && !is_orphaned && role.revived && now - role.since >= options_.suppress_after) {
+    ports_.mesos_send(calls::suppress({name}));
+    role.revived = false;
   }
+  const bool due = is_orphaned || (wants && (!role.revived || revive_due_.contains(name)));
+  if (due && now - role.since >= options_.revive_interval) {
+    ports_.mesos_send(calls::revive({name}));
+    role = {.revived = true, .since = now};
+    revive_due_.erase(name);
+    orphaned_.erase(name);
+  }
+  return role.revived || due;
 }
 
 std::optional<Time> OfferDesk::next() const {
@@ -216,7 +231,10 @@ std::optional<Time> OfferDesk::next() const {
   const auto sooner = [&next](Time at) {
     if (!next || at < *next) next = at;
   };
-  for (const auto& [name, role] : subscribed_) {
+  for (const std::string& name : restless_) {
+    const auto found = subscribed_.find(name);
+    if (found == subscribed_.end()) continue;
+    const Role& role = found->second;
     const bool wants = is_wanted(name);
     if (orphaned_.contains(name) || (wants && (!role.revived || revive_due_.contains(name)))) {
       sooner(role.since + options_.revive_interval);

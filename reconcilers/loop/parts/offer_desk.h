@@ -74,7 +74,10 @@ class OfferDesk {
     Time since;
   };
   [[nodiscard]] bool is_wanted(const std::string& role) const;
+  void note_revived(const std::string& role, Time now);
   void settle_roles(Time now);
+  /// False: the role is at rest, and needs no further look.
+  bool settle_role(const std::string& name, Time now);
 
   const ControllerOptions& options_;
   const Conditions& conditions_;
@@ -84,6 +87,7 @@ class OfferDesk {
   OfferPool offers_;
   std::map<std::string, std::set<std::string>> wanting_;  // clusters with a node that waits for an offer, by role
   std::map<std::string, Role> subscribed_;                // roles that the master lets us have
+  Roles restless_;  // all that are not suppressed or want offers: a turn must not cost a look at every tenant
   std::set<std::string> informed_;                  // clusters that wait and have seen offers since they wait for this
   std::set<std::string> revive_due_;                // roles with a new want since the last REVIVE
   std::set<std::string> orphaned_;                  // roles with reservations to give back
