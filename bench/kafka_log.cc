@@ -145,9 +145,9 @@ class BareProducer {
     std::string& record = records_[sent_++ % records_.size()];
     flight.sent_at = Clock::now();
     ++in_flight_;
-    const auto code = rd_kafka_producev(handle_.get(), RD_KAFKA_V_TOPIC(kTopic), RD_KAFKA_V_PARTITION(0),
-                                        RD_KAFKA_V_VALUE(record.data(), record.size()), RD_KAFKA_V_OPAQUE(&flight),
-                                        RD_KAFKA_V_END);
+    const auto code =
+        rd_kafka_producev(handle_.get(), RD_KAFKA_V_TOPIC(kTopic), RD_KAFKA_V_PARTITION(0),
+                          RD_KAFKA_V_VALUE(record.data(), record.size()), RD_KAFKA_V_OPAQUE(&flight), RD_KAFKA_V_END);
     ESAAS_ASSERT(code == RD_KAFKA_RESP_ERR_NO_ERROR, rd_kafka_err2str(code));
   }
 
@@ -262,12 +262,12 @@ Result<void> compare(std::vector<Way> ways, std::size_t connections) {
     const double bare = ways[0].rounds[way.rounds.size() / 2].operations_per_second;
     const double percent = 100 * median.operations_per_second / bare;
     const char* verdict = percent >= kGoalPercent ? "met" : "MISSED";
-    fmt::print(
-        "{:<14} {:>9} {:>10.0f} {:>17} {:>7.2f} {:>7.2f} {:>7.0f} % {}\n", way.name, connections,
-        median.operations_per_second,
-        fmt::format("{:.0f}..{:.0f}", way.rounds.front().operations_per_second, way.rounds.back().operations_per_second),
-        static_cast<double>(median.p50.count()) / 1000, static_cast<double>(median.p99.count()) / 1000, percent,
-        way.has_goal ? verdict : "");
+    fmt::print("{:<14} {:>9} {:>10.0f} {:>17} {:>7.2f} {:>7.2f} {:>7.0f} % {}\n", way.name, connections,
+               median.operations_per_second,
+               fmt::format("{:.0f}..{:.0f}", way.rounds.front().operations_per_second,
+                           way.rounds.back().operations_per_second),
+               static_cast<double>(median.p50.count()) / 1000, static_cast<double>(median.p99.count()) / 1000, percent,
+               way.has_goal ? verdict : "");
   }
   return {};
 }

@@ -1,5 +1,7 @@
 #include "bench/fleet_scale/generator.h"
 
+#include <fmt/format.h>
+
 #include <random>
 #include <thread>
 
@@ -77,6 +79,7 @@ class Founder {
     options.settings.catalogue.artifacts[kEngineVersion].uri = kEngineArchive;
     options.installation = "0badcafe";
     options.incarnation = "t8xk2o";
+    options.task_user = "nobody";
     options.poll_idle = kAge;
     return options;
   }
@@ -86,7 +89,8 @@ class Founder {
     submission.command = std::move(command);
     submission.caller = {.token_id = "root", .tenant = "", .role = model::TOKEN_ROLE_ADMIN, .address = "127.0.0.1"};
     controller_.submit(
-        {std::move(submission)}, [](const auto& answers) { ESAAS_ASSERT(answers[0], answers[0].error().detail); }, now_);
+        {std::move(submission)}, [](const auto& answers) { ESAAS_ASSERT(answers[0], answers[0].error().detail); },
+        now_);
     settle();
   }
 
@@ -209,7 +213,9 @@ class History {
 };
 
 Result<void> keep_state(const fs::path& data, const store::EventLog& log, const state::FleetState& fleet) {
+  const auto begin = Steady::now();
   ESAAS_TRY(const store::Snapshot snapshot, store::take_snapshot(log, fleet));
+  fmt::print("  a snapshot's {} bytes are encoded in {:.3f} s\n", snapshot.fleet.size(), seconds_between(begin));
   ESAAS_TRY(auto snapshots, store::SnapshotStore::open(api::config::snapshot_directory(data)));
   ESAAS_CHECK(snapshots.save(snapshot));
   const fs::path past = api::config::past_directory(data) / ("version-" + std::to_string(store::kStateVersion));

@@ -106,7 +106,8 @@ void MasterBooks::list_agents(wire::master::Response::GetAgents& agents) const {
     if (agent == nullptr) {
       agent = agents.add_agents();
       *agent->mutable_agent_info()->mutable_id() = task.agent_id();
-      agent->mutable_agent_info()->set_hostname(host_of(std::stoul(task.agent_id().value().substr(kAgentPrefix.size()))));
+      agent->mutable_agent_info()->set_hostname(
+          host_of(std::stoul(task.agent_id().value().substr(kAgentPrefix.size()))));
       agent->set_active(true);
       agent->set_version("1.11.0");
     }

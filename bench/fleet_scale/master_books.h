@@ -1,5 +1,6 @@
 #pragma once
-// MasterBooks: what a Mesos master knows of a fleet in which nothing fails, and what it answers. No sockets; one thread.
+// MasterBooks: what a Mesos master knows of a fleet in which nothing fails, and what it answers. No sockets; one
+// thread.
 
 #include <cstddef>
 #include <string>
