@@ -30,8 +30,9 @@ bool rest(const std::stop_token& stop, Clock::duration duration) {
 }  // namespace
 
 bool waits_for_burst(std::uint64_t appended, std::chrono::nanoseconds within, std::uint64_t not_kept) {
-  return not_kept<kNotKeptMax&& static_cast<double>(appended)> kBurstEventsPerSecond *
-         std::chrono::duration<double>(within).count();
+  const double seconds = std::chrono::duration<double>(within).count();
+  const bool is_burst = static_cast<double>(appended) > kBurstEventsPerSecond * seconds;
+  return is_burst && not_kept < kNotKeptMax;
 }
 
 PastKeeper::PastKeeper(store::PastStates& states, std::function<Result<void>()> has_room,

@@ -11,7 +11,7 @@ esaas_library(esaas_loop
   PRECOMPILED wire)
 
 esaas_library(esaas_controller_host
-  SOURCES cluster_keys.cc companion_secrets.cc controller_host.cc copy_runner.cc proxy_calls.cc proxy_orders.cc
+  SOURCES cluster_keys.cc companion_secrets.cc controller_host.cc copy_runner.cc live_reads.cc proxy_calls.cc proxy_orders.cc
   DEPS esaas_loop esaas_mesos esaas_elasticsearch esaas_haproxy esaas_companion_probe esaas_kafka_files esaas_copy esaas_tls Threads::Threads
   PRIVATE_DEPS OpenSSL::SSL
   PRECOMPILED edge)

@@ -22,6 +22,7 @@
 #include "reconcilers/loop/companion_secrets.h"
 #include "reconcilers/loop/copy_runner.h"
 #include "reconcilers/loop/dropped_secrets.h"
+#include "reconcilers/loop/live_reads.h"
 #include "reconcilers/loop/owed_answers.h"
 #include "reconcilers/loop/proxy_calls.h"
 #include "reconcilers/loop/snapshot_saver.h"
@@ -31,10 +32,7 @@ namespace {
 
 namespace asio = boost::asio;
 
-/// Observations that somebody waits for, at once.
-constexpr std::size_t kObservationsMax = 64;
-/// Logs that somebody waits for, at once: failed tasks are read on the same way.
-constexpr std::size_t kLogsMax = 32;
+constexpr std::chrono::milliseconds kLeaseLook{100};
 constexpr Duration kFreeSpaceInterval = std::chrono::seconds{5};
 
 }  // namespace
@@ -49,8 +47,9 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
         writer_(store::make_group_commit_writer(log)),
         elasticsearch_(io_, config_.now),
         controller_(config_.controller, std::move(recovered), log, *writer_, published_, *this) {
-    if (config_.secrets != nullptr)
+    if (config_.secrets != nullptr) {
       published_.on_replaced([this](const PublishedState::Change& replaced) { erase_dropped_secrets(replaced); });
+    }
   }
 
   // ---- Life ----
@@ -63,7 +62,9 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
       run_turn();
     });
     thread_ = std::thread([this] {
-      while (may_act() && io_.run_one() > 0) continue;
+      if (!config_.may_act) io_.run();
+      // A wait that a pause has outlasted returns without running anything, so the lease is asked first.
+      while (may_act() && !io_.stopped()) io_.run_one_for(kLeaseLook);
       ended_.set_value();
     });
   }
@@ -163,7 +164,8 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
   }
 
   void mesos_read_failure(FailedTask task) override {
-    mesos::SandboxTask sandbox = sandbox_of(task.agent_id, task.task_id);
+    mesos::SandboxTask sandbox{
+        .framework_id = config_.framework.id, .agent_id = task.agent_id, .task_id = task.task_id};
     sandboxes_.read(std::move(sandbox), [this, task = std::move(task)](const Result<mesos::SandboxLog>& log) {
       Result<std::string> text = log ? Result<std::string>(log->out + "\n" + log->err) : std::unexpected(log.error());
       controller_.failures().read(task, text, config_.now());
@@ -200,8 +202,9 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
       turn_soon();
     };
     es::SettingRequest request{payload.method(), payload.path(), payload.body()};
-    if (!keys_.add_hash(address.keys, payload, request.body))
+    if (!keys_.add_hash(address.keys, payload, request.body)) {
       return post([answered] { answered(es::RequestAnswer{400, "The password is not in the secret store."}); });
+    }
     elasticsearch_.request(keys_.target_of(std::move(address)), std::move(request),
                            config_.elasticsearch_request_timeout, answered);
   }
@@ -307,8 +310,9 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
     turn_soon();
   }
   void roles_refused(const std::map<std::string, std::string>& why_by_role) override {
-    for (const auto& [role, why] : why_by_role)
+    for (const auto& [role, why] : why_by_role) {
       write_note(Severity::kWarning, "mesos_role_refused", {{"role", role}, {"why", why}});
+    }
     controller_.offers().refuse({why_by_role.begin(), why_by_role.end()}, config_.now());
     turn_soon();
   }
@@ -364,14 +368,15 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
 
   void observe(std::string cluster, reconcile::Questions questions,
                std::function<void(Result<reconcile::Observation>)> answer) {
-    asio::post(
-        io_, [this, cluster = std::move(cluster), questions = std::move(questions),
-              answer = std::move(answer)]() mutable { observe_now(cluster, std::move(questions), std::move(answer)); });
+    asio::post(io_, [this, cluster = std::move(cluster), questions = std::move(questions),
+                     answer = std::move(answer)]() mutable {
+      live_reads_.observe(cluster, std::move(questions), std::move(answer));
+    });
   }
 
   void read_log(std::string cluster, std::string node, std::function<void(Result<TaskLog>)> answer) {
     asio::post(io_, [this, cluster = std::move(cluster), node = std::move(node), answer = std::move(answer)]() mutable {
-      read_log_now(cluster, node, std::move(answer));
+      live_reads_.read_log(cluster, node, std::move(answer));
     });
   }
 
@@ -387,47 +392,6 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
  private:
   [[nodiscard]] std::optional<mesos::MasterAccess> leading_master() const {
     return client_ ? client_->leading_master() : std::nullopt;
-  }
-
-  [[nodiscard]] mesos::SandboxTask sandbox_of(std::string agent_id, std::string task_id) const {
-    return {.framework_id = config_.framework.id, .agent_id = std::move(agent_id), .task_id = std::move(task_id)};
-  }
-
-  void observe_now(const std::string& name, reconcile::Questions questions,
-                   std::function<void(Result<reconcile::Observation>)> answer) {
-    const auto cluster = published_.cluster(name);
-    if (!cluster) return answer(fail(ErrorCode::kNotFound, "there is no cluster " + name));
-    ClusterAddress address = address_of(*cluster);
-    if (address.nodes.empty()) return answer(fail(ErrorCode::kUnavailable, "no node of cluster " + name + " runs"));
-    if (observations_under_way_ >= kObservationsMax)
-      return answer(
-          fail(ErrorCode::kResourceExhausted, "too many pending requests to Elasticsearch", "", "observations_max"));
-    ++observations_under_way_;
-    elasticsearch_.observe(
-        keys_.target_of(std::move(address)), std::move(questions), config_.elasticsearch_timeout,
-        [this, name, answer = std::move(answer)](reconcile::Observation observation) {
-          --observations_under_way_;
-          if (observation.health.status() != model::HEALTH_STATUS_UNKNOWN) return answer(std::move(observation));
-          answer(fail(ErrorCode::kUnavailable, "no node of cluster " + name + " answered the request"));
-        });
-  }
-
-  void read_log_now(const std::string& cluster_name, const std::string& name,
-                    std::function<void(Result<TaskLog>)> answer) {
-    const auto cluster = published_.cluster(cluster_name);
-    const state::Node* node = cluster ? state::find_node(*cluster, name) : nullptr;
-    if (node == nullptr) return answer(fail(ErrorCode::kNotFound, "there is no node " + name));
-    if (!node->has_task()) return answer(fail(ErrorCode::kNotFound, "node " + name + " has not been started yet"));
-    if (logs_under_way_ >= kLogsMax)
-      return answer(fail(ErrorCode::kResourceExhausted, "too many pending log reads", "", "logs_max"));
-    ++logs_under_way_;
-    const state::Task& task = node->task();
-    sandboxes_.read(sandbox_of(task.agent_id(), task.task_id()),
-                    [this, id = task.task_id(), answer = std::move(answer)](const Result<mesos::SandboxLog>& log) {
-                      --logs_under_way_;
-                      if (!log) return answer(std::unexpected(log.error()));
-                      answer(TaskLog{.task_id = id, .out = log->out, .err = log->err});
-                    });
   }
 
   /// On the thread that writes snapshots too: erasing writes files anew. What a crash leaves is erased at the next
@@ -448,8 +412,9 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
     if (!may_act()) return;  // a refusal needs no write, so the fence would not stop it
     check_free_space();
     const Time now = config_.now();
-    for (CommandInbox::Item& item : inbox_.take_all())
+    for (CommandInbox::Item& item : inbox_.take_all()) {
       controller_.submit(std::move(item.submissions), std::move(item.answers), now);
+    }
     run_turn();
   }
 
@@ -551,9 +516,8 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
   std::optional<mesos::Client> client_;
   mesos::OperatorClient operator_{io_, [this] { return leading_master(); }};
   mesos::SandboxReader sandboxes_{io_, operator_, [this] { return leading_master(); }};
+  LiveReads live_reads_{config_, published_, keys_, elasticsearch_, sandboxes_};
   Controller controller_;
-  std::size_t observations_under_way_ = 0;
-  std::size_t logs_under_way_ = 0;
   bool turn_planned_ = false;
   bool stopping_ = false;
   bool writable_ = true;

@@ -1,0 +1,56 @@
+#include "reconcilers/loop/live_reads.h"
+
+#include <utility>
+
+#include "reconcilers/loop/parts/cluster_polls.h"
+
+namespace esaas::loop {
+namespace {
+
+/// Observations that somebody waits for, at once.
+constexpr std::size_t kObservationsMax = 64;
+/// Logs that somebody waits for, at once: failed tasks are read on the same way.
+constexpr std::size_t kLogsMax = 32;
+
+}  // namespace
+
+void LiveReads::observe(const std::string& name, reconcile::Questions questions,
+                        std::function<void(Result<reconcile::Observation>)> answer) {
+  const auto cluster = published_.cluster(name);
+  if (!cluster) return answer(fail(ErrorCode::kNotFound, "there is no cluster " + name));
+  ClusterAddress address = address_of(*cluster);
+  if (address.nodes.empty()) return answer(fail(ErrorCode::kUnavailable, "no node of cluster " + name + " runs"));
+  if (observations_under_way_ >= kObservationsMax) {
+    return answer(
+        fail(ErrorCode::kResourceExhausted, "too many pending requests to Elasticsearch", "", "observations_max"));
+  }
+  ++observations_under_way_;
+  elasticsearch_.observe(
+      keys_.target_of(std::move(address)), std::move(questions), config_.elasticsearch_timeout,
+      [this, name, answer = std::move(answer)](reconcile::Observation observation) {
+        --observations_under_way_;
+        if (observation.health.status() != model::HEALTH_STATUS_UNKNOWN) return answer(std::move(observation));
+        answer(fail(ErrorCode::kUnavailable, "no node of cluster " + name + " answered the request"));
+      });
+}
+
+void LiveReads::read_log(const std::string& cluster_name, const std::string& name,
+                         std::function<void(Result<TaskLog>)> answer) {
+  const auto cluster = published_.cluster(cluster_name);
+  const state::Node* node = cluster ? state::find_node(*cluster, name) : nullptr;
+  if (node == nullptr) return answer(fail(ErrorCode::kNotFound, "there is no node " + name));
+  if (!node->has_task()) return answer(fail(ErrorCode::kNotFound, "node " + name + " has not been started yet"));
+  if (logs_under_way_ >= kLogsMax) {
+    return answer(fail(ErrorCode::kResourceExhausted, "too many pending log reads", "", "logs_max"));
+  }
+  ++logs_under_way_;
+  const state::Task& task = node->task();
+  sandboxes_.read({.framework_id = config_.framework.id, .agent_id = task.agent_id(), .task_id = task.task_id()},
+                  [this, id = task.task_id(), answer = std::move(answer)](const Result<mesos::SandboxLog>& log) {
+                    --logs_under_way_;
+                    if (!log) return answer(std::unexpected(log.error()));
+                    answer(TaskLog{.task_id = id, .out = log->out, .err = log->err});
+                  });
+}
+
+}  // namespace esaas::loop

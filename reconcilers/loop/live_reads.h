@@ -1,0 +1,37 @@
+#pragma once
+// LiveReads: what users ask of a running cluster through the controller, and of which nothing is kept: an observation
+// of its Elasticsearch, or the log of a node. Only so many are under way at once. On the host's thread.
+
+#include <functional>
+#include <string>
+
+#include "reconcilers/effects/elasticsearch/client.h"
+#include "reconcilers/effects/mesos/sandbox_reader.h"
+#include "reconcilers/loop/cluster_keys.h"
+#include "reconcilers/loop/controller_host.h"
+
+namespace esaas::loop {
+
+class LiveReads {
+ public:
+  /// The references outlive it.
+  LiveReads(const HostConfig& config, const PublishedState& published, ClusterKeys& keys, es::Client& elasticsearch,
+            mesos::SandboxReader& sandboxes)
+      : config_(config), published_(published), keys_(keys), elasticsearch_(elasticsearch), sandboxes_(sandboxes) {}
+
+  /// As in Front.
+  void observe(const std::string& name, reconcile::Questions questions,
+               std::function<void(Result<reconcile::Observation>)> answer);
+  void read_log(const std::string& cluster_name, const std::string& name, std::function<void(Result<TaskLog>)> answer);
+
+ private:
+  const HostConfig& config_;
+  const PublishedState& published_;
+  ClusterKeys& keys_;
+  es::Client& elasticsearch_;
+  mesos::SandboxReader& sandboxes_;
+  std::size_t observations_under_way_ = 0;
+  std::size_t logs_under_way_ = 0;
+};
+
+}  // namespace esaas::loop
