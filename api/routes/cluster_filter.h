@@ -15,6 +15,8 @@ class ClusterFilter {
   explicit ClusterFilter(Query& query);
 
   [[nodiscard]] bool matches(const state::Cluster& cluster) const;
+  /// The only tenant whose clusters can match, given the caller's own; empty: any.
+  [[nodiscard]] const std::string& tenant_or(const std::string& own) const { return tenant_.empty() ? own : tenant_; }
 
  private:
   std::string tenant_;

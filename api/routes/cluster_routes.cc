@@ -25,7 +25,7 @@ Result<http::Response> list_clusters(Call& call) {
   const ClusterFilter filter(query);
   const auto page = read_page(query);
   ESAAS_CHECK(query.done());
-  const auto view = call.foundation.front.fleet();
+  const auto view = call.foundation.front.fleet_of(filter.tenant_or(call.caller.tenant));
   PageBuilder builder(page);
   for (const auto& cluster : view.clusters) {
     if (!auth::may_see(call.caller, cluster->tenant()) || !filter.matches(*cluster)) continue;
@@ -93,7 +93,7 @@ Result<http::Response> list_all_nodes(Call& call) {
   const auto agent = query.text("agent");
   const auto page = read_page(query);
   ESAAS_CHECK(query.done());
-  const auto view = call.foundation.front.fleet();
+  const auto view = call.foundation.front.fleet_of(tenant.empty() ? call.caller.tenant : tenant);
   PageBuilder builder(page);
   for (const auto& cluster : view.clusters) {
     if (!auth::may_see(call.caller, cluster->tenant())) continue;

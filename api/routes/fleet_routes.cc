@@ -111,7 +111,7 @@ json::object page_of_rows(const std::vector<FleetRow>& rows, const FleetQuery& q
 }
 
 json::object overview_of(const loop::Front& front, const FleetQuery& query, DataSizes* sizes) {
-  const loop::FleetView fleet = front.fleet();
+  const loop::FleetView fleet = front.fleet_of(query.caller.tenant);
   const billing::PriceBook book = price_book_of(*front.head());
   std::vector<FleetRow> rows;
   std::set<std::string_view> versions;

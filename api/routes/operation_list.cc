@@ -126,7 +126,7 @@ class OperationPage {
     OperationCursor cursor = list_.cursor.value_or(OperationCursor{});
     bool is_past_the_open = !list_.wants_open() || (!begins && cursor.seen == 0);
     if (!is_past_the_open) {
-      loop::Picture picture = call_.foundation.front.picture();
+      loop::Picture picture = call_.foundation.front.picture_of_operations();
       const std::uint64_t now = picture.seq;
       if (begins) cursor = {.before = now + 1, .began = now, .seen = now};
       ESAAS_CO_CHECK(co_await add_ended(cursor, now));

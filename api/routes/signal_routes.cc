@@ -49,7 +49,7 @@ Result<http::Response> list_signals(Call& call) {
   const std::size_t limit = query.number("limit", 1, 500, 100);
   ESAAS_CHECK(query.done());
   const Monitor* monitor = call.foundation.monitor;
-  const loop::FleetView fleet = call.foundation.front.fleet();
+  const loop::FleetView fleet = call.foundation.front.fleet_of(tenant.empty() ? call.caller.tenant : tenant);
   std::vector<TopLine> lines;
   for (const auto& cluster : fleet.clusters) {
     if (!auth::may_see(call.caller, cluster->tenant()) || (!tenant.empty() && cluster->tenant() != tenant)) continue;

@@ -46,7 +46,7 @@ Result<http::Response> get_quota(Call& call) {
   Query query(call.target);
   ESAAS_CHECK(query.done());
   ESAAS_TRY(const auto tenant, find_visible_tenant(call, call.parameters[0]));
-  const TenantUse use = use_of(call.foundation.front.fleet(), tenant->name());
+  const TenantUse use = use_of(call.foundation.front.fleet_of(tenant->name()), tenant->name());
   json::object object{{"tenant", tenant->name()},
                       {"role", model::role_of_tenant(tenant->name())},
                       {"seq", tenant->quota_seq()},

@@ -252,8 +252,11 @@ Answer respond(Call& call, Subject subject, Explain explain) {
   Query query(call.target);
   const auto format = query.choice("format", "json|text");
   ESAAS_CO_CHECK(query.done());
+  // Other clusters matter only to one that queues with them for offers.
+  const bool queues = subject.cluster && reconcile::waits_since_us(*subject.cluster);
+  loop::Picture picture = queues ? call.foundation.front.picture() : call.foundation.front.picture_of_operations();
   std::function<Result<Answered>()> read =
-      [&log = call.foundation.log, subject = std::move(subject), fleet = call.foundation.front.picture(),
+      [&log = call.foundation.log, subject = std::move(subject), fleet = std::move(picture),
        explain = std::move(explain), now = call.foundation.now()] { return answer(log, subject, fleet, explain, now); };
   ESAAS_CO_TRY(const auto answered, co_await call.foundation.reads.run<Answered>(call.exchange, std::move(read)));
   if (format == "json") co_return http::json_response(to_json(answered));

@@ -133,6 +133,14 @@ class Front {
   [[nodiscard]] virtual std::shared_ptr<const state::Cluster> cluster(std::string_view name) const = 0;
   [[nodiscard]] virtual FleetView fleet() const = 0;
   [[nodiscard]] virtual Picture picture() const = 0;
+  /// The same for readers that need less, at a cost that does not grow with the fleet. An empty tenant is all of them.
+  [[nodiscard]] virtual FleetView fleet_of(std::string_view tenant) const {
+    FleetView view = fleet();
+    std::erase_if(view.clusters, [&](const auto& one) { return !tenant.empty() && one->tenant() != tenant; });
+    return view;
+  }
+  /// Its clusters may be left out.
+  [[nodiscard]] virtual Picture picture_of_operations() const { return picture(); }
   /// Tenants, tokens, sinks and so on. Another pointer when they changed; never null.
   [[nodiscard]] virtual std::shared_ptr<const state::Fleet> head() const = 0;
   [[nodiscard]] virtual std::shared_ptr<const state::Operation> operation(std::string_view id) const = 0;

@@ -13,6 +13,10 @@ class PublishedFront : public Front {
   }
   [[nodiscard]] FleetView fleet() const final { return published().fleet(); }
   [[nodiscard]] Picture picture() const final { return published().picture(); }
+  [[nodiscard]] FleetView fleet_of(std::string_view tenant) const final {
+    return tenant.empty() ? fleet() : published().fleet_of(tenant);
+  }
+  [[nodiscard]] Picture picture_of_operations() const final { return published().picture_of_operations(); }
   [[nodiscard]] std::shared_ptr<const state::Fleet> head() const final { return published().head(); }
   [[nodiscard]] std::shared_ptr<const state::Operation> operation(std::string_view id) const final {
     return published().operation(id);

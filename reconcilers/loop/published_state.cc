@@ -38,7 +38,11 @@ void PublishedState::reset(const state::FleetState& state) {
   const std::unique_lock lock(mutex_);
   clusters_.clear();
   operations_.clear();
-  for (const auto& [name, cluster] : state.clusters) clusters_[name] = std::make_shared<const state::Cluster>(cluster);
+  by_tenant_.clear();
+  for (const auto& [name, cluster] : state.clusters) {
+    index_by_tenant(name, &cluster);
+    clusters_[name] = std::make_shared<const state::Cluster>(cluster);
+  }
   for (const auto& [id, operation] : state.operations) {
     operations_[id] = std::make_shared<const state::Operation>(operation);
   }
@@ -56,6 +60,7 @@ void PublishedState::publish(Change change) {
       replaced.operations = replaced_in(operations_, change.operations);
       if (change.head != nullptr) replaced.head = head_;
     }
+    for (const auto& [name, cluster] : change.clusters) index_by_tenant(name, cluster.get());
     apply(clusters_, change.clusters);
     apply(operations_, change.operations);
     if (change.head != nullptr) set_head(std::move(change.head));
@@ -68,6 +73,16 @@ void PublishedState::set_head(std::shared_ptr<const state::Fleet> head) {
   head_ = std::move(head);
   tokens_by_hash_.clear();
   for (const state::Token& token : head_->tokens()) tokens_by_hash_[token.hash()] = &token;
+}
+
+/// Before `clusters_` changes. Within one change a name may pass to another tenant.
+void PublishedState::index_by_tenant(const std::string& name, const state::Cluster* next) {
+  const auto before = clusters_.find(name);
+  if (before != clusters_.end()) {
+    if (next != nullptr && next->tenant() == before->second->tenant()) return;
+    by_tenant_.erase({before->second->tenant(), name});
+  }
+  if (next != nullptr) by_tenant_.emplace(next->tenant(), name);
 }
 
 std::shared_ptr<const state::Cluster> PublishedState::cluster(std::string_view name) const {
@@ -83,13 +98,33 @@ FleetView PublishedState::fleet() const {
   return view;
 }
 
-Picture PublishedState::picture() const {
+FleetView PublishedState::fleet_of(std::string_view tenant) const {
   const std::shared_lock lock(mutex_);
+  FleetView view{.seq = seq_, .clusters = {}};
+  for (auto each = by_tenant_.lower_bound({std::string(tenant), ""}); each != by_tenant_.end() && each->first == tenant;
+       ++each) {
+    view.clusters.push_back(find_in(clusters_, each->second));
+  }
+  return view;
+}
+
+Picture PublishedState::picture_without_clusters() const {
   Picture picture{.seq = seq_, .head = head_, .clusters = {}, .operations = {}};
-  picture.clusters.reserve(clusters_.size());
-  for (const auto& [name, cluster] : clusters_) picture.clusters.push_back(cluster);
   picture.operations.reserve(operations_.size());
   for (const auto& [id, operation] : operations_) picture.operations.push_back(operation);
+  return picture;
+}
+
+Picture PublishedState::picture_of_operations() const {
+  const std::shared_lock lock(mutex_);
+  return picture_without_clusters();
+}
+
+Picture PublishedState::picture() const {
+  const std::shared_lock lock(mutex_);
+  Picture picture = picture_without_clusters();
+  picture.clusters.reserve(clusters_.size());
+  for (const auto& [name, cluster] : clusters_) picture.clusters.push_back(cluster);
   return picture;
 }
 

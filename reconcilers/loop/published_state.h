@@ -7,6 +7,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <shared_mutex>
 #include <string>
 #include <string_view>
@@ -37,6 +38,8 @@ class PublishedState {
   [[nodiscard]] std::shared_ptr<const state::Cluster> cluster(std::string_view name) const;
   [[nodiscard]] FleetView fleet() const;
   [[nodiscard]] Picture picture() const;
+  [[nodiscard]] FleetView fleet_of(std::string_view tenant) const;
+  [[nodiscard]] Picture picture_of_operations() const;
   [[nodiscard]] std::shared_ptr<const state::Fleet> head() const;
   [[nodiscard]] std::shared_ptr<const state::Operation> operation(std::string_view id) const;
   [[nodiscard]] std::vector<std::shared_ptr<const state::Operation>> operations() const;
@@ -48,11 +51,14 @@ class PublishedState {
 
  private:
   void set_head(std::shared_ptr<const state::Fleet> head);
+  void index_by_tenant(const std::string& name, const state::Cluster* next);
+  [[nodiscard]] Picture picture_without_clusters() const;
 
   std::function<void(const Change& replaced)> watcher_;
   mutable std::shared_mutex mutex_;
   std::uint64_t seq_ = 0;
   std::map<std::string, std::shared_ptr<const state::Cluster>, std::less<>> clusters_;
+  std::set<std::pair<std::string, std::string>> by_tenant_;  // tenant and name of each cluster
   std::map<std::string, std::shared_ptr<const state::Operation>, std::less<>> operations_;
   std::shared_ptr<const state::Fleet> head_;
   std::map<std::string, const state::Token*, std::less<>> tokens_by_hash_;  // into head_

@@ -50,20 +50,32 @@ bool is_between(const Node& node, const ReservedPart& part) {
          in(part.quantities.disk_mib, before.disk_mib(), after.disk_mib()) && ports_of(part) == 2;
 }
 
-/// The registered agent with this id, or else the one that listens now where that one did; null: neither is there.
-const Offer* find_agent(const MasterBooks& books, const model::Place& place) {
-  const auto same = std::ranges::find(books.agents, place.agent_id(), &Offer::agent_id);
-  if (same != books.agents.end()) return &*same;
-  const auto renewed = std::ranges::find_if(books.agents, [&](const Offer& agent) {
-    return agent.agent_port != 0 && agent.agent_port == place.agent_port() && agent.address == place.address();
-  });
-  return renewed == books.agents.end() ? nullptr : &*renewed;
-}
+/// The registered agents. When a whole zone is away, thousands of places look for theirs.
+class AgentIndex {
+ public:
+  explicit AgentIndex(const MasterBooks& books) {
+    for (const Offer& agent : books.agents) {
+      by_id_.try_emplace(agent.agent_id, &agent);
+      if (agent.agent_port != 0) by_address_.try_emplace({agent.address, agent.agent_port}, &agent);
+    }
+  }
+
+  /// The one with the place's id, or else the one that listens now where that one did; null: neither is there.
+  [[nodiscard]] const Offer* find(const model::Place& place) const {
+    if (const auto same = by_id_.find(place.agent_id()); same != by_id_.end()) return same->second;
+    const auto renewed = by_address_.find({place.address(), place.agent_port()});
+    return renewed == by_address_.end() ? nullptr : renewed->second;
+  }
+
+ private:
+  std::map<std::string_view, const Offer*> by_id_;
+  std::map<std::pair<std::string_view, std::uint32_t>, const Offer*> by_address_;
+};
 
 /// What the books say of a place that they do not show.
-void judge_absent(const MasterBooks& books, const Node& node, LedgerLine& line) {
+void judge_absent(const MasterBooks& books, const AgentIndex& agents, const Node& node, LedgerLine& line) {
   const std::string role = model::role_of_tenant(line.tenant);
-  const Offer* agent = find_agent(books, node.place());
+  const Offer* agent = agents.find(node.place());
   const bool is_hidden = std::ranges::any_of(
       books.hidden_roles, [&](const std::string& hidden) { return model::tenant_of_role(hidden) == line.tenant; });
   if (is_hidden) {
@@ -82,9 +94,9 @@ void judge_absent(const MasterBooks& books, const Node& node, LedgerLine& line) 
 }
 
 /// What the books say of a place that was reserved all the while.
-void judge(const MasterBooks& books, const Node& node, LedgerLine& line, const Entry* entry) {
+void judge(const MasterBooks& books, const AgentIndex& agents, const Node& node, LedgerLine& line, const Entry* entry) {
   if (entry == nullptr) {
-    judge_absent(books, node, line);
+    judge_absent(books, agents, node, line);
   } else if (!entry->part->has_volume && node.release_failures() > 0) {
     // Taken for lost, it would be forgotten while Mesos keeps the reservation.
     line.status = LedgerStatus::kUnderWay;
@@ -163,6 +175,7 @@ Ledger balance(const state::FleetState& state, const MasterBooks& books, const s
   ledger.asked_at = books.asked_at;
   ledger.seq = state.seq();
   Entries entries = entries_of(books);
+  const AgentIndex agents(books);
   for (const auto& [name, cluster] : state.clusters) {
     for (const Node& node : cluster.nodes()) {
       if (!has_place(node) || is_transient(node)) continue;  // of the latter the books have nothing
@@ -171,7 +184,7 @@ Ledger balance(const state::FleetState& state, const MasterBooks& books, const s
       const Entry* entry = found == entries.end() ? nullptr : &found->second.front();
       if (entry != nullptr) line.theirs = entry->part->quantities;
       if (is_reserved(node) && asked_about.contains(line.place)) {
-        judge(books, node, line, entry);
+        judge(books, agents, node, line, entry);
       } else {
         line.status = LedgerStatus::kUnderWay;
       }

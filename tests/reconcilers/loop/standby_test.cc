@@ -147,6 +147,25 @@ TEST(Standby, PublishesWhatItsCopyGainsAndIsPromotedWithTheSameFold) {
   EXPECT_EQ(state::encode(standby.promote()), state::encode(folded));
 }
 
+TEST(PublishedState, FindsATenantsClustersAlsoWhenANamePassesToAnother) {
+  const auto of = [](const std::string& tenant) {
+    auto cluster = std::make_shared<state::Cluster>();
+    cluster->set_tenant(tenant);
+    return cluster;
+  };
+  state::FleetState fleet;
+  fleet.clusters = {{"a", *of("shop")}, {"b", *of("shop")}, {"c", *of("shops")}};
+  PublishedState published;
+  published.reset(fleet);
+  EXPECT_EQ(published.fleet_of("shop").clusters.size(), 2U);
+  const auto changed = of("shop");
+  published.publish(
+      {.seq = 1, .clusters = {{"a", of("blog")}, {"b", changed}, {"c", nullptr}}, .operations = {}, .head = {}});
+  EXPECT_THAT(published.fleet_of("shop").clusters, ::testing::ElementsAre(changed));
+  EXPECT_EQ(published.fleet_of("blog").clusters.size(), 1U);
+  EXPECT_TRUE(published.fleet_of("shops").clusters.empty());
+}
+
 TEST(Standby, RefusesEveryChangeAndRelaysTheUseOfAToken) {
   const store::MemoryEventLog log;
   const reconcile::Settings settings;
