@@ -128,6 +128,7 @@ void Membership::announce(const std::stop_token& stop) {
       for (const auto& [since, difference] : untold_) *messages.front().mutable_presence()->add_untold() = difference;
     }
     if (shared_.write(messages, kafka::within(kAnnounceTimeout))) {
+      shared_.with([&](loop::Succession& others) { others.read_back(now); });
       const std::lock_guard lock(mutex_);
       heard_at_ = now;
     }
@@ -216,8 +217,11 @@ std::uint64_t Membership::leading_generation() const {
 ControllerView Membership::self() const {
   std::unique_lock lock(mutex_);
   const Role role = standing_.generation != 0 ? Role::kLeader : Role::kStandby;
+  const bool hears = steady_now() - heard_at_ < loop::kPresenceLasts;
   lock.unlock();
-  return view_of(presence(), role, leading_generation());
+  ControllerView view = view_of(presence(), role, leading_generation());
+  if (!hears && role == Role::kStandby) view.problem = "it does not reach Kafka, and so knows nothing of the others";
+  return view;
 }
 
 std::optional<ControllerView> Membership::leader() const {

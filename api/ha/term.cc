@@ -94,7 +94,7 @@ store::topic::Shared Term::heartbeat() const {
   heartbeat.set_generation(generation());
   heartbeat.set_controller(config_.name);
   heartbeat.set_lease_us(Duration(config_.lease).count());
-  heartbeat.set_seq(copy_.last_seq());
+  if (watches_copy_) heartbeat.set_seq(copy_.last_seq());  // until then, its copy may lack acknowledged events
   heartbeat.set_wall_at_us(to_us(wall_now()));
   heartbeat.set_handovers(handovers_);
   return message;

@@ -20,14 +20,18 @@ void Succession::take(const store::topic::Heartbeat& heartbeat, Time now) {
     lease_ends_[heartbeat.generation()] = now + Duration{heartbeat.lease_us() + heartbeat.lease_us() / kDriftDivisor};
   }
   if (!newest_ || heartbeat.generation() >= newest_->generation()) newest_ = heartbeat;
+  // `now` says nothing of its age: after a start, a pause or a partition, old heartbeats arrive first.
+  if (!read_back_ || heartbeat.seq() == 0) return;
   if (marks_.size() == kMarksMax) marks_.pop_front();
-  marks_.emplace_back(heartbeat.seq(), now);
+  marks_.emplace_back(heartbeat.seq(), *read_back_);
 }
 
 void Succession::take(const store::topic::Presence& presence, Time now) {
   std::erase_if(members_, [&](const auto& member) { return now - member.second.heard_at > kMemberRemembered; });
   members_[presence.controller()] = {presence, now};
 }
+
+void Succession::read_back(Time sent_at) { read_back_ = std::max(sent_at, read_back_.value_or(sent_at)); }
 
 void Succession::end(std::uint64_t generation) {
   ended_ = generation;

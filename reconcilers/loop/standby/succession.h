@@ -31,6 +31,8 @@ class Succession {
 
   void take(const store::topic::Heartbeat& heartbeat, Time now);
   void take(const store::topic::Presence& presence, Time now);
+  /// A message that this process sent at `sent_at` has been read back, so all that is read from now on is newer.
+  void read_back(Time sent_at);
   /// This process's own term, which it knows to be over, whether or not Kafka could be told.
   void end(std::uint64_t generation);
 
@@ -55,6 +57,7 @@ class Succession {
   std::uint64_t ended_ = 0;                           // the generation of this process's last term
   std::deque<std::pair<std::uint64_t, Time>> marks_;  // seqs of heartbeats that the copy has not reached
   std::optional<Time> current_at_;
+  std::optional<Time> read_back_;
   std::map<std::string, Member> members_;
 };
 

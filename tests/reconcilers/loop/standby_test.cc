@@ -69,11 +69,25 @@ TEST(Succession, DoesNotWaitForItsOwnEndedTerm) {
 
 TEST(Succession, ACopyIsCurrentAsOfTheNewestHeartbeatThatItHasReached) {
   Succession others;
-  others.take(heartbeat(3, 10), kStart);
-  others.take(heartbeat(3, 20), kStart + 1s);
+  others.read_back(kStart);
+  others.take(heartbeat(3, 10), kStart + 100ms);
+  others.read_back(kStart + 1s);
+  others.take(heartbeat(3, 20), kStart + 1100ms);
   EXPECT_EQ(others.current_at(9), std::nullopt);
   EXPECT_EQ(others.current_at(19), kStart);
   EXPECT_EQ(others.current_at(20), kStart + 1s);
+}
+
+TEST(Succession, AHeartbeatThatMayHaveWaitedDoesNotMakeACopyCurrent) {
+  Succession others;
+  others.take(heartbeat(3, 10), kStart);
+  EXPECT_EQ(others.current_at(10), std::nullopt) << "it was in the topic before the start";
+  others.read_back(kStart + 1s);
+  others.take(heartbeat(3, 20), kStart + 9s);
+  EXPECT_EQ(others.current_at(20), kStart + 1s) << "it came after a pause";
+  others.read_back(kStart + 9s);
+  others.take(heartbeat(4, 0), kStart + 10s);
+  EXPECT_EQ(others.current_at(20), kStart + 1s) << "its writer has not caught up";
 }
 
 /// How long the leader of generation 3 stays beside one standby; a day: it does not make way.

@@ -35,7 +35,10 @@ void ModelMembership::announce() {
   presence.set_mesos_connected(standing_.mesos_connected);
   if (other_leader() != nullptr && peer_answers_()) presence.set_reaches(shared_.others().leader(now)->generation());
   shared_.write(message, 0, now + kAnnounceTimeout, [this, now](bool is_read) {
-    if (is_read) heard_at_ = now;
+    if (is_read) {
+      heard_at_ = now;
+      shared_.others().read_back(now);
+    }
     scope_.after(now + loop::kPresenceEvery - ground_.clock.now(), [this] { announce(); });
   });
 }
