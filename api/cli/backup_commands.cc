@@ -223,7 +223,8 @@ int print_restored(const Session& session, const Result<store::Restored>& restor
   } else {
     std::cout << data_dir << " has all events up to " << restored->through_seq
               << ". A server started on it adopts running tasks "
-              << "that are not in this log, and kills none.\n";
+              << "that are not in this log, and kills none.\n"
+              << "With [ha], first set a new ha.topic and run `esaas log move --to-kafka`.\n";
   }
   return kSuccess;
 }

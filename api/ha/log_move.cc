@@ -27,8 +27,7 @@ constexpr std::size_t kMessagesAtOnce = 8;
 constexpr std::uint64_t kEventsPerReport = 1'000'000;
 
 /// Asks until the answer is true, or an error that is not kUnavailable.
-Result<void> wait_until(const std::string& what, Duration patience,
-                        const std::function<Result<bool>()>& is_so) {
+Result<void> wait_until(const std::string& what, Duration patience, const std::function<Result<bool>()>& is_so) {
   for (const kafka::Deadline deadline = kafka::within(patience);; std::this_thread::sleep_for(kPause)) {
     const Result<bool> answer = is_so();
     if (answer.value_or(false)) return {};
@@ -98,6 +97,7 @@ class Move {
 
  private:
   Result<void> connect(bool may_create) {
+    progress_("checking the topics, and that no controller runs on them");
     ESAAS_TRY(const auto topics, kafka::Topics::open(config_.kafka));
     ESAAS_CHECK(wait_until({}, kPatience, [&]() -> Result<bool> {
       ESAAS_CHECK(ensure_topics(config_, *topics, may_create));

@@ -45,6 +45,12 @@ class Replica {
     for (;;) {
       const Result<void> ended = serve_copy();
       if (ended || !LocalCopy::can_be_remade(ended.error())) return ended;
+      if (ended.error().rule == store::topic::kCopyDiverged && copy_->was_restored()) {
+        return fail(ErrorCode::kConflict,
+                    config_.data_dir.string() + " was restored from a backup, and topic " + ha_.topic +
+                        " goes on beyond it. To go back to the backup, set a new ha.topic and run `esaas log move "
+                        "--to-kafka`; to join the topic as it is, empty the directory");
+      }
       membership_.set({.problem = "its copy of the log is being made"});
       peers_.listener.reset();
       copy_.reset();
@@ -152,7 +158,7 @@ class Replica {
     if (!followed && followed.error().code != ErrorCode::kUnsupportedVersion) return std::unexpected(followed.error());
     if (!is_connected || !followed) std::this_thread::sleep_for(kTick);
     ESAAS_CHECK(LocalCopy::blame(life.advance()));
-    if (!is_connected) return "it has not reached Kafka";
+    if (!is_connected) return "it is connecting to Kafka";
     if (!followed && !std::exchange(needs_upgrade_, true))
       log::error("needs_upgrade", {{"why", followed.error().detail}});
     if (!followed) return "it needs an upgrade: " + followed.error().detail;
@@ -250,6 +256,11 @@ class Replica {
       if (is_stopping_()) return ha_.name + " was stopped";
       if (life.clock().is_over(read_clocks())) return "the system clock of " + ha_.name + " was changed";
       const loop::ControllerStatus status = life.front().status();
+      if (status.mesos_problem == "live_framework") {
+        return fail(ErrorCode::kConflict,
+                    "topic " + ha_.topic +
+                        " holds a new log, but Mesos runs the tasks of another one: check ha.topic and ha.kafka first");
+      }
       ha::Membership::Standing standing = as_leader();
       if (status.mesos_connected) standing.mesos = {status.mesos_host, status.mesos_port};
       membership_.set(std::move(standing));
@@ -277,12 +288,15 @@ class Replica {
 
   [[nodiscard]] std::string why_the_term_before_ended() const {
     if (predecessor_.controller().empty()) return {};
+    if (!predecessor_.resigns() && predecessor_.generation() == last_term_.first) return last_term_.second;
     return predecessor_.resigns() ? predecessor_.why() : predecessor_.controller() + " fell silent";
   }
 
   void resign(const std::string& why) {
     log::warning("term_ended", {{"why", why}});
-    membership_.set({.seq = copy_->log().last_seq(), .problem = "it is catching up"});
+    last_term_ = {term_->generation(), why};
+    membership_.set(
+        {.seq = copy_->log().last_seq(), .problem = is_stopping_() ? "it is stopping" : "it is catching up"});
     term_->resign(why);
     disposal_.take(std::move(term_));
   }
@@ -302,6 +316,7 @@ class Replica {
   std::optional<LocalCopy> copy_;
   std::unique_ptr<ha::Term> term_;
   store::topic::Heartbeat predecessor_;
+  std::pair<std::uint64_t, std::string> last_term_;  // its own, and why it ended: Kafka may not have been told
   bool has_topics_ = false;
   bool needs_upgrade_ = false;
   Time next_attempt_{};

@@ -1,15 +1,17 @@
 """ha_standby_test.py ESAAS: three controllers from day to day. Backup, digests and the past; plans that differ; an outage of
-Kafka; a copy with events that Kafka never had; all controllers replaced one by one under writes."""
+Kafka; a copy with events that Kafka never had; all controllers replaced one by one under writes; a newer
+version's message."""
 
 import json
 import re
 import shutil
+import subprocess
 import sys
 import time
 
 from ha_clients import History, Labeller, last_seq, own_log
 from ha_history_checker import Checker
-from ha_lab import VERSION, LoopbackLab
+from ha_lab import TOPIC, VERSION, LoopbackLab
 from ha_story import QUICK, HaStory, changed, events, tenants, without_mesos
 from installation import java_home
 
@@ -53,6 +55,9 @@ class Standbys(HaStory):
         for data in (restored.data, standby.data):
             assert "later" in standby.run("replay", "--data-dir", data).stdout
         standby.start()
+        restored.launch()
+        assert restored.process.wait(timeout=90) == 1, "a rollback must not be dropped in silence"
+        assert "set a new ha.topic" in restored.log.read_text(), restored.end_of_log()
         with changed(restored, ha=None), without_mesos(restored):
             self.alone(restored, lambda: self.assert_signs(restored))
         self.report("--at, a digest, a backup that serves alone, log verify and replay")
@@ -166,6 +171,18 @@ class Standbys(HaStory):
         assert not found, found
         self.report("all were replaced under writes: " + checker.summary().splitlines()[0])
 
+    def meet_a_newer_version(self):
+        """A message of a kind that this version does not know, as a newer leader might write it."""
+        leader, standbys = self.lab.leader(), self.standbys()
+        message = self.lab.root / "newer"
+        message.write_bytes(b"esl1\x4a\x00")
+        subprocess.run(["kcat", "-P", "-b", self.lab.kafka.addresses[0], "-t", TOPIC, "-p", "0", message], check=True, timeout=60)
+        self.lab.wait("the standbys ask for an upgrade", lambda: leader.run("controllers").stdout.count("needs an upgrade") == 2)
+        for number, each in enumerate(standbys):
+            each.run("tenant", "create", f"newer{number}")
+            assert f"newer{number}" in tenants(each), "a standby that has stopped following forwards reads"
+        self.report("standbys that cannot read a newer log say so, and still serve")
+
     def run(self):
         self.begin()
         self.keep_and_look_back()
@@ -173,6 +190,7 @@ class Standbys(HaStory):
         self.lose_kafka()
         self.drop_a_tail()
         self.replace_all()
+        self.meet_a_newer_version()
         assert self.lab.node_pids() == self.pids and len(self.pids) == 2, "a node was restarted"
 
 
