@@ -165,6 +165,7 @@ TEST(OpenApi, EveryReadIsOfAnyMomentOrSaysWhyNot) {
                                  "/v1/exports/usage",
                                  "/v1/backups",
                                  "/v1/catalogue",
+                                 "/v1/controllers",
                                  "/v1/companion-kinds",
                                  "/v1/clusters/{cluster}/settings",
                                  "/v1/clusters/{cluster}/security",
