@@ -29,7 +29,7 @@ class Membership final : public Peers {
     std::uint64_t seq = 0;
     std::string problem = {};                     ///< why it cannot lead
     bool abstains = false;                        ///< it could, but has just made way
-    bool is_verified = false;                     ///< a standby's copy has been compared with the topic
+    bool is_verified = false;                     ///< a standby's copy has been compared with the topic, and follows it
     std::optional<http_client::Peer> mesos = {};  ///< the master that a leader is subscribed to
     std::function<bool()> lease_holds = nullptr;  ///< of a leader
   };

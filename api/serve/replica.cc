@@ -133,7 +133,7 @@ class Replica {
       membership_.set({.seq = life.seq(),
                        .problem = problem,
                        .abstains = steady_now() < abstains_until_,
-                       .is_verified = copy_->fits_topic()});
+                       .is_verified = copy_->fits_topic() && !needs_upgrade_});
       ESAAS_CHECK(copy_->tend());
       if (!serves || !problem.empty()) continue;
       ESAAS_TRY(const bool has_won, try_to_claim(life));
