@@ -61,7 +61,7 @@ fetched() {
       echo "error: $name could not be fetched" >&2
       exit 75
     fi
-    mv "$work/made" "$folder"
+    mv -T "$work/made" "$folder" 2>/dev/null || [ -d "$folder" ]  # a test that runs beside this one may have been first
     rm -rf "$work"
   fi
   chmod -R a+rX "$folder" 2>/dev/null || true
