@@ -3,6 +3,8 @@
 #include <boost/json/array.hpp>
 #include <boost/json/serialize.hpp>
 
+#include <algorithm>
+#include <array>
 #include <charconv>
 #include <iostream>
 #include <memory>
@@ -11,6 +13,7 @@
 #include "api/cli/commands.h"
 #include "api/cli/data_file.h"
 #include "api/http/target.h"
+#include "core/billing/bill_kind.h"
 #include "core/billing/money.h"
 
 namespace esaas::api::cli {
@@ -113,6 +116,53 @@ const std::vector<Column>& invoice_columns() {
   return columns;
 }
 
+/// "0.05" of 50,000,000 billionths; null of anything else.
+json::value price_text(const json::object& object, std::string_view path) {
+  std::int64_t nanos = 0;
+  const std::string digits = cell(object, path);
+  if (std::from_chars(digits.data(), digits.data() + digits.size(), nanos).ec != std::errc()) return nullptr;
+  std::string text = billing::to_decimal(nanos, 9);
+  text.erase(text.find_last_not_of('0') + 1);
+  if (text.ends_with('.')) text.pop_back();
+  return json::string(text);
+}
+
+/// A line of use gets its core-hours, GiB-hours or cluster-hours, and the price of one.
+void add_use(json::object& line) {
+  const auto* kind = std::ranges::find(billing::kBillKinds, cell(line, "kind"),
+                                       [](billing::BillKind one) { return billing::name_of(one); });
+  const auto quantity = billing::parse_quantity(cell(line, "quantity"));
+  if (kind == billing::kBillKinds.end() || !quantity) return;
+  const auto thousandths =
+      billing::sum_of(std::array{billing::Charge{
+                          .quantity = *quantity, .per_unit = billing::per_unit(*kind), .price_nanos = 1'000'000'000}},
+                      3);
+  if (thousandths) line["unit_hours"] = billing::to_decimal(*thousandths, 3);
+  line["unit_price"] = price_text(line, "price_nanos");
+}
+
+int print_prices(const Session& session) {
+  auto items = session.list("/v1/price-lists", 0);
+  if (items && !session.json) {
+    for (json::value& item : *items) {
+      for (const std::string unit : {"cpu", "memory_gib", "storage_gib", "ssd_gib", "cluster"}) {
+        json::value price = price_text(item.as_object(), "prices." + unit + "_hour_nanos");
+        item.as_object()[unit] = std::move(price);
+      }
+    }
+  }
+  return session.print_items(items, {{"PRICE LIST", "id"},
+                                     {"TENANT", "tenant"},
+                                     {"CURRENCY", "currency"},
+                                     {"FROM", "effective_at"},
+                                     {"NOTE", "note"},
+                                     {"CPU/H", "cpu"},
+                                     {"MEMORY GIB/H", "memory_gib"},
+                                     {"STORAGE GIB/H", "storage_gib"},
+                                     {"SSD GIB/H", "ssd_gib"},
+                                     {"CLUSTER/H", "cluster"}});
+}
+
 /// One bill with its lines, or many with their sums.
 int print_bills(const Session& session, const std::string& target) {
   const auto items = session.list(target, 0);
@@ -129,14 +179,18 @@ int print_bills(const Session& session, const std::string& target) {
     } else {
       std::cout << cell(bill, "total") << " " << cell(bill, "currency") << "\n";
     }
-    std::cout << session.text_of(bill.at("lines").as_array(), {{"CLUSTER", "cluster"},
-                                                               {"KIND", "kind"},
-                                                               {"PRICE LIST", "price_list"},
-                                                               {"FACTOR", "factor_permille"},
-                                                               {"TEXT", "text"},
-                                                               {"AMOUNT", "amount"},
-                                                               {"FROM SEQ", "first_seq"},
-                                                               {"TO SEQ", "last_seq"}});
+    json::array lines = bill.at("lines").as_array();
+    for (json::value& line : lines) add_use(line.as_object());
+    std::cout << session.text_of(lines, {{"CLUSTER", "cluster"},
+                                         {"KIND", "kind"},
+                                         {"PRICE LIST", "price_list"},
+                                         {"FACTOR", "factor_permille"},
+                                         {"TEXT", "text"},
+                                         {"AMOUNT", "amount"},
+                                         {"FROM SEQ", "first_seq"},
+                                         {"TO SEQ", "last_seq"},
+                                         {"UNIT-HOURS", "unit_hours"},
+                                         {"UNIT PRICE", "unit_price"}});
   }
   if (items->empty()) std::cout << "nothing is owed\n";
   return kSuccess;
@@ -146,16 +200,7 @@ void add_prices(CLI::App& app, Session& session, Action& action) {
   auto* prices = app.add_subcommand("prices", "Manage price lists");
   prices->require_subcommand(1);
   auto* list = prices->add_subcommand("list", "List all price lists");
-  list->callback([&session, &action] {
-    action = [&session] {
-      return session.print_list("/v1/price-lists", 0,
-                                {{"PRICE LIST", "id"},
-                                 {"TENANT", "tenant"},
-                                 {"CURRENCY", "currency"},
-                                 {"FROM", "effective_at"},
-                                 {"NOTE", "note"}});
-    };
-  });
+  list->callback([&session, &action] { action = [&session] { return print_prices(session); }; });
   auto options = std::make_shared<BillingOptions>();
   auto* command = prices->add_subcommand("publish", "Publish a price list, valid from now or a later time");
   command->add_option("file,--file,-f", options->file, "YAML or JSON in the format of POST /v1/price-lists")

@@ -178,7 +178,7 @@ TEST_F(CliExport, LeavesWhatThereIsWhenItIsRefused) {
 
 TEST_F(CliExport, BillsAreShownInTheTerminal) {
   const fs::path prices = folder_ / "prices.json";
-  std::ofstream(prices) << R"({"currency":"CNY","minor_digits":2,"prices":{"cluster_hour_nanos":1000000000}})";
+  std::ofstream(prices) << R"({"currency":"CNY","minor_digits":2,"prices":{"cluster_hour_nanos":1250000000}})";
   api_.front.later = std::chrono::hours{100};
   const auto published = esaas({"prices", "publish", prices.string()});
   EXPECT_EQ(published.code, kSuccess) << published.err;
@@ -187,7 +187,10 @@ TEST_F(CliExport, BillsAreShownInTheTerminal) {
     const auto ran = esaas(words);
     EXPECT_EQ(ran.code, kSuccess) << words[1] << ran.err;
   }
-  EXPECT_THAT(esaas({"prices", "list"}).out, HasSubstr("CNY"));
+  EXPECT_THAT(esaas({"prices", "list"}).out, testing::ContainsRegex("CNY.* 1\\.25\n"));
+  api_.front.later += std::chrono::hours{2};
+  api_.add_noise(1);
+  EXPECT_THAT(esaas({"bill", "show"}).out, testing::ContainsRegex(" 25\\.00 [0-9 ]* 20\\.000 +1\\.25\n"));
   EXPECT_THAT(esaas({"bill", "rate"}).out, HasSubstr("shop"));
   api_.front.later = std::chrono::days{40};
   api_.add_noise(1);
