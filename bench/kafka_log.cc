@@ -4,10 +4,13 @@
 //   bare producer    librdkafka with the settings of the controller's producer; one record, a label change, each
 //   writer, Kafka    LogWriter over TopicLog: the same event, hashed, sent, and put into the local copy with its index
 //   writer, disk     LogWriter over the embedded log
+//   bare, HTTP       the bare producer behind a Beast server that does nothing else: what connections alone cost
 //   HTTP, Kafka      PATCH .../labels at `esaas serve` with [ha]
+//   batches, Kafka   the same operations, up to 16 in a request, and as many in flight
 //   HTTP, disk       the same at `esaas serve` with the embedded log
 // Brokers, servers and load share the cores. All ways run once to warm the brokers' JVMs, and then take turns; of the
-// rounds the one with the median rate is shown. Goal: 80 % of the bare producer.
+// rounds the one with the median rate is shown. Goal: 80 % of the bare producer. The last column shows how much of a
+// miss over HTTP is ours.
 //
 // Usage: with_kafka.py 3 kafka_log PATH-OF-esaas
 
@@ -17,13 +20,13 @@
 #include <latch>
 
 #include "api/ha/topic_setup.h"
+#include "bench/bare_kafka.h"
 #include "bench/http_vs_etcd/peers.h"
 #include "bench/kafka_brokers.h"
 #include "bench/smoke.h"
 #include "core/base/assert.h"
 #include "core/events/codec.h"
 #include "core/model/ids.h"
-#include "reconcilers/effects/kafka/handle.h"
 #include "reconcilers/effects/kafka/producer.h"
 #include "store/log/log_writer.h"
 #include "store/log/record_codec.h"
@@ -38,7 +41,7 @@ using Clock = std::chrono::steady_clock;
 using std::chrono::milliseconds;
 
 constexpr std::chrono::seconds kPatience{60};
-constexpr int kPatienceMs = 60'000;
+constexpr std::size_t kBatch = 16;
 constexpr double kGoalPercent = 80;
 
 event::Event label_event(std::uint64_t n) {
@@ -98,72 +101,34 @@ Result<void> create_topic(const model::KafkaCluster& cluster, const std::string&
   return topics->create(topic, api::ha::log_topic_shape(replicas), kafka::within(kPatience));
 }
 
-class BareProducer {
- public:
-  static constexpr const char* kTopic = "bare";
-
-  Result<void> open(const model::KafkaCluster& cluster) {
-    ESAAS_CHECK(create_topic(cluster, kTopic));
-    ESAAS_TRY(kafka::Properties properties, kafka::impatient_properties_of(cluster, "bare"));
-    // As in reconcilers/effects/kafka/producer.cc.
-    properties.insert({{"acks", "all"}, {"linger.ms", "0"}, {"compression.type", "lz4"}, {"retry.backoff.ms", "20"}});
-    properties.insert({{"transactional.id", kTopic}, {"transaction.timeout.ms", "600000"}});
-    ESAAS_TRY(handle_, kafka::open_handle(RD_KAFKA_PRODUCER, properties, last_error_,
-                                          [](rd_kafka_conf_t* conf) { rd_kafka_conf_set_dr_msg_cb(conf, &reported); }));
-    if (rd_kafka_init_transactions(handle_.get(), kPatienceMs) != nullptr ||
-        rd_kafka_begin_transaction(handle_.get()) != nullptr) {
-      return fail(ErrorCode::kUnavailable, "the bare producer has no transaction: " + last_error_);
-    }
-    // Made beforehand, and each with a hash of its own, so that they compress as the log's do.
-    for (std::string& record : records_) {
-      event::Event event = label_event(sent_++);
-      const Hash hash = blake2b_256(event.operation_id());
-      event.set_prev_hash(std::string(hash.begin(), hash.end()));
-      ESAAS_CHECK(store::encode_record(event, record));
-    }
-    return {};
+/// Made beforehand, and each with a hash of its own, so that they compress as the log's do.
+Result<std::vector<std::string>> label_records() {
+  std::vector<std::string> records(4096);
+  for (std::uint64_t n = 0; std::string & record : records) {
+    event::Event event = label_event(n++);
+    const Hash hash = blake2b_256(event.operation_id());
+    event.set_prev_hash(std::string(hash.begin(), hash.end()));
+    ESAAS_CHECK(store::encode_record(event, record));
   }
+  return records;
+}
 
-  [[nodiscard]] std::size_t record_bytes() const { return records_.back().size(); }
-
-  Figures run(const Load& load) {
-    Meter meter(load);
-    std::vector<Flight> flights(load.connections, {this, &meter, {}});
-    for (Flight& flight : flights) send(flight);
-    while (in_flight_ > 0) rd_kafka_poll(handle_.get(), 100);
-    return meter.figures();
+Figures run_bare(BareProducer& producer, const Load& load) {
+  Meter meter(load);
+  std::size_t flying = load.connections;
+  std::vector<std::pair<BareProducer::Acknowledged, Clock::time_point>> flights(flying);
+  for (auto& flight : flights) {
+    flight.first = [&] {
+      if (!meter.note(flight.second)) return void(--flying);
+      flight.second = Clock::now();
+      producer.send(flight.first);
+    };
+    flight.second = Clock::now();
+    producer.send(flight.first);
   }
-
- private:
-  struct Flight {
-    BareProducer* producer;
-    Meter* meter;
-    Clock::time_point sent_at;
-  };
-
-  void send(Flight& flight) {
-    std::string& record = records_[sent_++ % records_.size()];
-    flight.sent_at = Clock::now();
-    ++in_flight_;
-    const auto code =
-        rd_kafka_producev(handle_.get(), RD_KAFKA_V_TOPIC(kTopic), RD_KAFKA_V_PARTITION(0),
-                          RD_KAFKA_V_VALUE(record.data(), record.size()), RD_KAFKA_V_OPAQUE(&flight), RD_KAFKA_V_END);
-    ESAAS_ASSERT(code == RD_KAFKA_RESP_ERR_NO_ERROR, rd_kafka_err2str(code));
-  }
-
-  static void reported(rd_kafka_t* /*handle*/, const rd_kafka_message_t* message, void* /*opaque*/) {
-    ESAAS_ASSERT(message->err == RD_KAFKA_RESP_ERR_NO_ERROR, rd_kafka_err2str(message->err));
-    Flight& flight = *static_cast<Flight*>(message->_private);
-    --flight.producer->in_flight_;
-    if (flight.meter->note(flight.sent_at)) flight.producer->send(flight);
-  }
-
-  std::vector<std::string> records_ = std::vector<std::string>(4096);
-  std::string last_error_;
-  kafka::Handle handle_;
-  std::uint64_t sent_ = 0;
-  std::size_t in_flight_ = 0;
-};
+  while (flying > 0) producer.poll();
+  return meter.figures();
+}
 
 class FencedWriter final : public store::topic::Writer {
  public:
@@ -237,14 +202,29 @@ Result<Figures> run_http(const Peer& peer, Load load) {
   return run_load(load);
 }
 
+Result<Figures> run_batches(const Peer& peer, Load load) {
+  const std::size_t size = std::min(load.connections, kBatch);
+  load.port = peer.port;
+  load.connections /= size;
+  load.operations_per_request = size;
+  load.request = [&](std::uint64_t n) { return esaas_batch(peer, n, size); };
+  return run_load(load);
+}
+
+Result<Figures> run_bare_http(BareProducer& producer, const Peer& like, const Load& load) {
+  const BareServer server(producer);
+  return run_http({"bare", server.port(), like.headers, nullptr}, load);
+}
+
 struct Way {
   const char* name;
   std::function<Result<Figures>(const Load&)> run;
   bool has_goal = false;
+  bool is_http = false;
   std::vector<Figures> rounds = {};
 };
 
-/// The first way is the bare producer.
+/// The first way is the bare producer, and the first over HTTP the bare server.
 Result<void> compare(std::vector<Way> ways, std::size_t connections) {
   const Load load{.connections = connections,
                   .warm_up = milliseconds{size_of_run(300, 20)},
@@ -256,25 +236,30 @@ Result<void> compare(std::vector<Way> ways, std::size_t connections) {
       way.rounds.push_back(figures);
     }
   }
+  double bare_http = 0;
   for (Way& way : ways) {
     std::ranges::sort(way.rounds, {}, &Figures::operations_per_second);
     const Figures& median = way.rounds[way.rounds.size() / 2];
     const double bare = ways[0].rounds[way.rounds.size() / 2].operations_per_second;
     const double percent = 100 * median.operations_per_second / bare;
     const char* verdict = percent >= kGoalPercent ? "met" : "MISSED";
-    fmt::print("{:<14} {:>9} {:>10.0f} {:>17} {:>7.2f} {:>7.2f} {:>7.0f} % {}\n", way.name, connections,
+    if (way.is_http && bare_http == 0) bare_http = median.operations_per_second;
+    fmt::print("{:<14} {:>9} {:>10.0f} {:>17} {:>7.2f} {:>7.2f} {:>7.0f} % {:<6} {:>13}\n", way.name, connections,
                median.operations_per_second,
                fmt::format("{:.0f}..{:.0f}", way.rounds.front().operations_per_second,
                            way.rounds.back().operations_per_second),
                static_cast<double>(median.p50.count()) / 1000, static_cast<double>(median.p99.count()) / 1000, percent,
-               way.has_goal ? verdict : "");
+               way.has_goal ? verdict : "",
+               way.is_http ? fmt::format("{:.0f} %", 100 * median.operations_per_second / bare_http) : "");
   }
   return {};
 }
 
 Result<void> run(const fs::path& program, const fs::path& folder) {
   const model::KafkaCluster cluster{.brokers = kafka_brokers()};
-  BareProducer bare;
+  ESAAS_TRY(const std::vector<std::string> records, label_records());
+  BareProducer bare(records);
+  ESAAS_CHECK(create_topic(cluster, BareProducer::kTopic));
   ESAAS_CHECK(bare.open(cluster));
   FencedWriter fenced;
   ESAAS_CHECK(fenced.open(cluster));
@@ -282,23 +267,26 @@ Result<void> run(const fs::path& program, const fs::path& folder) {
   store::topic::TopicLog topic_log(*copy, fenced);
   ESAAS_TRY(const auto embedded, store::open_rocksdb_log({.directory = folder / "embedded"}));
   // Before the server, whose lease a cold broker might let pass.
-  bare.run({.connections = 4, .warm_up = {}, .duration = milliseconds{size_of_run(25'000, 200)}, .request = nullptr});
+  run_bare(bare,
+           {.connections = 4, .warm_up = {}, .duration = milliseconds{size_of_run(25'000, 200)}, .request = nullptr});
   ESAAS_TRY(const Peer on_kafka, start_on_kafka(program, folder / "on-kafka"));
   ESAAS_TRY(const Peer on_disk, start_esaas(program, folder / "on-disk"));
   const std::vector<Way> ways{
-      {"bare producer", [&](const Load& load) { return bare.run(load); }},
+      {"bare producer", [&](const Load& load) { return run_bare(bare, load); }},
       {"writer, Kafka", [&](const Load& load) { return run_appenders(topic_log, load); }, true},
       {"writer, disk", [&](const Load& load) { return run_appenders(*embedded, load); }},
-      {"HTTP, Kafka", [&](const Load& load) { return run_http(on_kafka, load); }, true},
+      {"bare, HTTP", [&](const Load& load) { return run_bare_http(bare, on_kafka, load); }, false, true},
+      {"HTTP, Kafka", [&](const Load& load) { return run_http(on_kafka, load); }, true, true},
+      {"batches, Kafka", [&](const Load& load) { return run_batches(on_kafka, load); }, true, true},
       {"HTTP, disk", [&](const Load& load) { return run_http(on_disk, load); }},
   };
   for (const Way& way : ways) {
     const milliseconds duration{size_of_run(2000, 50)};
     ESAAS_CHECK(way.run({.connections = 64, .warm_up = {}, .duration = duration, .request = nullptr}));
   }
-  fmt::print("{} broker(s) with a replica each, records of {} bytes\n", cluster.brokers.size(), bare.record_bytes());
-  fmt::print("{:<14} {:>9} {:>10} {:>17} {:>7} {:>7} {:>9}\n", "", "in flight", "per second", "rounds", "p50 ms",
-             "p99 ms", "of bare");
+  fmt::print("{} broker(s) with a replica each, records of {} bytes\n", cluster.brokers.size(), records.back().size());
+  fmt::print("{:<14} {:>9} {:>10} {:>17} {:>7} {:>7} {:>9} {:>20}\n", "", "in flight", "per second", "rounds", "p50 ms",
+             "p99 ms", "of bare", "of bare over HTTP");
   for (const std::size_t connections : {1UL, 64UL, 256UL}) ESAAS_CHECK(compare(ways, connections));
   return {};
 }
