@@ -2,6 +2,7 @@
 
 #include <boost/json/array.hpp>
 
+#include <algorithm>
 #include <array>
 
 #include "api/http/co_try.h"
@@ -25,11 +26,14 @@ Result<http::Response> list_clusters(Call& call) {
   const ClusterFilter filter(query);
   const auto page = read_page(query);
   ESAAS_CHECK(query.done());
-  const auto view = call.foundation.front.fleet_of(filter.tenant_or(call.caller.tenant));
   PageBuilder builder(page);
+  const auto is_wanted = [&](const state::Cluster& cluster) {
+    return builder.is_after_cursor(cluster.name()) && auth::may_see(call.caller, cluster.tenant()) &&
+           filter.matches(cluster);
+  };
+  const auto view =
+      call.foundation.front.clusters_in({filter.tenant_or(call.caller.tenant), page.cursor, page.limit + 1, is_wanted});
   for (const auto& cluster : view.clusters) {
-    if (!auth::may_see(call.caller, cluster->tenant()) || !filter.matches(*cluster)) continue;
-    if (!builder.is_after_cursor(cluster->name())) continue;
     if (!builder.add(cluster->name(), present_summary(*cluster))) break;
   }
   auto object = builder.finish();
@@ -93,14 +97,22 @@ Result<http::Response> list_all_nodes(Call& call) {
   const auto agent = query.text("agent");
   const auto page = read_page(query);
   ESAAS_CHECK(query.done());
-  const auto view = call.foundation.front.fleet_of(tenant.empty() ? call.caller.tenant : tenant);
+  const auto is_there = [&](const state::Node& node) {
+    return agent.empty() || node.place().agent_id() == agent || node.place().hostname() == agent;
+  };
+  const auto is_wanted = [&](const state::Cluster& cluster) {
+    return auth::may_see(call.caller, cluster.tenant()) && (cluster_name.empty() || cluster.name() == cluster_name) &&
+           std::ranges::any_of(cluster.nodes(), is_there);
+  };
+  // The cursor's cluster may have no node left, and one more tells whether a page follows.
+  const std::string from = page.cursor.substr(0, page.cursor.find(' '));
+  const auto view =
+      call.foundation.front.clusters_in({tenant.empty() ? call.caller.tenant : tenant, std::max(from, cluster_name),
+                                         cluster_name.empty() ? page.limit + 2 : 1, is_wanted});
   PageBuilder builder(page);
   for (const auto& cluster : view.clusters) {
-    if (!auth::may_see(call.caller, cluster->tenant())) continue;
-    if (!tenant.empty() && cluster->tenant() != tenant) continue;
-    if (!cluster_name.empty() && cluster->name() != cluster_name) continue;
     for (const auto& node : cluster->nodes()) {
-      if (!agent.empty() && node.place().agent_id() != agent && node.place().hostname() != agent) continue;
+      if (!is_there(node)) continue;
       auto key = cluster->name() + " " + key_of(node);
       if (!builder.is_after_cursor(key)) continue;
       if (!builder.add(std::move(key), present(node, *cluster))) return http::json_response(builder.finish());

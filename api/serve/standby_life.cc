@@ -53,10 +53,13 @@ Result<void> StandbyLife::advance() {
 }
 
 void StandbyLife::save_snapshot() {
-  auto write = snapshots_.take(standby_.state());
-  if (!write) return;
-  saving_ = std::async(std::launch::async, [write = std::move(write)] {
-    if (const auto saved = write(); !saved) log::warning("snapshot_failed", {{"why", saved.error().detail}});
+  if (!snapshots_.begin(seq())) return;
+  loop::Picture whole = standby_.picture();
+  whole.head = std::make_shared<const state::Fleet>(standby_.state().head);
+  saving_ = std::async(std::launch::async, [this, whole = std::move(whole)]() mutable {
+    // Given up here: the future would keep the old objects until the next snapshot.
+    if (const auto saved = snapshots_.write(std::exchange(whole, {})); !saved)
+      log::warning("snapshot_failed", {{"why", saved.error().detail}});
   });
 }
 

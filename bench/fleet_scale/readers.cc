@@ -19,7 +19,8 @@ constexpr std::chrono::milliseconds kReadEvery{1000};
 constexpr std::string_view kMoment = "at-";
 constexpr auto kReads = std::to_array<std::string_view>(
     {"/v1/clusters/{0}", "/v1/clusters/{0}/nodes", "/v1/clusters/{0}/why", "/v1/clusters?tenant={1}",
-     "/v1/operations?cluster={0}&limit=20", "/v1/audit?tenant={1}&limit=20", "/v1/fleet?tenant={1}", "/v1/fleet"});
+     "/v1/operations?cluster={0}&limit=20", "/v1/audit?tenant={1}&limit=20", "/v1/fleet?tenant={1}", "/v1/fleet",
+     "/v1/clusters?cursor={0}&limit=20", "/v1/nodes?cursor={0}&limit=20"});
 
 }  // namespace
 

@@ -1,6 +1,8 @@
 // The bytes of a FleetState: the head, then every cluster and every open operation, each behind its length (varint),
 // the two lists behind their counts. Deterministic because the maps are ordered and the messages hold no map.
 
+#include "core/state/fleet_codec.h"
+
 #include <google/protobuf/io/coded_stream.h>
 #include <google/protobuf/io/zero_copy_stream_impl_lite.h>
 
@@ -41,20 +43,30 @@ bool read_all(CodedInputStream& in, Map& map, KeyOf key_of) {
   return map.size() == count;
 }
 
-}  // namespace
-
-std::string encode(const FleetState& state) {
+template <typename Clusters, typename Operations, typename MessageOf>
+std::string write_all(const Fleet& head, const Clusters& clusters, const Operations& operations, MessageOf message_of) {
   std::string bytes;
   google::protobuf::io::StringOutputStream sink(&bytes);
   CodedOutputStream out(&sink);
   out.SetSerializationDeterministic(true);
-  write(out, state.head);
-  out.WriteVarint64(state.clusters.size());
-  for (const auto& [name, cluster] : state.clusters) write(out, cluster);
-  out.WriteVarint64(state.operations.size());
-  for (const auto& [id, operation] : state.operations) write(out, operation);
+  write(out, head);
+  out.WriteVarint64(clusters.size());
+  for (const auto& cluster : clusters) write(out, message_of(cluster));
+  out.WriteVarint64(operations.size());
+  for (const auto& operation : operations) write(out, message_of(operation));
   out.Trim();
   return bytes;
+}
+
+}  // namespace
+
+std::string encode(const FleetState& state) {
+  return write_all(state.head, state.clusters, state.operations, [](const auto& item) -> auto& { return item.second; });
+}
+
+std::string encode(const Fleet& head, std::span<const std::shared_ptr<const Cluster>> clusters,
+                   std::span<const std::shared_ptr<const Operation>> operations) {
+  return write_all(head, clusters, operations, [](const auto& pointer) -> auto& { return *pointer; });
 }
 
 Result<FleetState> decode_fleet(std::string_view bytes) {

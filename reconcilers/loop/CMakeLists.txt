@@ -1,7 +1,7 @@
 # The controller does no I/O and links nothing for it; the host gives it a thread, a clock and sockets.
 esaas_library(esaas_loop
-  SOURCES attribution.cc changed_objects.cc cluster_schedule.cc controller.cc controller_commands.cc digest_work.cc disk_source.cc
-          dropped_secrets.cc holds.cc mesos_intents.cc mesos_outcomes.cc offer_pool.cc offer_view.cc
+  SOURCES agent_books.cc attribution.cc changed_objects.cc cluster_schedule.cc controller.cc controller_commands.cc
+          digest_work.cc disk_source.cc dropped_secrets.cc holds.cc mesos_intents.cc mesos_outcomes.cc offer_pool.cc offer_view.cc
           proxy_certificates.cc published_state.cc quota_work.cc repeats.cc sequencer.cc snapshot_saver.cc static_reservations.cc
           parts/cluster_polls.cc parts/companions.cc parts/digests.cc parts/effects.cc parts/elasticsearch_requests.cc
           parts/evacuations.cc parts/failures.cc parts/journal.cc parts/mesos_questions.cc parts/offer_desk.cc

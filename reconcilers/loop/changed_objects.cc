@@ -14,14 +14,28 @@ auto copy_of(const Map& map, const std::string& key) -> std::shared_ptr<const ty
   return std::make_shared<const typename Map::mapped_type>(found->second);
 }
 
+/// The one that `evolve` changes, which goes by the payload; null: none.
+const std::string* operation_changed_by(const event::Event& event) {
+  switch (event.payload_case()) {
+    case event::Event::kOperationRequested:
+      // A request that is fulfilled at once is never an open operation.
+      return event.operation_requested().has_fulfilment() ? nullptr : &event.operation_requested().id();
+    case event::Event::kOperationStarted: return &event.operation_started().id();
+    case event::Event::kOperationStepChanged: return &event.operation_step_changed().id();
+    case event::Event::kOperationFinished: return &event.operation_finished().id();
+    case event::Event::kOperationPaused: return &event.operation_paused().id();
+    case event::Event::kOperationContinued: return &event.operation_continued().id();
+    case event::Event::kRuleOverridden: return &event.rule_overridden().id();
+    default: return event.operation_id().empty() ? nullptr : &event.operation_id();
+  }
+}
+
 }  // namespace
 
 void ChangedObjects::note(const event::Event& event, const state::FleetState& state) {
   if (!event.cluster().empty()) clusters_.insert(event.cluster());
-  // A request that is fulfilled at once is never an open operation.
-  if (!event.operation_id().empty() && !event.operation_requested().has_fulfilment()) {
-    operations_.insert(event.operation_id());
-  }
+  if (event.has_cluster_created()) clusters_.insert(event.cluster_created().name());
+  if (const std::string* id = operation_changed_by(event)) operations_.insert(*id);
   if (event.cluster().empty() || event.has_orphan_release_intended()) head_ = true;
   if (!store::sets_clock(event)) return;
   // The moments of all of them have moved.

@@ -33,12 +33,16 @@ class ClusterSchedule {
   void mark_dirty(const std::string& cluster) { dirty_.insert(cluster); }
   std::set<std::string> take_dirty() { return std::exchange(dirty_, {}); }
   void unmark(const std::string& cluster) { dirty_.erase(cluster); }
+  /// Costs nothing until the next turn, however often it is called before.
+  void mark_all() { has_all_marked_ = true; }
+  bool take_all_marked() { return std::exchange(has_all_marked_, false); }
   void forget(const std::string& cluster);
 
   Alarms checks;  ///< when to reconcile although nothing happened
 
  private:
   std::set<std::string> dirty_;
+  bool has_all_marked_ = false;
 };
 
 }  // namespace esaas::loop

@@ -128,6 +128,7 @@ void Controller::start(Time now) {
 }
 
 std::optional<Time> Controller::turn(Time now) {
+  if (schedule_.take_all_marked()) look_at_all(state(), schedule_, now);
   for (const std::string& name : schedule_.checks.take_due(now)) schedule_.mark_dirty(name);
   questions_.settle(now);
   audit_.settle(now);
@@ -216,7 +217,7 @@ void Controller::take_offers(const wire::scheduler::Event::Offers& offers, Time 
     offers_.note_static_reservations(wire_offer.resources(), now);
     evacuations_.note(offer.view, now);
     places_.follow(offer, now);
-    for (const auto& part : offer.view.reserved) places_.adopt(offer.view, part, wire_offer.resources(), now);
+    places_.adopt_all(offer, now);
     if (!places_.release_orphans(offer, now)) offers_.add(std::move(offer));
   }
   offers_.show(now);

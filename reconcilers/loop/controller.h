@@ -112,6 +112,10 @@ class Controller {
   [[nodiscard]] std::optional<Time> use_known_until() const { return tasks_.use_known_until(); }
   /// Runs `function` when all that is sequenced now is durable; at once when it is.
   void when_durable(std::function<void()> function) { journal_.when_durable(std::move(function)); }
+  /// The same, with all that a snapshot holds.
+  void picture_when_durable(std::function<void(Picture)> function) {
+    journal_.picture_when_durable(std::move(function));
+  }
 
  private:
   // controller.cc

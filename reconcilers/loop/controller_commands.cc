@@ -67,7 +67,7 @@ Result<Accepted> Controller::accept(const Submission& submission, Time now) {
     if (event.has_node_declared_lost()) schedule_.mark_dirty(event.cluster());
     journal_.sequence(std::move(event), now);
   }
-  if (agents_changed) evacuations_.look(now);
+  if (agents_changed) schedule_.mark_all();
   if (!cluster_name.empty()) changed(cluster_name, now);  // which may change the revision
   if (const state::Cluster* cluster = state().find_cluster(cluster_name)) accepted.revision = cluster->revision();
   keys_.remember(submission, accepted, now);

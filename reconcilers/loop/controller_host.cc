@@ -140,8 +140,8 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
       if (!roles) write_note(Severity::kWarning, "mesos_roles_not_shown", {{"why", roles.error().detail}});
       controller_.audit().roles_shown(roles.value_or(std::set<std::string, std::less<>>{}));
     });
-    operator_.ask_agents([this](const Result<mesos::wire::master::Response::GetAgents>& agents) {
-      controller_.audit().answered(agents, config_.now());
+    operator_.ask_agents<AgentBooks>(controller_.audit().reader(), [this](Result<AgentBooks> books) {
+      controller_.audit().answered(std::move(books), config_.now());
       turn_soon();
     });
   }
@@ -483,11 +483,10 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
 
   /// None below the reserve of free space: it only makes starts quick.
   void save_snapshot() {
-    const auto write = writable_ ? snapshots_.take(controller_.state()) : nullptr;
-    if (!write) return;
-    controller_.when_durable([this, write] {
-      asio::post(snapshot_pool_, [this, write] {
-        if (const auto saved = write(); !saved)
+    if (!writable_ || !snapshots_.begin(controller_.state().seq())) return;
+    controller_.picture_when_durable([this](Picture whole) {
+      asio::post(snapshot_pool_, [this, whole = std::move(whole)] {
+        if (const auto saved = snapshots_.write(whole); !saved)
           write_note(Severity::kWarning, "snapshot_failed", {{"why", saved.error().detail}});
       });
     });

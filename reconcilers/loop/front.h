@@ -48,6 +48,14 @@ struct FleetView {
   std::vector<std::shared_ptr<const state::Cluster>> clusters;  ///< by name
 };
 
+/// Which clusters one page of a list needs.
+struct ClusterRange {
+  std::string tenant;  ///< empty: any
+  std::string from;    ///< the first name that may be among them
+  std::size_t count = 0;
+  std::function<bool(const state::Cluster&)> is_wanted;  ///< quick: it runs under a lock
+};
+
 /// The whole of it, at one durable seq. Immutable.
 struct Picture {
   std::uint64_t seq = 0;
@@ -137,6 +145,12 @@ class Front {
   [[nodiscard]] virtual FleetView fleet_of(std::string_view tenant) const {
     FleetView view = fleet();
     std::erase_if(view.clusters, [&](const auto& one) { return !tenant.empty() && one->tenant() != tenant; });
+    return view;
+  }
+  [[nodiscard]] virtual FleetView clusters_in(const ClusterRange& range) const {
+    FleetView view = fleet_of(range.tenant);
+    std::erase_if(view.clusters, [&](const auto& one) { return one->name() < range.from || !range.is_wanted(*one); });
+    if (view.clusters.size() > range.count) view.clusters.resize(range.count);
     return view;
   }
   /// Its clusters may be left out.

@@ -16,6 +16,7 @@ class PublishedFront : public Front {
   [[nodiscard]] FleetView fleet_of(std::string_view tenant) const final {
     return tenant.empty() ? fleet() : published().fleet_of(tenant);
   }
+  [[nodiscard]] FleetView clusters_in(const ClusterRange& range) const final { return published().clusters_in(range); }
   [[nodiscard]] Picture picture_of_operations() const final { return published().picture_of_operations(); }
   [[nodiscard]] std::shared_ptr<const state::Fleet> head() const final { return published().head(); }
   [[nodiscard]] std::shared_ptr<const state::Operation> operation(std::string_view id) const final {

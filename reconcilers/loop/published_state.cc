@@ -108,6 +108,25 @@ FleetView PublishedState::fleet_of(std::string_view tenant) const {
   return view;
 }
 
+FleetView PublishedState::clusters_in(const ClusterRange& range) const {
+  const std::shared_lock lock(mutex_);
+  FleetView view{.seq = seq_, .clusters = {}};
+  const auto has_room = [&] { return view.clusters.size() < range.count; };
+  const auto offer = [&](const std::shared_ptr<const state::Cluster>& cluster) {
+    if (range.is_wanted(*cluster)) view.clusters.push_back(cluster);
+  };
+  if (range.tenant.empty()) {
+    for (auto each = clusters_.lower_bound(range.from); each != clusters_.end() && has_room(); ++each)
+      offer(each->second);
+    return view;
+  }
+  for (auto each = by_tenant_.lower_bound({range.tenant, range.from});
+       each != by_tenant_.end() && each->first == range.tenant && has_room(); ++each) {
+    offer(clusters_.find(each->second)->second);
+  }
+  return view;
+}
+
 Picture PublishedState::picture_without_clusters() const {
   Picture picture{.seq = seq_, .head = head_, .clusters = {}, .operations = {}};
   picture.operations.reserve(operations_.size());

@@ -39,6 +39,7 @@ class PublishedState {
   [[nodiscard]] FleetView fleet() const;
   [[nodiscard]] Picture picture() const;
   [[nodiscard]] FleetView fleet_of(std::string_view tenant) const;
+  [[nodiscard]] FleetView clusters_in(const ClusterRange& range) const;
   [[nodiscard]] Picture picture_of_operations() const;
   [[nodiscard]] std::shared_ptr<const state::Fleet> head() const;
   [[nodiscard]] std::shared_ptr<const state::Operation> operation(std::string_view id) const;

@@ -48,6 +48,21 @@ void Sequencer::when_durable(std::function<void()> function) {
   }
 }
 
+void Sequencer::picture_when_durable(std::function<void(Picture)> function) {
+  // What is pending may still grow, so its head is copied when it leaves.
+  std::shared_ptr<const state::Fleet> head;
+  if (pending_.batch.events.empty()) {
+    head = std::make_shared<const state::Fleet>(state_.head);
+  } else {
+    pending_.changed.note_head();
+  }
+  when_durable([this, head = std::move(head), function = std::move(function)] {
+    Picture picture = published_.picture();
+    if (head != nullptr) picture.head = head;
+    function(std::move(picture));
+  });
+}
+
 void Sequencer::flush() {
   if (in_flight_ || pending_.batch.events.empty()) return;
   in_flight_ = true;

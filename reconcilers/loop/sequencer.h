@@ -34,6 +34,8 @@ class Sequencer {
   void remember(store::IdempotencyEntry entry);
   /// Runs `function` when everything sequenced so far is durable; at once when it is.
   void when_durable(std::function<void()> function);
+  /// The same, and gives it the whole state as it is durable then, the head of that very event with it.
+  void picture_when_durable(std::function<void(Picture)> function);
   /// Hands what is pending to the writer, unless a part is on its way.
   void flush();
 

@@ -1,12 +1,11 @@
 #pragma once
-// SnapshotSaver: saves the state from time to time, so that starts are quick. The state is encoded on its owner's
-// thread and written on another, one snapshot at a time.
+// SnapshotSaver: saves the state from time to time, so that starts are quick. It is encoded and written from the
+// published objects, on another thread than its owner's, one snapshot at a time.
 
 #include <atomic>
 #include <cstdint>
-#include <functional>
 
-#include "core/state/fleet_state.h"
+#include "reconcilers/loop/front.h"
 #include "store/log/event_log.h"
 #include "store/snapshots/snapshot_store.h"
 
@@ -21,12 +20,13 @@ class SnapshotSaver {
 
   [[nodiscard]] bool is_due(std::uint64_t seq) const { return every_events_ != 0 && seq >= seq_ + every_events_; }
 
-  /// Encodes the state and returns the job that writes it: for any thread, once the state's newest event is durable.
-  /// Null when there is nothing to save or a job is still to be run.
-  [[nodiscard]] std::function<Result<void>()> take(const state::FleetState& state);
+  /// False when there is nothing to save, or a snapshot is under way. Otherwise `write` has to follow.
+  [[nodiscard]] bool begin(std::uint64_t seq);
+  /// On any thread. The picture's head is of the picture's seq.
+  Result<void> write(const Picture& whole);
 
  private:
-  Result<void> write(store::Snapshot& snapshot);
+  Result<void> save(const Picture& whole);
 
   const store::EventLog& log_;
   store::SnapshotStore* snapshots_;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "reconcilers/placement/placement.h"
@@ -60,7 +61,8 @@ std::optional<std::int64_t> waits_since_us(const Cluster& cluster) {
   return since;
 }
 
-void settle_claims(Claims& claims, const state::FleetState& state, std::span<const AgentRoom> agents, Time now) {
+void settle_claims(Claims& claims, const state::FleetState& state, std::span<const std::string_view> wanting,
+                   std::span<const AgentRoom> agents, Time now) {
   std::map<std::string, std::string> in_vain;  // by cluster: the agent that it has claimed for too long
   std::set<std::string> claiming;
   std::erase_if(claims, [&](const auto& item) {
@@ -77,13 +79,14 @@ void settle_claims(Claims& claims, const state::FleetState& state, std::span<con
   const std::size_t claims_max = std::max<std::size_t>(agents.size() / kAgentsPerClaim, 1);
   if (agents.empty() || claims.size() >= claims_max) return;
   std::vector<std::pair<std::int64_t, const Cluster*>> waiting;
-  for (const auto& [name, cluster] : state.clusters) {
-    const auto since = waits_since_us(cluster);
-    if (since && now - from_us(*since) >= kClaimPatience && !claiming.contains(name)) {
-      waiting.emplace_back(*since, &cluster);
+  for (const std::string_view name : wanting) {
+    const Cluster* cluster = state.find_cluster(name);
+    const auto since = cluster == nullptr ? std::nullopt : waits_since_us(*cluster);
+    if (since && now - from_us(*since) >= kClaimPatience && !claiming.contains(cluster->name())) {
+      waiting.emplace_back(*since, cluster);
     }
   }
-  std::ranges::stable_sort(waiting, {}, [](const auto& one) { return one.first; });
+  std::ranges::sort(waiting, {}, [](const auto& one) { return std::tie(one.first, one.second->name()); });
   for (const auto& [since, cluster] : waiting) {
     if (claims.size() >= claims_max) return;
     const Node* node = node_to_claim_for(*cluster);

@@ -12,6 +12,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/state/fleet_state.h"
@@ -34,7 +35,9 @@ struct AgentRoom {
   Quantities whole;  ///< and what is reserved for us
 };
 
-/// Ends claims of those who wait no more, or have waited in vain, and makes new ones.
-void settle_claims(Claims& claims, const state::FleetState& state, std::span<const AgentRoom> agents, Time now);
+/// Ends claims of those who wait no more, or have waited in vain, and makes new ones. `wanting`: the names of
+/// the clusters that want offers.
+void settle_claims(Claims& claims, const state::FleetState& state, std::span<const std::string_view> wanting,
+                   std::span<const AgentRoom> agents, Time now);
 
 }  // namespace esaas::reconcile

@@ -32,7 +32,11 @@ class WaitingTest : public ::testing::Test {
   static AgentRoom agent(const std::string& id, std::int64_t free, std::int64_t whole) {
     return {.agent_id = id, .free = {.mem_mib = free}, .whole = {.mem_mib = whole}};
   }
-  void settle() { settle_claims(claims_, state_, agents_, now_); }
+  void settle() {
+    std::vector<std::string_view> names;
+    for (const auto& [name, cluster] : state_.clusters) names.emplace_back(name);
+    settle_claims(claims_, state_, names, agents_, now_);
+  }
   /// The agent that the cluster has claimed; empty: none.
   [[nodiscard]] std::string claimed_by(const std::string& cluster) const {
     for (const auto& [agent, claim] : claims_) {

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "core/state/fleet_codec.h"
 #include "tests/simulation/elasticsearch_link.h"
 #include "tests/simulation/mesos_link.h"
 #include "tests/simulation/proxy_link.h"
@@ -64,9 +65,22 @@ void HostedController::turn() {
   turn_due_ = false;
   if (!may_act()) return;
   const std::optional<Time> next = controller_.turn(clock_.now());
+  check_snapshot();
   if (alarm_) clock_.cancel(*alarm_);
   alarm_.reset();
   if (next) alarm_ = scope_.after(*next - clock_.now(), [this] { turn_soon(); });
+}
+
+/// Snapshots are made of the published objects, so one that an event changed unnoticed would be stored wrongly.
+void HostedController::check_snapshot() {
+  constexpr std::uint64_t kEvery = 16;
+  const std::uint64_t seq = controller_.state().seq();
+  if (seq < checked_seq_ + kEvery) return;
+  checked_seq_ = seq;
+  controller_.picture_when_durable([this, seq, bytes = state::encode(controller_.state())](const loop::Picture& whole) {
+    if (whole.seq == seq && state::encode(*whole.head, whole.clusters, whole.operations) != bytes)
+      around_.journal.violate(fmt::format("the published objects are not the state at event {}", seq));
+  });
 }
 
 void HostedController::mesos_start(const std::string& framework_id, const std::vector<std::string>& roles) {

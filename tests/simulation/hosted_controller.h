@@ -86,6 +86,7 @@ class HostedController final : public loop::Ports {
   void input_after(Duration delay, Controllers::Input input);
   void turn_soon();
   void turn();
+  void check_snapshot();
 
   Surroundings& around_;
   test::SimulationClock& clock_;
@@ -94,6 +95,7 @@ class HostedController final : public loop::Ports {
   const Scope scope_;
   bool is_over_ = false;
   bool turn_due_ = false;
+  std::uint64_t checked_seq_ = 0;
   std::optional<test::SimulationClock::Ticket> alarm_;
   loop::PublishedState published_;
   loop::Controller controller_;

@@ -120,13 +120,8 @@ void MesosLink::operate(mesos::wire::master::Call call,
 
 void MesosLink::ask_agents() {
   operate(mesos::operator_calls::get_agents(), [this](loop::Controller& controller, Result<Response>& response) {
-    Result<Response::GetAgents> agents = std::unexpected(Error{});
-    if (response) {
-      agents = std::move(*response->mutable_get_agents());
-    } else {
-      agents = std::unexpected(response.error());
-    }
-    controller.audit().answered(agents, clock_.now());
+    if (!response) return controller.audit().answered(std::unexpected(response.error()), clock_.now());
+    controller.audit().answered(controller.audit().reader()(response->get_agents()), clock_.now());
   });
 }
 

@@ -7,8 +7,10 @@
 #include <boost/asio/awaitable.hpp>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
+#include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
+#include <boost/asio/thread_pool.hpp>
 #include <boost/asio/use_awaitable.hpp>
 
 #include "reconcilers/effects/mesos/http_transport.h"
@@ -19,6 +21,12 @@ namespace {
 namespace asio = boost::asio;
 using Clock = std::chrono::steady_clock;
 using wire::master::Call;
+using Answered = std::function<void(Result<HttpAnswer>)>;
+
+Result<wire::master::Response> parse(const Call& call, const Result<HttpAnswer>& answer) {
+  if (!answer) return std::unexpected(answer.error());
+  return operator_calls::read_answer(call, answer->status, answer->text);
+}
 
 }  // namespace
 
@@ -28,7 +36,7 @@ class OperatorClient::Impl : public std::enable_shared_from_this<OperatorClient:
   Impl(asio::io_context& io, Leader leader, Limits limits)
       : io_(io), leader_(std::move(leader)), limits_(limits), timer_(io) {}
 
-  void ask(Call call, Done<Response> done) {
+  void ask(Call call, Answered done) {
     if (queue_.size() >= limits_.queued_max) {
       Error full{ErrorCode::kResourceExhausted,
                  fmt::format("{} requests to the master are already pending", queue_.size())};
@@ -42,8 +50,21 @@ class OperatorClient::Impl : public std::enable_shared_from_this<OperatorClient:
     asio::co_spawn(io_, run(shared_from_this()), asio::detached);
   }
 
+  void ask_aside(Call asked, std::function<Continuation(const Result<Response>&)> read) {
+    Answered answered = [this, call = asked, read = std::move(read)](Result<HttpAnswer> answer) {
+      asio::post(aside_,
+                 [weak = weak_from_this(), call, read, answer = std::move(answer), work = asio::make_work_guard(io_)] {
+                   asio::post(work.get_executor(), [weak, then = read(parse(call, answer))] {
+                     if (const auto self = weak.lock(); self && !self->ended_) then();
+                   });
+                 });
+    };
+    ask(std::move(asked), std::move(answered));
+  }
+
   void end() {
     ended_ = true;
+    aside_.join();
     queue_.clear();
     timer_.cancel();
     if (transport_) transport_->close();
@@ -52,7 +73,7 @@ class OperatorClient::Impl : public std::enable_shared_from_this<OperatorClient:
  private:
   struct Entry {
     Call call;
-    Done<Response> done;
+    Answered done;
     Clock::time_point deadline;
   };
 
@@ -68,12 +89,12 @@ class OperatorClient::Impl : public std::enable_shared_from_this<OperatorClient:
       if (!answer && Clock::now() >= entry.deadline) {
         answer = fail(ErrorCode::kDeadlineExceeded, Call::Type_Name(entry.call.type()) + " had no answer in time");
       }
-      entry.done(answer);
+      entry.done(std::move(answer));
     }
     self->running_ = false;
   }
 
-  asio::awaitable<Result<Response>> perform(const Entry& entry) {
+  asio::awaitable<Result<HttpAnswer>> perform(const Entry& entry) {
     const std::string& name = Call::Type_Name(entry.call.type());
     if (Clock::now() >= entry.deadline) {
       co_return fail(ErrorCode::kDeadlineExceeded, name + " waited too long to be sent");
@@ -93,9 +114,9 @@ class OperatorClient::Impl : public std::enable_shared_from_this<OperatorClient:
       if (!opened) co_return fail(opened.error().code, fmt::format("{}: {}", name, opened.error().detail));
     }
     auto request = make_request(operator_calls::kPath, entry.call.SerializeAsString(), access->credentials);
-    const auto answer = co_await transport->exchange_whole(std::move(request), limits_.answer_bytes_max);
+    auto answer = co_await transport->exchange_whole(std::move(request), limits_.answer_bytes_max);
     if (!answer) co_return fail(answer.error().code, fmt::format("{}: {}", name, answer.error().detail));
-    co_return operator_calls::read_answer(entry.call, answer->status, answer->text);
+    co_return answer;
   }
 
   void arm(Clock::time_point deadline) {
@@ -110,6 +131,7 @@ class OperatorClient::Impl : public std::enable_shared_from_this<OperatorClient:
   Leader leader_;
   Limits limits_;
   asio::steady_timer timer_;
+  asio::thread_pool aside_{1};
   std::shared_ptr<HttpTransport> transport_;
   Endpoint open_to_;
   asio::ssl::context* open_with_ = nullptr;
@@ -123,13 +145,13 @@ OperatorClient::OperatorClient(asio::io_context& io, Leader leader, Limits limit
 
 OperatorClient::~OperatorClient() { impl_->end(); }
 
-void OperatorClient::ask(Call call, Done<Response> done) { impl_->ask(std::move(call), std::move(done)); }
+void OperatorClient::ask(Call call, Done<Response> done) {
+  Answered answered = [call, done = std::move(done)](const Result<HttpAnswer>& answer) { done(parse(call, answer)); };
+  impl_->ask(std::move(call), std::move(answered));
+}
 
-void OperatorClient::ask_agents(Done<Response::GetAgents> done) {
-  ask(operator_calls::get_agents(), [done = std::move(done)](const Result<Response>& response) {
-    if (!response) return done(std::unexpected(response.error()));
-    done(response->get_agents());
-  });
+void OperatorClient::ask_aside(Call call, std::function<Continuation(const Result<Response>&)> read) {
+  impl_->ask_aside(std::move(call), std::move(read));
 }
 
 void OperatorClient::ask_roles(Done<std::set<std::string, std::less<>>> done) {

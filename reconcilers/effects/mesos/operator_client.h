@@ -13,6 +13,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 
 #include <boost/asio/io_context.hpp>
 
@@ -46,8 +47,16 @@ class OperatorClient {
   /// it; kResourceExhausted when the queue is full.
   void ask(wire::master::Call call, Done<Response> done);
 
-  /// All agents that the master knows, with what they have and what is reserved and offered of it.
-  void ask_agents(Done<Response::GetAgents> done);
+  /// All agents that the master knows, with what they have and what is reserved and offered of it. A large fleet's list
+  /// takes a second to parse, so that and `read` run on a thread of the client's own; `done` gets what `read` made.
+  template <typename T>
+  void ask_agents(std::function<T(const Response::GetAgents&)> read, std::function<void(Result<T>)> done) {
+    ask_aside(operator_calls::get_agents(),
+              [read = std::move(read), done = std::move(done)](const Result<Response>& response) -> Continuation {
+                Result<T> made = response ? Result<T>(read(response->get_agents())) : std::unexpected(response.error());
+                return [done, made = std::move(made)]() mutable { done(std::move(made)); };
+              });
+  }
   /// The roles that the principal may see.
   void ask_roles(Done<std::set<std::string, std::less<>>> done);
   /// The quota of every role that has one.
@@ -56,6 +65,10 @@ class OperatorClient {
 
  private:
   class Impl;
+  using Continuation = std::function<void()>;
+  /// `read` runs on the other thread, and what it returns on the io_context's.
+  void ask_aside(wire::master::Call call, std::function<Continuation(const Result<Response>&)> read);
+
   std::shared_ptr<Impl> impl_;
 };
 

@@ -4,6 +4,7 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include <fmt/format.h>
@@ -27,6 +28,17 @@ using agent_files::Address;
 /// Beside the file's bytes an answer holds a few numbers.
 constexpr std::size_t kAnswerOverhead = 1024;
 
+using Addresses = std::map<std::string, Address>;  // by agent
+
+Addresses addresses_of(const Agents& agents) {
+  Addresses addresses;
+  for (const auto& agent : agents.agents()) {
+    if (auto address = agent_files::address_of(agent.pid()))
+      addresses.emplace(agent.agent_info().id().value(), std::move(*address));
+  }
+  return addresses;
+}
+
 /// What was cut off in the middle of a line begins with the next one.
 std::string from_line_begin(const std::string& text) {
   const auto end = text.find('\n');
@@ -49,7 +61,7 @@ class SandboxReader::Impl : public std::enable_shared_from_this<SandboxReader::I
       });
       return;
     }
-    queue_.push_back({std::move(task), std::move(done)});
+    queue_.push_back({std::move(task), std::move(done), ++queued_});
     if (std::exchange(running_, true)) return;
     asio::post(io_, [self = shared_from_this()] { self->begin_front(); });
   }
@@ -65,6 +77,7 @@ class SandboxReader::Impl : public std::enable_shared_from_this<SandboxReader::I
   struct Entry {
     SandboxTask task;
     Done done;
+    std::uint64_t number = 0;
   };
 
   void begin_front() {
@@ -78,27 +91,26 @@ class SandboxReader::Impl : public std::enable_shared_from_this<SandboxReader::I
     if (silent != silent_until_.end() && Clock::now() < silent->second) {
       return finish_front(fail(ErrorCode::kUnavailable, fmt::format("agent {} did not answer a moment ago", agent)));
     }
-    if (const auto known = addresses_.find(agent); known != addresses_.end()) return ask(known->second);
-    master_.ask_agents([weak = weak_from_this()](const Result<Agents>& agents) {
-      const auto self = weak.lock();
-      if (!self || self->ended_) return;
-      if (!agents) return self->finish_front(std::unexpected(agents.error()));
-      self->learn(*agents);
-    });
+    // Agents come and go, but seldom move: they are asked for anew when one is not known or did not answer. The list
+    // is as long as the fleet, so one serves all reads that waited when it was asked for.
+    const auto known = addresses_.find(agent);
+    const bool is_list_newer = queue_.front().number <= listed_through_;
+    if (known != addresses_.end() && (is_list_newer || !doubted_.contains(agent))) return ask(known->second);
+    if (!is_list_newer) return list_agents();
+    finish_front(fail(ErrorCode::kNotFound, fmt::format("the master does not report the address of agent {}", agent)));
   }
 
-  /// Agents come and go, but seldom move: they are asked for anew when one is not known or does not answer.
-  void learn(const Agents& agents) {
-    addresses_.clear();
-    for (const auto& agent : agents.agents()) {
-      if (auto address = agent_files::address_of(agent.pid())) {
-        addresses_.emplace(agent.agent_info().id().value(), std::move(*address));
-      }
-    }
-    const std::string& wanted = queue_.front().task.agent_id;
-    const auto found = addresses_.find(wanted);
-    if (found != addresses_.end()) return ask(found->second);
-    finish_front(fail(ErrorCode::kNotFound, fmt::format("the master does not report the address of agent {}", wanted)));
+  void list_agents() {
+    master_.ask_agents<Addresses>(&addresses_of,
+                                  [weak = weak_from_this(), through = queued_](Result<Addresses> listed) {
+                                    const auto self = weak.lock();
+                                    if (!self || self->ended_) return;
+                                    if (!listed) return self->finish_front(std::unexpected(listed.error()));
+                                    self->addresses_ = std::move(*listed);
+                                    self->listed_through_ = through;
+                                    self->doubted_.clear();
+                                    self->begin_front();
+                                  });
   }
 
   void ask(const Address& address) {
@@ -124,7 +136,7 @@ class SandboxReader::Impl : public std::enable_shared_from_this<SandboxReader::I
         !log && (log.error().code == ErrorCode::kUnavailable || log.error().code == ErrorCode::kDeadlineExceeded);
     if (is_silent) {
       self->silent_until_[agent] = Clock::now() + self->limits_.silence;
-      self->addresses_.erase(agent);
+      self->doubted_.insert(agent);
     } else {
       self->silent_until_.erase(agent);
     }
@@ -194,7 +206,10 @@ class SandboxReader::Impl : public std::enable_shared_from_this<SandboxReader::I
   Limits limits_;
   asio::steady_timer timer_;
   std::shared_ptr<HttpTransport> transport_;
-  std::map<std::string, Address> addresses_;               ///< by agent
+  Addresses addresses_;
+  std::set<std::string> doubted_;                          ///< agents that were silent at their address
+  std::uint64_t queued_ = 0;                               ///< reads so far
+  std::uint64_t listed_through_ = 0;                       ///< reads before the newest list was asked for
   std::map<std::string, Clock::time_point> silent_until_;  ///< by agent
   std::deque<Entry> queue_;                                ///< the front is being read while running_
   bool running_ = false;

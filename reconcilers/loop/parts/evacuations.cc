@@ -20,6 +20,21 @@ const state::Node* node_on(const state::Cluster& cluster, const std::string& age
   return found == cluster.nodes().end() ? nullptr : &*found;
 }
 
+/// The clusters with a node on each of the offers' agents, in one pass: a whole zone may be asked for at once.
+std::map<std::string_view, std::vector<const state::Cluster*>> clusters_by_agent(
+    const state::FleetState& state, const mesos::wire::scheduler::Event::InverseOffers& offers) {
+  std::map<std::string_view, std::vector<const state::Cluster*>> found;
+  for (const auto& offer : offers.inverse_offers()) found.try_emplace(offer.agent_id().value());
+  for (const auto& [name, cluster] : state.clusters) {
+    for (const state::Node& node : cluster.nodes()) {
+      const auto agent = found.find(node.place().agent_id());
+      if (agent == found.end() || node.place_status() == state::PLACE_STATUS_NONE) continue;
+      if (agent->second.empty() || agent->second.back() != &cluster) agent->second.push_back(&cluster);
+    }
+  }
+  return found;
+}
+
 /// The figures change from one answer to the next, and are no news.
 bool is_same_answer(event::MaintenanceAnswered left, event::MaintenanceAnswered right) {
   left.clear_basis();
@@ -31,10 +46,11 @@ bool is_same_answer(event::MaintenanceAnswered left, event::MaintenanceAnswered 
 
 void Evacuations::answer(const mesos::wire::scheduler::Event::InverseOffers& offers, Time now) {
   std::map<bool, std::vector<std::string>> answers;  // ids by whether they are accepted
+  const auto there = clusters_by_agent(journal_.state(), offers);
   for (const auto& offer : offers.inverse_offers()) {
     const reconcile::MaintenanceWindow window{.agent_id = offer.agent_id().value(),
                                               .unavailability = to_view(offer.unavailability())};
-    const auto verdict = judge(window, now);
+    const auto verdict = judge(window, there.at(window.agent_id), now);
     answers[verdict.accepted].push_back(offer.id().value());
   }
   // An answer is told when the event that says why is on disk.
@@ -47,14 +63,13 @@ void Evacuations::answer(const mesos::wire::scheduler::Event::InverseOffers& off
   });
 }
 
-reconcile::MaintenanceVerdict Evacuations::judge(const reconcile::MaintenanceWindow& window, Time now) {
+reconcile::MaintenanceVerdict Evacuations::judge(const reconcile::MaintenanceWindow& window,
+                                                 std::span<const state::Cluster* const> there, Time now) {
   std::vector<reconcile::Input> clusters;
   std::string hostname;
-  for (const auto& [name, cluster] : journal_.state().clusters) {
-    const state::Node* node = node_on(cluster, window.agent_id);
-    if (node == nullptr) continue;
-    hostname = node->place().hostname();
-    clusters.push_back(input_of_(cluster, now));
+  for (const state::Cluster* cluster : there) {
+    hostname = node_on(*cluster, window.agent_id)->place().hostname();
+    clusters.push_back(input_of_(*cluster, now));
   }
   if (!clusters.empty()) begin(window, hostname, now);
   const auto verdict = reconcile::judge_maintenance(window, clusters);
@@ -83,7 +98,7 @@ void Evacuations::begin(const reconcile::MaintenanceWindow& window, const std::s
   payload.set_begins_at_us(begins_at_us);
   payload.set_lasts_us(lasts_us);
   journal_.append_fleet(std::move(event), event::ACTOR_KIND_MESOS, now);
-  look(now);
+  schedule_.mark_all();  // any cluster may have a node there, or one that is to replace it
 }
 
 void Evacuations::end(const std::string& agent_id, model::EvacuationCause cause, std::string why, Time now) {
@@ -93,11 +108,7 @@ void Evacuations::end(const std::string& agent_id, model::EvacuationCause cause,
   payload.set_cause(cause);
   payload.set_why(std::move(why));
   journal_.append_fleet(std::move(event), event::ACTOR_KIND_MESOS, now);
-  look(now);
-}
-
-void Evacuations::look(Time now) {
-  for (const auto& [name, cluster] : journal_.state().clusters) schedule_.checks.set(name, now);
+  schedule_.mark_all();
 }
 
 void Evacuations::note(reconcile::Offer& offer, Time now) {
@@ -141,7 +152,7 @@ void Evacuations::compare(const std::map<std::string, bool, std::less<>>& is_dra
     event.mutable_evacuation_began()->set_hostname(host->second);
     event.mutable_evacuation_began()->set_cause(model::EVACUATION_CAUSE_DRAINED);
     journal_.append_fleet(std::move(event), event::ACTOR_KIND_MESOS, now);
-    look(now);
+    schedule_.mark_all();
   }
 }
 

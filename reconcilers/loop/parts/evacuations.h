@@ -5,6 +5,7 @@
 
 #include <functional>
 #include <map>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -32,12 +33,11 @@ class Evacuations {
   void note(reconcile::Offer& offer, Time now);
   /// `is_drained` has every registered agent. One of which nothing is left, neither there nor here, is forgotten.
   void compare(const std::map<std::string, bool, std::less<>>& is_drained, Time now);
-  /// Has all clusters looked at: rare, and any may have a node there, or one that is to replace it.
-  void look(Time now);
   void disconnected();
 
  private:
-  reconcile::MaintenanceVerdict judge(const reconcile::MaintenanceWindow& window, Time now);
+  reconcile::MaintenanceVerdict judge(const reconcile::MaintenanceWindow& window,
+                                      std::span<const state::Cluster* const> there, Time now);
   void append_if_new(const reconcile::MaintenanceWindow& window, const std::string& hostname,
                      const reconcile::MaintenanceVerdict& verdict, Time now);
   [[nodiscard]] const state::Evacuation* find(std::string_view agent_id, model::EvacuationCause cause) const;

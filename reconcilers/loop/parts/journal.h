@@ -30,6 +30,9 @@ class Journal {
   /// Events that are applied and not durable.
   [[nodiscard]] std::size_t backlog() const { return sequencer_.backlog(); }
   void when_durable(std::function<void()> function) { sequencer_.when_durable(std::move(function)); }
+  void picture_when_durable(std::function<void(Picture)> function) {
+    sequencer_.picture_when_durable(std::move(function));
+  }
   void remember(store::IdempotencyEntry entry) { sequencer_.remember(std::move(entry)); }
   void flush() { sequencer_.flush(); }
 

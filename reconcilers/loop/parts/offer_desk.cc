@@ -107,12 +107,14 @@ void OfferDesk::refuse(std::map<std::string, std::string, std::less<>> why_by_ro
 void OfferDesk::note_static_reservations(const google::protobuf::RepeatedPtrField<wire::Resource>& resources,
                                          Time now) {
   for (const auto& resource : resources) {
-    if (!is_static(resource)) continue;
-    const std::string& role = resource.reservations(0).role();
-    if (journal_.state().find_tenant(model::tenant_of_role(role)) == nullptr || static_roles_.contains(role)) continue;
-    static_roles_.insert(role);
-    take_roles(now);
+    if (is_static(resource)) note_static_role(resource.reservations(0).role(), now);
   }
+}
+
+void OfferDesk::note_static_role(const std::string& role, Time now) {
+  if (static_roles_.contains(role) || journal_.state().find_tenant(model::tenant_of_role(role)) == nullptr) return;
+  static_roles_.insert(role);
+  take_roles(now);
 }
 
 void OfferDesk::subscribed() {
@@ -135,7 +137,9 @@ void OfferDesk::note_revived(const std::string& role, Time now) {
 /// Who waits for more room than any offer has need not look at them each time: of a full installation all would. Their
 /// holds tell what is lacking, and are brought up to date now and then.
 void OfferDesk::show(Time now) {
-  reconcile::settle_claims(claims_, journal_.state(), rooms_, now);
+  std::vector<std::string_view> names;
+  for (const auto& [role, clusters] : wanting_) names.insert(names.end(), clusters.begin(), clusters.end());
+  reconcile::settle_claims(claims_, journal_.state(), names, rooms_, now);
   const bool is_for_all = now >= shown_at_ + kShownToAllEvery;
   if (is_for_all) shown_at_ = now;
   for (const auto& [role, clusters] : wanting_) {

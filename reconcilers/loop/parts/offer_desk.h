@@ -44,6 +44,7 @@ class OfferDesk {
   void refuse(std::map<std::string, std::string, std::less<>> why_by_role, Time now);
   /// Nobody tells of static reservations but offers and the master's books.
   void note_static_reservations(const google::protobuf::RepeatedPtrField<mesos::wire::Resource>& resources, Time now);
+  void note_static_role(const std::string& role, Time now);
 
   // ---- Offers ----
   [[nodiscard]] const OfferPool& pool() const { return offers_; }

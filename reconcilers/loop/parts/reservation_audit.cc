@@ -1,43 +1,15 @@
 #include "reconcilers/loop/parts/reservation_audit.h"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 #include "core/model/ids.h"
-#include "reconcilers/loop/offer_pool.h"
 
 namespace esaas::loop {
 namespace {
 
-using Agents = ReservationAudit::Agents;
-
 /// Who may wait for one answer of the master.
 constexpr std::size_t kAnswersMax = 1'000;
-
-/// "slave(1)@10.0.0.7:5051"
-void listen_at(std::string_view pid, mesos::wire::Address& address) {
-  const std::string_view place = pid.substr(pid.find('@') + 1);
-  const std::size_t colon = place.rfind(':');
-  if (colon == std::string_view::npos) return;
-  std::int32_t port = 0;
-  std::from_chars(place.data() + colon + 1, place.data() + place.size(), port);
-  address.set_ip(std::string(place.substr(0, colon)));
-  address.set_port(port);
-}
-
-/// An agent's whole as an offer of it would be seen: what is reserved for us is read in one way only.
-reconcile::Offer to_view(const Agents::Agent& agent, std::string_view principal,
-                         const mesos::wire::DomainInfo& of_master) {
-  mesos::wire::Offer whole;
-  *whole.mutable_agent_id() = agent.agent_info().id();
-  whole.set_hostname(agent.agent_info().hostname());
-  listen_at(agent.pid(), *whole.mutable_url()->mutable_address());
-  *whole.mutable_attributes() = agent.agent_info().attributes();
-  if (agent.agent_info().has_domain()) *whole.mutable_domain() = agent.agent_info().domain();
-  *whole.mutable_resources() = agent.total_resources();
-  return loop::to_view(whole, principal, of_master);
-}
 
 reconcile::AgentRoom room_of(const reconcile::Offer& agent) {
   reconcile::AgentRoom room{.agent_id = agent.agent_id, .free = agent.unreserved, .whole = agent.unreserved};
@@ -58,11 +30,6 @@ std::set<std::string> known_places(const state::FleetState& state) {
 }
 
 }  // namespace
-
-void take_address(reconcile::Offer& agent, const std::string& attribute) {
-  const auto named = agent.attributes.find(attribute);
-  if (!attribute.empty() && named != agent.attributes.end()) agent.address = named->second;
-}
 
 void ReservationAudit::ask_agents(Time now) {
   check_.emplace(Check{.asked_at = now,
@@ -98,33 +65,32 @@ std::optional<Time> ReservationAudit::next() const {
 
 /// The books show also what is in use, and so no offer: the place of a node whose task runs there, and which the log
 /// has forgotten. What the state knew when it asked may have gone since, and is not adopted: it is being given back.
-reconcile::MasterBooks ReservationAudit::read_books(const Agents& agents, const Check& check, Time now) {
-  reconcile::MasterBooks books{
-      .asked_at = check.asked_at, .agents = {}, .known = check.known, .hidden_roles = hidden_roles()};
-  std::map<std::string, bool, std::less<>> is_drained;
-  for (const auto& agent : agents.agents()) {
-    if (!agent.active() && !agent.deactivated()) continue;
-    auto& view = books.agents.emplace_back(to_view(agent, options_.principal, conditions_.master_domain));
-    take_address(view, options_.address_attribute);
-    offers_.note_static_reservations(agent.total_resources(), now);
-    is_drained.emplace(view.agent_id, agent.deactivated());
-    if (agent.deactivated()) continue;  // a node that has left it would be taken back
-    for (const auto& part : view.reserved) {
-      if (check.known.contains(part.place)) continue;
+reconcile::MasterBooks ReservationAudit::take_in(AgentBooks listed, Check& check, Time now) {
+  reconcile::MasterBooks books{.asked_at = check.asked_at,
+                               .agents = std::move(listed.agents),
+                               .known = std::move(check.known),
+                               .hidden_roles = hidden_roles()};
+  for (const std::string& role : listed.static_roles) offers_.note_static_role(role, now);
+  for (const reconcile::Offer& agent : books.agents) {
+    if (listed.is_drained.at(agent.agent_id)) continue;  // a node that has left it would be taken back
+    for (const auto& part : agent.reserved) {
+      if (books.known.contains(part.place)) continue;
+      const auto source = listed.sources.find(part.place);
       // Then whose task runs there is asked for once more: it may be the node's.
-      if (places_.adopt(view, part, agent.total_resources(), now)) conditions_.asks_for_tasks = conditions_.connected;
+      if (places_.adopt(agent, part, source == listed.sources.end() ? nullptr : &source->second, now))
+        conditions_.asks_for_tasks = conditions_.connected;
     }
   }
-  evacuations_.compare(is_drained, now);
+  evacuations_.compare(listed.is_drained, now);
   registered_agents_.clear();
-  for (const auto& [id, drained] : is_drained) registered_agents_.insert(id);
+  for (const auto& [id, drained] : listed.is_drained) registered_agents_.insert(id);
   std::vector<reconcile::AgentRoom> rooms;
   for (const reconcile::Offer& agent : books.agents) rooms.push_back(room_of(agent));
   offers_.set_rooms(std::move(rooms));
   return books;
 }
 
-void ReservationAudit::answered(const Result<Agents>& agents, Time now) {
+void ReservationAudit::answered(Result<AgentBooks> agents, Time now) {
   auto check = std::exchange(check_, std::nullopt);
   if (!check) return;
   if (!agents) {
@@ -133,7 +99,7 @@ void ReservationAudit::answered(const Result<Agents>& agents, Time now) {
     return;
   }
   const std::size_t imbalances_before = ledger_.imbalances;
-  const auto books = read_books(*agents, *check, now);
+  const auto books = take_in(std::move(*agents), *check, now);
   ledger_ = reconcile::balance(journal_.state(), books, check->asked_about, options_.orphans);
   for (reconcile::LedgerLine& line : ledger_.lines) {
     if (line.status != reconcile::LedgerStatus::kWithoutOwner) continue;
@@ -153,6 +119,7 @@ void ReservationAudit::answered(const Result<Agents>& agents, Time now) {
   for (const reconcile::LedgerLine& line : ledger_.lines) {
     if (is_imbalance(line.status)) schedule_.mark_dirty(line.cluster);
   }
+  if (check->answers.empty()) return;
   // It tells of places that may not be on disk yet.
   journal_.when_durable([answers = std::move(check->answers), ledger = ledger_] {
     for (const Answer& answer : answers) answer(ledger);

@@ -13,7 +13,7 @@
 #include "core/base/result.h"
 #include "core/base/time.h"
 #include "core/commands/decide.h"
-#include "reconcilers/effects/mesos/wire/master.pb.h"
+#include "reconcilers/loop/agent_books.h"
 #include "reconcilers/loop/cluster_schedule.h"
 #include "reconcilers/loop/controller_options.h"
 #include "reconcilers/loop/parts/conditions.h"
@@ -26,12 +26,8 @@
 
 namespace esaas::loop {
 
-/// Nodes may talk over another network than agents and master do: the agent's address as an attribute names it.
-void take_address(reconcile::Offer& agent, const std::string& attribute);
-
 class ReservationAudit {
  public:
-  using Agents = mesos::wire::master::Response::GetAgents;
   using Answer = std::function<void(Result<reconcile::Ledger>)>;
 
   ReservationAudit(const ControllerOptions& options, Conditions& conditions, Journal& journal,
@@ -54,8 +50,11 @@ class ReservationAudit {
   /// The roles that the master shows to our principal: what is reserved for others it leaves out of its books. Told
   /// before what came of Ports::mesos_ask_agents.
   void roles_shown(const std::set<std::string, std::less<>>& roles);
-  /// What came of Ports::mesos_ask_agents.
-  void answered(const Result<Agents>& agents, Time now);
+  /// What came of Ports::mesos_ask_agents, as `reader` has read it.
+  void answered(Result<AgentBooks> agents, Time now);
+  [[nodiscard]] AgentReader reader() const {
+    return {options_.principal, options_.address_attribute, conditions_.master_domain};
+  }
   void disconnected();
 
   /// The newest comparison.
@@ -72,7 +71,7 @@ class ReservationAudit {
     std::vector<Answer> answers;
   };
   void ask_agents(Time now);
-  reconcile::MasterBooks read_books(const Agents& agents, const Check& check, Time now);
+  reconcile::MasterBooks take_in(AgentBooks listed, Check& check, Time now);
   [[nodiscard]] std::set<std::string, std::less<>> hidden_roles() const;
 
   const ControllerOptions& options_;

@@ -87,11 +87,17 @@ void ReservedPlaces::follow(const PooledOffer& offer, Time now) {
   }
 }
 
-bool ReservedPlaces::adopt(const reconcile::Offer& agent, const ReservedPart& part, const Resources& resources,
+void ReservedPlaces::adopt_all(const PooledOffer& offer, Time now) {
+  for (const ReservedPart& part : offer.view.reserved) {
+    const auto source = source_of(offer.wire.resources(), part.place);
+    adopt(offer.view, part, source ? &*source : nullptr, now);
+  }
+}
+
+bool ReservedPlaces::adopt(const reconcile::Offer& agent, const ReservedPart& part, const model::DiskSource* source,
                            Time now) {
   if (options_.orphans != reconcile::OrphanPolicy::kAdopt || owns(part)) return false;
-  const auto source = source_of(resources, part.place);
-  const auto place = reconcile::place_of(agent, part, source ? &*source : nullptr);
+  const auto place = reconcile::place_of(agent, part, source);
   const state::Node* node = place ? reconcile::node_that_lacks(journal_.state(), part, *place) : nullptr;
   if (node == nullptr) return false;
   // It may be another installation's, unless this log made it, or was restored and lacks the event.

@@ -28,9 +28,10 @@ class ReservedPlaces {
   /// agent and still has what was reserved and the volumes. The volume's id is what a place is known by.
   void follow(const PooledOffer& offer, Time now);
   /// A place that was given up for lost, or that the log has forgotten, is its node's again while the node has no
-  /// other.
-  bool adopt(const reconcile::Offer& agent, const reconcile::ReservedPart& part,
-             const google::protobuf::RepeatedPtrField<mesos::wire::Resource>& resources, Time now);
+  /// other. `source`: of its volume; null for the agent's root disk.
+  bool adopt(const reconcile::Offer& agent, const reconcile::ReservedPart& part, const model::DiskSource* source,
+             Time now);
+  void adopt_all(const PooledOffer& offer, Time now);
   /// True when the offer shows a reservation of ours that no node owns, and was used to give it back.
   bool release_orphans(const PooledOffer& offer, Time now);
 

@@ -28,7 +28,7 @@ class AgentsTest : public ControllerFixture {
     return agent;
   }
   void answer(const Agents& agents) {
-    controller_->audit().answered(agents, now_);
+    list_agents(agents);
     settle();
   }
   reconcile::LedgerLine line_after(const Agents& agents) {

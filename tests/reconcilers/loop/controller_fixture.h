@@ -38,6 +38,10 @@ class ControllerFixture : public ::testing::Test {
   Result<Accepted> submit(Submission submission);
   Result<Accepted> submit(command::Command command) { return submit(by_admin(std::move(command))); }
   void subscribe(const std::string& framework_id = "fw-1");
+  /// The master's answer to the question for its agents. Not settled.
+  void list_agents(const mesos::wire::master::Response::GetAgents& agents) {
+    controller_->audit().answered(controller_->audit().reader()(agents), now_);
+  }
 
   /// What an agent has free. Amounts of 0 are left out.
   struct Free {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "bench/converged_cluster.h"
+#include "core/state/fleet_codec.h"
 #include "tests/reconcilers/loop/controller_fixture.h"
 
 namespace esaas::loop {
@@ -24,6 +25,13 @@ class LargeFleet : public ControllerFixture {
   void pass(Duration time) {
     now_ += time;
     settle();
+  }
+  [[nodiscard]] std::vector<event::Event> logged_of(const std::string& cluster) const {
+    std::vector<event::Event> events;
+    for (std::uint64_t seq = 1; seq <= log_.last_seq(); ++seq) {
+      if (auto event = log_.read_one(seq); event->cluster() == cluster) events.push_back(std::move(*event));
+    }
+    return events;
   }
   [[nodiscard]] std::size_t polls_of(const std::string& cluster) const {
     return static_cast<std::size_t>(std::ranges::count(ports_.observed, cluster, &ClusterAddress::cluster));
@@ -63,6 +71,63 @@ TEST_F(LargeFleet, AStartLooksAtEveryClusterThoughNotInOneTurn) {
   EXPECT_EQ(controller_->state().find_cluster("c999")->nodes_size(), 1);
   pass(1s);
   EXPECT_EQ(controller_->state().find_cluster("c999")->nodes_size(), 2);
+}
+
+TEST_F(LargeFleet, AnEvacuationHasEveryClusterLookedAtThoughNotInOneTurn) {
+  state::FleetState fleet = fleet_of(2'000);
+  const std::string agent = fleet.clusters.at("c999").nodes(0).place().agent_id();
+  begin(std::move(fleet));
+  pass(1s);
+  const auto is_touched = [&](const char* name) { return !logged_of(name).empty(); };
+  ASSERT_FALSE(is_touched("c0"));
+  ASSERT_TRUE(submit(command::EvacuateAgent{agent, "repair"}));
+  EXPECT_TRUE(is_touched("c0"));
+  EXPECT_FALSE(is_touched("c999"));
+  pass(1s);
+  EXPECT_TRUE(is_touched("c999"));
+}
+
+TEST_F(LargeFleet, APageLooksAtNoClusterBeyondItsOwn) {
+  begin(fleet_of(2'000));
+  for (const char* tenant : {"", "shop"}) {
+    std::size_t looked_at = 0;
+    const auto is_even = [&](const state::Cluster&) { return ++looked_at % 2 == 0; };
+    const FleetView view = published_.clusters_in({tenant, "c5", 2, is_even});
+    ASSERT_EQ(view.clusters.size(), 2U);
+    EXPECT_EQ(view.clusters[0]->name(), "c50");
+    EXPECT_EQ(view.clusters[1]->name(), "c501");
+    EXPECT_EQ(looked_at, 4U);
+  }
+  EXPECT_TRUE(published_.clusters_in({"bank", "", 2, [](const state::Cluster&) { return true; }}).clusters.empty());
+}
+
+TEST_F(LargeFleet, ASnapshotFromThePublishedObjectsIsTheStateAtItsEvent) {
+  place_search();
+  std::map<std::uint64_t, std::string> states;
+  std::vector<Picture> pictures;
+  const auto ask = [&] {
+    controller_->picture_when_durable([&](Picture picture) { pictures.push_back(std::move(picture)); });
+  };
+  const auto sequence = [&](const char* name) { controller_->submit({create(name)}, [](const auto&) {}, now_); };
+  const auto turn = [&] {
+    controller_->turn(now_);
+    states[controller_->state().seq()] = state::encode(controller_->state());
+  };
+  turn();
+  ask();  // all is durable
+  sequence("first");
+  turn();
+  ask();  // a part is on its way
+  sequence("second");
+  ask();  // another is pending, and grows
+  sequence("third");
+  turn();
+  settle();
+  ASSERT_EQ(pictures.size(), 3U);
+  EXPECT_EQ(states.size(), 3U);
+  for (const Picture& picture : pictures)
+    EXPECT_TRUE(state::encode(*picture.head, picture.clusters, picture.operations) == states[picture.seq])
+        << picture.seq;
 }
 
 TEST_F(LargeFleet, ARoleThatHasRestedIsRevivedAndSuppressedAgain) {

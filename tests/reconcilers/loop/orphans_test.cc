@@ -124,7 +124,7 @@ TEST_F(OrphansTest, WhatMesosDoesNotGiveBackIsAskedForAgainAfterGrowingPauses) {
   }
   reconcile::Ledger ledger;
   controller_->audit().ask([&ledger](Result<reconcile::Ledger> answer) { ledger = *answer; }, now_);
-  controller_->audit().answered(books_with(place), now_);
+  list_agents(books_with(place));
   settle();
   const auto line = std::ranges::find(ledger.lines, place.volume_id(), &reconcile::LedgerLine::place);
   ASSERT_NE(line, ledger.lines.end());
@@ -151,7 +151,7 @@ TEST_F(OrphansTest, WhatTheBooksShowIsAskedForInOffers) {
   settle();
   const auto revives = ports_.calls_of(Call::REVIVE).size();
   controller_->audit().ask([](const Result<reconcile::Ledger>&) {}, now_);
-  controller_->audit().answered(books_with(place), now_);
+  list_agents(books_with(place));
   now_ += options_.revive_interval;
   settle();
   EXPECT_EQ(ports_.calls_of(Call::REVIVE).size(), revives + 1);
@@ -185,7 +185,7 @@ TEST_F(OrphansTest, ByKeepNothingIsTouchedTheLedgerSaysSoAndTheRestOfTheOfferIsU
   EXPECT_NE(search_node().place().volume_id(), place.volume_id());
   std::optional<reconcile::Ledger> ledger;
   controller_->audit().ask([&ledger](Result<reconcile::Ledger> answer) { ledger = *answer; }, now_);
-  controller_->audit().answered(books_with(place), now_);
+  list_agents(books_with(place));
   settle();
   ASSERT_TRUE(ledger.has_value());
   const auto line = std::ranges::find(ledger->lines, place.volume_id(), &reconcile::LedgerLine::place);
@@ -205,7 +205,7 @@ TEST_F(OrphansTest, WhatThisLogDidNotMakeIsKeptByEveryPolicyAndTheLedgerSaysSo) 
   EXPECT_TRUE(logged(Kind::kOrphanReleaseIntended).empty());
   std::optional<reconcile::Ledger> ledger;
   controller_->audit().ask([&ledger](Result<reconcile::Ledger> answer) { ledger = *answer; }, now_);
-  controller_->audit().answered(books_with(place), now_);
+  list_agents(books_with(place));
   settle();
   ASSERT_TRUE(ledger.has_value());
   const auto line = std::ranges::find(ledger->lines, place.volume_id(), &reconcile::LedgerLine::place);
@@ -394,7 +394,7 @@ TEST_F(UnknownTaskTest, OfANodeWithoutAPlaceThePlaceIsFoundInTheMastersBooksAndT
   EXPECT_EQ(logged(Kind::kUnknownTaskObserved).size(), 1U);
   ASSERT_EQ(ports_.agents_asked, 1) << "at once, not in ten minutes";
   const auto asked = ports_.calls_of(Call::RECONCILE).size();
-  controller_->audit().answered(books_with(place), now_);
+  list_agents(books_with(place));
   settle();
   EXPECT_EQ(search_node().place().volume_id(), place.volume_id());
   EXPECT_EQ(search_node().place().attributes(0).value(), "r7");
@@ -410,7 +410,7 @@ TEST_F(UnknownTaskTest, BooksThatAreOlderThanTheEndOfAPlaceBringItNotBack) {
   report(wire::TASK_GONE_BY_OPERATOR);
   settle();
   ASSERT_EQ(search_node().place_status(), state::PLACE_STATUS_NONE);
-  controller_->audit().answered(books_with(place), now_);
+  list_agents(books_with(place));
   settle();
   EXPECT_TRUE(logged(Kind::kPlaceAdopted).empty());
 }

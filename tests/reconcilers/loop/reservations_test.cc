@@ -120,7 +120,7 @@ TEST_F(ReservationsTest, TheLedgerIsOneQuestionForAllWhoAskAndNeedsAMaster) {
   controller_->audit().ask(keep, now_);
   controller_->audit().ask(keep, now_);
   EXPECT_EQ(ports_.agents_asked, 1);
-  controller_->audit().answered(empty_books(), now_);
+  list_agents(empty_books());
   settle();
   ASSERT_EQ(answers.size(), 3U);
   ASSERT_TRUE(answers[2].has_value());
@@ -149,7 +149,7 @@ TEST_F(ReservationsTest, TheLedgerIsAnsweredWhenWhatItTellsIsDurable) {
   std::size_t answers = 0;
   controller_->audit().ask([&answers](const Result<reconcile::Ledger>&) { ++answers; }, now_);
   report(wire::TASK_FAILED);
-  controller_->audit().answered(empty_books(), now_);
+  list_agents(empty_books());
   EXPECT_EQ(answers, 0U);
   settle();
   EXPECT_EQ(answers, 1U);

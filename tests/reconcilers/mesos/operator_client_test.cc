@@ -2,8 +2,10 @@
 
 #include "reconcilers/effects/mesos/operator_client.h"
 
+#include <algorithm>
 #include <chrono>
 #include <string>
+#include <thread>
 #include <vector>
 
 #include <gmock/gmock.h>
@@ -81,9 +83,12 @@ TEST_F(OperatorClientTest, AsksWithTheSchedulersCredentialsOnOneConnection) {
   auto client = this->client();
   std::vector<std::string> hostnames;
   for (int i = 0; i < 2; ++i) {
-    client.ask_agents([&](const Result<Response::GetAgents>& agents) {
-      hostnames.push_back(agents ? agents->agents(0).agent_info().hostname() : agents.error().detail);
-    });
+    client.ask_agents<std::string>(
+        [asker = std::this_thread::get_id()](const Response::GetAgents& agents) {
+          EXPECT_NE(std::this_thread::get_id(), asker) << "a long list would hold up the controller";
+          return agents.agents(0).agent_info().hostname();
+        },
+        [&](const Result<std::string>& name) { hostnames.push_back(name ? *name : name.error().detail); });
   }
   EXPECT_TRUE(hostnames.empty());
   run_until([&] { return hostnames.size() == 2; });
@@ -236,6 +241,25 @@ TEST_F(SandboxReaderTest, WhoRefusesOrIsNotThereIsToldAsSuch) {
   const auto logs = read(reader, {"agent-1", "agent-2"});
   EXPECT_EQ(logs[0].error().code, ErrorCode::kPermissionDenied);
   EXPECT_EQ(logs[1].error().code, ErrorCode::kNotFound);
+}
+
+TEST_F(SandboxReaderTest, OneListOfAgentsServesAllReadsThatWaitedForIt) {
+  SandboxReader reader(io_, operator_, [this] { return leader_; });
+  for (const auto& log : read(reader, {"lost-1", "lost-2", "lost-1"}))
+    EXPECT_EQ(log.error().code, ErrorCode::kNotFound);
+  EXPECT_EQ(master_.seen.size(), 1U);
+  read(reader, {"lost-1"});
+  EXPECT_EQ(master_.seen.size(), 2U) << "it may have come back since";
+}
+
+TEST_F(SandboxReaderTest, AnAgentThatWasSilentIsLookedUpAgain) {
+  agent_is_silent_ = true;
+  SandboxReader reader(io_, operator_, [this] { return leader_; },
+                       {.answer_timeout = milliseconds(500), .silence = milliseconds(0)});
+  EXPECT_FALSE(read(reader, {"agent-1"})[0]);
+  agent_is_silent_ = false;
+  EXPECT_TRUE(read(reader, {"agent-1"})[0]);
+  EXPECT_EQ(std::ranges::count(master_.seen, "/api/v1", &FakeMaster::Seen::target), 2);
 }
 
 TEST_F(SandboxReaderTest, ASilentAgentIsWaitedForOnceAndLeftAloneForAWhile) {
