@@ -4,7 +4,7 @@
 #
 # Each folder is a CMake library, so an include that goes against the arrows does not link.
 cmake_minimum_required(VERSION 3.25)
-project(esaas VERSION 0.1.0 LANGUAGES CXX)
+project(esaas VERSION 0.2.0 LANGUAGES CXX)
 
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)

@@ -25,28 +25,33 @@ constexpr Duration kDifferenceShown = std::chrono::seconds{10};
 constexpr std::size_t kDifferencesShownMax = 16;
 constexpr std::size_t kUsesAtOnce = 64;
 
-asio::awaitable<bool> answers(PeerLink& link, std::string url) {
+/// A probe answers why it failed; empty: it succeeded.
+using Probe = asio::awaitable<std::string>;
+
+Probe ask_health(PeerLink& link, std::string url) {
   const auto connection = co_await link.connect(std::move(url), kafka::within(kProbeTimeout));
-  if (!connection) co_return false;
+  if (!connection) co_return connection.error().why;
   http_client::Request request{.target = "/healthz"};
   const auto answer = co_await (*connection)->exchange(std::move(request), 4'096);
-  co_return answer && answer->head.status == 200;
+  if (!answer) co_return answer.error().why;
+  co_return answer->head.status == 200 ? std::string() : "/healthz answers " + std::to_string(answer->head.status);
 }
 
 /// The subscription would notice a silent network only after five heartbeats, 75 s.
-asio::awaitable<bool> accepts(asio::io_context& io, http_client::Peer master) {
+Probe connect_to(asio::io_context& io, http_client::Peer master) {
   http_client::Connection connection(io);
   connection.set_deadline(kafka::within(kProbeTimeout));
   const auto opened = co_await connection.open(std::move(master));
-  co_return opened.has_value();
+  co_return opened ? std::string() : opened.error().why;
 }
 
-bool run_probe(asio::io_context& io, asio::awaitable<bool> probe) {
-  std::optional<bool> succeeded;
-  asio::co_spawn(io, std::move(probe),
-                 [&](const std::exception_ptr& thrown, bool answer) { succeeded = !thrown && answer; });
-  while (!succeeded) io.run_one();
-  return *succeeded;
+std::string run_probe(asio::io_context& io, Probe probe) {
+  std::optional<std::string> failure;
+  asio::co_spawn(io, std::move(probe), [&](const std::exception_ptr& thrown, const std::string& why) {
+    failure = thrown ? "the probe failed" : why;
+  });
+  while (!failure) io.run_one();
+  return *failure;
 }
 
 ControllerView view_of(const store::topic::Presence& presence, Role role, std::uint64_t leading) {
@@ -143,8 +148,12 @@ void Membership::probe() {
   asio::io_context io;
   const std::uint64_t leading = leading_generation();
   const auto other = standing.generation == 0 ? leader() : std::nullopt;
-  const bool reaches_leader = other && run_probe(io, answers(link_, other->url));
-  const bool reaches_master = standing.mesos && run_probe(io, accepts(io, *standing.mesos));
+  const std::string failure = other ? run_probe(io, ask_health(link_, other->url)) : "";
+  // From the second in a row: a new leader's port takes a moment.
+  failed_probes_ = failure.empty() ? 0 : failed_probes_ + 1;
+  if (other && failed_probes_ == 2) log::warning("leader_not_reached", {{"url", other->url}, {"why", failure}});
+  const bool reaches_leader = other && failure.empty();
+  const bool reaches_master = standing.mesos && run_probe(io, connect_to(io, *standing.mesos)).empty();
   lock.lock();
   reaches_ = reaches_leader ? leading : 0;
   if (standing.mesos && standing_.mesos) reaches_mesos_ = reaches_master;

@@ -68,6 +68,7 @@ class Membership final : public Peers {
   SharedTopic& shared_;
   PeerLink& link_;
   std::atomic<Time> heir_since_ = Time::max();
+  std::uint64_t failed_probes_ = 0;  // of the leader, in a row; the announcer's own
 
   mutable std::mutex mutex_;
   Standing standing_{.problem = "it is starting"};

@@ -4,6 +4,7 @@ import http.client
 import json
 import os
 import signal
+import ssl
 import subprocess
 from dataclasses import dataclass
 
@@ -26,25 +27,31 @@ def toml(table):
 
 
 class Controller:
-    """`machine`: a Host of namespaces.py, or None on loopback. `ha` (None: no such table), `master`, `catalogue` and `more`
-    (further tables) may be changed between two starts."""
+    """`machine`: a Host of namespaces.py, or None on loopback. `binary`, `ha` (None: no such table), `kafka`, `master`,
+    `catalogue` and `more` (further tables) may be changed between two starts. In a secured lab it speaks TLS, with the broker's
+    certificate."""
 
     def __init__(self, lab, name, machine, port):
         self.lab, self.name, self.machine, self.port = lab, name, machine, port
         self.address = machine.address if machine else "127.0.0.1"
-        self.url = f"http://{self.address}:{port}"
+        self.certificates = lab.secured and lab.secured.certificates
+        self.url = f"http{'s' if self.certificates else ''}://{self.address}:{port}"
         self.data, self.config, self.log = (lab.root / f"{name}{end}" for end in ("", ".toml", ".log"))
         self.ha = {"name": name, "url": self.url, "key_file": str(lab.key_file),
                    "replication_factor": len(lab.kafka.brokers), **lab.ha}
         self.master, self.catalogue, self.more = lab.master, lab.catalogue, ""
+        self.binary, self.kafka = lab.binary, {"brokers": lab.kafka.addresses}
         self.process = None
 
     def configure(self):
         text = toml({"data_dir": str(self.data)})
         text += "[http]\n" + toml({"listen": f"{self.address}:{self.port}", "allow_plain_remote": bool(self.machine)})
+        if self.certificates:
+            text += "[http.tls]\n" + toml({"certificate_file": str(self.certificates / "broker.pem"),
+                                           "key_file": str(self.certificates / "broker.key")})
         text += "[mesos]\n" + toml({"master": f"http://{self.master}", "task_user": self.lab.task_user})
         if self.ha is not None:
-            text += "[ha]\n" + toml(self.ha) + "[ha.kafka]\n" + toml({"brokers": self.lab.kafka.addresses})
+            text += "[ha]\n" + toml(self.ha) + "[ha.kafka]\n" + toml(self.kafka)
         self.config.write_text(text + self.catalogue + self.more)
         return self.config
 
@@ -54,7 +61,7 @@ class Controller:
         assert not self.is_running(), f"{self.name} runs already"
         within = self.machine.within if self.machine else []
         with open(self.log, "ab") as log:
-            self.process = subprocess.Popen([*within, self.lab.binary, "serve", "--config", self.configure()], stdout=log,
+            self.process = subprocess.Popen([*within, self.binary, "serve", "--config", self.configure()], stdout=log,
                                             stderr=log, stdin=subprocess.DEVNULL)
 
     def start(self, timeout=90):
@@ -93,7 +100,11 @@ class Controller:
     # --- requests ---
 
     def connect(self, timeout, source=None):
-        return http.client.HTTPConnection(self.address, self.port, timeout=timeout, source_address=source and (source, 0))
+        options = {"timeout": timeout, "source_address": source and (source, 0)}
+        if not self.certificates:
+            return http.client.HTTPConnection(self.address, self.port, **options)
+        trusted = ssl.create_default_context(cafile=self.certificates / "ca.pem")
+        return http.client.HTTPSConnection(self.address, self.port, context=trusted, **options)
 
     def request(self, method, path, body=None, headers=None, timeout=30, source=None):
         """As the admin, from the address `source`; a header that is None is left out. Raises one of BROKEN."""
@@ -125,7 +136,9 @@ class Controller:
 
     def run(self, *words, check=True, timeout=300):
         environment = dict(os.environ, ESAAS_SERVER=self.url, ESAAS_TOKEN_FILE=str(self.lab.token_file))
-        done = subprocess.run([self.lab.binary, *map(str, words)], env=environment, capture_output=True, text=True,
+        if self.certificates:
+            environment["ESAAS_CA_FILE"] = str(self.certificates / "ca.pem")
+        done = subprocess.run([self.binary, *map(str, words)], env=environment, capture_output=True, text=True,
                               timeout=timeout)
         assert not check or done.returncode == 0, f"{' '.join(map(str, words))}: {done.returncode}\n{done.stdout}{done.stderr}"
         return done

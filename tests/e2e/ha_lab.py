@@ -33,9 +33,10 @@ TOPIC = "esaas-log"
 
 
 class Lab:
-    """`ha`: keys of every controller's [ha]. `kafka_settings`: of every broker. `version`: the catalogue's only one, or None."""
+    """`ha`: keys of every controller's [ha]. `kafka_settings`: of every broker. `version`: the catalogue's only one, or None.
+    `secured`: a listener of kafka_lab.py."""
 
-    def __init__(self, binary, controllers, brokers, agents, ha=None, kafka_settings=None, version=VERSION):
+    def __init__(self, binary, controllers, brokers, agents, ha=None, kafka_settings=None, version=VERSION, secured=None):
         signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # who is told to stop cleans up all the same
         self.counts = controllers, brokers, agents
         self.binary, self.ha, self.kafka_settings = Path(binary).resolve(), ha or {}, kafka_settings
@@ -44,7 +45,7 @@ class Lab:
             {"version": version, "uri": f"file://{elasticsearch_archive(version)}", "java_home": java_home(version),
              "profile": "small"})
         self.task_user = "nobody" if os.getuid() == 0 else getpass.getuser()
-        self.controllers = []
+        self.secured, self.controllers = secured, []
         self.authorization = None
         self._started = contextlib.ExitStack()
 
@@ -76,7 +77,7 @@ class Lab:
             shutil.rmtree(self.root, ignore_errors=True)
 
     def _start_kafka(self, places):
-        self.kafka = kafka_lab.Cluster(self.jars, self.java, self.root, places, self.kafka_settings)
+        self.kafka = kafka_lab.Cluster(self.jars, self.java, self.root, places, self.kafka_settings, self.secured)
         self._started.callback(self.kafka.kill)
         self.kafka.start()
 

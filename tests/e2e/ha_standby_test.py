@@ -3,23 +3,15 @@ Kafka; a copy with events that Kafka never had; all controllers replaced one by 
 version's message."""
 
 import json
-import re
 import shutil
 import subprocess
 import sys
 import time
 
-from ha_clients import History, Labeller, last_seq, own_log
-from ha_history_checker import Checker
+from ha_clients import last_seq
 from ha_lab import TOPIC, VERSION, LoopbackLab
-from ha_story import QUICK, HaStory, changed, events, tenants, without_mesos
+from ha_story import COMPARED_AFTER, QUICK, HaStory, changed, events, plan_differences, tenants, without_mesos
 from installation import java_home
-
-COMPARED_AFTER = 27  # seconds of a quiet cluster: a standby plans it twice, 12 s apart
-
-
-def plan_differences(controller):
-    return float(re.search(r"^esaas_ha_plan_differences\S* (\S+)", controller.get("/metrics"), re.MULTILINE)[1])
 
 
 class Standbys(HaStory):
@@ -143,33 +135,19 @@ class Standbys(HaStory):
 
     def replace_all(self):
         """The leader each time, by one with an empty disk."""
-        history = History(self.lab.root / "history.jsonl")
-        writers = [Labeller(f"writer{number}", self.lab, history, 1, "search") for number in range(3)]
-        for writer in writers:
-            writer.start()
         replaced = set()
-        while len(replaced) < len(self.lab.controllers):
-            leader = self.lab.leader()
-            old = next(each for each in (leader, *self.lab.controllers) if each not in replaced)
-            old.stop()
-            shutil.rmtree(old.data)
-            if old is leader:
-                why = events(self.lab.leader(), "controller_started")[-1]["why"]
-                assert why == f"{old.name} was stopped", why
-            old.start()
-            since = time.time()
-            self.lab.wait("all write",
-                          lambda since=since: all(max(each.acknowledged.values(), default=0) > since for each in writers))
-            replaced.add(old)
-        for writer in writers:
-            writer.stop()
-        through = last_seq(self.lab.leader())
-        for each in self.lab.controllers:
-            history.note("log", controller=each.name, events=own_log(each, through))
-        checker = Checker(map(json.loads, history.path.read_text().splitlines()))
-        found = [*checker.check_writes(), *checker.check_order(), *checker.check_logs(), *checker.check_terms()]
-        assert not found, found
-        self.report("all were replaced under writes: " + checker.summary().splitlines()[0])
+        with self.under_writes("search", "all were replaced under writes") as all_write:
+            while len(replaced) < len(self.lab.controllers):
+                leader = self.lab.leader()
+                old = next(each for each in (leader, *self.lab.controllers) if each not in replaced)
+                old.stop()
+                shutil.rmtree(old.data)
+                if old is leader:
+                    why = events(self.lab.leader(), "controller_started")[-1]["why"]
+                    assert why == f"{old.name} was stopped", why
+                old.start()
+                all_write()
+                replaced.add(old)
 
     def meet_a_newer_version(self):
         """A message of a kind that this version does not know, as a newer leader might write it."""

@@ -2,12 +2,15 @@
 
 import contextlib
 import json
+import re
 import socket
 import time
 
-from ha_clients import last_seq, own_log
+from ha_clients import History, Labeller, last_seq, own_log
+from ha_history_checker import Checker
 
 QUICK = {"lease_ms": 2000, "session_timeout_ms": 3000}
+COMPARED_AFTER = 27  # seconds of a quiet cluster: a standby plans it twice, 12 s apart
 
 
 def refused(done, *words):
@@ -45,6 +48,10 @@ def tenants(controller):
     return {tenant["name"] for tenant in controller.get("/v1/tenants")["items"]}
 
 
+def plan_differences(controller):
+    return float(re.search(r"^esaas_ha_plan_differences\S* (\S+)", controller.get("/metrics"), re.MULTILINE)[1])
+
+
 class HaStory:
     def __init__(self, lab):
         self.lab = lab
@@ -61,3 +68,26 @@ class HaStory:
         through = last_seq(self.lab.leader())
         first, *others = (own_log(each, through) for each in self.lab.controllers)
         assert len(first) == through and all(other == first for other in others), "the logs differ"
+
+    @contextlib.contextmanager
+    def under_writes(self, cluster, what):
+        """Yields a function that waits until each writer has had a new write acknowledged. The history is checked at the end."""
+        history = History(self.lab.root / "history.jsonl")
+        writers = [Labeller(f"writer{number}", self.lab, history, 1, cluster) for number in range(3)]
+        for writer in writers:
+            writer.start()
+
+        def all_write():
+            since = time.time()
+            self.lab.wait("all write", lambda: all(max(each.acknowledged.values(), default=0) > since for each in writers))
+
+        yield all_write
+        for writer in writers:
+            writer.stop()
+        through = last_seq(self.lab.leader())
+        for each in self.lab.controllers:
+            history.note("log", controller=each.name, events=own_log(each, through))
+        checker = Checker(map(json.loads, history.path.read_text().splitlines()))
+        found = [*checker.check_writes(), *checker.check_order(), *checker.check_logs(), *checker.check_terms()]
+        assert not found, found
+        self.report(f"{what}: {checker.summary().splitlines()[0]}")

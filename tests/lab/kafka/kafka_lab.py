@@ -147,9 +147,10 @@ broker.heartbeat.interval.ms=300
 
 class Cluster:
     """A broker for each of `places`: (host, ports, within). Each also votes in KRaft. Topics have as many replicas as there are
-    brokers, two of which must be in sync. The time-outs are those of an operator who wants a dead broker replaced in seconds."""
+    brokers, two of which must be in sync. The time-outs are those of an operator who wants a dead broker replaced in seconds.
+    `secured` is the first broker's."""
 
-    def __init__(self, jars, java, root, places, settings=None):
+    def __init__(self, jars, java, root, places, settings=None, secured=None):
         self.jars, self.java = jars, java
         replicas, in_sync = len(places), min(len(places), 2)
         common = {
@@ -166,7 +167,7 @@ class Cluster:
 
         def make(at):
             host, ports, within = places[at]
-            return Broker(jars, java, Path(root, f"broker{at}"), ports, host=host, within=within,
+            return Broker(jars, java, Path(root, f"broker{at}"), ports, None if at else secured, host, within,
                           settings={**common, "node.id": at + 1})
 
         with ThreadPoolExecutor() as pool:
