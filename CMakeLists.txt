@@ -55,6 +55,8 @@ endif()
 if(ESAAS_SANITIZE_THREAD)
   add_compile_options(-fsanitize=thread $<$<CXX_COMPILER_ID:GNU>:-Wno-tsan>)
   add_link_options(-fsanitize=thread)
+  add_library(esaas_c11_threads OBJECT .ci/tsan_c11_threads.cc)
+  link_libraries($<TARGET_OBJECTS:esaas_c11_threads>)
 endif()
 add_compile_definitions(BOOST_ASIO_NO_DEPRECATED BOOST_ALLOW_DEPRECATED_HEADERS)
 
