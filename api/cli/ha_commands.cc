@@ -16,6 +16,7 @@ struct MoveOptions {
   std::string config_file;
   bool to_kafka = false;
   bool from_kafka = false;
+  bool again = false;
 };
 
 int move_log(const MoveOptions& options, bool as_json) {
@@ -26,7 +27,8 @@ int move_log(const MoveOptions& options, bool as_json) {
     return kUsage;
   }
   const auto progress = [](const std::string& step) { std::cerr << step << "\n"; };
-  const auto moved = options.to_kafka ? ha::move_to_kafka(*config, progress) : ha::move_from_kafka(*config, progress);
+  const auto moved =
+      options.to_kafka ? ha::move_to_kafka(*config, progress) : ha::move_from_kafka(*config, options.again, progress);
   if (!moved) return print_error(moved.error());
   const std::string hash = to_hex(to_bytes(moved->chain_hash));
   if (as_json) {
@@ -39,7 +41,8 @@ int move_log(const MoveOptions& options, bool as_json) {
             << (options.to_kafka ? "topic " + config->ha->topic : config->data_dir.string())
             << ", verified; chain hash " << hash << "\n"
             << (options.to_kafka ? "Start the controllers now.\n"
-                                 : "Remove [ha] from the configuration, then start this controller alone.\n");
+                                 : "Remove [ha] and [ha.kafka] from the configuration, then start this controller "
+                                   "alone. Leave the others stopped.\n");
   return kSuccess;
 }
 
@@ -71,9 +74,11 @@ void add_move_command(CLI::App& log, const Session& session, Action& action) {
       ->required();
   auto* direction = move->add_option_group("Direction");
   direction->add_flag("--to-kafka", options->to_kafka, "From data_dir into the topic");
-  direction->add_flag("--from-kafka", options->from_kafka,
-                      "From the topic into data_dir, which becomes an embedded log");
+  auto* back = direction->add_flag("--from-kafka", options->from_kafka,
+                                   "From the topic into data_dir, which becomes an embedded log");
   direction->require_option(1);
+  move->add_flag("--again", options->again, "Although another controller has taken the log; only if that log is lost")
+      ->needs(back);
   move->callback(
       [options, &session, &action] { action = [options, &session] { return move_log(*options, session.json); }; });
 }

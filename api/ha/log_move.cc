@@ -73,10 +73,15 @@ class Move {
     return moved();
   }
 
-  Result<Moved> from_kafka() {
+  Result<Moved> from_kafka(bool again) {
     ESAAS_CHECK(connect(false));
     if (shared_.gate() == Gate::MOVING_IN) {
       return fail(ErrorCode::kConflict, "the log has not been moved into topic " + config_.topic + " completely");
+    }
+    if (shared_.gate() == Gate::MOVED_OUT && shared_.mover() != "controller " + config_.name && !again) {
+      return fail(ErrorCode::kConflict, shared_.mover() + " has moved the log out of topic " + config_.topic +
+                                            " already, and it may have gone on there. Only if that log is lost, add "
+                                            "--again: all that was logged since that move is then lost too");
     }
     TopicCopy copy(config_, log_, config::topic_position_file(data_dir_));
     ESAAS_CHECK(copy.save_position());  // until the end it is a copy, which does not serve alone
@@ -126,6 +131,7 @@ class Move {
   Result<void> set_gate(Gate::State state) {
     store::topic::Shared message;
     message.mutable_gate()->set_state(state);
+    message.mutable_gate()->set_controller(config_.name);
     return shared_.write({&message, 1}, kafka::within(kPatience));
   }
 
@@ -252,14 +258,14 @@ Result<Moved> move_to_kafka(const config::Config& config, const MoveProgress& pr
   return Move(config, keys, *log, progress).to_kafka();
 }
 
-Result<Moved> move_from_kafka(const config::Config& config, const MoveProgress& progress) {
+Result<Moved> move_from_kafka(const config::Config& config, bool again, const MoveProgress& progress) {
   ESAAS_TRY(const Keys keys, read_keys(config.ha->key_file.path));
   ESAAS_TRY(const auto log,
             store::open_rocksdb_log({.directory = config::log_directory(config.data_dir), .is_copy = true}));
   if (log->last_seq() > 0 && !fs::exists(config::topic_position_file(config.data_dir))) {
     return fail(ErrorCode::kConflict, config.data_dir.string() + " holds an embedded log already");
   }
-  return Move(config, keys, *log, progress).from_kafka();
+  return Move(config, keys, *log, progress).from_kafka(again);
 }
 
 }  // namespace esaas::api::ha

@@ -26,7 +26,8 @@ using MoveProgress = std::function<void(const std::string&)>;
 /// topic, or it has other events), kUnavailable (Kafka, or a server holds the directory), kNotFound, kDataLoss.
 Result<Moved> move_to_kafka(const config::Config& config, const MoveProgress& progress);
 
-/// The directory, which may be empty, becomes an embedded log, and the topic is closed. Errors: as above.
-Result<Moved> move_from_kafka(const config::Config& config, const MoveProgress& progress);
+/// The directory, which may be empty, becomes an embedded log, and the topic is closed. Errors: as above, and kConflict
+/// when another controller has taken the log already, unless `again`: it would go on in two places.
+Result<Moved> move_from_kafka(const config::Config& config, bool again, const MoveProgress& progress);
 
 }  // namespace esaas::api::ha

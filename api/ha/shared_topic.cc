@@ -59,7 +59,7 @@ void SharedTopic::take(const kafka::Incoming& incoming) {
     next_offset_ = incoming.offset + 1;
   }
   if (!message) return;
-  if (message->has_gate()) gate_ = message->gate().state();
+  if (message->has_gate()) gate_ = message->gate();
   if (message->has_heartbeat()) take(message->heartbeat(), now);
   if (!is_read_) return;  // what is still true is said again
   if (message->has_presence()) succession_.take(message->presence(), now);
@@ -110,7 +110,12 @@ Result<void> SharedTopic::await(std::int64_t offset, kafka::Deadline deadline) {
 
 store::topic::Gate::State SharedTopic::gate() const {
   const std::lock_guard lock(mutex_);
-  return gate_;
+  return gate_.state();
+}
+
+std::string SharedTopic::mover() const {
+  const std::lock_guard lock(mutex_);
+  return gate_.controller().empty() ? "a controller" : "controller " + gate_.controller();
 }
 
 std::optional<Duration> SharedTopic::clock_skew() const {

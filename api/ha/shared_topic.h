@@ -43,6 +43,8 @@ class SharedTopic {
     return function(succession_);
   }
   [[nodiscard]] store::topic::Gate::State gate() const;
+  /// "controller NAME", whose `esaas log move` last set the gate.
+  [[nodiscard]] std::string mover() const;
   /// By how much this machine's wall clock was ahead of the leader's; nothing when none was heard in the last 30 s.
   [[nodiscard]] std::optional<Duration> clock_skew() const;
   /// Those that came since the last call.
@@ -71,7 +73,7 @@ class SharedTopic {
   bool is_read_ = false;
   std::optional<Error> failure_;
   std::map<std::uint64_t, store::topic::Heartbeat> last_words_;  // by generation, until all is read
-  store::topic::Gate::State gate_ = store::topic::Gate::OPEN;
+  store::topic::Gate gate_;
   Time heartbeat_at_{};
   std::optional<std::pair<Time, Duration>> skew_;
   std::vector<store::topic::TokenUse> token_uses_;

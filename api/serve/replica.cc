@@ -88,8 +88,10 @@ class Replica {
     if (has_topics_) {
       if (shared_.gate() != store::topic::Gate::MOVED_OUT || !shared_.is_read().value_or(false))
         return shared_.is_read();
-      return fail(ErrorCode::kConflict,
-                  "the log was moved out of topic " + ha_.topic + ": remove [ha], or run `esaas log move --to-kafka`");
+      return fail(
+          ErrorCode::kConflict,
+          "the log was moved out of topic " + ha_.topic + " by " + shared_.mover() +
+              ". Only that one goes on, without [ha] and [ha.kafka], until `esaas log move --to-kafka` is run there");
     }
     if (steady_now() < next_attempt_) return false;
     if (topics_ == nullptr) {

@@ -131,7 +131,8 @@ class Move(HaStory):
         self.second.stop()
         moved = self.move(self.first, "--from-kafka")
         assert moved.returncode == 0, moved
-        refuses_to_serve(self.second, "moved out")
+        refuses_to_serve(self.second, "moved out", f"by controller {self.first.name}")
+        refused(self.move(self.second, "--from-kafka"), f"controller {self.first.name} has moved the log out", "--again")
         with changed(self.first, ha=None):
             self.first.start()
         assert "last" in tenants(self.first)
@@ -140,6 +141,10 @@ class Move(HaStory):
         self.first.stop()
         self.first.run("log", "verify", "--data-dir", self.first.data)
         self.report("the log is embedded again")
+        self.second.run("log", "move", "--from-kafka", "--again", "--config", self.second.configure())
+        replayed = self.second.run("replay", "--data-dir", self.second.data).stdout
+        assert "last" in replayed and "alone" not in replayed, replayed
+        self.report("a second controller gets the log only with --again, as it was at the move")
 
     def run(self):
         self.begin_embedded()
