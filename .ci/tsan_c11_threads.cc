@@ -1,5 +1,6 @@
 // librdkafka uses C11 threads, which glibc implements without the calls that ThreadSanitizer intercepts: it would crash
-// in those threads and miss their locks. Programs with it get these in their place. glibc's C11 types are its POSIX ones.
+// in those threads and miss their locks. Programs with it get these in their place. glibc's C11 types are its POSIX
+// ones.
 
 #include <pthread.h>
 #include <threads.h>
