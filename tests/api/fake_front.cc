@@ -48,10 +48,7 @@ void FakeFront::answer_later(std::function<void()> answer) {
 void FakeFront::submit(std::vector<loop::Submission> submissions, Answers answers) {
   std::unique_lock lock(mutex_);
   std::vector<Result<loop::Accepted>> results;
-  if (submissions.empty()) {
-    lock.unlock();
-    return answer_later([answers = std::move(answers)] { answers({}); });
-  }
+  if (submissions.empty()) return answer_later([answers = std::move(answers)] { answers({}); });
   if (!notes_token_uses && std::holds_alternative<command::NoteTokenUse>(submissions.front().command)) {
     results.push_back(fail(ErrorCode::kAlreadyExists, "it is known", "", "told_once"));
     lock.unlock();

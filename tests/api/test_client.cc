@@ -14,6 +14,7 @@
 #include <array>
 #include <cstdlib>
 #include <fstream>
+#include <mutex>
 
 namespace esaas::api {
 namespace {
@@ -32,6 +33,8 @@ void record(std::string_view method, std::string_view target, std::string_view b
                                  {"status", response.status},
                                  {"type", type == response.headers.end() ? "" : type->second},
                                  {"body", response.body}};
+  static std::mutex mutex;  // some tests ask from several threads
+  const std::lock_guard lock(mutex);
   file << boost::json::serialize(line) << std::endl;
 }
 
