@@ -1,8 +1,8 @@
 """turns.py choose BUILD SECONDS JOBS REPORT: which tests with real parts run now, as an argument for `ctest -R`.
 turns.py note REPORT: keeps how long each program took, for the next choice.
 
-Those that are about everything always run. The others run while SECONDS last on JOBS places: first those whose own files or
-subject were touched most recently, then the rest in turns by the hash of the commit, so that each comes in time. REPORT/turns
+All run while SECONDS are enough for them, JOBS at a time. Where they are not: those whose own files or subject the newest
+commits have touched always run, and the others take turns by the hash of the commit, so that each comes in time. REPORT/turns
 has the names of those that wait. Times are kept in the cache; a program that never ran here counts as UNKNOWN_S.
 ESAAS_BASE names the commit that the change is compared with; else it is the last one from half a day before the newest.
 """
@@ -52,47 +52,41 @@ def output_of(*command: str | Path) -> str:
 
 
 def changed_files() -> list[str]:
-    """The newest first."""
     base = os.environ.get("ESAAS_BASE", "")
     if not base:
         newest = int(output_of("git", "log", "-1", "--format=%ct"))
         base = output_of("git", "rev-list", "-1", f"--before={newest - HALF_A_DAY_S}", "HEAD").strip()
-    return output_of("git", "log", "--name-only", "--format=", f"{base}..HEAD").split("\n") if base else []
+    return output_of("git", "diff", "--name-only", base, "HEAD").split("\n") if base else []
 
 
-def urgency(name: str, script: str, changed: list[str]) -> int:
-    """0: it is about everything. Otherwise the lower, the more recently it was touched."""
-    subjects = tuple(prefix for word, prefixes in SUBJECTS.items() if word in name for prefix in prefixes)
-    touches = (at for at, file in enumerate(changed) if file and (file == script or file.startswith(subjects)))
-    return 1 + next(touches, len(changed)) if subjects else 0
+def is_touched(name: str, script: str, changed: list[str]) -> bool:
+    subjects = [prefix for word, prefixes in SUBJECTS.items() if word in name for prefix in prefixes]
+    return not subjects or any(file == script or file.startswith(tuple(subjects)) for file in changed if file)
 
 
 def choose(programs: dict[str, str], times: dict[str, float], changed: list[str], commit: str, seconds: float) -> list[str]:
     """`programs`: the script of each by its name. `seconds`: of all programs together."""
-    def turn(name: str) -> tuple[int, str]:
-        return urgency(name, programs[name], changed), hashlib.sha256(f"{commit} {name}".encode()).hexdigest()
+    def turn(name: str) -> tuple[bool, str]:
+        return not is_touched(name, programs[name], changed), hashlib.sha256(f"{commit} {name}".encode()).hexdigest()
 
     chosen: list[str] = []
     for name in sorted(programs, key=turn):
         took = times.get(name, UNKNOWN_S)
-        if took <= seconds or urgency(name, programs[name], changed) == 0:
+        if took <= seconds or is_touched(name, programs[name], changed):
             chosen.append(name)
             seconds -= took
     return chosen
 
 
-def programs_of(build: Path) -> tuple[dict[str, str], dict[str, int]]:
-    """The script of each, and how many of ctest's places it takes."""
+def programs_of(build: Path) -> dict[str, str]:
     programs: dict[str, str] = {}
-    places: dict[str, int] = {}
     for test in json.loads(output_of("ctest", "--test-dir", build, "--show-only=json-v1"))["tests"]:
-        properties = {one["name"]: one["value"] for one in test["properties"]}
-        if not REAL_PARTS & set(properties.get("LABELS", ())):
+        labels = {label for one in test["properties"] if one["name"] == "LABELS" for label in one["value"]}
+        if not labels & REAL_PARTS:
             continue
         scripts = [part for part in test.get("command", []) if part.endswith("_test.py")]
         programs[test["name"]] = str(Path(scripts[-1]).relative_to(TOP)) if scripts else ""
-        places[test["name"]] = properties.get("PROCESSORS", 1)
-    return programs, places
+    return programs
 
 
 def known_times() -> dict[str, float]:
@@ -112,10 +106,9 @@ def main(arguments: list[str]) -> None:
     if arguments[0] == "note":
         return note(Path(arguments[1]))
     build, seconds, jobs, reports = Path(arguments[1]), float(arguments[2]), int(arguments[3]), Path(arguments[4])
-    programs, places = programs_of(build)
-    times = {name: took * places.get(name, 1) for name, took in known_times().items()}
+    programs = programs_of(build)
     commit = output_of("git", "rev-parse", "HEAD").strip()
-    chosen = choose(programs, times, changed_files(), commit, seconds * jobs)
+    chosen = choose(programs, known_times(), changed_files(), commit, seconds * jobs)
     reports.mkdir(parents=True, exist_ok=True)
     (reports / "turns").write_text("".join(f"{name}\n" for name in sorted(set(programs) - set(chosen))))
     print("^(" + "|".join(re.escape(name) for name in chosen) + ")$")

@@ -1,4 +1,4 @@
-"""Checks .ci/turns.py: what a change touches runs first, and the rest in turn."""
+"""Checks .ci/turns.py: what a change touches always runs, and the rest in turn."""
 
 import sys
 import unittest
@@ -24,12 +24,9 @@ class Turns(unittest.TestCase):
     def test_what_is_about_everything_always_runs(self):
         self.assertEqual(chosen(0), {"main_job_test"})
 
-    def test_what_was_touched_last_runs_first(self):
-        changed = ["tests/e2e/sinks_test.py", "", "reconcilers/proxies/servers.cc"]
-        for commit in "abcdef":
-            self.assertEqual(chosen(200, changed, commit), {"main_job_test", "served_sinks_test"})
-            self.assertEqual(chosen(200, changed[::-1], commit), {"main_job_test", "proxy_test"})
-            self.assertEqual(chosen(300, changed, commit), {"main_job_test", "served_sinks_test", "proxy_test"})
+    def test_what_a_change_touches_always_runs(self):
+        self.assertEqual(chosen(0, ["reconcilers/proxies/servers.cc"]), {"main_job_test", "proxy_test"})
+        self.assertEqual(chosen(0, ["tests/e2e/sinks_test.py", ""]), {"main_job_test", "served_sinks_test"})
 
     def test_the_others_take_turns(self):
         seen = [chosen(200, commit=str(number)) for number in range(30)]
