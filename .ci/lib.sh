@@ -30,6 +30,21 @@ java_home() {
   die "no Java 17 found: run .ci/setup, or set ESAAS_JAVA_HOME"
 }
 
+# room_for_engines FOLDER GIB: whether its file system stays under 85 % full with so much more on it. Above that watermark
+# Elasticsearch assigns no replicas. It counts blocks that are reserved as used, which df's own percentage does not.
+room_for_engines() {
+  df -Pk "$1" | awk -v more="$2" 'NR == 2 { exit !($4 - more * 1048576 > $2 * 0.15) }'
+}
+
+# scratch_for_engines GIB: prints a folder for the data of real engines, to which builds and tests will add so much.
+scratch_for_engines() {
+  local usual=${TMPDIR:-/tmp}
+  if room_for_engines "$usual" "$1"; then echo "$usual"
+  elif room_for_engines /dev/shm 6 && ! findmnt -no OPTIONS /dev/shm | grep -q noexec; then echo /dev/shm
+  elif room_for_engines "$usual" 1; then echo "$usual"  # the builds may be there already, or elsewhere
+  else die "the file system of $usual is over 85 % full, so Elasticsearch would assign no replicas: free space, or set TMPDIR"; fi
+}
+
 # configure_and_build PRESET [TARGET...]
 configure_and_build() {
   local preset=$1; shift

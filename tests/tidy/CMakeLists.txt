@@ -12,6 +12,10 @@ set_tests_properties(unity_test PROPERTIES LABELS unit TIMEOUT 60)
 add_test(NAME turns_test COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/turns_test.py)
 set_tests_properties(turns_test PROPERTIES LABELS unit TIMEOUT 60)
 
+# Where real engines keep their data when the disk is nearly full.
+add_test(NAME scratch_test COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/scratch_test.py)
+set_tests_properties(scratch_test PROPERTIES LABELS unit TIMEOUT 60)
+
 # Linters over what is new or changed since the first release: clang-tidy where clang has precompiled the headers, else
 # those that need no build.
 if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
