@@ -4,9 +4,10 @@
 //                 taken in, the fact is sequenced and appended to a log in memory, the cluster is reconciled, and its
 //                 snapshot is published
 //   all_of/N      the same for each of the N clusters, for comparison
+//   admitted/N    a new cluster is checked against the quota of a tenant that has 40 of the N clusters
 //
 // One thread, the whole controller with ports that do nothing. Budget: one_of/1000 costs what one_of/1 costs, give or
-// take the look-ups in ordered maps.
+// take the look-ups in ordered maps; likewise admitted/20000 what admitted/200 costs.
 
 #include <benchmark/benchmark.h>
 
@@ -16,6 +17,7 @@
 #include "bench/converged_cluster.h"
 #include "bench/smoke.h"
 #include "core/base/assert.h"
+#include "core/commands/admission.h"
 #include "core/model/ids.h"
 #include "reconcilers/loop/controller.h"
 #include "store/log/memory_event_log.h"
@@ -109,12 +111,33 @@ void all_of(benchmark::State& state) {
   }
 }
 
+void admitted(benchmark::State& state) {
+  constexpr std::int64_t kClustersOfATenant = 40;
+  state::FleetState fleet;
+  state::Tenant& tenant = *fleet.head.add_tenants();
+  tenant.set_name("t0");
+  tenant.mutable_quota()->mutable_limit()->set_mem_mib(1);
+  for (std::int64_t i = 0; i < state.range(0); ++i) {
+    state::Cluster cluster = converged_cluster("c" + std::to_string(i), kNodes);
+    cluster.set_tenant("t" + std::to_string(i / kClustersOfATenant));
+    fleet.clusters.emplace("c" + std::to_string(i), std::move(cluster));
+  }
+  const auto started = state::decode_fleet(state::encode(fleet));
+  ESAAS_ASSERT(started.has_value(), "the fleet is read back");
+  model::Request request;
+  request.mutable_create()->set_tenant("t0");
+  for (auto iteration : state) {
+    (void)iteration;
+    ESAAS_ASSERT(!command::admit(*started, nullptr, request), "the tenant's clusters exceed its quota");
+  }
+}
+
 void add(const char* name, void (*run)(benchmark::State&), std::vector<std::int64_t> sizes) {
   for (const std::int64_t size : sizes) {
     benchmark::RegisterBenchmark(name, run)
         ->Arg(size)
         ->Unit(benchmark::kMicrosecond)
-        ->Iterations(static_cast<std::int64_t>(size_of_run(run == one_of ? 20'000 : 20, 5)));
+        ->Iterations(static_cast<std::int64_t>(size_of_run(run == all_of ? 20 : 20'000, 5)));
   }
 }
 
@@ -127,6 +150,7 @@ int main(int argc, char** argv) {
   const auto fleet = static_cast<std::int64_t>(size_of_run(4'400, 30));
   add("one_of", one_of, {1, large, fleet});
   add("all_of", all_of, {1, large});
+  add("admitted", admitted, {200, static_cast<std::int64_t>(size_of_run(20'000, 400))});
   benchmark::Initialize(&argc, argv);
   benchmark::RunSpecifiedBenchmarks();
   return 0;

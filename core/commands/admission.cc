@@ -113,9 +113,7 @@ Amounts wanted_by(const state::Cluster& cluster) {
 
 Amounts wanted_by_tenant(const state::FleetState& state, std::string_view tenant) {
   Amounts sum;
-  for (const auto& [name, cluster] : state.clusters) {
-    if (cluster.tenant() == tenant) sum = sum + wanted_by(cluster);
-  }
+  for (const state::Cluster* cluster : state.clusters_of_tenant(tenant)) sum = sum + wanted_by(*cluster);
   return sum;
 }
 

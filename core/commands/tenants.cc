@@ -30,9 +30,7 @@ Result<std::vector<event::Event>> decide(const state::FleetState& state, const D
     return refuse("reason", "has more than " + std::to_string(kReasonLengthMax) + " characters", "length");
   }
   std::vector<std::string> clusters;
-  for (const auto& [name, cluster] : state.clusters) {
-    if (cluster.tenant() == command.name) clusters.push_back(name);
-  }
+  for (const state::Cluster* cluster : state.clusters_of_tenant(command.name)) clusters.push_back(cluster->name());
   if (!clusters.empty()) {
     return fail(ErrorCode::kConflict,
                 "tenant " + command.name + " still has clusters; delete them first: " + joined(clusters), "name",

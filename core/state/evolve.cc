@@ -165,12 +165,23 @@ void apply(FleetState& state, const event::TokenRevoked& payload, const event::E
   if (found != tokens.end()) tokens.erase(found);
 }
 
+void remove_cluster(FleetState& state, const std::string& name) {
+  const auto cluster = state.clusters.find(name);
+  if (cluster == state.clusters.end()) return;
+  auto& names = state.cluster_names_by_tenant[cluster->second.tenant()];
+  names.erase(name);
+  if (names.empty()) state.cluster_names_by_tenant.erase(cluster->second.tenant());
+  state.clusters.erase(cluster);
+}
+
 void apply(FleetState& state, const event::ClusterCreated& payload, const event::Event& event) {
-  state.clusters.insert_or_assign(payload.name(), begin_cluster(payload, event));
+  remove_cluster(state, payload.name());
+  state.clusters.emplace(payload.name(), begin_cluster(payload, event));
+  state.cluster_names_by_tenant[payload.tenant()].insert(payload.name());
 }
 
 void apply(FleetState& state, const event::ClusterDeleted&, const event::Event& event) {
-  state.clusters.erase(event.cluster());
+  remove_cluster(state, event.cluster());
 }
 
 void apply(FleetState& state, const event::OrphanReleaseIntended& payload, const event::Event& event) {

@@ -83,6 +83,7 @@ Result<FleetState> decode_fleet(std::string_view bytes) {
       in.BytesUntilLimit() != 0) {
     return fail(ErrorCode::kDataLoss, "these " + std::to_string(bytes.size()) + " bytes are not a fleet state");
   }
+  for (const auto& [name, cluster] : state.clusters) state.cluster_names_by_tenant[cluster.tenant()].insert(name);
   return state;
 }
 

@@ -29,7 +29,8 @@ const Cluster* FleetState::find_cluster(std::string_view name) const { return fi
 const Operation* FleetState::find_operation(std::string_view id) const { return find_in(operations, id); }
 
 const Tenant* FleetState::find_tenant(std::string_view name) const {
-  return find_item(head.tenants(), [&](const Tenant& tenant) { return tenant.name() == name; });
+  const auto found = std::ranges::lower_bound(head.tenants(), name, {}, &Tenant::name);  // evolve keeps them sorted
+  return found != head.tenants().end() && found->name() == name ? &*found : nullptr;
 }
 
 const Token* FleetState::find_token(std::string_view token_id) const {
@@ -38,6 +39,14 @@ const Token* FleetState::find_token(std::string_view token_id) const {
 
 const FormerTenant* FleetState::find_former_tenant(std::string_view name) const {
   return find_item(head.former_tenants(), [&](const FormerTenant& tenant) { return tenant.name() == name; });
+}
+
+std::vector<const Cluster*> FleetState::clusters_of_tenant(std::string_view tenant) const {
+  std::vector<const Cluster*> found;
+  if (const auto* names = find_in(cluster_names_by_tenant, tenant)) {
+    for (const std::string& name : *names) found.push_back(&clusters.at(name));
+  }
+  return found;
 }
 
 std::vector<const Operation*> side_operations_of(const FleetState& state, const Cluster& cluster) {

@@ -3,6 +3,7 @@
 // of single clusters are what other threads read (reconcilers/loop/published_state.h).
 
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,6 +18,8 @@ struct FleetState {
   Fleet head;
   std::map<std::string, Cluster, std::less<>> clusters;      ///< by name; the deleted are gone
   std::map<std::string, Operation, std::less<>> operations;  ///< by id; queued and running ones only
+  /// An index of `clusters`, kept by `evolve` and `decode_fleet`. It is not encoded.
+  std::map<std::string, std::set<std::string>, std::less<>> cluster_names_by_tenant{};
 
   /// The last event folded; 0 before any.
   [[nodiscard]] std::uint64_t seq() const { return head.seq(); }
@@ -26,6 +29,8 @@ struct FleetState {
   [[nodiscard]] const Token* find_token(std::string_view token_id) const;
   /// One that was deleted and whose last month is not closed.
   [[nodiscard]] const FormerTenant* find_former_tenant(std::string_view name) const;
+  /// In the order of their names.
+  [[nodiscard]] std::vector<const Cluster*> clusters_of_tenant(std::string_view tenant) const;
 };
 
 /// The operations that run beside the cluster's active one, in the order of their start.

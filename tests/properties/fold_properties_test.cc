@@ -44,6 +44,30 @@ RC_GTEST_PROP(Fold, TakesAnyEventOnAnyState, ()) {
   }
 }
 
+RC_GTEST_PROP(Fold, FindsEachTenantAndItsClustersAsASearchOfAllDoes, ()) {
+  const auto check = [](const state::FleetState& state) {
+    std::map<std::string, std::vector<const state::Cluster*>> searched;
+    for (const auto& [name, cluster] : state.clusters) searched[cluster.tenant()].push_back(&cluster);
+    RC_ASSERT(state.cluster_names_by_tenant.size() == searched.size());
+    for (const auto& [tenant, clusters] : searched) RC_ASSERT(state.clusters_of_tenant(tenant) == clusters);
+    for (const state::Tenant& tenant : state.head.tenants()) RC_ASSERT(state.find_tenant(tenant.name()) == &tenant);
+  };
+  state::FleetState state;
+  for (const event::Event& event : test::live(test::any_between(0, 60), test::Reports::kAny)) {
+    state::evolve(state, event);
+    check(state);
+  }
+  check(state::decode_fleet(state::encode(state)).value());
+  while (!state.clusters.empty()) {
+    event::Event deleted;
+    deleted.set_seq(state.seq() + 1);
+    deleted.set_cluster(state.clusters.begin()->first);
+    deleted.mutable_cluster_deleted();
+    state::evolve(state, deleted);
+    check(state);
+  }
+}
+
 RC_GTEST_PROP(Fold, KeepsKeysRevisionsAndTheOrderOfHolds, ()) {
   const auto events = test::live(test::any_between(0, 60), test::Reports::kAny);
   state::FleetState state;
