@@ -78,7 +78,7 @@ class Move {
     if (shared_.gate() == Gate::MOVING_IN) {
       return fail(ErrorCode::kConflict, "the log has not been moved into topic " + config_.topic + " completely");
     }
-    if (shared_.gate() == Gate::MOVED_OUT && shared_.mover() != "controller " + config_.name && !again) {
+    if (shared_.gate() == Gate::MOVED_OUT && !shared_.was_moved_by(config_.name) && !again) {
       return fail(ErrorCode::kConflict, shared_.mover() + " has moved the log out of topic " + config_.topic +
                                             " already, and it may have gone on there. Only if that log is lost, add "
                                             "--again: all that was logged since that move is then lost too");

@@ -118,6 +118,11 @@ std::string SharedTopic::mover() const {
   return gate_.controller().empty() ? "a controller" : "controller " + gate_.controller();
 }
 
+bool SharedTopic::was_moved_by(std::string_view controller) const {
+  const std::lock_guard lock(mutex_);
+  return gate_.controller() == controller;
+}
+
 std::optional<Duration> SharedTopic::clock_skew() const {
   const std::lock_guard lock(mutex_);
   if (!skew_ || steady_now() - skew_->first > kSkewRemembered) return std::nullopt;

@@ -45,6 +45,7 @@ class SharedTopic {
   [[nodiscard]] store::topic::Gate::State gate() const;
   /// "controller NAME", whose `esaas log move` last set the gate.
   [[nodiscard]] std::string mover() const;
+  [[nodiscard]] bool was_moved_by(std::string_view controller) const;
   /// By how much this machine's wall clock was ahead of the leader's; nothing when none was heard in the last 30 s.
   [[nodiscard]] std::optional<Duration> clock_skew() const;
   /// Those that came since the last call.
