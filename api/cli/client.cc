@@ -6,6 +6,7 @@
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ssl/context.hpp>
+#include <boost/json/serialize.hpp>
 
 #include <algorithm>
 #include <charconv>
@@ -53,6 +54,17 @@ Query with_idempotency_key(Query query) {
   randombytes_buf(random.data(), random.size());
   query.headers.emplace_back("Idempotency-Key", to_hex(random));
   return query;
+}
+
+/// The server advises to repeat the request with its key, which only a caller who chose one can do.
+Reply with_advice_to_check(Reply unknown) {
+  auto problem = parse_json(unknown.body);
+  if (!problem || !problem->is_object()) return unknown;
+  problem->get_object()["detail"] =
+      "no leader confirmed the change, which may still be applied: when `esaas controllers` shows a leader, look in "
+      "`esaas audit` before you repeat it";
+  unknown.body = boost::json::serialize(*problem);
+  return unknown;
 }
 
 std::string_view describe(http_client::Step step) {
@@ -222,7 +234,10 @@ Result<Reply> Client::send(const Query& asked, std::chrono::seconds deadline) {
   for (const auto end = Clock::now() + kFailoverMax;; std::this_thread::sleep_for(kRetryPause)) {
     Result<Reply> reply = choose().perform(query, nullptr, deadline);
     const std::string rule = reply && reply->status == 503 ? expect_success(*reply).error().rule : "";
-    if (rule == "outcome_unknown") unknown = *reply;
+    if (rule == "outcome_unknown") {
+      if (!has_idempotency_key(asked)) *reply = with_advice_to_check(*reply);
+      unknown = *reply;
+    }
     const bool is_lost = !reply && servers_.size() > 1 && reply.error().code != ErrorCode::kInvalidArgument;
     if (rule != "no_leader" && !(is_repeatable && (is_lost || rule == "outcome_unknown"))) return reply;
     if (Clock::now() >= end) return unknown ? *unknown : reply;

@@ -266,7 +266,11 @@ TEST_F(TwoControllers, TheCommandLineNeverRepeatsWhatMayHaveBeenAppliedWithoutAK
   leader_.refuse(1, loop::no_leader());
   EXPECT_EQ(client.send({.method = "POST", .target = "/v1/tokens"})->status, 200U);
   leader_.refuse(1, loop::outcome_unknown());
-  EXPECT_EQ(client.send({.method = "POST", .target = "/v1/tokens"})->status, 503U);
+  const auto unknown = client.send({.method = "POST", .target = "/v1/tokens"});
+  EXPECT_EQ(unknown->status, 503U);
+  const Error told = cli::expect_success(*unknown).error();
+  EXPECT_EQ(told.rule, "outcome_unknown");
+  EXPECT_TRUE(told.detail.contains("esaas audit") && !told.detail.contains("Idempotency-Key")) << told.detail;
 }
 
 }  // namespace
