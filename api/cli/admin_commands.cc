@@ -101,8 +101,8 @@ int issue(const Session& session, const AdminOptions& options) {
 void add_delete_tenant(CLI::App& tenant, Session& session, Action& action) {
   const auto name = std::make_shared<std::string>();
   const auto reason = std::make_shared<ChangeOptions>();
-  auto* command =
-      tenant.add_subcommand("delete", "Delete a tenant that has no clusters; its tokens are revoked immediately");
+  auto* command = tenant.add_subcommand(
+      "delete", "Delete a tenant that has no clusters and no quota; its tokens are revoked immediately");
   command->add_option("name", *name, "The tenant")->required();
   command->add_option("--reason", reason->reason, "Reason for the change, kept in the audit log");
   command->callback([name, reason, &session, &action] {
@@ -116,7 +116,7 @@ void add_delete_tenant(CLI::App& tenant, Session& session, Action& action) {
 }
 
 void add_tenants(CLI::App& app, Session& session, Action& action) {
-  auto* tenant = app.add_subcommand("tenant", "List and create tenants, show and set their quotas");
+  auto* tenant = app.add_subcommand("tenant", "List, create and delete tenants; their quotas, budgets and policies");
   tenant->require_subcommand(1);
   add_quota_commands(*tenant, session, action);
   add_tenant_budget(*tenant, session, action);

@@ -38,8 +38,9 @@ Result<std::vector<event::Event>> decide(const state::FleetState& state, const D
   }
   if (has_amounts(tenant->quota()) || tenant->has_quota_intended()) {
     return fail(ErrorCode::kConflict,
-                "the Mesos master still has a quota for tenant " + command.name + ": remove it first", "name",
-                "no_quota");
+                "the Mesos master still has a quota for tenant " + command.name +
+                    ": remove it first, with `esaas tenant quota set " + command.name + " --none --wait`",
+                "name", "no_quota");
   }
   event::Event event;
   event::TenantDeleted& payload = *event.mutable_tenant_deleted();
