@@ -35,7 +35,8 @@ TEST(RecordHeader, PassesOverNumbersOfEveryLength) {
   for (unsigned bit = 0; bit < 64; ++bit) {
     event::Event event = testing::plain_event(7);
     event.set_cause_seq(std::uint64_t{1} << bit);
-    const auto header = read_record_header(record_for(event));
+    const std::string record = record_for(event);  // the header points into it
+    const auto header = read_record_header(record);
     ASSERT_TRUE(header.has_value()) << bit;
     EXPECT_EQ(header->prev_hash, std::string(32, 'h'));
   }
