@@ -25,7 +25,8 @@ void reported(rd_kafka_t* /*handle*/, const rd_kafka_message_t* message, void* /
 
 class Session {
  public:
-  Session(tcp::socket socket, BareProducer& producer) : socket_(std::move(socket)), producer_(producer) {
+  Session(asio::io_context& io, tcp::socket socket, BareProducer& producer)
+      : io_(io), socket_(std::move(socket)), producer_(producer) {
     socket_.set_option(tcp::no_delay(true));
     read();
   }
@@ -43,11 +44,12 @@ class Session {
     read();
   }
 
+  asio::io_context& io_;
   tcp::socket socket_;
   BareProducer& producer_;
   boost::beast::flat_buffer buffer_;
   http::request<http::string_body> request_;
-  BareProducer::Acknowledged acknowledged_ = [this] { asio::post(socket_.get_executor(), [this] { answer(); }); };
+  BareProducer::Acknowledged acknowledged_ = [this] { asio::post(io_, [this] { answer(); }); };
 };
 
 }  // namespace
@@ -88,7 +90,7 @@ struct BareServer::Impl {
   void accept(BareProducer& producer) {
     acceptor.async_accept([this, &producer](boost::system::error_code ended, tcp::socket socket) {
       if (ended) return;
-      sessions.emplace_back(std::move(socket), producer);
+      sessions.emplace_back(io, std::move(socket), producer);
       accept(producer);
     });
   }

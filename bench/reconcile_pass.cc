@@ -132,26 +132,18 @@ void admitted(benchmark::State& state) {
   }
 }
 
-void add(const char* name, void (*run)(benchmark::State&), std::vector<std::int64_t> sizes) {
-  for (const std::int64_t size : sizes) {
-    benchmark::RegisterBenchmark(name, run)
-        ->Arg(size)
-        ->Unit(benchmark::kMicrosecond)
-        ->Iterations(static_cast<std::int64_t>(size_of_run(run == all_of ? 20 : 20'000, 5)));
-  }
-}
+std::int64_t sized(std::size_t full, std::size_t smoke) { return static_cast<std::int64_t>(size_of_run(full, smoke)); }
+
+BENCHMARK(one_of)
+    ->Arg(1)
+    ->Arg(sized(1'000, 20))
+    ->Arg(sized(4'400, 30))
+    ->Iterations(sized(20'000, 5))
+    ->Unit(benchmark::kMicrosecond);
+BENCHMARK(all_of)->Arg(1)->Arg(sized(1'000, 20))->Iterations(sized(20, 5))->Unit(benchmark::kMicrosecond);
+BENCHMARK(admitted)->Arg(200)->Arg(sized(20'000, 400))->Iterations(sized(20'000, 5))->Unit(benchmark::kMicrosecond);
 
 }  // namespace
 }  // namespace esaas::bench
 
-int main(int argc, char** argv) {
-  using namespace esaas::bench;
-  const auto large = static_cast<std::int64_t>(size_of_run(1'000, 20));
-  const auto fleet = static_cast<std::int64_t>(size_of_run(4'400, 30));
-  add("one_of", one_of, {1, large, fleet});
-  add("all_of", all_of, {1, large});
-  add("admitted", admitted, {200, static_cast<std::int64_t>(size_of_run(20'000, 400))});
-  benchmark::Initialize(&argc, argv);
-  benchmark::RunSpecifiedBenchmarks();
-  return 0;
-}
+BENCHMARK_MAIN();

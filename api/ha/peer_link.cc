@@ -41,7 +41,7 @@ std::string PeerLink::vouch(const http::Request& request, std::string_view addre
 }
 
 Result<std::string> PeerLink::vouched_address(const http::Request& request) const {
-  const std::string address = request.peer.substr(0, request.peer.find(' '));
+  std::string address = request.peer.substr(0, request.peer.find(' '));
   if (auth::is_same_secret(request.peer, vouch(request, address))) return address;
   return fail(ErrorCode::kPermissionDenied, "the header ESaaS-Peer is not signed with this log's key", kPeerHeader,
               "peer_key");

@@ -1,7 +1,5 @@
 #include "api/routes/cluster_routes.h"
 
-#include <boost/json/array.hpp>
-
 #include <algorithm>
 #include <array>
 
@@ -18,7 +16,6 @@ namespace esaas::api {
 namespace {
 
 namespace asio = boost::asio;
-namespace json = boost::json;
 using Answer = asio::awaitable<Result<http::Response>>;
 
 Result<http::Response> list_clusters(Call& call) {

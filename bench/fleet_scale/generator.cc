@@ -193,6 +193,7 @@ class History {
 
   void add_incident(const state::Cluster& cluster) {
     const state::Node& node = cluster.nodes(static_cast<int>(random_() % kClusterNodes));
+    // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): add() folds, which changes the node
     const std::string start = node.start_id();
     add(cluster, [&](event::Event& event) { event.mutable_node_left()->set_node(node.name()); });
     add_health(cluster, model::HEALTH_STATUS_YELLOW, kClusterNodes - 1);

@@ -37,7 +37,8 @@ void Timings::add_failure(const std::string& what, const std::string& why) {
 Result<void> Timings::print() const {
   const std::lock_guard lock(mutex_);
   fmt::print("  {:<56} {:>7} {:>8} {:>8} {:>8}\n", "", "count", "p50 ms", "p99 ms", "max ms");
-  for (auto [what, seconds] : seconds_) {
+  for (const auto& [what, taken] : seconds_) {
+    auto seconds = taken;
     std::ranges::sort(seconds);
     const auto ms = [&](std::size_t percent) { return seconds[(seconds.size() - 1) * percent / 100] * 1000; };
     fmt::print("  {:<56} {:>7} {:>8.1f} {:>8.1f} {:>8.1f}\n", what, seconds.size(), ms(50), ms(99), ms(100));

@@ -29,6 +29,7 @@ inline std::size_t cluster_at(std::uint32_t address, std::uint16_t port) {
 inline std::string cluster_name(std::size_t cluster) { return "logs-" + std::to_string(cluster); }
 inline std::size_t tenants_of(std::size_t clusters) { return (clusters + kClustersPerTenant - 1) / kClustersPerTenant; }
 inline std::string tenant_name(std::size_t number, std::size_t clusters) {
+  // NOLINTNEXTLINE(clang-analyzer-core.DivideZero): a fleet in which a cluster is named has a tenant
   return "team-" + std::to_string(number % tenants_of(clusters));
 }
 

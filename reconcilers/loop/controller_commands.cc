@@ -16,6 +16,7 @@ constexpr std::size_t kCommandBacklogMax = 16'384;
 
 }  // namespace
 
+// NOLINTNEXTLINE(performance-unnecessary-value-param): callers move them in, and they end here
 void Controller::submit(std::vector<Submission> submissions, Front::Answers answers, Time now) {
   std::vector<Result<Accepted>> results;
   results.reserve(submissions.size());

@@ -231,7 +231,7 @@ struct Fixture {
     sink.sink.set_tenant("shop");
     sink.sink.mutable_webhook()->set_url("http://127.0.0.1:9/shop");
     api.front.must(sink);
-    api.connect_as("shop-viewer", TOKEN_ROLE_VIEWER, "shop");
+    std::ignore = api.connect_as("shop-viewer", TOKEN_ROLE_VIEWER, "shop");
     values = {{"{person}", "shop-viewer"},
               {"{file}", "none.js"},
               {"{alert}", "CpuHigh"},

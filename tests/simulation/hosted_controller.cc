@@ -111,7 +111,7 @@ void HostedController::mesos_read_failure(loop::FailedTask task) {
   input_after(std::chrono::milliseconds{5}, [this, task = std::move(task)](loop::Controller& controller) {
     controller.failures().read(task, around_.read_log(task.task_id), clock_.now());
   });
-}
+}  // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): it misses the destructor of std::function
 
 void HostedController::elasticsearch_observe(loop::ClusterAddress address, reconcile::Questions questions) {
   if (goes_out()) around_.elasticsearch->observe(std::move(address), std::move(questions));
@@ -140,7 +140,7 @@ void HostedController::companion_probe(loop::CompanionAddress address, model::He
   input_after(std::chrono::milliseconds{5}, [this, address = std::move(address)](loop::Controller& controller) {
     controller.companions().probed(address.cluster, address.node, {}, clock_.now());
   });
-}
+}  // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): it misses the destructor of std::function
 
 void HostedController::digest_sign(event::DigestSigned asked) {
   input_after(std::chrono::milliseconds{20}, [this, asked = std::move(asked)](loop::Controller& controller) {

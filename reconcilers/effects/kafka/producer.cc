@@ -90,7 +90,7 @@ class RdKafkaProducer final : public Producer {
                           RD_KAFKA_V_MSGFLAGS(RD_KAFKA_MSG_F_COPY), RD_KAFKA_V_OPAQUE(reference.get()), RD_KAFKA_V_END);
     if (code != RD_KAFKA_RESP_ERR_NO_ERROR) return code;
     std::ignore = reference.release();  // until its report
-    ++reports->awaited;
+    ++reports->awaited;  // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): the report's callback frees the reference
     return code;
   }
 

@@ -47,8 +47,8 @@ TEST_F(ReservationsTest, AnOfferIsNoProofAgainstATaskThatMesosHoldsForRunning) {
 
 TEST_F(ReservationsTest, AnUnknownReservationIsAskedAboutAgainWhileItsTaskIsOutOfSight) {
   subscribe();
-  submit(command::CreateTenant{"shop"});
-  submit(create("search"));
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
+  ASSERT_TRUE(submit(create("search")));
   offer("o1");
   ASSERT_EQ(search_node().place_status(), state::PLACE_STATUS_INTENDED);
   ASSERT_TRUE(search_node().has_task()) << "launched in the same call";
