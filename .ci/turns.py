@@ -30,8 +30,6 @@ PROXIES = ["reconcilers/proxies/", "reconcilers/effects/haproxy/", "reconcilers/
 REQUESTS = ["reconcilers/requests/", "reconcilers/operations/", "reconcilers/policies/"]
 MONITOR = ["api/monitor/", "api/package/monitoring/", "core/signals/", "reconcilers/scaling/", "reconcilers/advice/", "store/history/"]
 HA = ["api/ha/", "api/serve/", "store/topic/", "reconcilers/effects/kafka/", "reconcilers/loop/standby/"]
-ENGINES = ["reconcilers/effects/elasticsearch/", "core/model/", "tests/contract/elasticsearch/", "tests/lab/elasticsearch/",
-           ".ci/elasticsearch.sha256", ".ci/fetch-elasticsearch"]
 BILLS = ["core/billing/", "store/billing/", "store/export/"]
 # What a program is about, by a word in its name. One without a subject is about everything.
 SUBJECTS = {
@@ -44,7 +42,7 @@ SUBJECTS = {
     "container": ["reconcilers/embedded/runner/", "reconcilers/loop/container", "reconcilers/placement/containerizer"],
     "export": BILLS, "marathon": ["api/marathon/", "api/cli/import"],
     "signals": MONITOR, "monitoring": MONITOR, "companions": ["reconcilers/effects/companion/", *PROXIES],
-    "ha_": HA, "on_kafka": HA, "engine_contract": ENGINES,
+    "ha_": HA, "on_kafka": HA,
     "year": BILLS, "workbook": BILLS, "past": ["store/views/", "store/snapshots/"],
 }
 
