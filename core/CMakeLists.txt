@@ -8,7 +8,7 @@ esaas_library(esaas_base
 
 esaas_library(esaas_core
   SOURCES billing/bill_kind.cc billing/budget.cc billing/calendar.cc billing/currency.cc billing/money.cc billing/month.cc billing/price_book.cc billing/written.cc events/codec.cc events/event_kind.cc events/storable.cc model/figure.cc model/ids.cc model/labels.cc model/mesos_operation_state.cc
-          model/request.cc model/resources.cc model/rule_names.cc model/web_url.cc model/task_state.cc model/version.cc model/engine.cc model/upgrade_path.cc state/fleet_state.cc state/fleet_codec.cc state/evolve.cc state/evolve_cluster.cc state/evolve_node.cc
+          model/request.cc model/resources.cc model/rule_names.cc model/web_url.cc model/wildcard.cc model/task_state.cc model/version.cc model/engine.cc model/upgrade_path.cc state/fleet_state.cc state/fleet_codec.cc state/evolve.cc state/evolve_cluster.cc state/evolve_node.cc
           state/evolve_agents.cc state/evolve_books.cc state/evolve_clock.cc state/evolve_elasticsearch.cc state/evolve_operation.cc state/evolve_rehearsal.cc
           state/launch_inputs.cc state/log_clock.cc state/node_facts.cc state/people.cc state/following.cc state/security.cc
           commands/cluster_security.cc commands/copies.cc commands/engines.cc commands/companions.cc commands/companion_catalogue.cc model/companion_kind.cc state/companions.cc

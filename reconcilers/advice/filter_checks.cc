@@ -2,6 +2,7 @@
 
 #include <cmath>
 
+#include "core/model/wildcard.h"
 #include "reconcilers/advice/repairs.h"
 
 namespace esaas::advice {
@@ -24,19 +25,6 @@ Texts filters_in(const Texts& settings, std::string_view prefix) {
   return filters;
 }
 
-bool fits_pattern(std::string_view pattern, std::string_view text) {
-  std::size_t star = pattern.find('*');
-  if (star == std::string_view::npos) return pattern == text;
-  if (!text.starts_with(pattern.substr(0, star))) return false;
-  for (; star != std::string_view::npos; star = pattern.find('*')) {
-    const std::size_t found = text.find(pattern.substr(0, star));
-    if (found == std::string_view::npos) return false;
-    text.remove_prefix(found + star);
-    pattern.remove_prefix(star + 1);
-  }
-  return text.ends_with(pattern);
-}
-
 /// All of `require`, one of `include`, none of `exclude`.
 bool admits(const Texts& filters, const NodeFacts& node) {
   std::optional<bool> is_included;
@@ -44,7 +32,7 @@ bool admits(const Texts& filters, const NodeFacts& node) {
     const std::string_view value = lookup(node.attributes, key.substr(key.find('.') + 1));
     const auto patterns = split_list(list);
     const auto fitting = std::ranges::count_if(
-        patterns, [&](std::string_view one) { return !value.empty() && fits_pattern(one, value); });
+        patterns, [&](std::string_view one) { return !value.empty() && model::matches_wildcard(one, value); });
     if (key.starts_with("require.") && fitting < std::ssize(patterns)) return false;
     if (key.starts_with("exclude.") && fitting > 0) return false;
     if (key.starts_with("include.")) is_included = is_included.value_or(false) || fitting > 0;

@@ -5,20 +5,13 @@
 #include <algorithm>
 #include <map>
 
+#include "core/model/wildcard.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
 
 namespace esaas::reconcile {
 
 bool matches(std::string_view pattern, std::string_view name) {
-  if (pattern == "_all") return true;
-  const auto star = pattern.find('*');
-  if (star == std::string_view::npos) return pattern == name;
-  if (!name.starts_with(pattern.substr(0, star))) return false;
-  const std::string_view rest = pattern.substr(star + 1);
-  for (std::size_t at = star; at <= name.size(); ++at) {
-    if (matches(rest, name.substr(at))) return true;
-  }
-  return false;
+  return pattern == "_all" || model::matches_wildcard(pattern, name);
 }
 
 bool matches_any(const google::protobuf::RepeatedPtrField<std::string>& patterns, std::string_view name) {

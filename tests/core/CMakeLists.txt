@@ -1,7 +1,7 @@
 add_library(esaas_test_story STATIC story.cc)
 target_link_libraries(esaas_test_story PUBLIC esaas_core GTest::gtest PRIVATE esaas_warnings)
 
-esaas_test(core_base_test SOURCES assert_test.cc hash_test.cc proto_json_test.cc text_test.cc time_test.cc time_zone_test.cc units_test.cc
+esaas_test(core_base_test SOURCES assert_test.cc hash_test.cc proto_json_test.cc text_test.cc time_test.cc time_zone_test.cc units_test.cc wildcard_test.cc
            DEPS esaas_core)
 esaas_test(core_events_test SOURCES codec_test.cc event_kind_test.cc ids_test.cc storable_test.cc task_state_test.cc
            DEPS esaas_core)
