@@ -38,13 +38,14 @@ void hold_out_of_sight(const View& view, Draft& draft, const Node& node) {
 /// Nothing that only this node had can be needed any more.
 bool holds_nothing(const View& view, const Node& node) {
   if (view.cluster().phase() == state::CLUSTER_PHASE_DELETING || view.is_companion(node)) return true;
+  const bool is_spared = view.knows_of_loss(node) && view.is_known_and_not_red();
   if (!node.ever_joined()) {
     // It may have been a member between two looks, and what the cluster misses may be there.
     const bool may_be_missed = node.attempt() > 0 && view.holds_data(node) && view.has_formed();
-    return !may_be_missed || view.is_known_and_not_red();
+    return !may_be_missed || is_spared;
   }
   // Shards may have gone back to it since: an exclusion came late, say.
-  return node.removing() && node.drain() == state::DRAIN_STATUS_FINISHED && view.is_known_and_not_red();
+  return node.removing() && node.drain() == state::DRAIN_STATUS_FINISHED && is_spared;
 }
 
 /// Why the cluster cannot afford to lose what the node keeps; nothing: it can, or a person answers for it.
@@ -53,6 +54,11 @@ std::optional<NamedRefusal> refuse_loss(const View& view, const Node& node) {
   auto refusal = first_refusal(kLossRules, view, node);
   const bool is_only_red = refusal && refusal->rule != kHealthKnown && !view.holds_data(node);
   if (!refusal || is_only_red) return std::nullopt;
+  if (is_stopped_by_drain(view, node)) {
+    refusal->refusal.why += " Node " + node.name() + " keeps its volume on " + node.place().hostname() +
+                            ", and starts again when that agent is reactivated in Mesos.";
+    return refusal;
+  }
   refusal->refusal.why +=
       " The data of node " + node.name() + " on " + node.place().hostname() +
       " may be lost. If you are sure, recreate the node on another agent: esaas cluster node-lost " +

@@ -93,6 +93,12 @@ bool View::answers_without(const state::Node& node) const {
   return fresh_ != nullptr && to_us(fresh_->observed_at) > node.task().state_since_at_us() && !is_listed(node);
 }
 
+bool View::knows_of_loss(const state::Node& node) const {
+  return answers_without(node) && std::ranges::none_of(cluster().nodes(), [&](const state::Node& other) {
+           return is_stopped(other) && is_listed(other);
+         });
+}
+
 bool View::knows_of_last_change() const {
   if (fresh_ == nullptr) return false;
   const std::int64_t asked_at_us = to_us(fresh_->observed_at);

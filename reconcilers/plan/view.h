@@ -72,6 +72,9 @@ class View {
   /// The cluster was asked after the node's task came to its present state, answered, and does not
   /// list the node. Of a stopped node: what the fresh observation says is so without it.
   [[nodiscard]] bool answers_without(const state::Node& node) const;
+  /// It answers without the node, and lists no other whose task has ended. Only then does its health tell whether the
+  /// node's volume can be spared: an earlier answer counts copies and votes that are gone.
+  [[nodiscard]] bool knows_of_loss(const state::Node& node) const;
   /// The fresh observation was asked for after the last change of every task: what it says of the copies and votes
   /// elsewhere is not from before a node crashed.
   [[nodiscard]] bool knows_of_last_change() const;

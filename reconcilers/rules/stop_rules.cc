@@ -19,6 +19,11 @@ using state::Node;
 
 std::optional<Refusal> health_known(const View& view, const Node&) { return refuse_unknown_health(view); }
 
+std::optional<Refusal> health_known_without(const View& view, const Node& node) {
+  if (view.fresh() == nullptr || view.knows_of_loss(node)) return std::nullopt;
+  return Refusal{"The cluster has not yet reported its health without the nodes that have stopped.", {}};
+}
+
 std::optional<Refusal> not_red(const View& view, const Node&) {
   if (view.is_known_and_not_red()) return std::nullopt;
   return Refusal{"The cluster is red: some primary is not active, so no node may leave." + settings_in_the_way(view),
@@ -155,6 +160,7 @@ std::optional<Refusal> masters_have_joined(const View& view, const Node& node) {
 
 constexpr NodeRule kKnown{kHealthKnown, "Without an answer from Elasticsearch, no step can be assumed safe.",
                           health_known};
+constexpr NodeRule kKnownWithout{kKnown.name, kKnown.why, health_known_without};
 constexpr NodeRule kNotRed{"cluster_is_not_red", "In a red cluster any node may hold the only copy of a shard.",
                            not_red};
 constexpr NodeRule kNoClosed{"closed_indices_do_not_move",
@@ -178,7 +184,7 @@ constexpr NodeRule kMastersJoined{"masters_have_joined_first",
                                   masters_have_joined};
 
 constexpr std::array kRemoval{kKnown, kNotRed};
-constexpr std::array kLoss{kKnown, kNotRed, kNoClosed};
+constexpr std::array kLoss{kKnown, kKnownWithout, kNotRed, kNoClosed};
 constexpr std::array kRelease{kKnown, kNotRed, kNoClosed, kMastersJoined};
 constexpr std::array kDrain{kKnown, kNotRed, kNoClosed, kRoom};
 constexpr std::array kExclusion{kKnown, kNotRed, kNoClosed, kRoomForMore, kDiskRoom};

@@ -152,5 +152,62 @@ TEST_F(EvacuationTest, TheLastCopyWaitsForADrainedAgent) {
   EXPECT_EQ(world_->joined().size(), 3U);
 }
 
+/// The controller plans as soon as Mesos reports the kill, when its newest health is still the green one from before.
+class DrainBeforeTheNextPoll : public EvacuationTest {
+ protected:
+  void given_one_copy(std::uint32_t nodes) {
+    given(static_cast<int>(nodes) + 2, nodes);
+    world_->lower_replicas();
+    ASSERT_TRUE(world_->settle()) << world_->show();
+  }
+  [[nodiscard]] std::string holder(std::size_t copy) const {
+    return world_->indices.at("books").shards.front().at(copy).node;
+  }
+  [[nodiscard]] bool gives_up_a_volume() const {
+    const auto plan = world_->plan();
+    return std::ranges::find(plan.actions, "give_up_lost_place", &reconcile::Action::name) != plan.actions.end();
+  }
+  void expect_it_waits_for_its_agent(const std::string& node) {
+    const std::string volume = world_->node(node).place().volume_id();
+    drain(agent_of(node), node);
+    EXPECT_FALSE(gives_up_a_volume());
+    world_->settle();
+    EXPECT_TRUE(std::ranges::any_of(world_->cluster().holds(), [](const state::Hold& hold) {
+      return hold.why().contains("starts again when that agent is reactivated");
+    })) << world_->show();
+    world_->state.head.clear_evacuations();
+    world_->see_agents_again();
+    ASSERT_TRUE(world_->settle()) << world_->show();
+    EXPECT_EQ(world_->node(node).place().volume_id(), volume);
+    EXPECT_TRUE(world_->joined().contains(node));
+  }
+};
+
+TEST_F(DrainBeforeTheNextPoll, KeepsTheOnlyCopyOfAShard) {
+  given_one_copy(3);
+  expect_it_waits_for_its_agent(holder(0));
+}
+
+TEST_F(DrainBeforeTheNextPoll, KeepsTheOnlyNode) {
+  given_one_copy(1);
+  expect_it_waits_for_its_agent("data-0");
+}
+
+TEST_F(DrainBeforeTheNextPoll, KeepsTheOnlyMaster) {
+  world_.emplace(5);
+  world_->create({World::group("master", 1, {model::NODE_ROLE_MASTER}), World::group("data", 2, {model::NODE_ROLE_DATA})});
+  ASSERT_TRUE(world_->settle()) << world_->show();
+  expect_it_waits_for_its_agent("master-0");
+}
+
+TEST_F(DrainBeforeTheNextPoll, KeepsBothCopiesWhenBothAgentsAreDrained) {
+  given(7, 5);
+  const std::vector<std::string> nodes{holder(0), holder(1)};
+  for (const std::string& node : nodes) drain(agent_of(node), node);
+  EXPECT_FALSE(gives_up_a_volume());
+  world_->settle();
+  EXPECT_TRUE(world_->events_of(event::Event::kPlaceFailed).empty());
+}
+
 }  // namespace
 }  // namespace esaas::test

@@ -222,7 +222,11 @@ class LedgerImbalance : public ::testing::TestWithParam<LedgerStatus> {
                              .status = GetParam(),
                              .why = "So it is."});
   }
-  void stop() { scene_.node("data-0").mutable_task()->set_state(model::TASK_STATE_FAILED); }
+  void stop(const std::string& node = "data-0") {
+    scene_.node(node).mutable_task()->set_state(model::TASK_STATE_FAILED);
+    scene_.node(node).mutable_task()->set_state_since_at_us(to_us(scene_.observation.observed_at) - 1);
+    std::erase(scene_.observation.nodes, node);
+  }
   [[nodiscard]] bool is_lost() const {
     return GetParam() == LedgerStatus::kMissing || GetParam() == LedgerStatus::kVolumeMissing;
   }
@@ -244,6 +248,22 @@ TEST_P(LedgerImbalance, EndsNothingWhileTheClusterIsRed) {
   stop();
   scene_.observation.health.set_status(model::HEALTH_STATUS_RED);
   EXPECT_FALSE(scene_.plans("give_up_lost_place"));
+}
+
+TEST_P(LedgerImbalance, EndsNothingOnAHealthFromBeforeTheNodeStopped) {
+  stop();
+  scene_.observation.observed_at -= std::chrono::milliseconds{200};
+  EXPECT_FALSE(scene_.plans("give_up_lost_place"));
+  EXPECT_EQ(scene_.holds("health_unknown", "data-0"), is_lost());
+}
+
+TEST_P(LedgerImbalance, EndsNothingWhileTheClusterListsAStoppedNode) {
+  for (const char* listed : {"data-0", "data-1"}) {
+    stop("data-0");
+    stop("data-1");
+    scene_.observation.nodes.emplace_back(listed);
+    EXPECT_FALSE(scene_.plans("give_up_lost_place")) << listed;
+  }
 }
 
 TEST_P(LedgerImbalance, OfAnotherPlaceMeansNothing) {
