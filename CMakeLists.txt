@@ -2,7 +2,7 @@
 #
 #   core <- store ; core <- reconcilers (pure) <- loop -> store ; effects -> core ; api -> all
 #
-# Each folder is a CMake library, so an include that goes against the arrows does not link.
+# tests/tidy checks the arrows. Why the build is laid out as it is: core/decisions/0043.
 cmake_minimum_required(VERSION 3.25)
 project(esaas VERSION 0.2.0 LANGUAGES CXX)
 
@@ -13,12 +13,12 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
 option(ESAAS_SANITIZE_ADDRESS "Build with AddressSanitizer and UndefinedBehaviorSanitizer" OFF)
 option(ESAAS_SANITIZE_THREAD "Build with ThreadSanitizer" OFF)
-option(ESAAS_WARNINGS_ARE_ERRORS "Stop at a warning in our own code (the presets dev, release and asan do)" OFF)
+option(ESAAS_WARNINGS_ARE_ERRORS "Stop at a warning in our own code (dev, release, syntax and asan do)" OFF)
 option(ESAAS_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
-option(ESAAS_UNITY_BUILD "Compile sources in groups: a cold build takes half the time, a small change more" OFF)
+option(ESAAS_UNITY_BUILD "Compile sources in groups: a cold build takes a fraction of the time, a small change more" OFF)
+set(ESAAS_CORE_FLAGS "" CACHE STRING "Further flags for the code that computes: core, store, reconcilers, loop, simulation")
 
-find_program(CCACHE ccache)
-if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
+if(NOT CMAKE_CXX_COMPILER_LAUNCHER)
   set(CMAKE_CXX_COMPILER_LAUNCHER ${PROJECT_SOURCE_DIR}/.ci/compile)
 endif()
 find_program(MOLD mold)
@@ -41,9 +41,9 @@ pkg_check_modules(ZSTD REQUIRED IMPORTED_TARGET libzstd)
 find_package(yaml-cpp REQUIRED)
 pkg_check_modules(XLSXWRITER REQUIRED IMPORTED_TARGET xlsxwriter)
 pkg_check_modules(JEMALLOC REQUIRED IMPORTED_TARGET jemalloc)
+pkg_check_modules(RDKAFKA REQUIRED IMPORTED_TARGET rdkafka)
 find_package(GTest REQUIRED)
 enable_testing()
-include(GoogleTest)
 
 if(ESAAS_SANITIZE_ADDRESS)
   add_compile_options(-fsanitize=address,undefined -fno-omit-frame-pointer -fno-sanitize-recover=undefined)
@@ -58,6 +58,8 @@ if(ESAAS_SANITIZE_THREAD)
   add_library(esaas_c11_threads OBJECT tests/support/tsan_c11_threads.cc)
   link_libraries($<TARGET_OBJECTS:esaas_c11_threads>)
 endif()
+# GCC would collect its garbage every 128 MiB, which takes a tenth of its time on a large group.
+add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576>)
 add_compile_definitions(BOOST_ASIO_NO_DEPRECATED BOOST_ALLOW_DEPRECATED_HEADERS)
 
 add_library(esaas_warnings INTERFACE)
@@ -86,49 +88,69 @@ else()
   target_link_libraries(esaas_rocksdb INTERFACE RocksDB::rocksdb)
 endif()
 
-# esaas_group(VARIABLE NAME SOURCE...): what to compile for the target NAME: the sources, or with ESAAS_UNITY_BUILD files
-# that include several of them each. CMake's own UNITY_BUILD would ask for names that are unique in a whole target.
-if(ESAAS_UNITY_BUILD)
-  find_package(Python3 REQUIRED COMPONENTS Interpreter)
-endif()
-function(esaas_group variable name)
-  set(sources ${ARGN})
-  list(LENGTH sources count)
-  if(ESAAS_UNITY_BUILD AND count GREATER 1)
-    list(TRANSFORM sources PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/ REGEX "^[^/]")
-    # What is private to a source may change with it, and with that which others it can be compiled with.
-    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${sources} ${PROJECT_SOURCE_DIR}/.ci/unity.py)
-    execute_process(
-      COMMAND ${Python3_EXECUTABLE} ${PROJECT_SOURCE_DIR}/.ci/unity.py ${CMAKE_CURRENT_BINARY_DIR}/${name}.unity 8 ${sources}
-      OUTPUT_VARIABLE sources COMMAND_ERROR_IS_FATAL ANY)
+# esaas_find_sources(VARIABLE PATTERN... [EXCEPT PATTERN...]): the files that match, relative to this folder. "**" in a
+# pattern also matches in subfolders.
+function(esaas_find_sources variable)
+  cmake_parse_arguments(ARG "" "" "EXCEPT" ${ARGN})
+  set(found)
+  foreach(pattern ${ARG_UNPARSED_ARGUMENTS})
+    if(pattern MATCHES "\\*\\*")
+      file(GLOB_RECURSE matches CONFIGURE_DEPENDS ${pattern})
+    else()
+      file(GLOB matches CONFIGURE_DEPENDS ${pattern})
+    endif()
+    if(NOT matches)
+      message(FATAL_ERROR "No source matches ${pattern}")
+    endif()
+    list(APPEND found ${matches})
+  endforeach()
+  if(ARG_EXCEPT)
+    esaas_find_sources(left_out ${ARG_EXCEPT})
+    list(REMOVE_ITEM found ${left_out})
   endif()
-  set(${variable} ${sources} PARENT_SCOPE)
+  set(${variable} ${found} PARENT_SCOPE)
 endfunction()
 
-# esaas_library(NAME SOURCES a.cc ... DEPS target ... [PRECOMPILED set]): a static library of this project, includes
-# rooted at the top. The set of precompiled headers is `common` unless told.
+# esaas_compile(TARGET SET PATTERN... [EXCEPT PATTERN...]): compiles the sources with the precompiled headers SET, and with
+# ESAAS_UNITY_BUILD in groups. CMake's own UNITY_BUILD would ask for private names that are unique in a whole target.
+function(esaas_compile target set)
+  esaas_find_sources(sources ${ARGN})
+  if(ESAAS_UNITY_BUILD)
+    set_property(GLOBAL APPEND_STRING PROPERTY esaas_grouped "${target};${sources}\n")
+  else()
+    target_sources(${target} PRIVATE ${sources})
+  endif()
+  target_include_directories(${target} PUBLIC ${PROJECT_SOURCE_DIR})
+  target_link_libraries(${target} PRIVATE esaas_warnings esaas_${set}_options)
+  target_precompile_headers(${target} REUSE_FROM esaas_${set}_headers)
+endfunction()
+
+# esaas_library(NAME PRECOMPILED set SOURCES pattern... [EXCEPT pattern...] DEPS target... [PRIVATE_DEPS target...])
 function(esaas_library name)
   cmake_parse_arguments(ARG "" "PRECOMPILED" "SOURCES;DEPS;PRIVATE_DEPS" ${ARGN})
-  if(NOT ARG_PRECOMPILED)
-    set(ARG_PRECOMPILED common)
-  endif()
-  esaas_group(sources ${name} ${ARG_SOURCES})
-  add_library(${name} STATIC ${sources})
-  target_include_directories(${name} PUBLIC ${PROJECT_SOURCE_DIR})
-  target_link_libraries(${name} PUBLIC ${ARG_DEPS} PRIVATE esaas_warnings ${ARG_PRIVATE_DEPS})
-  target_precompile_headers(${name} REUSE_FROM esaas_${ARG_PRECOMPILED}_headers)
+  add_library(${name} STATIC)
+  esaas_compile(${name} ${ARG_PRECOMPILED} ${ARG_SOURCES})
+  target_link_libraries(${name} PUBLIC ${ARG_DEPS} PRIVATE ${ARG_PRIVATE_DEPS})
+endfunction()
+
+# esaas_program(NAME PRECOMPILED set SOURCES pattern... [EXCEPT pattern...] DEPS target...)
+function(esaas_program name)
+  cmake_parse_arguments(ARG "" "PRECOMPILED" "SOURCES;DEPS" ${ARGN})
+  add_executable(${name})
+  esaas_compile(${name} ${ARG_PRECOMPILED} ${ARG_SOURCES})
+  target_link_libraries(${name} PRIVATE ${ARG_DEPS})
 endfunction()
 
 # All code that is generated, and nothing compiled: what clang-tidy needs.
 add_custom_target(generated_sources)
 
-# esaas_proto_library(NAME PROTOS core/x/y.proto ... DEPS target ...): generated code, included as "core/x/y.pb.h";
-# paths are relative to the top.
+# esaas_proto_library(NAME PROTOS core/x/y.proto... [DEPS target...]): generated code, included as "core/x/y.pb.h" and
+# compiled as one file; paths are relative to the top.
 function(esaas_proto_library name)
   cmake_parse_arguments(ARG "" "" "PROTOS;DEPS" ${ARGN})
   set(out ${PROJECT_BINARY_DIR}/generated)
-  file(MAKE_DIRECTORY ${out})
-  set(sources)
+  set(outputs)
+  set(text "#include <google/protobuf/generated_message_reflection.h>\n")
   foreach(proto ${ARG_PROTOS})
     string(REGEX REPLACE "\\.proto$" "" stem ${proto})
     add_custom_command(
@@ -136,94 +158,59 @@ function(esaas_proto_library name)
       COMMAND ${Protobuf_PROTOC_EXECUTABLE} --cpp_out=${out} -I ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/${proto}
       DEPENDS ${PROJECT_SOURCE_DIR}/${proto}
       VERBATIM)
-    list(APPEND sources ${out}/${stem}.pb.cc)
+    list(APPEND outputs ${out}/${stem}.pb.cc)
+    # protoc gives two private arrays the same name in every file.
+    string(MAKE_C_IDENTIFIER ${stem} id)
+    string(APPEND text "#define schemas schemas_${id}\n#define file_default_instances instances_${id}\n"
+                       "#include \"${stem}.pb.cc\"\n#undef schemas\n#undef file_default_instances\n")
   endforeach()
-  add_custom_target(${name}_sources DEPENDS ${sources})
+  file(CONFIGURE OUTPUT ${out}/${name}.cc CONTENT "${text}")
+  set_source_files_properties(${out}/${name}.cc PROPERTIES OBJECT_DEPENDS "${outputs}")
+  add_custom_target(${name}_sources DEPENDS ${outputs})
   add_dependencies(generated_sources ${name}_sources)
-  add_library(${name} STATIC ${sources})
+  add_library(${name} STATIC ${out}/${name}.cc)
   add_dependencies(${name} ${name}_sources)
   # Undefined behaviour is looked for in our own code; the checks would double the time of these, the largest files.
-  target_compile_options(${name} PRIVATE -w $<$<BOOL:${ESAAS_SANITIZE_ADDRESS}>:-fno-sanitize=undefined>)
+  target_compile_options(${name} PRIVATE -w -g0 $<$<BOOL:${ESAAS_SANITIZE_ADDRESS}>:-fno-sanitize=undefined>)
   target_include_directories(${name} SYSTEM PUBLIC ${out})
-  target_link_libraries(${name} PUBLIC protobuf::libprotobuf ${ARG_DEPS})
+  target_link_libraries(${name} PUBLIC protobuf::libprotobuf ${ARG_DEPS} PRIVATE esaas_common_options)
 endfunction()
 
-# Builds every test program with the label `unit`: what the sanitizer builds need.
-add_custom_target(unit_tests)
-
-# A test asks once of each thing: what the compiler would optimise in it comes to more than its run. What it tests is
-# optimised all the same.
-set(quick_to_compile $<$<CONFIG:Release>:-O1>)
-
-# esaas_test(NAME SOURCES ... DEPS ... [LABELS ...] [TIMEOUT s] [PRECOMPILED set] [OPTIMIZED]): a GoogleTest program and
-# one ctest; label `unit` and precompiled headers `common` unless told. OPTIMIZED: one that computes for long.
-function(esaas_test name)
-  cmake_parse_arguments(ARG "OPTIMIZED" "TIMEOUT;PRECOMPILED" "SOURCES;DEPS;LABELS" ${ARGN})
-  if(NOT ARG_PRECOMPILED)
-    set(ARG_PRECOMPILED common)
-  endif()
-  esaas_group(sources ${name} ${ARG_SOURCES})
-  add_executable(${name} ${sources})
-  target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR})
-  target_link_libraries(${name} PRIVATE ${ARG_DEPS} esaas_source_dir esaas_warnings GTest::gtest GTest::gmock GTest::gtest_main)
-  if(ARG_OPTIMIZED)
-    target_precompile_headers(${name} REUSE_FROM esaas_${ARG_PRECOMPILED}_headers)
-  else()
-    target_compile_options(${name} PRIVATE ${quick_to_compile})
-    target_precompile_headers(${name} REUSE_FROM esaas_${ARG_PRECOMPILED}_test_headers)
-  endif()
-  if(NOT ARG_LABELS)
-    set(ARG_LABELS unit)
-  endif()
-  if(unit IN_LIST ARG_LABELS)
-    add_dependencies(unit_tests ${name})
-  endif()
-  if(NOT ARG_TIMEOUT)
-    set(ARG_TIMEOUT 120)
-  endif()
-  if(ESAAS_SANITIZE_ADDRESS OR ESAAS_SANITIZE_THREAD)  # not optimised, and checked at each step
-    math(EXPR ARG_TIMEOUT "${ARG_TIMEOUT} * 5")
-  endif()
-  # One ctest per program and not per TEST: thousands of process starts cost more than the tests themselves.
-  add_test(NAME ${name} COMMAND ${name})
-  set_tests_properties(${name} PROPERTIES LABELS "${ARG_LABELS}" TIMEOUT ${ARG_TIMEOUT})
-endfunction()
-
-# What most files of a kind include, compiled once: it halves the time of a build. A file still includes what it uses
-# (the target headers_alone, the fuzz preset and clang-tidy compile without this).
+# What most files of a kind include is compiled once. A file still includes what it uses: the target headers_alone, the
+# fuzz preset and clang-tidy compile without this.
 if(ESAAS_FUZZ)
   set(CMAKE_DISABLE_PRECOMPILE_HEADERS ON)
 endif()
 # Of the same headers clang makes the same bytes then, as ccache needs.
 add_compile_options("$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>")
-file(WRITE ${PROJECT_BINARY_DIR}/empty.cc.in "")
-configure_file(${PROJECT_BINARY_DIR}/empty.cc.in ${PROJECT_BINARY_DIR}/empty.cc COPYONLY)
+file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/empty.cc CONTENT "")
 
-# esaas_precompile(SET HEADERS ... [DEPS ...]): the set SET for libraries, and for tests, where GoogleTest is in it too.
+# esaas_precompile(SET HEADERS header... [DEPS target...] [OPTIONS option...]): OPTIONS also apply to all that use the set.
 function(esaas_precompile set)
-  cmake_parse_arguments(ARG "" "" "HEADERS;DEPS" ${ARGN})
-  foreach(name esaas_${set}_headers esaas_${set}_test_headers)
-    add_library(${name} OBJECT EXCLUDE_FROM_ALL ${PROJECT_BINARY_DIR}/empty.cc)
-    target_link_libraries(${name} PRIVATE esaas_warnings esaas_core_proto ${ARG_DEPS})
-    target_precompile_headers(${name} PRIVATE ${ARG_HEADERS})
-  endforeach()
-  target_compile_options(esaas_${set}_test_headers PRIVATE ${quick_to_compile})
-  target_link_libraries(esaas_${set}_test_headers PRIVATE GTest::gtest GTest::gmock)
-  target_precompile_headers(esaas_${set}_test_headers PRIVATE <gmock/gmock.h> <gtest/gtest.h>)
+  cmake_parse_arguments(ARG "" "" "HEADERS;DEPS;OPTIONS" ${ARGN})
+  add_library(esaas_${set}_options INTERFACE)
+  target_compile_options(esaas_${set}_options INTERFACE ${ARG_OPTIONS})
+  add_library(esaas_${set}_headers OBJECT EXCLUDE_FROM_ALL ${PROJECT_BINARY_DIR}/empty.cc)
+  target_include_directories(esaas_${set}_headers PRIVATE ${PROJECT_SOURCE_DIR})
+  target_link_libraries(esaas_${set}_headers PRIVATE esaas_warnings esaas_${set}_options esaas_model_proto Boost::json
+                        fmt::fmt ${ARG_DEPS})
+  target_precompile_headers(esaas_${set}_headers PRIVATE ${ARG_HEADERS})
 endfunction()
 
-set(common_headers <algorithm> <chrono> <cstdint> <expected> <functional> <map> <memory> <optional> <ranges> <set> <span>
-    <string> <string_view> <unordered_map> <variant> <vector> <google/protobuf/message.h>
-    <core/events/event.pb.h> <core/model/model.pb.h> <core/state/state.pb.h>)
+# event.pb.h is in no set of the product: a new event would rebuild everything.
+set(common_headers <algorithm> <charconv> <chrono> <deque> <expected> <filesystem> <functional> <map> <memory> <mutex>
+    <optional> <ranges> <set> <span> <string> <unordered_map> <variant> <vector> <boost/json.hpp> <fmt/format.h>
+    <core/base/result.h> <core/state/fleet_state.h> <core/commands/decide.h>)
 set(wire reconcilers/effects/mesos/wire)
-set(wire_headers <${wire}/mesos.pb.h> <${wire}/scheduler.pb.h> <${wire}/master.pb.h> <${wire}/quota.pb.h>)
-set(edge_headers <boost/asio/awaitable.hpp> <boost/asio/co_spawn.hpp> <boost/asio/io_context.hpp>
+set(edge_headers ${common_headers} <fstream> <iostream> <thread> <${wire}/scheduler.pb.h> <${wire}/master.pb.h>
+    <boost/asio/awaitable.hpp> <boost/asio/co_spawn.hpp> <boost/asio/detached.hpp> <boost/asio/io_context.hpp>
     <boost/asio/ip/tcp.hpp> <boost/asio/post.hpp> <boost/asio/redirect_error.hpp> <boost/asio/steady_timer.hpp>
-    <boost/asio/use_awaitable.hpp> <boost/asio/write.hpp> <boost/json.hpp>)
-esaas_precompile(common HEADERS ${common_headers})
-esaas_precompile(wire HEADERS ${common_headers} ${wire_headers} DEPS esaas_mesos_wire)
-esaas_precompile(edge HEADERS ${common_headers} ${edge_headers} DEPS Boost::headers Boost::json)
-esaas_precompile(cli HEADERS ${common_headers} <CLI/CLI.hpp> <boost/json.hpp> DEPS Boost::headers Boost::json)
+    <boost/asio/thread_pool.hpp> <boost/asio/use_awaitable.hpp> <boost/asio/write.hpp>)
+esaas_precompile(common HEADERS ${common_headers} OPTIONS ${ESAAS_CORE_FLAGS})
+esaas_precompile(edge HEADERS ${edge_headers} DEPS esaas_mesos_proto)
+# A test runs each line once, so optimising it costs more than it saves.
+esaas_precompile(test HEADERS ${edge_headers} <core/events/event.pb.h> <gmock/gmock.h> <gtest/gtest.h>
+                 DEPS esaas_event_proto esaas_mesos_proto GTest::gmock OPTIONS -O0)
 
 # Reads and writes the description of the API. Debian's has PyYAML where another one that comes first may lack it.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
@@ -234,7 +221,17 @@ if(lacks_yaml)
 endif()
 
 foreach(folder core store reconcilers api tests bench)
-  if(EXISTS ${PROJECT_SOURCE_DIR}/${folder}/CMakeLists.txt)
-    add_subdirectory(${folder})
-  endif()
+  add_subdirectory(${folder})
 endforeach()
+
+if(ESAAS_UNITY_BUILD)
+  get_property(grouped GLOBAL PROPERTY esaas_grouped)
+  file(WRITE ${PROJECT_BINARY_DIR}/unity/targets.txt "${grouped}")
+  execute_process(COMMAND ${Python3_EXECUTABLE} -B ${PROJECT_SOURCE_DIR}/.ci/unity.py ${PROJECT_BINARY_DIR}/unity
+                  COMMAND_ERROR_IS_FATAL ANY)
+  include(${PROJECT_BINARY_DIR}/unity/groups.cmake)
+  # Which sources can share a group changes with the names in them.
+  esaas_find_sources(named .ci/unity.py .ci/cpp_names.py core/**.cc core/**.h store/**.cc store/**.h reconcilers/**.cc
+                     reconcilers/**.h api/**.cc api/**.h tests/**.cc tests/**.h bench/**.cc bench/**.h)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${named})
+endif()

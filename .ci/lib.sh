@@ -2,7 +2,8 @@
 # Shared by the scripts beside it; sourced, not run. Sets `repo`, `cache`, `jobs`, `version_es`.
 set -euo pipefail
 
-repo=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+scripts=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+repo=${scripts%/*}
 jobs=${ESAAS_JOBS:-$(nproc)}
 version_es=2.3.3
 
@@ -14,6 +15,8 @@ export ESAAS_CACHE=$cache
 
 say() { printf '\n== %s\n' "$*"; }
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }
+# skip REASON: this machine cannot have something, and REASON says what to do about it. A download that fails is no skip.
+skip() { printf 'skipped: %s\n' "$*" >&2; exit 77; }
 
 as_root() {
   if [ "$(id -u)" = 0 ]; then "$@"
@@ -45,24 +48,55 @@ scratch_for_engines() {
   else die "the file system of $usual is over 85 % full, so Elasticsearch would assign no replicas: free space, or set TMPDIR"; fi
 }
 
-# configure_and_build PRESET [TARGET...]
-configure_and_build() {
-  local preset=$1; shift
-  local folder=$repo/.build/$preset
-  cmake --preset "$preset" -S "$repo" >"$folder.configure.log" 2>&1 ||
-    { tail -n 40 "$folder.configure.log" >&2; die "cmake --preset $preset failed"; }
-  ninja -C "$folder" -j "$jobs" "$@"
+# The seconds that the steps after the present one are expected to take; progress.py adds them to its estimate.
+seconds_after=0
+
+configure() {
+  mkdir -p "$repo/.build"
+  local log=$repo/.build/$1.configure.log
+  cmake --preset "$1" -S "$repo" >"$log" 2>&1 || { tail -n 40 "$log" >&2; die "cmake --preset $1 failed"; }
 }
 
-# quietly_build PRESET [TARGET...]: shows the end of what was said, and when it failed all that is wrong.
-quietly_build() {
-  local log=$repo/.build/$1.build.log
-  configure_and_build "$@" >"$log" 2>&1 || { grep -E -A 12 'error|FAILED' "$log" | head -n 60 >&2; die "the build failed: $log"; }
-  tail -n 1 "$log"
+# build PRESET [TARGET...]: shows how far it is, and when it failed all that is wrong.
+build() {
+  local preset=$1 log=$repo/.build/$1.build.log; shift
+  configure "$preset"
+  python3 -B "$scripts/progress.py" "$log" "$seconds_after" ninja -C "$repo/.build/$preset" -j "$jobs" "$@" && return
+  grep -E -A 12 'error|^FAILED' "$log" | cut -c 1-400 | head -n 80 >&2 || true
+  die "the build failed: $log"
+}
+
+# run_tests PRESET LABELS AT-ONCE [CTEST-ARGUMENT...]: runs the tests with one of the LABELS (a|b), and leaves what came of them
+# in $reports for report.py, which gives the verdict.
+run_tests() {
+  local folder=$repo/.build/$1 labels=$2 at_once=$3 into=${reports:?}/$1-${2%%|*}; shift 3
+  rm -rf "$folder/results" "$into"
+  mkdir -p "$into" "$folder/results"
+  run_ctest "$folder" "$into/first" -j "$at_once" -L "^($labels)\$" "$@" || true
+  mv "$folder/results" "$into/"
+}
+
+# run_real_tests PRESET LABELS [CTEST-ARGUMENT...]: real parts wait much of the time, so more run at once than there are cores. A
+# machine that is slow for a while can fail one of them: those that failed run once more, alone, and the report names them.
+run_real_tests() {
+  local folder=$repo/.build/$1 into=${reports:?}/$1-${2%%|*}
+  TMPDIR=$(scratch_for_engines 6)
+  ESAAS_JAVA_HOME=$(java_home)
+  export TMPDIR ESAAS_JAVA_HOME
+  run_tests "$1" "$2" $((jobs + 2)) "${@:3}"
+  grep -q 'status="fail"' "$into/first.junit" || return 0
+  say "once more, one at a time: those that failed"
+  run_ctest "$folder" "$into/again" -j 1 --rerun-failed || true
+  [ ! -d "$folder/results" ] || cp -r "$folder/results" "$into/"
+}
+
+run_ctest() {
+  python3 -B "$scripts/progress.py" "$2.log" "$seconds_after" ctest --test-dir "$1" --no-tests=error --output-on-failure \
+    --test-output-truncation head --test-output-size-passed 4096 --output-junit "$2.junit" "${@:3}"
 }
 
 # fetched NAME PINS INSTALL: has the function INSTALL make a folder of what the file PINS names, keeps it in the cache and prints
-# where. Quick when it is there. Exits with 75 when it cannot be fetched now.
+# where. Quick when it is there.
 fetched() {
   local name=$1 pins=$2 install=$3 folder work
   folder=$cache/$name-$(sha256sum "$pins" | cut -c 1-12)
@@ -73,8 +107,7 @@ fetched() {
     if ! "$install" "$work/made" "$pins" >"$work/log" 2>&1; then
       tail -n 20 "$work/log" >&2
       rm -rf "$work"
-      echo "error: $name could not be fetched" >&2
-      exit 75
+      die "$name could not be fetched"
     fi
     mv -T "$work/made" "$folder" 2>/dev/null || [ -d "$folder" ]  # a test that runs beside this one may have been first
     rm -rf "$work"
@@ -83,7 +116,7 @@ fetched() {
   echo "$folder"
 }
 
-install_for_python() { python3 -m venv "$1" && timeout 400 "$1/bin/python" -m pip -q install -r "$2"; }
+install_for_python() { python3 -m venv "$1" && timeout 400 "$1/bin/python" -m pip -q install --no-compile -r "$2"; }
 install_for_node() {
   mkdir "$1" && cp "$(dirname "$2")/package.json" "$2" "$1/" &&
     (cd "$1" && timeout 300 npm ci --no-audit --no-fund --ignore-scripts)

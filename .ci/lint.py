@@ -1,23 +1,24 @@
-"""lint.py [BUILD]: lints what is new or changed since the commit BASE, tests included. Older files keep their ways, also
+"""lint.py [BUILD FOLDER...]: lints what is new or changed since the commit BASE, tests included. Older files keep their ways, also
 where they were only moved.
 
-Without BUILD: the format of changed C++ lines, Python, and shell scripts. With BUILD, a folder that clang has built in:
-clang-tidy over the changed C++ sources, with the headers that clang precompiled there.
-Exits with 1 when something is to be mended, and with 75 (which ctest counts as skipped) when the history lacks BASE.
+Without BUILD: the format of changed C++ lines, Python, and shell scripts. With BUILD, a folder that has been
+configured for clang: clang-tidy over the C++ sources in the FOLDERs: all of the product's, and changed tests and benches.
+Exits with 1 when something is to be mended, and with 77 (which ctest counts as skipped) when the history lacks BASE.
 """
 
 import json
 import os
 import re
-import shlex
 import subprocess
 import sys
+import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 TOP = Path(__file__).resolve().parent.parent
 BASE = "f75becc88aec"
-SKIPPED = 75
+SKIPPED = 77
+PRODUCT = ("core/", "store/", "reconcilers/", "api/")
 UNTYPED = ("tests/",)  # type annotations are asked of the rest
 
 
@@ -69,10 +70,7 @@ def format_passes() -> bool:
 
 
 def ruff_passes(files: list[str]) -> bool:
-    """With pyflakes alone where ruff cannot be fetched."""
-    fetched = subprocess.run([TOP / ".ci/fetch-ruff"], stdout=subprocess.PIPE, text=True, check=False)
-    if fetched.returncode != 0:
-        return passes("pyflakes3", *files)
+    fetched = subprocess.run([TOP / ".ci/fetch-ruff"], stdout=subprocess.PIPE, text=True, check=True)
     ruff = Path(fetched.stdout.strip()) / "bin/ruff"
     return passes(ruff, "check", "--quiet", "--no-cache", "--select", "E,F,W,B,PLE", "--ignore", "E501", *files)
 
@@ -84,55 +82,40 @@ def texts_pass(files: list[str]) -> bool:
     results = [format_passes()]
     if python:
         results.append(ruff_passes(python))
-    for name in typed:  # one by one: each is a program, and two may import modules of the same name
-        results.append(passes("mypy", "--disallow-untyped-defs", "--ignore-missing-imports", "--follow-imports=skip",
-                              "--cache-dir", os.devnull, name))
+    with tempfile.TemporaryDirectory() as cache:
+        for name in typed:  # one by one: each is a program, and two may import modules of the same name
+            results.append(passes("mypy", "--disallow-untyped-defs", "--ignore-missing-imports", "--follow-imports=skip",
+                                  "--cache-dir", cache, name))
     if shell:
         results.append(passes("shellcheck", "--severity=warning", "--external-sources", "--source-path=SCRIPTDIR", *shell))
     print(f"lint: {len(files)} changed files, {len(python)} of them Python, {len(shell)} shell scripts")
     return all(results)
 
 
-def compile_commands(build: Path) -> dict[str, list[str]]:
-    """The arguments that each source is compiled with, itself left out. A source in a group has the group's."""
-    commands: dict[str, list[str]] = {}
-    for entry in json.loads((build / "compile_commands.json").read_text()):
-        arguments = shlex.split(entry["command"])
-        arguments = arguments[next(at for at, word in enumerate(arguments) if "clang++" in word) + 1:]
-        arguments = arguments[:arguments.index("-o")]
-        source = Path(entry["file"])
-        sources = [source]
-        if source.parent.suffix == ".unity":
-            sources = [TOP / name for name in re.findall(r'#include "(.+)"', source.read_text())]
-        for one in sources:
-            if one.is_relative_to(TOP):
-                commands.setdefault(str(one.relative_to(TOP)), arguments)
-    return commands
-
-
-def code_passes(files: list[str], build: Path) -> bool:
-    commands = compile_commands(build)
-    sources = [name for name in files if name in commands]
-    headers = "|".join(re.escape(name) for name in files if name.endswith(".h"))
+def code_passes(changed: list[str], build: Path, folders: list[str]) -> bool:
+    compiled = {Path(entry["file"]) for entry in json.loads((build / "compile_commands.json").read_text())}
+    candidates = output_of("git", "ls-files", "--", *(f"{folder}/*.cc" for folder in folders)).split()
+    sources = [name for name in candidates if TOP / name in compiled and (name.startswith(PRODUCT) or name in changed)]
+    headers = "|".join([f"^{re.escape(str(TOP))}/({'|'.join(PRODUCT)}).*", *(re.escape(name) for name in changed if name.endswith(".h"))])
 
     def lint(name: str) -> bool:
         checks = []
         if "co_await" in (TOP / name).read_text():
             checks = ["--checks=-clang-analyzer-*"]  # it loses its way in Asio's coroutine frames, and reports Asio
-        return passes("clang-tidy-19", "--quiet", f"--header-filter=.*/({headers})$", *checks, name, "--", *commands[name])
+        return passes("clang-tidy-19", "--quiet", "-p", build, f"--header-filter=({headers})$", *checks, name)
 
     with ThreadPoolExecutor(int(os.environ.get("ESAAS_JOBS", os.cpu_count() or 1))) as pool:
         results = list(pool.map(lint, sources))
-    print(f"lint: clang-tidy read {len(sources)} changed sources")
+    print(f"lint: clang-tidy read {len(sources)} sources")
     return all(results)
 
 
 def main() -> int:
     if subprocess.run(["git", "cat-file", "-e", f"{BASE}^{{commit}}"], cwd=TOP, capture_output=True, check=False).returncode:
-        print(f"lint: skipped: this copy has no history back to {BASE}, so what has changed since is not known")
+        print(f"skipped: this clone has no history back to {BASE}, so what has changed is not known: git fetch --unshallow")
         return SKIPPED
     files = changed_files()
-    passed = code_passes(files, Path(sys.argv[1]).resolve()) if len(sys.argv) > 1 else texts_pass(files)
+    passed = code_passes(files, Path(sys.argv[1]).resolve(), sys.argv[2:]) if len(sys.argv) > 1 else texts_pass(files)
     return 0 if passed else 1
 
 

@@ -1,87 +1,95 @@
-"""report.py FOLDER: sums up the test reports below FOLDER and closes with `N passed, N failed, N skipped`.
+"""report.py FOLDER: gives the verdict on the test runs below FOLDER, and closes with `N passed, N failed, N skipped`.
 
-Every GoogleTest program left its cases as XML (GTEST_OUTPUT); ctest left its programs as JUnit. A program without an
-XML of its own (a Python check, or one that crashed before it could write) counts as the one test that ctest saw.
-A program that failed beside others and passed when it ran alone (again.junit) is passed, and named as unsteady. The last
-words of each program that failed stand before the sum, and which programs with real parts wait for another run
-(turns.py). Exit code 1 when something failed or nothing ran.
+Each run is a folder: first.junit has ctest's tests, again.junit those that ran a second time, and results/ the cases of each
+GoogleTest program. A test without cases of its own counts as one. A test that passed only the second time is named as
+unsteady. These fail, although ctest may let them pass: a run without results, a test that could not be started, a program
+whose filter matches no case, and a skip without a reason. Exit code 1 when something failed or nothing ran.
 """
 
+import re
 import sys
 import xml.etree.ElementTree as ElementTree
+from dataclasses import dataclass, field
 from pathlib import Path
 
 
+@dataclass
 class Totals:
-    def __init__(self) -> None:
-        self.passed = 0
-        self.failed: list[str] = []
-        self.skipped: list[str] = []
-        self.unsteady: list[str] = []
+    passed: int = 0
+    failed: list[str] = field(default_factory=list)
+    skipped: list[str] = field(default_factory=list)
+    unsteady: list[str] = field(default_factory=list)
 
-    def add(self, name: str, outcome: str) -> None:
-        if outcome == "passed":
-            self.passed += 1
+    def skip(self, name: str, reason: str) -> None:
+        if reason:
+            self.skipped.append(f"{name}: {reason}")
         else:
-            getattr(self, outcome).append(name)
+            self.failed.append(f"{name}: it skips without a reason")
 
 
-def gtest_outcome(case: ElementTree.Element) -> str:
-    if case.find("failure") is not None:
-        return "failed"
-    if case.find("skipped") is not None or case.get("result") == "skipped":
-        return "skipped"
-    return "passed"
+def read_cases(path: Path) -> list[ElementTree.Element]:
+    return list(ElementTree.parse(path).getroot().iter("testcase")) if path.exists() else []
 
 
-def add_gtest(path: Path, totals: Totals) -> None:
-    for case in ElementTree.parse(path).getroot().iter("testcase"):
-        if case.get("status") == "notrun":
-            continue
-        totals.add(f"{path.parent.name}: {case.get('classname')}.{case.get('name')}", gtest_outcome(case))
+def add_cases(name: str, path: Path, totals: Totals) -> None:
+    cases = [case for case in read_cases(path) if case.get("status") != "notrun"]
+    if not cases:
+        totals.failed.append(f"{name}: it has no case")
+    for case in cases:
+        title = f"{name} {case.get('classname')}.{case.get('name')}"
+        if case.find("failure") is not None:
+            totals.failed.append(title)
+        elif case.get("result") == "skipped":
+            skipped = case.find("skipped")
+            message = "" if skipped is None else skipped.get("message", "")
+            totals.skip(title, " ".join(message.splitlines()[1:]).strip())  # the first line is the place in the source
+        else:
+            totals.passed += 1
 
 
-def last_words(case: ElementTree.Element, lines: int = 40) -> str:
-    output = (case.findtext("system-out") or "").strip().splitlines()
-    return "\n".join(f"  {line[:300]}" for line in output[-lines:])
+def add_test(test: ElementTree.Element, results: Path, totals: Totals) -> None:
+    name, skipped = str(test.get("name")), test.find("skipped")
+    cases = results / f"{name}.xml"
+    if skipped is not None and "SKIP_RETURN_CODE" in skipped.get("message", ""):
+        reasons = re.findall(r"^skipped: (.+)", test.findtext("system-out") or "", re.MULTILINE)
+        totals.skip(name, reasons[-1] if reasons else "")
+        return
+    failures = len(totals.failed)
+    if cases.exists():
+        add_cases(name, cases, totals)
+    if test.get("status") != "run":
+        if len(totals.failed) == failures:  # also when all its cases passed: a crash at exit, a leak, a timeout
+            totals.failed.append(name if skipped is None else f"{name}: {skipped.get('message')}")
+    elif not cases.exists():
+        totals.passed += 1
 
 
-def passed_alone(path: Path) -> set[str | None]:
-    """The programs that a second run, one at a time, saw pass."""
-    if not path.exists():
-        return set()
-    cases = ElementTree.parse(path).getroot().iter("testcase")
-    return {case.get("name") for case in cases if case.get("status") == "run"}
+def show_output(test: ElementTree.Element) -> None:
+    """GoogleTest's lines of passed cases are left out."""
+    lines = [line for line in (test.findtext("system-out") or "").strip().splitlines()
+             if line and not re.match(r"\[( RUN      |       OK |-{10})\]", line)]
+    print(f"== the end of what {test.get('name')} said", *(f"  {line[:300]}" for line in lines[-40:]), sep="\n")
 
 
-def add_ctest(path: Path, totals: Totals, covered: set[str]) -> None:
-    steady_alone = passed_alone(path.with_name("again.junit"))
-    for case in ElementTree.parse(path).getroot().iter("testcase"):
-        status = case.get("status")
-        outcome = {"run": "passed", "fail": "failed"}.get(status or "", "skipped")
-        if outcome == "failed":
-            print(f"== the end of what {case.get('name')} said\n{last_words(case)}")
-            if case.get("name") in steady_alone:
-                totals.unsteady.append(f"{path.parent.name}: {case.get('name')}")
-                outcome = "passed"
-        # A failed program whose cases all passed (a crash at exit, a leak, a time-out) is a failure of its own.
-        if case.get("name") not in covered or outcome == "failed":
-            totals.add(f"{path.parent.name}: program {case.get('name')}", outcome)
+def add_run(folder: Path, totals: Totals) -> None:
+    tests = read_cases(folder / "first.junit")
+    if not tests:
+        totals.failed.append(f"{folder.name}: no test ran")
+    again = {test.get("name"): test for test in read_cases(folder / "again.junit")}
+    for test in tests:
+        second = again.get(test.get("name"))
+        if test.get("status") == "fail":
+            show_output(test)
+            if second is not None and second.get("status") == "run":
+                totals.unsteady.append(f"{test.get('name')} passed only the second time")
+                test = second
+        add_test(test, folder / "results", totals)
 
 
 def main(folder: Path) -> int:
     totals = Totals()
-    for report in sorted(path for path in folder.iterdir() if path.is_dir()):
-        covered: set[str] = set()
-        for path in sorted(report.glob("*.xml")):
-            covered.add(path.stem)
-            add_gtest(path, totals)
-        for path in report.glob("ctest.junit"):
-            add_ctest(path, totals, covered)
-    waiting = folder / "turns"
-    if waiting.exists():
-        names = waiting.read_text().split()
-        print(f"real parts: {len(names)} programs wait for their turn" + (f": {', '.join(names)}" if names else ""))
+    for run in sorted(path for path in folder.iterdir() if path.is_dir()):
+        add_run(run, totals)
     for title, names in (("skipped", totals.skipped), ("unsteady", totals.unsteady), ("failed", totals.failed)):
         for name in names:
             print(f"{title}: {name}")

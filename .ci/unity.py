@@ -1,141 +1,118 @@
-"""unity.py FOLDER SIZE SOURCE...: groups the sources of one target into files that include up to SIZE of them, and prints
-what to compile instead, for CMake: the files written to FOLDER, and each source that stays alone as it is.
+"""unity.py FOLDER: groups the sources of each target in FOLDER/targets.txt into files that include many of them, and writes
+FOLDER/groups.cmake, which adds those files to the targets. Most of a compiler's time goes into headers and templates, and a
+group pays for them once.
 
-What is private to a source (names in anonymous namespaces, using-declarations, aliases, macros) is seen by those after it
-in the same group. So two sources never share a group when one uses, in whatever meaning, a name that is private to the
-other: it cannot be otherwise understood than by itself. A file is written only when it changes.
+What is private to a source (anonymous namespaces, static names, aliases, macros) is seen by the sources after it. A name
+that another source also uses is renamed by a macro where that is safe. Where it is not, the source that uses it comes first,
+or in another group. Sources that include the definition of Event have groups of their own, so that a new event leaves the
+other groups alone. A file is written only when it changes.
 """
 
+import ctypes
 import re
 import sys
 from pathlib import Path
 
-TOP = Path(__file__).resolve().parent.parent
-NOISE = re.compile(
-    r'R"(?P<raw>[^(\s]{0,16})\(.*?\)(?P=raw)"|"(?:\\.|[^"\\\n])*"|(?<![0-9a-fA-F])\'(?:\\.|[^\'\\\n])+\'|//[^\n]*|/\*.*?\*/',
-    re.DOTALL)
-DIRECTIVE = re.compile(r"^[ \t]*#[ \t]*(\w+)(?:[ \t]+(\w+))?(?:\\\n|[^\n])*", re.MULTILINE)
-NAMESPACE = re.compile(r"(?:inline )?namespace(?P<name> [\w:]+)?$")
-NESTED = re.compile(r"<[^<>]*>|\[[^\[\]]*\]")
-# A member of something else cannot be mistaken for a name of a namespace.
-WORD = re.compile(r"(?:(?<!\.)(?<!->)(?<!std::))\b[A-Za-z_]\w*")
-# Every file of routes has a table of this name, and no header knows it: in a group each gets a name of its own.
-RENAMED = "kRoutes"
+from cpp_names import TOP, Name, read
 
-
-def declared(statement: str, private: bool) -> set[str]:
-    """The names that a declaration at the level of a namespace (up to its body or semicolon) keeps within its source."""
-    if statement.startswith(("using ", "namespace ")):
-        return {statement}
-    macro = re.match(r"[A-Z][A-Z\d_]+ ?\( ?(\w+) ?,? ?(\w*)", statement)
-    if macro:  # of GoogleTest: TEST and its kin make a class of both, MATCHER a function of the first
-        return {macro[1], f"{macro[1]}_{macro[2]}_Test"} if "MATCHER" in statement else {f"{macro[1]}_{macro[2]}_Test"}
-    if statement.startswith("static_assert"):
-        return set()
-    head = statement.replace("->", " ")
-    while NESTED.search(head):
-        head = NESTED.sub(" ", head)
-    kind = re.match(r"\s*(?:template )?\s*(?:class|struct|union|enum(?: class| struct)?)\s+(\w+)", head)
-    if kind:
-        return {kind[1]} if private else set()
-    if "operator" in head:
-        return {"operator"} if private else set()
-    head = head.split("=")[0].strip()
-    if not private and not (head.startswith("static ") or (head.startswith("const") and "(" not in head)):
-        return set()
-    name = re.search(r"((?:\w+\s*::\s*)*)(\w+)\s*(?:\(|$)", head)
-    return {name[2]} if name and not name[1] else set()
-
-
-def private_names(text: str) -> set[str]:
-    """Walks over the declarations of namespaces and skips what is inside of them."""
-    names: set[str] = set()
-    spaces: list[bool] = []
-    begin, depth = 0, 0
-    for mark in re.finditer(r"[{};()]", text):
-        here = mark[0]
-        if depth:
-            depth += {"{": 1, "(": 1, "}": -1, ")": -1}.get(here, 0)
-            if depth == 0 and here == "}":
-                # What follows a body belongs to it: `= default`, the name of a variable, the next initialiser.
-                begin = mark.end()
-            continue
-        statement = " ".join(text[begin:mark.start()].split())
-        if here == "(":
-            depth = 1
-            continue
-        if here == "}":
-            if spaces:
-                spaces.pop()
-        elif here == "{" and (space := NAMESPACE.match(statement)):
-            spaces.append(not space["name"])
-        else:
-            if statement:
-                names |= declared(statement, any(spaces))
-            if here == "{":
-                depth = 1
-        begin = mark.end()
-    return names
+GROUP_BYTES_MAX = 600_000
+EVENTS = '"core/events/event.pb.h"'
+LIBC = ctypes.CDLL(None)
 
 
 class Source:
     def __init__(self, path: Path) -> None:
-        self.path = path
-        text = NOISE.sub(" ", path.read_text())
-        self.macros = {found[2] for found in DIRECTIVE.finditer(text) if found[1] == "define"}
-        text = DIRECTIVE.sub("", text)
-        self.private = private_names(text) | self.macros
-        self.words = set(WORD.findall(text)) | {name for name in self.private if name.endswith("_Test")}
-        self.introduced = {name for name in self.private if name.startswith(("using ", "namespace "))}
-        self.private -= self.introduced
-        self.renames = RENAMED in self.private
-        self.private.discard(RENAMED)
+        self.file = file = read(path)
+        self.includes_events = any(EVENTS in one.includes for one in (file, *file.headers))
+        # A macro replaces every occurrence, so the name must have no other meaning in this source.
+        self.renamed = set() if file.is_conditional else {
+            one.name for one in (*file.private, *file.aliases)
+            if one.name not in file.members | file.test_names | {"operator"} and not one.name.endswith("_Test")
+            and not any(one.name in header.words for header in file.headers)}
+        self.exposed = {one for one in file.private if one.name not in self.renamed}
+        self.aliases = {name: text for name, text in file.aliases.items() if name.name not in self.renamed}
+        self.public = file.public.union(*(one.public | one.aliases.keys() for one in file.headers))
+        self.known = {one.name for one in (*self.public, *self.exposed, *self.aliases)} & file.words - self.renamed
+        # Its other words are members and local variables; types may be of generated headers, constants shadow.
+        self.refers_to = self.known | {word for word in file.words - self.renamed if re.match("k?[A-Z]", word)}
 
-    def inclusion(self) -> str:
-        line = f'#include "{self.path.relative_to(TOP)}"\n'
-        return f"#define {RENAMED} {RENAMED}_{self.path.stem}\n{line}#undef {RENAMED}\n" if self.renames else line
+    def sees(self, name: Name) -> bool:
+        return name.name in self.file.words and name.name not in self.renamed and any(
+            space.startswith(name.space) for space in self.file.spaces)
 
-    def hides_from(self, other: "Source") -> bool:
-        """Whether `other` could mean something else behind this source."""
-        if self.private & other.words:
-            return True
-        return any(self.means(line) & other.words or line.startswith("using namespace")
-                   for line in self.introduced - other.introduced)
+    def is_hidden_by(self, name: Name) -> bool:
+        """A declaration that it does not include would hide one in an outer namespace."""
+        return any(one.name == name.name and one.space != name.space and name.space.startswith(one.space) for one in self.public)
 
-    @staticmethod
-    def means(line: str) -> set[str]:
-        alias = re.match(r"(?:using|namespace) (\w+) ?=", line)
-        return {alias[1] if alias else re.findall(r"\w+", line)[-1]}
+    def repeats(self, name: Name, text: str) -> bool:
+        """It has the same alias, and the alias does not lead to something private."""
+        words = set(re.findall(r"\w+", text))
+        return self.aliases.get(name) == text and not any(one.name in words for one in self.file.private)
+
+    def may_precede(self, other: "Source") -> bool:
+        """Whether `other` means the same behind this source as by itself."""
+        if self.file.using_directives - other.file.using_directives:
+            return False
+        if any(other.sees(one) and (one.name in other.refers_to or hasattr(LIBC, one.name)) for one in self.exposed):
+            return False
+        if any(one.name in other.known and other.sees(one) and other.is_hidden_by(one) for one in self.public - other.public):
+            return False
+        # Also a local variable may not have the name of an alias: GCC warns that it shadows a type.
+        return not any(other.sees(name) and not other.repeats(name, text) for name, text in self.aliases.items())
+
+    def inclusion(self, group: list["Source"]) -> str:
+        def is_taken(name: str) -> bool:
+            return any(name in file.words for one in group if one is not self for file in (one.file, *one.file.headers))
+
+        path = self.file.path.relative_to(TOP)
+        names = sorted(filter(is_taken, self.renamed))
+        lines = [f"#include {one}" for one in self.file.includes if names]  # before the macros, which must not reach them
+        lines += [f"#define {name} {name}_{group.index(self)}" for name in names]
+        lines += [f'#include "{path}"', *(f"#undef {name}" for name in names)]
+        return "".join(f"{line}\n" for line in lines)
 
 
-def grouped(sources: list[Source], size: int) -> list[list[Source]]:
+def position_in(group: list[Source], source: Source) -> int | None:
+    """The last one at which the source disturbs nobody and is not disturbed."""
+    if group[0].includes_events != source.includes_events:
+        return None
+    if sum(one.file.size for one in (*group, source)) > GROUP_BYTES_MAX:
+        return None
+    last = next((at for at, one in enumerate(group) if not one.may_precede(source)), len(group))
+    return last if all(source.may_precede(one) for one in group[last:]) else None
+
+
+def grouped(sources: list[Source]) -> list[list[Source]]:
     groups: list[list[Source]] = []
     for source in sources:
         for group in groups:
-            if len(group) < size and not any(source.hides_from(one) or one.hides_from(source) for one in group):
-                group.append(source)
+            if (at := position_in(group, source)) is not None:
+                group.insert(at, source)
                 break
         else:
             groups.append([source])
     return groups
 
 
-def main(folder: Path, size: int, paths: list[Path]) -> None:
-    result = []
-    kept: set[Path] = set()
-    for group in grouped([Source(path) for path in paths], size):
-        if len(group) == 1:
-            result.append(group[0].path)
-            continue
-        path = folder / f"unity_{len(kept)}.cc"
-        text = "".join(source.inclusion() for source in group)
-        if not path.is_file() or path.read_text() != text:
-            folder.mkdir(parents=True, exist_ok=True)
-            path.write_text(text)
-        kept.add(path)
-        result.append(path)
-    print(";".join(map(str, result)), end="")
+def write(path: Path, text: str) -> None:
+    if not path.is_file() or path.read_text() != text:
+        path.write_text(text)
+
+
+def main(folder: Path) -> None:
+    commands = []
+    for line in (folder / "targets.txt").read_text().splitlines():
+        target, *paths = line.split(";")
+        sources = [Source(Path(path)) for path in paths]
+        if target.endswith("_test"):  # tests have the events in their precompiled header
+            for source in sources:
+                source.includes_events = True
+        for number, group in enumerate(grouped(sources)):
+            path = folder / f"{target}_{number}.cc"
+            write(path, "".join(source.inclusion(group) for source in group))
+            commands.append(f'target_sources({target} PRIVATE "{path}")\n')
+    write(folder / "groups.cmake", "".join(commands))
 
 
 if __name__ == "__main__":
-    main(Path(sys.argv[1]), int(sys.argv[2]), [Path(argument) for argument in sys.argv[3:]])
+    main(Path(sys.argv[1]))

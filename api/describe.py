@@ -1,5 +1,5 @@
-"""describe.py TEXT SOURCE: the whole description of the HTTP API, as it is served at /v1/openapi.yaml: as a file of its own, and as
-a constant for the program.
+"""describe.py TEXT SOURCE ROUTES: the whole description of the HTTP API, as it is served at /v1/openapi.yaml: as a file of its own,
+as a constant for the program, and as the console's table of routes.
 
 openapi.yaml is written by hand. What it refers to as `state.Cluster`, `event.Event` and so on are messages of the .proto
 files, as core/base/proto_json.h shows them, with the comments that stand there; `asked.ClusterSpec` is one of core/model in
@@ -17,7 +17,7 @@ import yaml  # type: ignore[import]
 
 TOP = Path(__file__).resolve().parent.parent
 PROTOS = ["core/model/model.proto", "core/model/billing.proto", "core/model/sink.proto", "core/events/event.proto",
-          "core/state/state.proto", "core/model/monitoring.proto"]
+          "core/events/values.proto", "core/state/state.proto", "core/model/monitoring.proto"]
 Schema = dict[str, Any]
 
 SCALARS: dict[str, Schema] = {
@@ -181,11 +181,25 @@ const std::string_view kDescription =
 """
 
 
-def main(text_file: Path, source_file: Path) -> None:
-    text = yaml.safe_dump(describe(), sort_keys=False, allow_unicode=True, width=120)
+def routes_of(document: Schema) -> Schema:
+    """What the console needs of each route at run time."""
+    def takes(operation: Schema, name: str) -> bool:
+        return any(one.get("$ref", "").endswith(f"/{name}") for one in operation.get("parameters", []))
+
+    return {operation["operationId"]: {"method": method.upper(), "path": path, "roles": operation.get("x-roles"),
+                                       "hasPast": takes(operation, "at"), "takesKey": takes(operation, "IdempotencyKey")}
+            for path, methods in document["paths"].items() for method, operation in methods.items() if "operationId" in operation}
+
+
+def main(text_file: Path, source_file: Path, routes_file: Path) -> None:
+    document = describe()
+    text = yaml.safe_dump(document, sort_keys=False, allow_unicode=True, width=120)
     text_file.write_text(text)
     source_file.write_text(source_of(text))
+    routes = json.dumps(routes_of(document))
+    if not routes_file.exists() or routes_file.read_text() != routes:  # else the console would be built again
+        routes_file.write_text(routes)
 
 
 if __name__ == "__main__":
-    main(Path(sys.argv[1]), Path(sys.argv[2]))
+    main(*map(Path, sys.argv[1:]))

@@ -26,6 +26,7 @@
 #include "bench/smoke.h"
 #include "core/base/assert.h"
 #include "core/events/codec.h"
+#include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "reconcilers/effects/kafka/producer.h"
 #include "store/log/log_writer.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/events/event.pb.h"
 #include "core/state/following.h"
 #include "reconcilers/following/following.h"
 #include "reconcilers/following/released.h"

@@ -33,7 +33,7 @@
 #include <vector>
 
 #include "core/base/time.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "core/state/state.pb.h"
 #include "reconcilers/offers/offer.h"
 #include "reconcilers/plan/input.h"

@@ -10,7 +10,7 @@ namespace {
 constexpr std::size_t kSendersMax = 10'000;
 constexpr Duration kLooksEvery = std::chrono::seconds(1);
 
-std::string name_of(const command::Caller& caller) {
+std::string name_of_caller(const command::Caller& caller) {
   return caller.actor().empty() ? "at " + caller.address : caller.actor();
 }
 
@@ -24,7 +24,7 @@ bool Refusals::Pace::take(Time now, Duration every, unsigned at_once) {
 }
 
 Refusals::Sender& Refusals::Book::sender_of(const command::Caller& caller) {
-  std::string name = name_of(caller);
+  std::string name = name_of_caller(caller);
   if (senders.size() >= kSendersMax && !senders.contains(name)) {
     std::erase_if(senders, [](const auto& entry) { return entry.second.untold == 0; });
     if (senders.size() >= kSendersMax) name = "others";

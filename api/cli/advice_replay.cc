@@ -1,5 +1,6 @@
 #include "api/cli/advice_replay.h"
 
+#include "core/events/event.pb.h"
 #include "core/state/fleet_state.h"
 
 namespace esaas::api::cli {

@@ -75,7 +75,8 @@ int print_agents(const Session& session, const std::string& only) {
       {.code = ErrorCode::kNotFound, .detail = "no node is placed on agent " + only, .field = {}, .rule = {}});
 }
 
-int change(const Session& session, const AgentOptions& options, const std::string& target, const std::string& done) {
+int change_agent(const Session& session, const AgentOptions& options, const std::string& target,
+                 const std::string& done) {
   const auto answer = send_change(session, options.change, "POST", target, {});
   if (!answer) return print_error(answer.error());
   std::cout << (session.json ? json::serialize(*answer) : done) << "\n";
@@ -97,8 +98,8 @@ Result<void> check_change(const Session& session, const AgentOptions& options, c
 int declare_lost(const Session& session, const AgentOptions& options) {
   const std::string target = path_of(options, "lost");
   if (options.confirm) {
-    return change(session, options, target,
-                  "agent " + options.agent + " is lost: its nodes will be recreated on other agents");
+    return change_agent(session, options, target,
+                        "agent " + options.agent + " is lost: its nodes will be recreated on other agents");
   }
   if (const auto taken = check_change(session, options, target); !taken) return print_error(taken.error());
   const int shown = print_agents(session, options.agent);
@@ -118,7 +119,7 @@ int declare_node_lost(const Session& session, const AgentOptions& options) {
               << " is recreated on another agent with an empty volume. Data without a copy on another node is lost.\n";
     return kSuccess;
   }
-  return change(session, options, target, "node " + name + " is lost: it will be recreated on another agent");
+  return change_agent(session, options, target, "node " + name + " is lost: it will be recreated on another agent");
 }
 
 Options add(CLI::App& parent, const std::string& name, const std::string& what, Session& session, Action& action,
@@ -144,11 +145,12 @@ void add_agent_commands(CLI::App& app, Session& session, Action& action) {
   });
   add(*agent, "evacuate", "Move all nodes to other agents and place no new ones there", session, action,
       [](const Session& of, const AgentOptions& options) {
-        return change(of, options, path_of(options, "evacuate"), "agent " + options.agent + " is being evacuated");
+        return change_agent(of, options, path_of(options, "evacuate"),
+                            "agent " + options.agent + " is being evacuated");
       });
   add(*agent, "return", "Use an agent again after an evacuation", session, action,
       [](const Session& of, const AgentOptions& options) {
-        return change(of, options, path_of(options, "return"), "agent " + options.agent + " is back in use");
+        return change_agent(of, options, path_of(options, "return"), "agent " + options.agent + " is back in use");
       });
   add(*agent, "lost", "Give up a machine that never comes back; without --confirm, only list its nodes", session,
       action, &declare_lost);

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/base/result.h"
+#include "core/events/event.pb.h"
 #include "core/state/fleet_state.h"
 #include "store/log/event_log.h"
 #include "store/snapshots/past_states.h"

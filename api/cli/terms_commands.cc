@@ -32,8 +32,8 @@ std::string terms_path(const std::string& tenant) {
   return "/v1/tenants/" + http::percent_encode(tenant) + "/billing-terms";
 }
 
-int change(const Session& session, const TermsOptions& options, std::string_view method, std::string target,
-           const json::object& body, const std::string& what) {
+int change_terms(const Session& session, const TermsOptions& options, std::string_view method, std::string target,
+                 const json::object& body, const std::string& what) {
   const auto answer = send_change(session, options.change, method, std::move(target), body);
   if (!answer) return print_error(answer.error());
   const std::string outcome = options.change.dry_run ? "nothing is changed; would be accepted: " : "accepted: ";
@@ -44,7 +44,7 @@ int change(const Session& session, const TermsOptions& options, std::string_view
 int put_file(const Session& session, const TermsOptions& options, std::string target, const std::string& what) {
   const auto body = read_data_object(options.file);
   if (!body) return print_error(body.error());
-  return change(session, options, "PUT", std::move(target), *body, what);
+  return change_terms(session, options, "PUT", std::move(target), *body, what);
 }
 
 int book(const Session& session, const TermsOptions& options, bool is_credit) {
@@ -60,8 +60,8 @@ int book(const Session& session, const TermsOptions& options, bool is_credit) {
                           {"currency", options.currency},
                           {"amount", (is_credit ? "-" : "") + size},
                           {"text", options.text}};
-  return change(session, options, "POST", "/v1/bookings", body,
-                std::string(is_credit ? "the credit" : "the charge") + " of " + size + " " + options.currency);
+  return change_terms(session, options, "POST", "/v1/bookings", body,
+                      std::string(is_credit ? "the credit" : "the charge") + " of " + size + " " + options.currency);
 }
 
 void add_booking(CLI::App& bill, Session& session, Action& action, bool is_credit) {

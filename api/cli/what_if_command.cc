@@ -50,7 +50,7 @@ Result<void> walk(const store::EventLog& log, std::uint64_t until,
 
 // ---- The reconcilers of this program ----
 
-json::object to_json(const reconcile::WhatIf::Finding& finding) {
+json::object finding_json(const reconcile::WhatIf::Finding& finding) {
   return {{"seq", finding.seq},
           {"cluster", finding.cluster},
           {"difference", finding.is_besides ? "would be decided besides" : "would not be decided"},
@@ -62,7 +62,7 @@ Result<bool> ask_reconcilers(const store::EventLog& log, Range range, json::obje
   json::array findings;
   reconcile::WhatIf what_if(settings, range.since, range.until, [&](const reconcile::WhatIf::Finding& finding) {
     if (object != nullptr) {
-      findings.push_back(to_json(finding));
+      findings.push_back(finding_json(finding));
     } else {
       std::cout << "event " << finding.seq << ", cluster " << finding.cluster << ": "
                 << (finding.is_besides ? "would also be decided: " : "would not be decided: ")
@@ -111,7 +111,7 @@ Result<std::map<std::string, model::Policies>> read_policies(const std::string& 
   return policies;
 }
 
-json::object to_json(const reconcile::WhatIfPolicies::Breach& breach) {
+json::object finding_json(const reconcile::WhatIfPolicies::Breach& breach) {
   json::object object{{"cluster", breach.cluster},
                       {"tenant", breach.tenant},
                       {"rule", breach.rule},
@@ -151,7 +151,7 @@ Result<void> ask_policies(const store::EventLog& log, Range range, const std::st
     return {};
   }
   json::array breaches;
-  for (const auto& breach : what_if.breaches()) breaches.push_back(to_json(breach));
+  for (const auto& breach : what_if.breaches()) breaches.push_back(finding_json(breach));
   json::object snapshots;
   for (const auto& [cluster, one] : what_if.snapshots()) {
     snapshots[cluster] = json::object{{"due", one.due}, {"taken", one.taken}};

@@ -7,6 +7,7 @@ export default defineConfig({
     target: "es2022",
     // The content security policy allows nothing inline.
     assetsInlineLimit: 0,
+    reportCompressedSize: false,
     modulePreload: { polyfill: false },
   },
 });

@@ -114,7 +114,7 @@ http::Response response_of(const http_client::Head& head) {
   response.status = static_cast<unsigned>(head.status);
   response.content_type = {};
   for (const auto& [name, value] : head.headers) {
-    const auto is = [&name = name](const char* wanted) { return boost::beast::iequals(name, wanted); };
+    const auto is = [&header = name](const char* wanted) { return boost::beast::iequals(header, wanted); };
     if (is("Content-Type")) {
       response.content_type = kept_for_ever(value);
     } else if (is("Cache-Control")) {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/events/event.pb.h"
+
 namespace esaas::api {
 
 Result<std::vector<std::string>> FailedOperations::look(const loop::Picture& fleet, const store::EventLog& log) {

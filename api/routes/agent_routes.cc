@@ -28,7 +28,7 @@ struct Agent {
 };
 using Agents = std::map<std::string, Agent>;  // by id
 
-std::string_view name_of(model::EvacuationCause cause) {
+std::string_view name_of_cause(model::EvacuationCause cause) {
   switch (cause) {
     case model::EVACUATION_CAUSE_MAINTENANCE: return "maintenance";
     case model::EVACUATION_CAUSE_DRAINED: return "drained";
@@ -37,7 +37,7 @@ std::string_view name_of(model::EvacuationCause cause) {
 }
 
 json::object present(const state::Evacuation& one) {
-  json::object object{{"cause", name_of(one.cause())}, {"since", to_rfc3339(from_us(one.since_at_us()))}};
+  json::object object{{"cause", name_of_cause(one.cause())}, {"since", to_rfc3339(from_us(one.since_at_us()))}};
   if (one.begins_at_us() != 0) object["begins_at"] = to_rfc3339(from_us(one.begins_at_us()));
   if (one.lasts_us() != 0) {
     object["lasts_s"] = std::chrono::duration_cast<std::chrono::seconds>(Duration{one.lasts_us()}).count();

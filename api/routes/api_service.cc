@@ -69,7 +69,7 @@ void ApiService::note_refusal(const http::Exchange& exchange, const Way& way, co
   if (!is_at_the_door && (!way.is_change || error.code == ErrorCode::kDeadlineExceeded)) return;
   auth::Refusal refusal{.caller = way.caller,
                         .status = http::status_of(error),
-                        .rule = error.rule.empty() ? std::string(name_of(error.code)) : error.rule,
+                        .rule = error.rule.empty() ? std::string(esaas::name_of(error.code)) : error.rule,
                         .why = error.detail};
   refusal.caller.address = exchange.peer_address;
   refusal.caller.method = request.method;

@@ -12,6 +12,7 @@
 #include "api/routes/read_pool.h"
 #include "api/routes/submit.h"
 #include "core/base/time.h"
+#include "core/events/event.pb.h"
 #include "reconcilers/loop/owed_answers.h"
 #include "store/log/event_log.h"
 

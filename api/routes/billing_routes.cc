@@ -22,6 +22,7 @@
 #include "core/billing/money.h"
 #include "core/billing/month.h"
 #include "core/billing/written.h"
+#include "core/events/event.pb.h"
 #include "store/billing/calendars.h"
 #include "store/billing/invoice.h"
 

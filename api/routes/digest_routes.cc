@@ -9,6 +9,7 @@
 #include "api/routes/body.h"
 #include "api/routes/query.h"
 #include "api/routes/read_pool.h"
+#include "core/events/event.pb.h"
 #include "store/digests/digest_view.h"
 #include "store/digests/proof.h"
 

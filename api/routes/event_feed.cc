@@ -4,6 +4,8 @@
 #include <chrono>
 #include <utility>
 
+#include "api/routes/recent_event.h"
+
 namespace esaas::api {
 namespace {
 

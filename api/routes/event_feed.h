@@ -20,11 +20,7 @@ namespace esaas::api {
 
 class EventFeed {
  public:
-  struct Recent {
-    event::Event event;
-    std::once_flag rendered;  ///< `text`, by the first stream that wants it
-    std::string text;
-  };
+  struct Recent;  ///< recent_event.h
   using Recents = std::vector<std::shared_ptr<Recent>>;
   static constexpr std::size_t kRecentMax = 512;
 

@@ -8,6 +8,7 @@
 #include "api/routes/past_call.h"
 #include "api/routes/present.h"
 #include "api/routes/read_pool.h"
+#include "api/routes/recent_event.h"
 #include "core/events/event_kind.h"
 #include "store/log/event_log.h"
 #include "store/views/event_reader.h"

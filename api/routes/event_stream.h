@@ -19,7 +19,7 @@
 #include "api/routes/call.h"
 #include "api/routes/event_snapshot.h"
 #include "api/routes/turn.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 
 namespace esaas::api {
 

@@ -12,6 +12,7 @@
 #include "api/routes/present.h"
 #include "api/routes/query.h"
 #include "api/routes/read_pool.h"
+#include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "store/log/past_log.h"
 #include "store/views/operation_view.h"

@@ -5,6 +5,7 @@
 
 #include "api/auth/credential.h"
 #include "api/http/co_try.h"
+#include "core/events/event.pb.h"
 #include "store/snapshots/past_states.h"
 
 namespace esaas::api {

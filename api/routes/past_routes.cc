@@ -10,6 +10,7 @@
 #include "api/routes/query.h"
 #include "api/routes/trace_text.h"
 #include "api/routes/visible.h"
+#include "core/events/event.pb.h"
 #include "store/log/event_log.h"
 #include "store/snapshots/past_states.h"
 #include "store/views/moment.h"

@@ -2,6 +2,7 @@
 
 #include "api/routes/endpoints.h"
 #include "core/base/proto_json.h"
+#include "core/events/event.pb.h"
 #include "core/events/event_kind.h"
 #include "core/model/rule_names.h"
 #include "core/state/fleet_state.h"

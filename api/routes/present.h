@@ -6,7 +6,7 @@
 #include <boost/json/object.hpp>
 
 #include "core/base/time.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "core/state/state.pb.h"
 #include "store/views/audit_view.h"
 #include "store/views/trace_view.h"

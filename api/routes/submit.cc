@@ -12,6 +12,7 @@
 #include "api/routes/quote_text.h"
 #include "core/base/hash.h"
 #include "core/base/proto_json.h"
+#include "core/events/event.pb.h"
 #include "core/model/rule_names.h"
 #include "reconcilers/preview/consequences.h"
 #include "reconcilers/preview/data_moved.h"

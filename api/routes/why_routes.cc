@@ -181,7 +181,7 @@ void put_moment(json::object& object, const char* name, std::int64_t at_us) {
   if (at_us != 0) object[name] = to_rfc3339(from_us(at_us));
 }
 
-json::object to_json(const Answered& answered) {
+json::object answer_json(const Answered& answered) {
   const reconcile::Explanation& why = answered.why;
   json::object object{{"subject", why.subject}, {"answer", why.answer}};
   auto& failed = object["failed"].emplace_array();
@@ -231,7 +231,7 @@ json::object to_json(const Answered& answered) {
   return object;
 }
 
-std::string to_text(const Answered& answered) {
+std::string answer_text(const Answered& answered) {
   std::string text = reconcile::to_text(answered.why);
   if (!answered.alert_lines.empty()) text += "alerts\n";
   for (const std::string& line : answered.alert_lines) text += "  " + line + "\n";
@@ -259,10 +259,10 @@ Answer respond(Call& call, Subject subject, Explain explain) {
       [&log = call.foundation.log, subject = std::move(subject), fleet = std::move(picture),
        explain = std::move(explain), now = call.foundation.now()] { return answer(log, subject, fleet, explain, now); };
   ESAAS_CO_TRY(const auto answered, co_await call.foundation.reads.run<Answered>(call.exchange, std::move(read)));
-  if (format == "json") co_return http::json_response(to_json(answered));
+  if (format == "json") co_return http::json_response(answer_json(answered));
   http::Response response;
   response.content_type = "text/plain; charset=utf-8";
-  response.body = to_text(answered);
+  response.body = answer_text(answered);
   co_return response;
 }
 

@@ -9,6 +9,7 @@
 #include "api/logging/log.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
+#include "core/events/event.pb.h"
 
 namespace esaas::api {
 namespace {

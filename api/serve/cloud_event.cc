@@ -6,6 +6,7 @@
 #include "api/routes/present.h"
 #include "core/base/hash.h"
 #include "core/base/time.h"
+#include "core/events/event.pb.h"
 #include "core/events/event_kind.h"
 
 namespace esaas::api {

@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 
 namespace esaas::api {
 

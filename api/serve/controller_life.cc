@@ -15,6 +15,7 @@
 #include "api/serve/first_token.h"
 #include "api/serve/recovered_state.h"
 #include "api/serve/sinks.h"
+#include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "store/backup/backup_room.h"
 #include "store/backup/restore.h"

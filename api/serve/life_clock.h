@@ -6,7 +6,7 @@
 #include <functional>
 
 #include "core/base/result.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "core/state/log_clock.h"
 #include "core/state/state.pb.h"
 

@@ -7,6 +7,7 @@
 #include "api/ha/seed.h"
 #include "api/ha/steady_time.h"
 #include "api/serve/recovered_state.h"
+#include "core/events/event.pb.h"
 #include "store/log/free_space.h"
 
 namespace esaas::api {
@@ -113,6 +114,11 @@ Result<void> LocalCopy::tend() {
       log::warning("position_not_saved", {{"why", saved.error().detail}});
   }
   return {};
+}
+
+bool LocalCopy::was_restored() const {
+  const auto newest = stores_->log->read_one(stores_->log->last_seq());
+  return newest && newest->has_log_restored();
 }
 
 }  // namespace esaas::api

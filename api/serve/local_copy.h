@@ -42,10 +42,7 @@ class LocalCopy {
   /// Since reading last began, it has been seen to end where the topic does.
   [[nodiscard]] bool fits_topic() const { return topic_->has_caught_up() && topic_->follower().check_end(); }
   /// Its newest event is that of `esaas restore`: somebody wants this log, and would not expect it to be dropped.
-  [[nodiscard]] bool was_restored() const {
-    const auto newest = stores_->log->read_one(stores_->log->last_seq());
-    return newest && newest->has_log_restored();
-  }
+  [[nodiscard]] bool was_restored() const;
   [[nodiscard]] bool has_room() const { return has_room_; }
   [[nodiscard]] Stores& stores() { return *stores_; }
   [[nodiscard]] store::DurableLog& log() { return *stores_->log; }

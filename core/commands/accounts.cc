@@ -6,6 +6,7 @@
 
 #include "core/commands/attribution.h"
 #include "core/commands/checks.h"
+#include "core/events/event.pb.h"
 #include "core/state/people.h"
 
 namespace esaas::command {

@@ -7,6 +7,7 @@
 #include "core/commands/begin.h"
 #include "core/commands/checks.h"
 #include "core/commands/validate.h"
+#include "core/events/event.pb.h"
 
 namespace esaas::command {
 namespace {

@@ -4,6 +4,7 @@
 
 #include "core/commands/attribution.h"
 #include "core/commands/checks.h"
+#include "core/events/event.pb.h"
 #include "core/state/monitoring.h"
 
 namespace esaas::command {

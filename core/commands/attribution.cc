@@ -1,6 +1,7 @@
 #include "core/commands/attribution.h"
 
 #include "core/base/text.h"
+#include "core/events/event.pb.h"
 
 namespace esaas::command {
 namespace {

@@ -6,6 +6,7 @@
 #include "core/commands/attribution.h"
 #include "core/commands/checks.h"
 #include "core/commands/validate.h"
+#include "core/events/event.pb.h"
 #include "core/signals/scaling_policy.h"
 #include "core/state/monitoring.h"
 

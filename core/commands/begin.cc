@@ -1,6 +1,7 @@
 #include "core/commands/begin.h"
 
 #include "core/commands/checks.h"
+#include "core/events/event.pb.h"
 
 namespace esaas::command {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/base/result.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "core/model/model.pb.h"
 #include "core/state/fleet_state.h"
 

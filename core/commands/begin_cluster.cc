@@ -4,6 +4,7 @@
 
 #include "core/commands/begin.h"
 #include "core/commands/validate_settings.h"
+#include "core/events/event.pb.h"
 
 namespace esaas::command {
 

@@ -6,6 +6,7 @@
 #include "core/commands/checks.h"
 #include "core/commands/companions.h"
 #include "core/commands/validate.h"
+#include "core/events/event.pb.h"
 
 namespace esaas::command {
 namespace {
@@ -23,7 +24,7 @@ model::ProxyAccess sorted(model::ProxyAccess access) {
   return access;
 }
 
-bool equal(const model::ProxyAccess& left, const model::ProxyAccess& right) {
+bool is_same_access(const model::ProxyAccess& left, const model::ProxyAccess& right) {
   const auto same_user = [](const model::ProxyUser& one, const model::ProxyUser& other) {
     return one.name() == other.name() && one.secret_id() == other.secret_id() &&
            one.secret_version() == other.secret_version();
@@ -96,7 +97,7 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
   }
   if (request.has_access()) {
     const model::ProxyAccess access = sorted(request.access());
-    if (!equal(access, cluster.spec().access())) {
+    if (!is_same_access(access, cluster.spec().access())) {
       event::Event event;
       auto& payload = *event.mutable_proxy_access_changed();
       *payload.mutable_before() = cluster.spec().access();

@@ -7,6 +7,7 @@
 #include "core/commands/companions.h"
 #include "core/commands/validate.h"
 #include "core/commands/validate_settings.h"
+#include "core/events/event.pb.h"
 #include "core/model/task_state.h"
 #include "core/model/upgrade_path.h"
 
@@ -74,7 +75,7 @@ std::string obstacle_to_go_back(const state::Cluster& cluster, const std::string
   return {};
 }
 
-bool equal(const model::Plugin& left, const model::Plugin& right) {
+bool is_same_plugin(const model::Plugin& left, const model::Plugin& right) {
   return left.name() == right.name() && left.uri() == right.uri() && left.sha256() == right.sha256();
 }
 
@@ -213,7 +214,7 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
   const auto found = std::ranges::find(after, request.plugin().name(), &model::Plugin::name);
   if (found == after.end()) {
     *after.Add() = request.plugin();
-  } else if (equal(*found, request.plugin())) {
+  } else if (is_same_plugin(*found, request.plugin())) {
     return refuse("plugin", request.plugin().name() + " is already installed", "changes_something");
   } else {
     *found = request.plugin();

@@ -12,6 +12,7 @@
 #include "core/commands/begin.h"
 #include "core/commands/checks.h"
 #include "core/commands/validate.h"
+#include "core/events/event.pb.h"
 #include "core/model/ids.h"
 
 namespace esaas::command {
@@ -38,7 +39,7 @@ Result<void> check_administrator(const Context& context, const std::string& what
   return fail(ErrorCode::kPermissionDenied, "only an administrator of all tenants " + what);
 }
 
-Result<const state::Tenant*> find_tenant(const state::FleetState& state, const std::string& name) {
+Result<const state::Tenant*> existing_tenant(const state::FleetState& state, const std::string& name) {
   const state::Tenant* tenant = state.find_tenant(name);
   if (tenant != nullptr) return tenant;
   return fail(ErrorCode::kNotFound, "there is no tenant " + name);
@@ -47,7 +48,7 @@ Result<const state::Tenant*> find_tenant(const state::FleetState& state, const s
 /// The newest, empty for none. Also of a tenant that was deleted, until its books are complete.
 Result<std::string> closed_month_of(const state::FleetState& state, const std::string& tenant) {
   if (const state::FormerTenant* former = state.find_former_tenant(tenant)) return former->closed_month();
-  ESAAS_TRY(const state::Tenant* known, find_tenant(state, tenant));
+  ESAAS_TRY(const state::Tenant* known, existing_tenant(state, tenant));
   return known->closed_month();
 }
 
@@ -245,7 +246,7 @@ Result<Events> decide(const state::FleetState& state, const CloseInvoice& comman
 
 Result<Events> decide(const state::FleetState& state, const SetBudget& command, const Context& context) {
   ESAAS_CHECK(check_administrator(context, "can set budgets"));
-  ESAAS_TRY(const state::Tenant* tenant, find_tenant(state, command.tenant));
+  ESAAS_TRY(const state::Tenant* tenant, existing_tenant(state, command.tenant));
   ESAAS_CHECK(check_reason(command.reason));
   if (command.budget) {
     const model::Budget& budget = *command.budget;
@@ -339,7 +340,7 @@ Result<Events> decide(const state::FleetState& state, const TakeOverInstallation
 }
 
 Result<Events> decide(const state::FleetState& state, const AlertBudget& command, const Context&) {
-  ESAAS_TRY(const state::Tenant* tenant, find_tenant(state, command.tenant));
+  ESAAS_TRY(const state::Tenant* tenant, existing_tenant(state, command.tenant));
   const billing::BudgetLevel level = billing::level_of(tenant->budget(), command.spent_minor);
   const std::uint32_t told = tenant->alerted_month() == command.month ? tenant->alerted_percent() : 0;
   const bool is_news =

@@ -8,6 +8,7 @@
 #include "core/commands/companions.h"
 #include "core/commands/corrections.h"
 #include "core/commands/operation_holds.h"
+#include "core/events/event.pb.h"
 #include "core/model/request.h"
 #include "core/state/companions.h"
 #include "core/state/launch_inputs.h"
@@ -135,7 +136,7 @@ Result<Events> cancel_beside(const state::Operation& operation, const state::Clu
 // ---- One that changed what is wanted ----
 
 template <typename Items>
-bool equal(const Items& left, const Items& right) {
+bool are_same_items(const Items& left, const Items& right) {
   const auto is_equal = [](const auto& one, const auto& other) {
     return one.SerializeAsString() == other.SerializeAsString();
   };
@@ -152,7 +153,7 @@ void group_back(const model::NodeGroup& now, const model::NodeGroup* before, Eve
     events.push_back(redefined(now, *before));
   }
   if (now.count() != count) events.push_back(scaled(now.name(), now.count(), count));
-  if (before == nullptr || equal(now.settings(), before->settings())) return;
+  if (before == nullptr || are_same_items(now.settings(), before->settings())) return;
   event::NodeGroupConfigured& payload = *events.emplace_back().mutable_node_group_configured();
   payload.set_group(now.name());
   *payload.mutable_before() = now.settings();
@@ -167,7 +168,7 @@ Events specification_back(const state::Cluster& cluster, const model::ClusterSpe
   for (const model::NodeGroup& group : now.node_groups()) {
     group_back(group, state::find_group(before, group.name()), events);
   }
-  if (!equal(now.plugins(), before.plugins())) {
+  if (!are_same_items(now.plugins(), before.plugins())) {
     event::PluginsChanged& payload = *events.emplace_back().mutable_plugins_changed();
     *payload.mutable_before() = now.plugins();
     *payload.mutable_after() = before.plugins();

@@ -5,6 +5,7 @@
 
 #include "core/commands/checks.h"
 #include "core/commands/validate.h"
+#include "core/events/event.pb.h"
 #include "core/state/security.h"
 
 namespace esaas::command {

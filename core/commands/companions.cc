@@ -7,6 +7,7 @@
 #include "core/commands/checks.h"
 #include "core/commands/validate.h"
 #include "core/commands/validate_group.h"
+#include "core/events/event.pb.h"
 #include "core/state/companions.h"
 
 namespace esaas::command {

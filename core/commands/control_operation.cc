@@ -9,6 +9,7 @@
 #include "core/commands/operation_holds.h"
 #include "core/commands/overridable.h"
 #include "core/commands/validate.h"
+#include "core/events/event.pb.h"
 #include "core/model/request.h"
 #include "core/model/rule_names.h"
 

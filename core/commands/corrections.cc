@@ -8,6 +8,7 @@
 
 #include "core/commands/checks.h"
 #include "core/commands/operation_holds.h"
+#include "core/events/event.pb.h"
 #include "core/model/request.h"
 #include "core/model/rule_names.h"
 #include "core/model/task_state.h"

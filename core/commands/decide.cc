@@ -17,6 +17,7 @@
 #include "core/commands/sinks.h"
 #include "core/commands/tenants.h"
 #include "core/commands/validate.h"
+#include "core/events/event.pb.h"
 
 namespace esaas::command {
 namespace {

@@ -14,7 +14,7 @@
 
 #include "core/base/result.h"
 #include "core/base/time.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "core/model/billing.pb.h"
 #include "core/model/model.pb.h"
 #include "core/model/sink.pb.h"

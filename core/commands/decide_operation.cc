@@ -13,6 +13,7 @@
 #include "core/commands/operation_queue.h"
 #include "core/commands/repositories.h"
 #include "core/commands/validate.h"
+#include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "core/model/request.h"
 

@@ -2,7 +2,7 @@
 // Requests that are fulfilled by being logged: nothing has to be done in the world. Pure.
 
 #include "core/base/result.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "core/state/fleet_state.h"
 
 namespace esaas::command {

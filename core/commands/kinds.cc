@@ -12,6 +12,7 @@
 #include "core/commands/companions.h"
 #include "core/commands/copies.h"
 #include "core/commands/validate.h"
+#include "core/events/event.pb.h"
 
 namespace esaas::command {
 namespace {

@@ -9,6 +9,7 @@
 #include "core/commands/copies.h"
 #include "core/commands/corrections.h"
 #include "core/commands/kinds.h"
+#include "core/events/event.pb.h"
 #include "core/model/request.h"
 
 namespace esaas::command {

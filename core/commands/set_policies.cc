@@ -4,6 +4,7 @@
 #include "core/commands/checks.h"
 #include "core/commands/decide_operation.h"
 #include "core/commands/validate.h"
+#include "core/events/event.pb.h"
 
 namespace esaas::command {
 

@@ -3,6 +3,7 @@
 #include "core/commands/admission.h"
 #include "core/commands/attribution.h"
 #include "core/commands/validate.h"
+#include "core/events/event.pb.h"
 
 namespace esaas::command {
 namespace {

@@ -8,6 +8,7 @@
 #include "core/commands/checks.h"
 #include "core/commands/kafka_sink.h"
 #include "core/commands/validate.h"
+#include "core/events/event.pb.h"
 #include "core/model/web_url.h"
 
 namespace esaas::command {

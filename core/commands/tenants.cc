@@ -8,6 +8,7 @@
 #include "core/commands/attribution.h"
 #include "core/commands/checks.h"
 #include "core/commands/validate.h"
+#include "core/events/event.pb.h"
 
 namespace esaas::command {
 namespace {

@@ -5,6 +5,8 @@
 
 #include <limits>
 
+#include "core/events/event.pb.h"
+
 namespace esaas::event {
 
 std::string encode(const Event& event) {

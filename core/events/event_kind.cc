@@ -2,6 +2,8 @@
 
 #include <google/protobuf/descriptor.h>
 
+#include "core/events/event.pb.h"
+
 namespace esaas::event {
 
 std::string_view kind_of(const Event& event) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/text.h"
+#include "core/events/event.pb.h"
 
 namespace esaas::event {
 namespace {

@@ -2,7 +2,7 @@
 // What the log can keep: proto3 text must be UTF-8, or the event that was written could not be read again. Addresses,
 // URLs and messages come from outside, so the sequencer makes every event storable before it is folded and encoded.
 
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 
 namespace esaas::event {
 

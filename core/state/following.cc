@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/events/event.pb.h"
+
 namespace esaas::state {
 
 const Cluster* source_of(const FleetState& state, const Cluster& cluster) {

@@ -5,6 +5,11 @@
 
 #include "core/state/fleet_state.h"
 
+namespace esaas::event {
+class FollowerAdded;
+class FollowingChanged;
+}  // namespace esaas::event
+
 namespace esaas::state {
 
 /// The cluster that this one follows, or null.

@@ -14,7 +14,7 @@
 #include <string>
 
 #include "core/base/time.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "core/state/state.pb.h"
 
 namespace esaas::state {

@@ -6,6 +6,14 @@
 #include "core/base/time.h"
 #include "core/state/fleet_state.h"
 
+namespace esaas::event {
+class AlertFired;
+class AlertResolved;
+class AlertSilenced;
+class AutoscalingSet;
+class SilenceEnded;
+}  // namespace esaas::event
+
 namespace esaas::state {
 
 /// Each is null when there is none. An expired silence is none.

@@ -6,6 +6,14 @@
 
 #include "core/state/fleet_state.h"
 
+namespace esaas::event {
+class AccountRemoved;
+class AccountSet;
+class PasswordSet;
+class SignedIn;
+class SignedOut;
+}  // namespace esaas::event
+
 namespace esaas::state {
 
 /// One more sign-in ends a person's oldest session.

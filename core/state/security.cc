@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/events/event.pb.h"
 #include "core/state/launch_inputs.h"
 
 namespace esaas::state {

@@ -6,6 +6,10 @@
 
 #include "core/state/fleet_state.h"
 
+namespace esaas::event {
+class SecurityChanged;
+}  // namespace esaas::event
+
 namespace esaas::state {
 
 /// The id of the secret that holds the cluster's certificate authority and the controller's credentials.

@@ -2,6 +2,7 @@
 
 #include <cmath>
 
+#include "core/events/event.pb.h"
 #include "core/model/wildcard.h"
 #include "reconcilers/advice/repairs.h"
 

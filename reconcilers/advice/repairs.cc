@@ -4,6 +4,7 @@
 
 #include "core/commands/kinds.h"
 #include "core/commands/validate.h"
+#include "core/events/event.pb.h"
 
 namespace esaas::advice {
 namespace {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/events/event.pb.h"
+
 namespace esaas::reconcile {
 
 bool is_allocation_left(const View& view) {

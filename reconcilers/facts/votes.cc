@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/contains.h"
+#include "core/events/event.pb.h"
 #include "core/model/capabilities.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/facts/master_count.h"

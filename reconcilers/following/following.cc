@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "core/commands/copies.h"
+#include "core/events/event.pb.h"
 #include "core/model/request.h"
 #include "core/state/following.h"
 #include "core/state/security.h"

@@ -1,5 +1,6 @@
 #include "reconcilers/following/released.h"
 
+#include "core/events/event.pb.h"
 #include "reconcilers/operations/side_operation.h"
 #include "reconcilers/reservations/release.h"
 

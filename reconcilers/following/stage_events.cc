@@ -1,6 +1,7 @@
 #include "reconcilers/following/stage_events.h"
 
 #include "core/commands/begin.h"
+#include "core/events/event.pb.h"
 #include "core/state/following.h"
 
 namespace esaas::reconcile {

@@ -2,6 +2,8 @@
 
 #include <string_view>
 
+#include "core/events/event.pb.h"
+
 namespace esaas::loop {
 namespace {
 

@@ -1,7 +1,7 @@
 #pragma once
 // Whose an event is. Pure.
 
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 
 namespace esaas::loop {
 

@@ -2,6 +2,7 @@
 
 #include <memory>
 
+#include "core/events/event.pb.h"
 #include "store/log/clock_corrections.h"
 
 namespace esaas::loop {

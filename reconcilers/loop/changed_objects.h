@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "core/state/fleet_state.h"
 #include "reconcilers/loop/published_state.h"
 

@@ -7,6 +7,7 @@
 #include <charconv>
 
 #include "core/base/hash.h"
+#include "core/events/event.pb.h"
 #include "core/model/address.h"
 #include "core/state/companions.h"
 #include "reconcilers/effects/elasticsearch/security.h"

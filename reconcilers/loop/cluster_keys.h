@@ -11,6 +11,10 @@
 #include "reconcilers/loop/ports.h"
 #include "store/secrets/secret_store.h"
 
+namespace esaas::event {
+class ElasticsearchRequestIntended;
+}  // namespace esaas::event
+
 namespace esaas::loop {
 
 class ClusterKeys {

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/commands/repositories.h"
+#include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "reconcilers/loop/holds.h"
 #include "reconcilers/placement/waiting.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "core/model/request.h"
 #include "reconcilers/loop/controller.h"

@@ -12,6 +12,7 @@
 #include <optional>
 #include <thread>
 
+#include "core/events/event.pb.h"
 #include "core/state/fleet_state.h"
 #include "reconcilers/effects/companion/probe.h"
 #include "reconcilers/effects/elasticsearch/client.h"

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "core/base/time.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "reconcilers/effects/mesos/reconciliation.h"
 #include "reconcilers/plan/settings.h"
 #include "reconcilers/reservations/adoption.h"

@@ -9,7 +9,7 @@
 
 #include "core/base/result.h"
 #include "core/base/time.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "core/state/fleet_state.h"
 
 namespace esaas::loop {

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/events/event.pb.h"
 #include "reconcilers/placement/zone_spread.h"
 
 namespace esaas::loop {

@@ -5,7 +5,7 @@
 
 #include <vector>
 
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "core/state/state.pb.h"
 #include "reconcilers/plan/plan.h"
 

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cmath>
 
+#include "core/events/event.pb.h"
 #include "reconcilers/effects/mesos/calls.h"
 #include "reconcilers/effects/mesos/resources.h"
 #include "reconcilers/loop/disk_source.h"

@@ -6,10 +6,14 @@
 #include <string>
 #include <vector>
 
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "core/state/state.pb.h"
 #include "reconcilers/effects/mesos/wire/scheduler.pb.h"
 #include "reconcilers/loop/offer_pool.h"
+
+namespace esaas::event {
+class TaskKillIntended;
+}  // namespace esaas::event
 
 namespace esaas::loop {
 

@@ -1,5 +1,6 @@
 #include "reconcilers/loop/mesos_outcomes.h"
 
+#include "core/events/event.pb.h"
 #include "core/model/mesos_operation_state.h"
 
 namespace esaas::loop {

@@ -4,9 +4,13 @@
 #include <string>
 #include <vector>
 
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "core/state/state.pb.h"
 #include "reconcilers/effects/mesos/wire/mesos.pb.h"
+
+namespace esaas::event {
+class MesosOperationChanged;
+}  // namespace esaas::event
 
 namespace esaas::loop {
 

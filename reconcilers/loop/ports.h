@@ -10,7 +10,7 @@
 
 #include "core/base/result.h"
 #include "core/base/time.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "core/model/health_check.h"
 #include "reconcilers/effects/mesos/wire/quota.pb.h"
 #include "reconcilers/effects/mesos/wire/scheduler.pb.h"

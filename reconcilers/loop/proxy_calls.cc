@@ -2,6 +2,7 @@
 
 #include <boost/asio/post.hpp>
 
+#include "core/events/event.pb.h"
 #include "reconcilers/loop/proxy_orders.h"
 
 namespace esaas::loop {

@@ -5,9 +5,13 @@
 #include <string>
 
 #include "core/base/result.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "reconcilers/effects/haproxy/client.h"
 #include "store/secrets/secret_store.h"
+
+namespace esaas::event {
+class ServersIntended;
+}  // namespace esaas::event
 
 namespace esaas::loop {
 

@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "core/base/time.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "reconcilers/plan/settings.h"
 
 namespace esaas::loop {

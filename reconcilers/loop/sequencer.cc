@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/events/codec.h"
+#include "core/events/event.pb.h"
 #include "core/events/storable.h"
 #include "store/log/clock_corrections.h"
 

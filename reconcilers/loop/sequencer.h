@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "core/base/time.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "core/state/fleet_state.h"
 #include "reconcilers/loop/changed_objects.h"
 #include "reconcilers/loop/ports.h"

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/events/event.pb.h"
 #include "reconcilers/facts/votes.h"
 #include "reconcilers/rules/stop_rules.h"
 

@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "core/base/contains.h"
+#include "core/events/event.pb.h"
 #include "reconcilers/facts/returning.h"
 #include "reconcilers/facts/votes.h"
 #include "reconcilers/plan/voter_id.h"

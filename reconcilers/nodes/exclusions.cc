@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "core/events/event.pb.h"
 #include "reconcilers/facts/returning.h"
 #include "reconcilers/requests/owners_settings.h"
 #include "reconcilers/rules/operation_rules.h"

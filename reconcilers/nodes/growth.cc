@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "core/model/resources.h"
 #include "core/state/fleet_state.h"

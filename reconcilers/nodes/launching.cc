@@ -1,5 +1,6 @@
 #include "reconcilers/nodes/launching.h"
 
+#include "core/events/event.pb.h"
 #include "core/model/address.h"
 #include "core/model/ids.h"
 #include "core/state/following.h"

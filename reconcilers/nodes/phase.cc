@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/events/event.pb.h"
 #include "reconcilers/facts/master_count.h"
 #include "reconcilers/reservations/release.h"
 #include "reconcilers/rules/operation_rules.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "core/events/event.pb.h"
 #include "core/model/request.h"
 #include "core/state/companions.h"
 #include "core/state/fleet_state.h"
@@ -117,7 +118,7 @@ void count_restarts(const View& view, const std::string& group, bool of_companio
   steps.set("restart", restarted, true);
 }
 
-bool is_companion(const View& view, const std::string& group) {
+bool is_companion_group(const View& view, const std::string& group) {
   const model::NodeGroup* found = state::find_group(view.cluster().spec(), group);
   return found != nullptr && state::is_companion(*found);
 }
@@ -189,7 +190,7 @@ void reconcile_steps(const View& view, Draft& draft) {
       break;
     case Kind::kRestart: {
       const std::string& group = request.restart().group();
-      count_restarts(view, group, is_companion(view, group), steps);
+      count_restarts(view, group, is_companion_group(view, group), steps);
       break;
     }
     case Kind::kUpgrade: count_upgrade(view, request.upgrade(), steps); break;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/events/event.pb.h"
 #include "core/model/request.h"
 
 namespace esaas::reconcile {

@@ -1,5 +1,6 @@
 // Users of a secured cluster. The state lists one when the engine has accepted it.
 
+#include "core/events/event.pb.h"
 #include "core/state/security.h"
 #include "reconcilers/effects/elasticsearch/security.h"
 #include "reconcilers/operations/side_operation.h"

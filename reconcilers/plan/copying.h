@@ -8,7 +8,7 @@
 
 #include "core/base/result.h"
 #include "core/base/time.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 
 namespace esaas::reconcile {
 

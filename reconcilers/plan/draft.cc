@@ -3,8 +3,13 @@
 #include <algorithm>
 
 #include "core/base/assert.h"
+#include "core/events/event.pb.h"
 
 namespace esaas::reconcile {
+
+Draft::Draft(const Input& input) : input_(input), next_seq_(input.next_seq) {}
+
+Plan Draft::take() { return std::move(plan_); }
 
 void Draft::act(std::string name, std::vector<event::Event> events) {
   ESAAS_ASSERT(!events.empty(), name);

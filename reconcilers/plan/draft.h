@@ -26,7 +26,7 @@ struct Refusal {
 
 class Draft {
  public:
-  explicit Draft(const Input& input) : input_(input), next_seq_(input.next_seq) {}
+  explicit Draft(const Input& input);
 
   /// The seq that the next event added by `act` will get.
   [[nodiscard]] std::uint64_t next_seq() const { return next_seq_; }
@@ -63,7 +63,7 @@ class Draft {
   /// The plan holds an action of this name.
   [[nodiscard]] bool has_action(std::string_view name) const;
 
-  [[nodiscard]] Plan take() { return std::move(plan_); }
+  [[nodiscard]] Plan take();
 
  private:
   [[nodiscard]] static std::string key_of(std::string_view rule, std::string_view node);

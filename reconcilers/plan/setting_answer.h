@@ -4,13 +4,13 @@
 
 #include <string>
 
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 
 namespace esaas::reconcile {
 
 struct SettingAnswer {
-  event::Event::PayloadCase intent = event::Event::PAYLOAD_NOT_SET;  ///< of the effect: one answer for each is kept
-  std::string setting;                                               ///< and its value, as `setting_of` tells it
+  int intent = 0;       ///< the payload case of the effect's intent: one answer for each is kept
+  std::string setting;  ///< and its value, as `setting_of` tells it
   std::string refusal;  ///< the status and Elasticsearch's own words; empty: it was taken
 };
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/events/event.pb.h"
+
 namespace esaas::reconcile {
 
 const state::PolicyRun* last_run(const state::Cluster& cluster, std::string_view policy) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/events/event.pb.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
 #include "reconcilers/policies/policies.h"
 #include "reconcilers/policies/policy_runs.h"

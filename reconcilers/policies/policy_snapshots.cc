@@ -6,6 +6,7 @@
 #include <cctype>
 #include <chrono>
 
+#include "core/events/event.pb.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
 #include "reconcilers/policies/policies.h"
 #include "reconcilers/policies/policy_runs.h"

@@ -33,7 +33,7 @@ Sentences told(const Texts&... texts) {
   return sentences;
 }
 
-void add(Sentences& sentences, std::string_view text) { sentences.emplace_back(text); }
+void add_sentence(Sentences& sentences, std::string_view text) { sentences.emplace_back(text); }
 
 constexpr std::string_view kNoWayBack = "This cannot be undone.";
 
@@ -126,10 +126,11 @@ Sentences of(const state::Cluster& cluster, const model::ResizeNodeGroup& reques
   Sentences sentences;
   if (request.has_resources()) {
     const std::uint32_t kept = std::min(group.count(), count);
-    add(sentences, restart(kept) +
-                       ", one at a time, each in place with its own data if its agent has room for it to grow. "
-                       "Otherwise a new node replaces it, and its shards move there first.");
-    add(sentences, "Each restart can be delayed by the rules " + names(kRestartRules) + ".");
+    add_sentence(sentences,
+                 restart(kept) +
+                     ", one at a time, each in place with its own data if its agent has room for it to grow. "
+                     "Otherwise a new node replaces it, and its shards move there first.");
+    add_sentence(sentences, "Each restart can be delayed by the rules " + names(kRestartRules) + ".");
   }
   for (std::string& sentence : of_count(group.count(), count)) sentences.push_back(std::move(sentence));
   return sentences;
@@ -163,13 +164,14 @@ Sentences of(const state::Cluster& cluster, const model::UpgradeCluster& request
   }
   for (std::string& sentence : obstacles(cluster, request, seen)) sentences.push_back(std::move(sentence));
   if (request.repository().empty()) {
-    add(sentences, "No snapshot is taken: specify a repository to take one.");
+    add_sentence(sentences, "No snapshot is taken: specify a repository to take one.");
   } else {
-    add(sentences, "Then a snapshot of all indices is taken to the repository " + request.repository() +
-                       "; if it fails, nothing restarts.");
+    add_sentence(sentences, "Then a snapshot of all indices is taken to the repository " + request.repository() +
+                                "; if it fails, nothing restarts.");
   }
-  add(sentences, kNoWayBack);
-  add(sentences,
+  add_sentence(sentences, kNoWayBack);
+  add_sentence(
+      sentences,
       "An older version cannot read data written by a newer one: the only way back is to restore a snapshot into a "
       "cluster of the old version.");
   return sentences;
@@ -182,15 +184,16 @@ Sentences of(const state::Cluster& cluster, const model::SetReplicas& request) {
                                          request.replicas() == 1 ? "" : "s"));
   const std::uint64_t data = data_nodes_of(cluster);
   if (request.replicas() < 1) {
-    add(sentences,
+    add_sentence(
+        sentences,
         "Without replicas each shard is on one node only: it is unavailable while that node restarts, and if the node "
         "is lost the data is lost.");
-    add(sentences, "The rule last_started_copy_is_here will then hold every restart of a node with data.");
+    add_sentence(sentences, "The rule last_started_copy_is_here will then hold every restart of a node with data.");
   } else if (request.replicas() + 1 > data) {
-    add(sentences, fmt::format("{} can hold {} only, so the cluster stays yellow.", nodes(data),
-                               data == 1 ? "no replica" : fmt::format("{} of them", data - 1)));
+    add_sentence(sentences, fmt::format("{} can hold {} only, so the cluster stays yellow.", nodes(data),
+                                        data == 1 ? "no replica" : fmt::format("{} of them", data - 1)));
   }
-  if (request.replicas() > 0) add(sentences, "New replicas are copied over the network.");
+  if (request.replicas() > 0) add_sentence(sentences, "New replicas are copied over the network.");
   return sentences;
 }
 
@@ -203,8 +206,8 @@ Sentences of_index_settings(const model::Request& request) {
   const std::string names = listed({indices.begin(), indices.end()});
   Sentences sentences;
   for (const auto& [key, value] : model::index_values_of(request))
-    add(sentences, becomes(fmt::format("{} of {}", key, names), value));
-  add(sentences, "Nothing restarts. The previous values are kept in the log, so that it can be undone.");
+    add_sentence(sentences, becomes(fmt::format("{} of {}", key, names), value));
+  add_sentence(sentences, "Nothing restarts. The previous values are kept in the log, so that it can be undone.");
   return sentences;
 }
 
@@ -213,9 +216,9 @@ Sentences of(const state::Cluster&, const model::PutClusterSettings& request) {
   Sentences sentences = told(fmt::format(
       "{} setting{} at once; nothing restarts. The previous values are kept in the log, so that it can be undone.",
       count, count == 1 ? " changes" : "s change"));
-  if (request.transient_size() > 0) add(sentences, "Transient settings are lost when all nodes stop.");
+  if (request.transient_size() > 0) add_sentence(sentences, "Transient settings are lost when all nodes stop.");
   for (const auto* settings : {&request.persistent(), &request.transient()}) {
-    for (const model::Setting& one : *settings) add(sentences, becomes(one.key(), one.value()));
+    for (const model::Setting& one : *settings) add_sentence(sentences, becomes(one.key(), one.value()));
   }
   return sentences;
 }
@@ -231,10 +234,10 @@ Sentences of(const state::Cluster& cluster, const model::SetProxies& request) {
     return told("The cluster has no stable address any more: clients must connect to its nodes directly.");
   Sentences sentences = told(fmt::format("The cluster is reached through {} prox{}; no Elasticsearch node restarts.",
                                          request.count(), request.count() == 1 ? "y" : "ies"));
-  if (request.count() == 1) add(sentences, "With a single proxy, clients lose access when its agent is lost.");
+  if (request.count() == 1) add_sentence(sentences, "With a single proxy, clients lose access when its agent is lost.");
   const model::ProxyAccess& access = request.has_access() ? request.access() : cluster.spec().access();
-  if (access.users().empty() && !cluster.spec().security()) add(sentences, "No password is required.");
-  if (access.allowed().empty()) add(sentences, "Every network may reach it.");
+  if (access.users().empty() && !cluster.spec().security()) add_sentence(sentences, "No password is required.");
+  if (access.allowed().empty()) add_sentence(sentences, "Every network may reach it.");
   return sentences;
 }
 
@@ -250,8 +253,8 @@ Sentences of(const state::Cluster& cluster, const model::SuspendCluster&) {
 
 Sentences of(const state::Cluster& cluster, const model::SetSecurity& request) {
   Sentences sentences = all_at_once(nodes_of(cluster));
-  add(sentences, request.enabled() ? "Afterwards clients need https, the cluster's CA certificate and a user."
-                                   : "Afterwards the nodes answer anyone who reaches them, over plain HTTP.");
+  add_sentence(sentences, request.enabled() ? "Afterwards clients need https, the cluster's CA certificate and a user."
+                                            : "Afterwards the nodes answer anyone who reaches them, over plain HTTP.");
   return sentences;
 }
 
@@ -264,18 +267,20 @@ Sentences of_following(const state::Cluster& cluster, const model::Request& requ
   }
   Sentences sentences;
   if (request.has_copy())
-    add(sentences, "The indices of " + source + " are copied while it takes writes. The copy fails if " +
-                       cluster.name() + " has an index.");
-  add(sentences,
+    add_sentence(sentences, "The indices of " + source + " are copied while it takes writes. The copy fails if " +
+                                cluster.name() + " has an index.");
+  add_sentence(
+      sentences,
       "Only clients of proxies are moved by a switch: writes that reach a follower's nodes directly are overwritten.");
   if (request.copy().failover())
-    add(sentences, "The follower takes over by itself when its source loses all data nodes.");
+    add_sentence(sentences, "The follower takes over by itself when its source loses all data nodes.");
   if (request.copy().standby()) return sentences;
-  add(sentences, request.switch_over().force()
-                     ? "Writes since the last pass are lost; they are counted when " + source + " answers again."
-                     : "Recorded queries are compared; then " + source + " refuses writes during the last pass.");
-  add(sentences,
-      fmt::format("The address of {0} then leads to {1}, and {0} follows it as the way back.", source, cluster.name()));
+  add_sentence(sentences,
+               request.switch_over().force()
+                   ? "Writes since the last pass are lost; they are counted when " + source + " answers again."
+                   : "Recorded queries are compared; then " + source + " refuses writes during the last pass.");
+  add_sentence(sentences, fmt::format("The address of {0} then leads to {1}, and {0} follows it as the way back.",
+                                      source, cluster.name()));
   return sentences;
 }
 
@@ -286,15 +291,15 @@ Sentences of_companion(const model::NodeGroup& before, const model::Request& req
   if (request.has_remove_companion()) after.set_count(0);
   Sentences sentences;
   if (before.count() != after.count()) {
-    add(sentences,
-        fmt::format("Companion {} goes from {} to {} instances.", after.name(), before.count(), after.count()));
+    add_sentence(sentences, fmt::format("Companion {} goes from {} to {} instances.", after.name(), before.count(),
+                                        after.count()));
   }
   const bool is_changed = !state::is_same_definition(before, after) || !equal(before.resources(), after.resources());
   if (before.count() != 0 && (is_changed || request.has_restart())) {
-    add(sentences,
-        "The instances of " + after.name() + " are replaced one at a time; each must pass its health check.");
+    add_sentence(sentences,
+                 "The instances of " + after.name() + " are replaced one at a time; each must pass its health check.");
   }
-  add(sentences, "No Elasticsearch node restarts.");
+  add_sentence(sentences, "No Elasticsearch node restarts.");
   return sentences;
 }
 

@@ -6,6 +6,7 @@
 #include <span>
 
 #include "core/commands/operation_holds.h"
+#include "core/events/event.pb.h"
 #include "core/model/engine.h"
 #include "core/model/request.h"
 #include "core/model/rule_names.h"

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/events/event.pb.h"
 #include "reconcilers/preview/standing_plan.h"
 
 namespace esaas::reconcile {

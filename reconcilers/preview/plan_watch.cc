@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/events/event.pb.h"
 #include "reconcilers/effects/elasticsearch/launch.h"
 #include "reconcilers/preview/standing_plan.h"
 

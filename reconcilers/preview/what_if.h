@@ -17,6 +17,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/events/event.pb.h"
 #include "core/state/fleet_state.h"
 #include "reconcilers/plan/plan.h"
 #include "reconcilers/plan/settings.h"

@@ -6,6 +6,7 @@
 #include <charconv>
 #include <utility>
 
+#include "core/events/event.pb.h"
 #include "reconcilers/policies/policies.h"
 
 namespace esaas::reconcile {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/events/event.pb.h"
 #include "core/model/address.h"
 #include "core/state/fleet_state.h"
 #include "reconcilers/proxies/shielding.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "core/events/event.pb.h"
 #include "core/state/fleet_state.h"
 
 namespace esaas::reconcile {

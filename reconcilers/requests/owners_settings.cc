@@ -4,6 +4,7 @@
 #include <ranges>
 #include <set>
 
+#include "core/events/event.pb.h"
 #include "core/model/capabilities.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
 

@@ -14,6 +14,10 @@
 
 #include "reconcilers/plan/view.h"
 
+namespace esaas::event {
+class ExclusionsIntended;
+}  // namespace esaas::event
+
 namespace esaas::reconcile {
 
 inline constexpr std::string_view kExcludedNames = "cluster.routing.allocation.exclude._name";

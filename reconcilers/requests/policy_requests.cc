@@ -2,6 +2,8 @@
 
 #include <chrono>
 
+#include "core/events/event.pb.h"
+
 namespace esaas::reconcile {
 namespace {
 

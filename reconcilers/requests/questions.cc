@@ -41,15 +41,15 @@ bool has_been_unassigned(const state::Cluster& cluster, Time now) {
   return health.unassigned_shards() > 0 && now - from_us(cluster.health_since_at_us()) > kExplainAfter;
 }
 
-void add(Questions& questions, const std::string& repository, const std::string& snapshot) {
+void add_question(Questions& questions, const std::string& repository, const std::string& snapshot) {
   const std::pair asked(repository, snapshot);
   if (std::ranges::find(questions.snapshots, asked) == questions.snapshots.end()) questions.snapshots.push_back(asked);
 }
 
 /// "REPOSITORY/SNAPSHOT", as requests and policies name it.
-void add(Questions& questions, const std::string& subject) {
+void add_question(Questions& questions, const std::string& subject) {
   const auto slash = subject.find('/');
-  if (slash != std::string::npos) add(questions, subject.substr(0, slash), subject.substr(slash + 1));
+  if (slash != std::string::npos) add_question(questions, subject.substr(0, slash), subject.substr(slash + 1));
 }
 
 }  // namespace
@@ -62,26 +62,27 @@ Questions questions_for(const state::Cluster& cluster, std::span<const state::Op
   for (const state::Operation* operation : operations) {
     const model::Request& request = operation->request();
     if (request.has_take_snapshot())
-      add(questions, request.take_snapshot().repository(), request.take_snapshot().snapshot());
+      add_question(questions, request.take_snapshot().repository(), request.take_snapshot().snapshot());
     if (request.has_delete_snapshot()) {
-      add(questions, request.delete_snapshot().repository(), request.delete_snapshot().snapshot());
+      add_question(questions, request.delete_snapshot().repository(), request.delete_snapshot().snapshot());
     }
     const std::string& repository =
         request.has_take_snapshot() ? request.take_snapshot().repository() : request.delete_snapshot().repository();
     const bool is_late = operation->started_at_us() > 0 && now - from_us(operation->started_at_us()) > kToldWithin;
-    if (is_late && !repository.empty()) add(questions, repository, std::string(kRunning));
+    if (is_late && !repository.empty()) add_question(questions, repository, std::string(kRunning));
   }
   for (const state::ElasticsearchRequest& request : cluster.requests()) {
-    if (request.purpose() == kTakeSnapshot) add(questions, request.subject());
+    if (request.purpose() == kTakeSnapshot) add_question(questions, request.subject());
   }
   for (const state::PolicyRun& run : cluster.policy_runs()) {
     if (!run.finished() && run.policy() == kPolicySnapshots) {
-      add(questions, run.subject().substr(0, run.subject().find('/')), {});
+      add_question(questions, run.subject().substr(0, run.subject().find('/')), {});
     }
   }
   if (questions.nodes) {
     for (const std::string& repository : repositories) {
-      if (!asks_for_running_snapshots(questions, repository)) add(questions, repository, std::string(kRunning));
+      if (!asks_for_running_snapshots(questions, repository))
+        add_question(questions, repository, std::string(kRunning));
     }
   }
   return questions;

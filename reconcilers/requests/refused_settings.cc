@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/events/event.pb.h"
 #include "reconcilers/plan/setting_answer.h"
 
 namespace esaas::reconcile {

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/commands/repositories.h"
+#include "core/events/event.pb.h"
 
 namespace esaas::reconcile {
 namespace {

@@ -7,6 +7,8 @@
 #include <chrono>
 #include <ranges>
 
+#include "core/events/event.pb.h"
+
 namespace esaas::reconcile {
 namespace {
 

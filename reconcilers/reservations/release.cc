@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "reconcilers/facts/growing.h"
 #include "reconcilers/facts/returning.h"

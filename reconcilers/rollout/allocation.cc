@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/events/event.pb.h"
 #include "reconcilers/facts/allocation_setting.h"
 #include "reconcilers/requests/owners_settings.h"
 #include "reconcilers/requests/setting_defaults.h"

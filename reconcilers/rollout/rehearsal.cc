@@ -6,6 +6,7 @@
 
 #include "core/commands/official_plugins.h"
 #include "core/commands/operation_queue.h"
+#include "core/events/event.pb.h"
 #include "core/model/address.h"
 #include "core/model/ids.h"
 #include "core/model/task_state.h"
@@ -170,7 +171,7 @@ event::Event ended(const state::Operation& operation, const Trial& trial, event:
   return event;
 }
 
-void begin(const View& view, Draft& draft, const state::Operation& operation, const Trial& trial) {
+void begin_trial(const View& view, Draft& draft, const state::Operation& operation, const Trial& trial) {
   const model::Resources resources = small(trial.group->resources());
   const auto chosen = choose_offer(view, draft, *trial.group, resources);
   if (!chosen) {
@@ -322,7 +323,7 @@ Rehearsed rehearse(const View& view, Draft& draft, const state::Operation& opera
                 {figure("operation", operation.id())}});
     return {};
   }
-  if (next != nullptr) begin(view, draft, operation, *next);
+  if (next != nullptr) begin_trial(view, draft, operation, *next);
   return {.is_over = next == nullptr, .failure = {}};
 }
 

@@ -45,7 +45,7 @@ bool is_stranger(const View& view, const Node& node) {
   return !view.has_formed() || view.answers_without(node);
 }
 
-bool is_over(const View& view, std::int64_t since_at_us) {
+bool has_waited_enough(const View& view, std::int64_t since_at_us) {
   return view.now() >= from_us(since_at_us) + kPreparationPatience;
 }
 
@@ -113,7 +113,7 @@ bool is_flushed(const View& view, Draft& draft, const Node& node) {
     draft.act("flush_node", flush_intended(view, node.name()));
     return false;
   }
-  if (flush->answered() || is_over(view, flush->intended_at_us())) return true;
+  if (flush->answered() || has_waited_enough(view, flush->intended_at_us())) return true;
   draft.check_at(from_us(flush->intended_at_us()) + kPreparationPatience);
   return false;
 }
@@ -122,7 +122,7 @@ bool is_flushed(const View& view, Draft& draft, const Node& node) {
 bool prepare(const View& view, Draft& draft, const Node& node) {
   const std::int64_t since_at_us = node.restart().since_at_us();
   if (node.restart().prepared()) return true;
-  if (view.holds_data(node) && !holds_allocation(view) && !is_over(view, since_at_us)) {
+  if (view.holds_data(node) && !holds_allocation(view) && !has_waited_enough(view, since_at_us)) {
     draft.check_soon();
     return false;
   }
@@ -203,7 +203,7 @@ bool is_quiet(const Draft& draft) {
   return std::ranges::none_of(kOthers, [&](std::string_view name) { return draft.has_action(name); });
 }
 
-void begin(const View& view, Draft& draft, const Node& node) {
+void begin_node_restart(const View& view, Draft& draft, const Node& node) {
   if (view.is_paused()) return hold_paused(view, draft);
   if (!is_rehearsed(view, node.group())) return draft.check_soon();  // rehearsal.h holds it
   // Nodes change their security all at once, and proxies follow when that has begun.
@@ -234,7 +234,7 @@ void begin_next(const View& view, Draft& draft, IsMeant is_meant) {
     if (node.has_restart() || node.task().kill_intended() || is_out_of_sight(node) || keeps_from_launch(node)) continue;
     if (next == nullptr || rank(view, node) < rank(view, *next)) next = &node;
   }
-  if (next != nullptr) begin(view, draft, *next);
+  if (next != nullptr) begin_node_restart(view, draft, *next);
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/commands/begin.h"
+#include "core/events/event.pb.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
 

@@ -7,6 +7,7 @@
 #include <chrono>
 
 #include "core/commands/official_plugins.h"
+#include "core/events/event.pb.h"
 #include "core/model/upgrade_path.h"
 #include "reconcilers/requests/repository_writers.h"
 #include "reconcilers/requests/requests.h"

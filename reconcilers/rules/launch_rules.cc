@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/events/event.pb.h"
 #include "core/model/engine.h"
 #include "core/model/task_state.h"
 #include "core/state/launch_inputs.h"

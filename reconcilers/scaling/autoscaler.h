@@ -6,7 +6,7 @@
 #include <span>
 
 #include "core/base/time.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "core/signals/sample.h"
 #include "core/state/state.pb.h"
 

@@ -4,6 +4,7 @@
 
 #include "core/base/text.h"
 #include "core/events/codec.h"
+#include "core/events/event.pb.h"
 #include "store/backup/log_copy.h"
 #include "store/backup/log_export.h"
 #include "store/snapshots/durable_file.h"

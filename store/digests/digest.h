@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "core/base/result.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 
 namespace esaas::store {
 

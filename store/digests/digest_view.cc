@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/events/event.pb.h"
 #include "store/log/check_indexed.h"
 
 namespace esaas::store {

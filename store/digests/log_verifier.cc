@@ -6,6 +6,7 @@
 #include <set>
 #include <thread>
 
+#include "core/events/event.pb.h"
 #include "store/digests/digest.h"
 #include "store/digests/hash_window.h"
 #include "store/digests/merkle.h"

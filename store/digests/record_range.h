@@ -8,7 +8,7 @@
 
 #include "core/base/hash.h"
 #include "core/base/result.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "store/log/stored_records.h"
 
 namespace esaas::store {

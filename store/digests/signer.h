@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "core/base/result.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "store/digests/digest.h"
 #include "store/log/event_log.h"
 #include "store/secrets/secret_store.h"

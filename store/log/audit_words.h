@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "store/log/word_set.h"
 
 namespace esaas::store {

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/events/event.pb.h"
+
 namespace esaas::store {
 
 bool sets_clock(const event::Event& event) { return event.controller_started().clock().corrected_since_seq() != 0; }

@@ -21,7 +21,7 @@
 #include "core/base/hash.h"
 #include "core/base/result.h"
 #include "core/base/time.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "store/log/tail.h"
 
 namespace esaas::store {
@@ -46,7 +46,7 @@ struct Batch {
   /// Stamped by the sequencer, all but `prev_hash`, which `append` sets. The first seq must be last_seq() + 1 and the
   /// others follow without a gap: that is the optimistic check that nobody else wrote. Time never decreases. Text is
   /// UTF-8 (core/events/storable.h): what is not could not be read again.
-  std::vector<event::Event> events = {};
+  std::vector<event::Event> events;
   /// A key that is stored already is replaced (the caller has asked `find_idempotency` first).
   std::vector<IdempotencyEntry> idempotency = {};
 };

@@ -22,7 +22,7 @@
 #include <vector>
 
 #include "core/base/result.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "store/log/event_log.h"
 #include "store/log/posting_table.h"
 

@@ -9,6 +9,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/events/event.pb.h"
+
 namespace esaas::store {
 namespace {
 

@@ -79,7 +79,8 @@ Result<void> MemoryEventLog::append_replicated(Batch batch, const Replicate& rep
 Result<void> MemoryEventLog::append_records(std::span<const std::string> records,
                                             std::vector<IdempotencyEntry> idempotency) {
   if (poison_) return std::unexpected(*poison_);
-  Encoded encoded{.batch = {.idempotency = std::move(idempotency)}, .records = {records.begin(), records.end()}};
+  Encoded encoded{.batch = {.events = {}, .idempotency = std::move(idempotency)},
+                  .records = {records.begin(), records.end()}};
   ESAAS_TRY(const Hash hash, hash_of(last_seq()));
   RecordReader reader(last_seq() + 1, hash);
   for (const std::string& record : records) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 
+#include "core/events/event.pb.h"
 #include "core/model/ids.h"
 
 namespace esaas::store {

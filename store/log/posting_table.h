@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "store/log/event_log.h"
 #include "store/log/index_entries.h"
 #include "store/log/text_arena.h"

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <span>
 
+#include "core/events/event.pb.h"
 #include "core/events/visit.h"
 
 namespace esaas::store {

@@ -20,6 +20,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/events/event.pb.h"
 #include "store/log/big_endian.h"
 #include "store/log/record_codec.h"
 #include "store/log/rocksdb_store.h"

@@ -1,5 +1,7 @@
 #include "store/log/stoppable_log.h"
 
+#include "core/events/event.pb.h"
+
 namespace esaas::store {
 namespace {
 
@@ -50,5 +52,7 @@ Result<std::vector<std::uint64_t>> StoppableLog::read_index(const IndexQuery& qu
   ESAAS_CHECK(check_goes_on(stop_));
   return log_.read_index(query);
 }
+
+Result<void> StoppableLog::append(Batch batch) { return log_.append(std::move(batch)); }
 
 }  // namespace esaas::store

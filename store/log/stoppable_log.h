@@ -19,7 +19,7 @@ class StoppableLog final : public EventLog {
   StoppableLog(EventLog& log, std::stop_token stop) : log_(log), stop_(std::move(stop)) {}
 
   /// What is written goes on.
-  Result<void> append(Batch batch) override { return log_.append(std::move(batch)); }
+  Result<void> append(Batch batch) override;
   [[nodiscard]] std::uint64_t last_seq() const override { return log_.last_seq(); }
   [[nodiscard]] std::int64_t last_time_at_us() const override { return log_.last_time_at_us(); }
   [[nodiscard]] Result<std::optional<IdempotencyEntry>> find_idempotency(std::string_view key) const override;

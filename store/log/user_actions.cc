@@ -1,5 +1,7 @@
 #include "store/log/user_actions.h"
 
+#include "core/events/event.pb.h"
+
 namespace esaas::store {
 namespace {
 

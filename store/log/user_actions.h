@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 
 namespace esaas::store {
 

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/events/event.pb.h"
 #include "store/topic/messages.h"
 
 namespace esaas::store::topic {
@@ -30,5 +31,7 @@ std::optional<Position> TopicLog::position() const {
   const std::lock_guard lock(mutex_);
   return position_;
 }
+
+Result<event::Event> TopicLog::read_one(std::uint64_t seq) const { return copy_.read_one(seq); }
 
 }  // namespace esaas::store::topic

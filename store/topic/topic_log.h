@@ -41,7 +41,7 @@ class TopicLog final : public EventLog {
   [[nodiscard]] Result<std::unique_ptr<Cursor>> read(std::uint64_t from_seq, ReadOptions options = {}) const override {
     return copy_.read(from_seq, options);
   }
-  [[nodiscard]] Result<event::Event> read_one(std::uint64_t seq) const override { return copy_.read_one(seq); }
+  [[nodiscard]] Result<event::Event> read_one(std::uint64_t seq) const override;
   [[nodiscard]] Result<Hash> hash_of(std::uint64_t seq) const override { return copy_.hash_of(seq); }
   [[nodiscard]] Result<std::vector<std::uint64_t>> read_index(const IndexQuery& query) const override {
     return copy_.read_index(query);

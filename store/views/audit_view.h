@@ -12,7 +12,7 @@
 
 #include "core/base/result.h"
 #include "core/base/time.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "store/log/event_log.h"
 #include "store/views/seq_stream.h"
 

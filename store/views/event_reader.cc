@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "core/base/assert.h"
+#include "core/events/event.pb.h"
 
 namespace esaas::store {
 namespace {

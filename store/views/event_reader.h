@@ -12,7 +12,7 @@
 #include <string>
 
 #include "core/base/result.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "store/log/event_log.h"
 
 namespace esaas::store {

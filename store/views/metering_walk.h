@@ -14,6 +14,7 @@
 
 #include "core/base/result.h"
 #include "core/base/time.h"
+#include "core/events/event.pb.h"
 #include "store/log/event_log.h"
 #include "store/log/index_entries.h"
 #include "store/views/pace.h"

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "core/base/units.h"
+#include "core/events/event.pb.h"
 #include "store/views/time_search.h"
 
 namespace esaas::store {

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 
 namespace esaas::store {
 

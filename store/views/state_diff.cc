@@ -54,7 +54,7 @@ std::string text_of(const json::value& value) {
 }
 
 std::string key_of(const Message& item, const std::vector<std::string_view>& fields) {
-  const json::object object = to_json(item);
+  const json::object object = esaas::to_json(item);
   std::string key;
   for (const std::string_view field : fields) {
     const auto* value = object.if_contains(field);
@@ -71,8 +71,8 @@ class Walk {
 
   void compare(const Message& before, const Message& after, const std::string& path) {
     if (MessageDifferencer::Equals(before, after)) return;
-    const json::object left = to_json(before);
-    const json::object right = to_json(after);
+    const json::object left = esaas::to_json(before);
+    const json::object right = esaas::to_json(after);
     const Descriptor& type = *before.GetDescriptor();
     for (int i = 0; i < type.field_count(); ++i) compare_field(before, after, *type.field(i), left, right, path);
   }
@@ -143,13 +143,13 @@ class Walk {
       const auto found = is.find(key);
       const std::string inner = path + "[" + key + "]";
       if (found == is.end()) {
-        report(inner, DifferenceKind::kRemoved, to_json(*item), nullptr);
+        report(inner, DifferenceKind::kRemoved, esaas::to_json(*item), nullptr);
       } else {
         compare(*item, *found->second, inner);
       }
     }
     for (const auto& [key, item] : right) {
-      if (!was.contains(key)) report(path + "[" + key + "]", DifferenceKind::kAdded, nullptr, to_json(*item));
+      if (!was.contains(key)) report(path + "[" + key + "]", DifferenceKind::kAdded, nullptr, esaas::to_json(*item));
     }
   }
 
@@ -173,8 +173,8 @@ class Walk {
   void compare_whole(const Items& left, const Items& right, const std::string& path) {
     json::array before;
     json::array after;
-    for (const auto& [key, item] : left) before.push_back(to_json(*item));
-    for (const auto& [key, item] : right) after.push_back(to_json(*item));
+    for (const auto& [key, item] : left) before.push_back(esaas::to_json(*item));
+    for (const auto& [key, item] : right) after.push_back(esaas::to_json(*item));
     if (before != after) report(path, DifferenceKind::kChanged, std::move(before), std::move(after));
   }
 
@@ -183,7 +183,7 @@ class Walk {
 };
 
 json::value shown(const Message& message) {
-  json::value value = to_json(message);
+  json::value value = esaas::to_json(message);
   json::object& object = value.as_object();
   object.erase("hash");
   if (json::value* sink = object.if_contains("sink"); sink != nullptr && sink->is_object()) {

@@ -1,5 +1,7 @@
 #include "store/views/time_search.h"
 
+#include "core/events/event.pb.h"
+
 namespace esaas::store {
 
 Result<std::uint64_t> first_seq_at(const EventLog& log, Time time) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/events/event.pb.h"
 #include "core/model/request.h"
 #include "core/state/fleet_state.h"
 

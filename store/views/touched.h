@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "core/model/model.pb.h"
 
 namespace esaas::store {

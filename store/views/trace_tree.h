@@ -5,7 +5,7 @@
 #include <string>
 #include <unordered_map>
 
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "store/views/span_keys.h"
 #include "store/views/trace_view.h"
 

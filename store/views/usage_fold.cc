@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/events/event.pb.h"
 #include "core/model/task_state.h"
 #include "core/state/fleet_state.h"
 

@@ -23,7 +23,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 
 namespace esaas::store {
 

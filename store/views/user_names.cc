@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/events/event.pb.h"
 #include "core/state/people.h"
 #include "store/views/audit_view.h"
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "api/routes/event_stream.h"
+#include "api/routes/recent_event.h"
 #include "tests/api/test_api.h"
 
 namespace esaas::api {

@@ -13,6 +13,7 @@
 #include <utility>
 
 #include "core/base/time.h"
+#include "core/events/event.pb.h"
 #include "core/state/fleet_state.h"
 #include "reconcilers/loop/front.h"
 #include "store/log/memory_event_log.h"

@@ -10,6 +10,7 @@
 #include <random>
 #include <string>
 
+#include "core/events/event.pb.h"
 #include "core/state/fleet_state.h"
 #include "store/log/clock_corrections.h"
 #include "store/log/memory_event_log.h"

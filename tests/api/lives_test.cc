@@ -19,6 +19,7 @@
 #include "api/serve/recovered_state.h"
 #include "core/base/time.h"
 #include "core/events/codec.h"
+#include "core/events/event.pb.h"
 #include "store/log/free_space.h"
 #include "store/log/rocksdb_event_log.h"
 #include "tests/api/test_client.h"

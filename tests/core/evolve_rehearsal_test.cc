@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "core/events/event.pb.h"
 #include "core/state/fleet_state.h"
 
 namespace esaas::state {

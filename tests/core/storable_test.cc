@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "core/events/codec.h"
+#include "core/events/event.pb.h"
 
 namespace esaas::event {
 namespace {

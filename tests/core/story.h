@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/commands/decide.h"
+#include "core/events/event.pb.h"
 #include "core/events/event_kind.h"
 #include "core/state/fleet_state.h"
 

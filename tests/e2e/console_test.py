@@ -54,7 +54,7 @@ parameters = [{{name = "title", description = "Of the report, in lower case.", p
 
 def driver():
     if not Path("/usr/bin/chromium").exists() or not shutil.which("node"):
-        skip("Chromium or Node.js is missing")
+        skip("Chromium or Node.js is missing: run .ci/setup")
     return str(fetched_tool("browser-driver"))
 
 

@@ -142,7 +142,7 @@ class Digests:
         """At moments that differ, from the very first on: before there is a key, before its event, while the root is computed,
         before the digest is on disk."""
         chance = random.Random(20161009)
-        for number in range(KILLS):
+        for _ in range(KILLS):
             self.grow(2)
             signing = threading.Thread(target=self.esaas.run, args=("digest", "sign"), kwargs={"check": False})
             signing.start()
@@ -210,7 +210,7 @@ class Digests:
 
 def main():
     if not openssl_verifies():
-        print("skipped: there is no openssl 3 to verify signatures with")
+        print("skipped: there is no openssl 3 to verify signatures with: run .ci/setup")
         sys.exit(77)
     with tempfile.TemporaryDirectory() as folder:
         make_program(folder)

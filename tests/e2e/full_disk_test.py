@@ -36,7 +36,7 @@ def run_on_small_disk():
         begin = [*private, "sh", "-c", mount, place, *as_before]
         tried = subprocess.run([*begin, "touch", f"{place}/file"], capture_output=True, text=True)
         if tried.returncode != 0:
-            skip(f"no disk can be mounted here: {tried.stderr.strip()}")
+            skip(f"it needs root, or user namespaces, to mount a disk: {tried.stderr.strip()}")
         return subprocess.run([*begin, sys.executable, *sys.argv], env={**os.environ, DISK: place}).returncode
 
 

@@ -156,7 +156,7 @@ class NamespaceLab(Lab):
 
     def __init__(self, binary, controllers=3, brokers=3, agents=3, **options):
         if not shutil.which("nft"):
-            skip("there is no nft (nftables)")
+            skip("there is no nft (nftables): run .ci/setup")
         super().__init__(binary, controllers, brokers, agents, **options)
 
     def _start(self, controllers, brokers, agents):

@@ -11,7 +11,7 @@ import urllib.request
 from pathlib import Path
 
 from cluster_story import ClusterStory
-from installation import TOP, Installation, skip
+from installation import TOP, Installation
 
 CLUSTER = "search"
 LIBRARIES = {"2.3.3": "python-2.4.1", "7.17.28": "python-7.17.12"}
@@ -41,8 +41,6 @@ print("1000 books indexed, counted, searched and scanned; a wrong password is re
 
 def fetched(name):
     done = subprocess.run([TOP / ".ci/fetch-clients", name], capture_output=True, text=True)
-    if done.returncode == 75:
-        skip(f"{name} cannot be fetched here: {done.stderr.strip().splitlines()[-1]}")
     assert done.returncode == 0, done.stderr
     return Path(done.stdout.strip())
 

@@ -73,7 +73,7 @@ class Kafka:
 @contextlib.contextmanager
 def running_kafka(secured=False):
     if not shutil.which("kcat"):
-        skip("kcat is not installed")
+        skip("kcat is not installed: run .ci/setup")
     listener = kafka_lab.Secured(free_port(), "esaas", KAFKA_PASSWORD) if secured else None
     with kafka_lab.broker(fetched_tool("kafka"), kafka_lab.java_of(java_home()), (free_port(), free_port()), listener) as broker:
         yield Kafka(broker)

@@ -1,6 +1,7 @@
 """One running esaas: a data directory, a configuration, the server, and the command line that talks to it."""
 
 import contextlib
+import http.client
 import json
 import os
 import random
@@ -30,18 +31,14 @@ def elasticsearch_archive(version):
     named = os.environ.get("ESAAS_ELASTICSEARCH_ARCHIVE", "")
     if Path(named).name == f"elasticsearch-{version}.tar.gz":
         return named
-    fetched = subprocess.run([TOP / ".ci/fetch-elasticsearch", version], stdout=subprocess.PIPE, text=True)
-    if fetched.returncode == 75:
-        skip(f"Elasticsearch {version} cannot be fetched here")
-    fetched.check_returncode()
-    return fetched.stdout.strip()
+    return str(fetched_tool("elasticsearch", version))
 
 
 def fetched_tool(name, *arguments):
-    """The folder that .ci/fetch-NAME fills."""
+    """The path that .ci/fetch-NAME prints."""
     done = subprocess.run([TOP / f".ci/fetch-{name}", *arguments], stdout=subprocess.PIPE, text=True)
-    if done.returncode == 75:
-        skip(f"the {name} cannot be fetched here")
+    if done.returncode == SKIPPED:  # it has printed why
+        sys.exit(SKIPPED)
     done.check_returncode()
     return Path(done.stdout.strip())
 
@@ -53,7 +50,7 @@ def java_home(version=None):
     for home in homes:
         if home and Path(home, "bin/java").exists():
             return home
-    skip("there is no Java 17")
+    skip("there is no Java 17: run .ci/setup, or set ESAAS_JAVA_HOME")
 
 
 def free_port():
@@ -168,17 +165,25 @@ repository_root = "{self.repositories}"
         return json.loads(self.run(*words, "--json", **options).stdout)
 
     def cluster(self, name):
-        return self.json("cluster", "show", name)
+        """Stories ask this five times a second, which as a command would cost more processor time than their engines."""
+        token = (self.data / "admin-token").read_text().strip()
+        request = urllib.request.Request(f"http://127.0.0.1:{self.port}/v1/clusters/{name}",
+                                         headers={"Authorization": f"Bearer {token}"})
+        try:
+            with urllib.request.urlopen(request, timeout=30) as answer:
+                return json.loads(answer.read())
+        except (OSError, http.client.HTTPException):
+            return self.json("cluster", "show", name)  # it waits for a leader, and words the failure
 
     def nodes(self, name):
         return {node["name"]: node for node in self.cluster(name)["nodes"]}
 
     def wait(self, what, condition, timeout=120):
         deadline = time.monotonic() + timeout
-        while time.monotonic() < deadline:
+        while (asked := time.monotonic()) < deadline:
             if condition():
                 return
-            time.sleep(0.2)
+            time.sleep(0.2 + min(time.monotonic() - asked, 1))  # a costly question is asked less often
         raise AssertionError(f"not within {timeout} s: {what}\n" + (self.root / "esaas.log").read_text()[-2000:])
 
     def processes(self, *words):

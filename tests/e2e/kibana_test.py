@@ -16,7 +16,7 @@ import urllib.error
 import urllib.request
 
 from cluster_story import ClusterStory
-from installation import TOP, Installation, skip
+from installation import TOP, Installation
 
 CLUSTER = "logs"
 VERSION = "5.6.16"
@@ -28,8 +28,6 @@ def kibana_archive():
     if named:
         return named
     fetched = subprocess.run([TOP / ".ci/fetch-kibana"], stdout=subprocess.PIPE, text=True)
-    if fetched.returncode == 75:
-        skip("Kibana 5.1.1 cannot be fetched here")
     fetched.check_returncode()
     return fetched.stdout.strip()
 

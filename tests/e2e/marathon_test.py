@@ -101,7 +101,7 @@ def move_data(esaas, commands):
 
 def main():
     if shutil.which("haproxy", path=os.environ.get("PATH", "") + ":/usr/sbin") is None:
-        skip("HAProxy is not installed")
+        skip("HAProxy is not installed: run .ci/setup")
     esaas = Installation(sys.argv[1], first_agent_address="127.0.117.11", agents=3, version=VERSION)
     try:
         move_data(esaas, create(esaas)["data_commands"])

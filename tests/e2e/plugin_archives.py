@@ -22,8 +22,6 @@ SOURCE = "package probe; public class Probe extends org.{product}.plugins.Plugin
 
 def published(version):
     fetched = subprocess.run([TOP / ".ci/fetch-plugin", version], stdout=subprocess.PIPE, text=True)
-    if fetched.returncode == 75:
-        skip(f"delete-by-query {version} cannot be fetched here")
     fetched.check_returncode()
     return Path(fetched.stdout.strip())
 
@@ -31,7 +29,7 @@ def published(version):
 def built(version, folder):
     compiler = Path(java_home(version), "bin/javac")
     if not compiler.exists():
-        skip("there is no javac")
+        skip("there is no javac: run .ci/setup")
     archive = Path(folder, f"probe-{number(version)}.zip")
     with tempfile.TemporaryDirectory() as work:
         with tarfile.open(elasticsearch_archive(version)) as tar:

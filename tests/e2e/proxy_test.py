@@ -51,6 +51,9 @@ class Clients:
         for failures in self.failed.values():
             failures.clear()
 
+    def sent(self):
+        return {kind: done + len(self.failed[kind]) for kind, done in self.done.items()}
+
     def failures(self):
         return {kind: len(failures) for kind, failures in self.failed.items()}
 
@@ -153,7 +156,8 @@ class Proxies(ClusterStory):
         self.report(f"two proxies serve: {self.endpoints}")
 
     def expect_none_failed(self, clients, what):
-        time.sleep(1)
+        before = clients.sent()
+        self.esaas.wait("more requests of each kind", lambda: all(now >= before[kind] + 20 for kind, now in clients.sent().items()))
         failures = clients.failures()
         self.report(f"{what}: {sum(clients.done.values())} requests so far, failed {failures}")
         assert not any(failures.values()), {kind: failed[:5] for kind, failed in clients.failed.items()}
@@ -177,9 +181,10 @@ class Proxies(ClusterStory):
 
     def kill_a_node(self, clients):
         victim = next(name for name in self.esaas.nodes(CLUSTER) if name.startswith("data"))
+        attempt = self.attempts()[victim]
         for pid in self.esaas.processes(f"node.name={victim}"):
             os.kill(pid, signal.SIGKILL)
-        time.sleep(3)
+        self.esaas.wait("it is launched again", lambda: self.attempts()[victim] > attempt)
         self.esaas.wait("green again", lambda: self.is_whole_again(3))
         failures = clients.failures()
         self.report(f"kill -9 of {victim}: failed {failures} (a write that was under way may not be tried twice)")
@@ -304,7 +309,7 @@ class Proxies(ClusterStory):
 
 def main():
     if shutil.which("haproxy", path=os.environ.get("PATH", "") + ":/usr/sbin") is None:
-        skip("HAProxy is not installed")
+        skip("HAProxy is not installed: run .ci/setup")
     esaas = Installation(sys.argv[1], first_agent_address="127.0.12.11", agents=5)
     try:
         Proxies(esaas).run()

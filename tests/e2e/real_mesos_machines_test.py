@@ -87,7 +87,7 @@ class RealMesosMachines(ClusterStory):
 
 if __name__ == "__main__":
     if shutil.which("haproxy", path=os.environ.get("PATH", "") + ":/usr/sbin") is None:
-        skip("HAProxy is not installed")
+        skip("HAProxy is not installed: run .ci/setup")
     try:
         programs()  # this and the archive are fetched now: from the machines there is no way out
         elasticsearch_archive("2.3.3")

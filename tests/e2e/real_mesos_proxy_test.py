@@ -162,9 +162,13 @@ class RealMesosProxies(ClusterStory):
         ask(address, "/documents/document/first", {"number": 0}, "PUT", timeout=30)
         self.report(f"three nodes, and two proxies on other machines: {self.urls()}")
 
+    def wait_for_more_requests(self):
+        before = self.clients.done
+        self.esaas.wait("more requests", lambda: self.clients.failed or self.clients.done >= before + 100)
+
     def expect_refused_only_at(self, dead, what):
         """No request failed at both, and none was refused at an address that is not lost."""
-        time.sleep(1)
+        self.wait_for_more_requests()
         refused = self.clients.take_refused()
         counts = {address: len(problems) for address, problems in refused.items()}
         self.report(f"{what}: {self.clients.done} requests so far, refused at {counts or 'no address'}, "
@@ -204,7 +208,7 @@ class RealMesosProxies(ClusterStory):
         refused = self.expect_refused_only_at({before["proxy-1"]}, "the machine of proxy-1 is gone for good")
         assert refused, "nobody noticed"
         self.clients.endpoints = sorted(now.values())
-        time.sleep(1)
+        self.wait_for_more_requests()
         self.clients.take_refused()  # of requests that were under way
         self.expect_refused_only_at(set(), f"proxy-1 is published at {now['proxy-1']}")
 
@@ -275,5 +279,5 @@ class RealMesosProxies(ClusterStory):
 
 if __name__ == "__main__":
     if shutil.which("haproxy", path=os.environ.get("PATH", "") + ":/usr/sbin") is None:
-        skip("HAProxy is not installed")
+        skip("HAProxy is not installed: run .ci/setup")
     main(RealMesosProxies, first_agent_address="127.0.15.11", agents=AGENTS)

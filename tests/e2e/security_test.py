@@ -1,7 +1,8 @@
-"""security_test.py ESAAS VERSION: a secured cluster with three hot nodes and a warm one, beside another tenant's.
+"""security_test.py ESAAS VERSION [access]: a secured cluster with three hot nodes and a warm one, beside another tenant's.
 
 Nodes and proxies refuse whoever is not a user of this cluster, roles limit users, and the log holds no secret. An index moves
 to the warm tier. Certificates are renewed while a client writes through the proxy, and no request fails.
+With `access` the cluster has one node, and the story ends before the tiers.
 """
 
 import socket
@@ -125,19 +126,20 @@ class Security(Killing):
         assert writer.failed == 0 and not writer.missing(endpoint), writer.failed
         self.report(f"certificates renewed during {writer.acknowledged} writes through the proxy; none failed")
 
-    def run(self):
+    def run(self, is_whole_story):
         self.esaas.start()
         for tenant in ("shop", "bank"):
             self.esaas.run("tenant", "create", tenant)
         other = Security(self.esaas, "other").create_of(self.esaas.version, 1, tenant="bank")
-        self.create_of(self.esaas.version, 3, "--warm", "1")
+        self.create_of(self.esaas.version, *((3, "--warm", "1") if is_whole_story else (1,)))
         self.do("proxies", "--count", "1")
         self.strangers(other)
         other.delete()
         self.wrong_certificates()
         self.roles()
-        self.tiers()
-        self.renewal()
+        if is_whole_story:
+            self.tiers()
+            self.renewal()
         log = self.esaas.run("--at", str(self.esaas.cluster(self.name)["revision"]), "events", "--json").stdout
         log += (self.esaas.root / "esaas.log").read_text()
         assert "cluster_user_changed" in log and not any(secret in log for secret in (PASSWORD, "PRIVATE KEY", "$2a$"))
@@ -147,7 +149,7 @@ def main():
     version = named(sys.argv[2])
     esaas = Installation(sys.argv[1], first_agent_address=f"127.0.63.{11 + 10 * CURRENT.index(version)}", version=version)
     try:
-        Security(esaas, "search").run()
+        Security(esaas, "search").run(is_whole_story="access" not in sys.argv[3:])
     finally:
         esaas.close()
     print("1 passed, 0 failed")

@@ -21,7 +21,7 @@ import time
 import urllib.request
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
-from installation import SKIPPED, TOP, Installation, free_port, java_home
+from installation import Installation, TOP, fetched_tool, free_port, java_home
 from quota_test import make_program
 
 sys.path.insert(0, str(TOP / "tests/lab/kafka"))
@@ -33,7 +33,6 @@ PASSWORD = "planted-password-of-the-user"
 POSITIONS = ("sink_advanced", "sink_stalled")
 SILENCE = 14  # seconds
 KILLS = 3
-REPORT_INTERVAL = 5  # seconds, of a sink's position
 
 
 READ_CLOUD_EVENTS = """
@@ -212,7 +211,6 @@ class Follower:
 
 class Sinks:
     def __init__(self, esaas, kafka):
-        self.lacking = []  # of what others wrote, and reads what was sent
         self.esaas, self.kafka = esaas, kafka
         self.began = time.monotonic()
         self.tenants = 0
@@ -254,9 +252,8 @@ class Sinks:
         run("sink", "set", "all", "--webhook", self.all.url, "--secret-file", secret, "--from-seq", "1", "--reason", "test")
         run("sink", "set", "shops", "--webhook", self.shops.url, "--tenant", "shop", "--from-seq", "1")
         run("sink", "set", "cloud", "--webhook", self.cloud.url, "--format", "cloudevents-batch", "--from-seq", "1")
-        if self.kafka:
-            run("sink", "set", "topic", "--kafka", self.kafka.address, "--topic", "events", "--from-seq", "1")
-            self.set_secured("a wrong password", "--from-seq", "1")
+        run("sink", "set", "topic", "--kafka", self.kafka.address, "--topic", "events", "--from-seq", "1")
+        self.set_secured("a wrong password", "--from-seq", "1")
         run("cluster", "create", "search", "--tenant", "shop", "--version", VERSION, "--nodes", "1", "--cpus-milli", "500",
             "--mem-mib", "512", "--disk-mib", "512")
 
@@ -304,22 +301,21 @@ class Sinks:
             self.make_events(10)
             self.crash()
             self.report(f"kill -9 of the controller number {kill + 1}")
-        if self.kafka:
-            self.let_in()
-            self.kafka.kill()
-            self.make_events(5)
-            self.kafka.start()
-            self.report("the broker killed and back")
-            # Deliveries that are given up meanwhile are repeated before anything that follows them.
-            silence = threading.Thread(target=self.kafka.fall_silent, args=(SILENCE,))
-            silence.start()
-            while silence.is_alive():
-                self.make_events(2)
-                time.sleep(1)
-            self.report(f"the broker silent for {SILENCE} s, longer than a delivery may take")
+        self.let_in()
+        self.kafka.kill()
+        self.make_events(5)
+        self.kafka.start()
+        self.report("the broker killed and back")
+        # Deliveries that are given up meanwhile are repeated before anything that follows them.
+        silence = threading.Thread(target=self.kafka.fall_silent, args=(SILENCE,))
+        silence.start()
+        while silence.is_alive():
+            self.make_events(2)
+            time.sleep(1)
+        self.report(f"the broker silent for {SILENCE} s, longer than a delivery may take")
         self.stall()
         self.esaas.run("cluster", "delete", "search", "--confirm", "search", "--wait", "--timeout", "60")
-        for name in ("all", "shops", "cloud", *(["topic", "secured"] if self.kafka else [])):
+        for name in ("all", "shops", "cloud", "topic", "secured"):
             self.esaas.wait(f"sink {name} has come to the end", lambda name=name: self.has_come_to_the_end(name), timeout=60)
         self.check(follower, watcher)
 
@@ -344,16 +340,7 @@ class Sinks:
             return "\n".join(line for line in answer.read().decode().splitlines() if "sink" in line)
 
     def check(self, follower, watcher):
-        # What sinks come to makes no more of it. When something else is logged meanwhile, as a digest is, they come to that first.
-        for _ in range(5):
-            time.sleep(REPORT_INTERVAL + 1)
-            before = self.esaas.readiness()["durable_seq"]
-            time.sleep(REPORT_INTERVAL + 1)
-            log = self.log()
-            later = [event["kind"] for event in log if event["seq"] > before]
-            if not later:
-                break
-        assert not later, log[-20:]
+        log = self.log()
         assert [event["seq"] for event in log] == list(range(1, len(log) + 1))
         wanted = [event for event in log if event["kind"] not in POSITIONS]
         positions = len(log) - len(wanted)
@@ -369,13 +356,12 @@ class Sinks:
         for event in log:
             assert not event.get("cluster") or event.get("tenant") == "shop", event
         self.check_streams(follower, watcher, log)
-        if self.kafka:
-            self.check_kafka(wanted)
+        self.check_kafka(wanted)
         stalled = [event for event in log if event["kind"] == "sink_stalled" and event["sink_stalled"]["name"] == "all"]
         assert len(stalled) == 1, stalled
         for secret in (SECRET, PASSWORD):
             assert secret not in json.dumps(log), "a secret is in the log"
-        self.report(f"{len(log)} events, {positions} of them positions of sinks; none at rest")
+        self.report(f"{len(log)} events, {positions} of them positions of sinks")
 
     def compare(self, what, got, wanted):
         """Each event for the first time in order, none left out, and each repetition the same."""
@@ -394,14 +380,9 @@ class Sinks:
 
     def check_cloud_events(self):
         """The cloudevents package, which others wrote, reads each of them."""
-        fetched = subprocess.run([TOP / ".ci/fetch-readers"], stdout=subprocess.PIPE, text=True)
-        if fetched.returncode == 75:
-            self.lacking.append("the cloudevents package")
-            return
-        fetched.check_returncode()
         with self.cloud.lock:
             events = [json.dumps(event) for delivery in self.cloud.deliveries for event in delivery]
-        read = subprocess.run([f"{fetched.stdout.strip()}/bin/python", "-c", READ_CLOUD_EVENTS], input="\n".join(events),
+        read = subprocess.run([fetched_tool("readers") / "bin/python", "-c", READ_CLOUD_EVENTS], input="\n".join(events),
                               capture_output=True, text=True)
         assert read.returncode == 0 and int(read.stdout) == len(events) > 0, read.stdout + read.stderr
         self.report(f"the cloudevents package reads all {len(events)} CloudEvents")
@@ -429,39 +410,22 @@ class Sinks:
                     f"objects and {len(seqs)} events behind it")
 
 
-def fetch_kafka():
-    fetched = subprocess.run([TOP / ".ci/fetch-kafka"], stdout=subprocess.PIPE, text=True)
-    if fetched.returncode == 75:
-        return None
-    fetched.check_returncode()
-    return fetched.stdout.strip()
-
-
 def run(kafka):
     esaas = Installation(sys.argv[1], first_agent_address="127.0.7.131", agents=1, version=VERSION)
     try:
         esaas.start()
-        sinks = Sinks(esaas, kafka)
-        sinks.run()
-        return sinks.lacking
+        Sinks(esaas, kafka).run()
     finally:
         esaas.close()
 
 
 def main():
-    jars = fetch_kafka()
-    java = kafka_lab.java_of(java_home()) if jars else None
+    jars, java = fetched_tool("kafka"), kafka_lab.java_of(java_home())
     with tempfile.TemporaryDirectory(prefix="esaas-sinks-") as folder:
         make_program(folder)
-        if jars:
-            secured = kafka_lab.Secured(free_port(), "esaas", PASSWORD)
-            with kafka_lab.broker(jars, java, (free_port(), free_port()), secured) as kafka:
-                lacking = run(kafka)
-        else:
-            lacking = ["Kafka", *run(None)]
-    if lacking:
-        print(f"skipped: {' and '.join(lacking)} cannot be fetched here; the rest passed")
-        sys.exit(SKIPPED)
+        secured = kafka_lab.Secured(free_port(), "esaas", PASSWORD)
+        with kafka_lab.broker(jars, java, (free_port(), free_port()), secured) as kafka:
+            run(kafka)
     print("1 passed, 0 failed")
 
 

@@ -11,7 +11,7 @@
 #include "reconcilers/effects/elasticsearch/questions_parser.h"
 #include "reconcilers/effects/elasticsearch/request_answer.h"
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+extern "C" int fuzz_elasticsearch(const std::uint8_t* data, std::size_t size) {
   const std::string_view body(reinterpret_cast<const char*>(data), size);
   esaas::reconcile::Observation observation;
   if (esaas::es::parse_cluster_state(body, "search", observation)) {

@@ -9,7 +9,7 @@
 #include "core/events/event_kind.h"
 #include "core/events/storable.h"
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+extern "C" int fuzz_event(const std::uint8_t* data, std::size_t size) {
   auto event = esaas::event::decode({reinterpret_cast<const char*>(data), size});
   if (!event) return 0;
   const std::string bytes = esaas::event::encode(*event);

@@ -12,6 +12,7 @@
 
 #include "core/base/assert.h"
 #include "core/base/proto_json.h"
+#include "core/events/event.pb.h"
 #include "store/digests/checkpoint.h"
 #include "store/digests/merkle.h"
 #include "store/digests/proof.h"
@@ -116,7 +117,7 @@ void check_records(std::string_view bytes) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+extern "C" int fuzz_evidence(const std::uint8_t* data, std::size_t size) {
   if (size == 0) return 0;
   const std::string_view bytes(reinterpret_cast<const char*>(data) + 1, size - 1);
   switch (data[0] % 4) {

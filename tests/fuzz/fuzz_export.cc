@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "core/base/assert.h"
+#include "core/events/event.pb.h"
 #include "store/backup/log_export.h"
 #include "store/export/zstd_frames.h"
 #include "store/log/big_endian.h"
@@ -89,7 +90,7 @@ std::string packed(std::string_view frames) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+extern "C" int fuzz_export(const std::uint8_t* data, std::size_t size) {
   if (size == 0) return 0;
   const std::string_view bytes(reinterpret_cast<const char*>(data) + 1, size - 1);
   const std::string file = data[0] % 2 == 0 ? std::string(bytes) : packed(bytes);

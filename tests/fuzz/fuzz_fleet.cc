@@ -7,7 +7,7 @@
 #include "core/base/assert.h"
 #include "core/state/fleet_state.h"
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+extern "C" int fuzz_fleet(const std::uint8_t* data, std::size_t size) {
   const auto state = esaas::state::decode_fleet({reinterpret_cast<const char*>(data), size});
   if (!state) return 0;
   const std::string bytes = esaas::state::encode(*state);

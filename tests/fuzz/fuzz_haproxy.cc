@@ -7,7 +7,7 @@
 #include "core/base/assert.h"
 #include "reconcilers/effects/haproxy/runtime.h"
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+extern "C" int fuzz_haproxy(const std::uint8_t* data, std::size_t size) {
   namespace haproxy = esaas::haproxy;
   const std::string_view answer(reinterpret_cast<const char*>(data), size);
   haproxy::Standing standing;

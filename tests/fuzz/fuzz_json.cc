@@ -10,7 +10,7 @@
 #include "core/base/proto_json.h"
 #include "core/model/model.pb.h"
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+extern "C" int fuzz_json(const std::uint8_t* data, std::size_t size) {
   const auto value = esaas::parse_json({reinterpret_cast<const char*>(data), size});
   if (!value) return 0;
   esaas::model::Request request;

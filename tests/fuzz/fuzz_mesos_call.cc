@@ -42,7 +42,7 @@ void check(const MesosModel& model) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+extern "C" int fuzz_mesos_call(const std::uint8_t* data, std::size_t size) {
   if (size == 0) return 0;
   const Encoding encoding = data[0] % 2 == 0 ? Encoding::kJson : Encoding::kProtobuf;
   Call call;

@@ -91,7 +91,7 @@ void check_session(std::string_view bytes, std::size_t piece, bool known_id) {
 // Debug builds of protobuf print a line for each string that is not UTF-8, which made-up inputs are full of.
 [[maybe_unused]] auto* const kNoProtobufLog = google::protobuf::SetLogHandler(nullptr);
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+extern "C" int fuzz_recordio(const std::uint8_t* data, std::size_t size) {
   if (size == 0) return 0;
   const std::size_t piece = data[0] % 64U + 1U;
   const std::string_view bytes(reinterpret_cast<const char*>(data) + 1, size - 1);

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/base/assert.h"
+#include "core/events/event.pb.h"
 #include "store/log/idempotency_codec.h"
 #include "store/log/index_codec.h"
 #include "store/log/index_coverage.h"
@@ -82,7 +83,7 @@ void check_snapshot(std::string_view bytes) {
 // Debug builds of protobuf print a line for each string that is not UTF-8, which made-up inputs are full of.
 [[maybe_unused]] auto* const kNoProtobufLog = google::protobuf::SetLogHandler(nullptr);
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+extern "C" int fuzz_store(const std::uint8_t* data, std::size_t size) {
   if (size == 0) return 0;
   const std::string_view bytes(reinterpret_cast<const char*>(data) + 1, size - 1);
   switch (data[0] % 5) {

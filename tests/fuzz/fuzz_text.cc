@@ -28,7 +28,7 @@ void check_url(std::string_view text) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+extern "C" int fuzz_text(const std::uint8_t* data, std::size_t size) {
   const std::string_view text(reinterpret_cast<const char*>(data), size);
   if (const auto time = esaas::parse_rfc3339(text)) {
     // An offset can lead out of the years that four digits hold.

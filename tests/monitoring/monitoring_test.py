@@ -13,14 +13,10 @@ HERE = Path(__file__).resolve().parent
 TOP = HERE.parent.parent
 PACKAGED = TOP / "api/package/monitoring"
 DASHBOARD = PACKAGED / "grafana-dashboard.json"
-NOT_FETCHED, SKIPPED = 75, 77
 
 
 def fetch(what):
     done = subprocess.run([TOP / f".ci/fetch-{what}"], stdout=subprocess.PIPE, text=True, check=False)
-    if done.returncode == NOT_FETCHED:
-        print(f"skipped: .ci/fetch-{what} could not fetch its tools")
-        sys.exit(SKIPPED)
     done.check_returncode()
     return Path(done.stdout.strip())
 

@@ -24,7 +24,8 @@ def mirror():
     """The one that this machine's packages come from."""
     listed = subprocess.run(["apt-get", "indextargets", "--format", "$(REPO_URI)", "Codename: bookworm"],
                             capture_output=True, text=True)
-    return next(iter(listed.stdout.split()), "http://deb.debian.org/debian")
+    assert listed.stdout, "apt knows no source of Debian 12: run apt-get update"
+    return listed.stdout.split()[0]
 
 
 def proxies():
@@ -37,8 +38,7 @@ def proxies():
 def make_system(root):
     made = subprocess.run(["debootstrap", "--variant=minbase", SUITE, root, mirror()], capture_output=True, text=True,
                           env={**os.environ, **proxies()})
-    if made.returncode != 0:
-        skip("Debian's packages are not to be had here: " + (made.stderr or made.stdout).strip().splitlines()[-1])
+    assert made.returncode == 0, "debootstrap failed: " + (made.stderr or made.stdout)[-2000:]
     (root / "etc/apt/sources.list").unlink()
     shutil.copytree("/etc/apt", root / "etc/apt", dirs_exist_ok=True)
     shutil.copy("/etc/resolv.conf", root / "etc/resolv.conf")
@@ -61,7 +61,7 @@ def check_prefix(build, prefix):
 
 def main():
     if os.getuid() != 0 or shutil.which("debootstrap") is None:
-        skip("a system of its own takes root and debootstrap")
+        skip("it needs root, and debootstrap from .ci/setup")
     build = Path(sys.argv[1]).resolve()
     with tempfile.TemporaryDirectory(prefix="esaas-package-") as scratch:
         folder = Path(scratch)

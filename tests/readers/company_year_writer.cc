@@ -14,6 +14,7 @@
 
 #include "core/billing/written.h"
 #include "core/commands/decide.h"
+#include "core/events/event.pb.h"
 #include "core/state/fleet_state.h"
 #include "core/state/log_clock.h"
 #include "store/billing/invoice.h"

@@ -17,14 +17,10 @@ from decimal import Decimal
 from pathlib import Path
 
 TOP = Path(__file__).resolve().parents[2]
-SKIPPED = 77
 
 
 def fetch():
     done = subprocess.run([TOP / ".ci/fetch-readers"], capture_output=True, text=True)
-    if done.returncode == 75:
-        print("skipped:", done.stderr.strip().splitlines()[-1])
-        sys.exit(SKIPPED)
     assert done.returncode == 0, done.stderr
     return Path(done.stdout.strip()) / "bin/python"
 

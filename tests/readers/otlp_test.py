@@ -7,11 +7,9 @@ checked on the parsed message: ids of the right length, parents that are there, 
 import json
 import subprocess
 import sys
-import tempfile
 from pathlib import Path
 
-PINNED = ["opentelemetry-proto==1.27.0", "protobuf==4.25.5"]
-SKIPPED = 77
+FETCH = Path(__file__).resolve().parents[2] / ".ci/fetch-otlp"
 
 READER = """
 import base64, json, sys
@@ -59,22 +57,8 @@ print(len(spans), "spans read")
 def main():
     written = subprocess.run([sys.argv[1]], capture_output=True, check=True).stdout
     json.loads(written)
-    with tempfile.TemporaryDirectory() as folder:
-        python = Path(folder) / "bin/python"
-        made = subprocess.run([sys.executable, "-m", "venv", folder], capture_output=True, text=True)
-        if made.returncode != 0:
-            print(f"skipped: python3 -m venv fails: {made.stderr.strip()}")
-            return SKIPPED
-        install = [python, "-m", "pip", "-q", "install", "--disable-pip-version-check", *PINNED]
-        try:
-            fetched = subprocess.run(install, capture_output=True, text=True, timeout=120)
-        except subprocess.TimeoutExpired:
-            print("skipped: opentelemetry-proto could not be fetched in two minutes")
-            return SKIPPED
-        if fetched.returncode != 0:
-            print(f"skipped: opentelemetry-proto could not be fetched: {fetched.stderr.strip()[-300:]}")
-            return SKIPPED
-        subprocess.run([python, "-c", READER], input=written, check=True)
+    readers = subprocess.run([FETCH], stdout=subprocess.PIPE, text=True, check=True).stdout.strip()
+    subprocess.run([Path(readers) / "bin/python", "-c", READER], input=written, check=True)
     return 0
 
 

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "core/commands/overridable.h"
+#include "core/events/event.pb.h"
 #include "reconcilers/plan/mesos_answer.h"
 #include "reconcilers/preview/consequences.h"
 #include "reconcilers/preview/explain.h"

@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <vector>
 
+#include "core/events/event.pb.h"
 #include "reconcilers/preview/standing_plan.h"
 #include "store/log/record_codec.h"
 #include "store/views/sentence.h"

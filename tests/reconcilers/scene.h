@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/base/assert.h"
+#include "core/events/event.pb.h"
 #include "tests/reconcilers/world.h"
 
 namespace esaas::test {

@@ -163,6 +163,18 @@ TEST(ReplicasOperation, AsksOncePerNumberBeforeAndLooksWhetherItIsSoEverywhere) 
   EXPECT_EQ(side.outcome(), "succeeded: 4 indices have 1 replicas.");
 }
 
+/// Planning runs on the controller's thread, for all tenants.
+TEST(ReplicasOperation, APatternWithManyStarsIsMatchedWithoutBacktracking) {
+  SideScene side;
+  const std::string name = "logs-" + std::string(52, 'a');
+  side.index(name, 1);
+  side.index(name + "b", 1);
+  side.start(replicas(0, {"*a*a*a*a*a*a*a*a*a*a*a*a*a*a*b"}));
+  side.look();
+  side.reconcile();
+  EXPECT_THAT(side.lines(), ElementsAre(StartsWith("PUT /" + name + "b/_settings")));
+}
+
 TEST(ReplicasOperation, LeavesClosedAndExpandingIndicesAloneAndNamesThem) {
   SideScene side;
   side.index("closed", 0).open = false;

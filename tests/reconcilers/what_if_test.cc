@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <vector>
 
+#include "core/events/event.pb.h"
 #include "reconcilers/preview/what_if_policies.h"
 #include "store/log/record_codec.h"
 #include "store/views/sentence.h"

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "core/commands/decide.h"
+#include "core/events/event.pb.h"
 #include "core/state/fleet_state.h"
 #include "reconcilers/reconcile.h"
 

@@ -9,6 +9,7 @@
 #include <iterator>
 #include <numeric>
 
+#include "core/events/event.pb.h"
 #include "reconcilers/scaling/replay.h"
 #include "tests/scaling/scaled_group.h"
 #include "tests/support/source_dir.h"

@@ -6,6 +6,7 @@
 #include <memory>
 #include <string>
 
+#include "core/events/event.pb.h"
 #include "store/log/memory_event_log.h"
 #include "tests/simulation/controllers.h"
 #include "tests/simulation/faulty_log_writer.h"

@@ -7,6 +7,7 @@
 #include <functional>
 #include <string>
 
+#include "core/events/event.pb.h"
 #include "reconcilers/effects/elasticsearch/request_answer.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
 #include "reconcilers/loop/controller.h"

@@ -7,6 +7,7 @@
 #include <functional>
 #include <memory>
 
+#include "core/events/event.pb.h"
 #include "store/log/event_log.h"
 #include "store/log/log_writer.h"
 #include "tests/support/prng.h"

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "core/events/event.pb.h"
 #include "reconcilers/loop/controller.h"
 #include "tests/api/fake_secrets.h"
 #include "tests/simulation/controllers.h"

@@ -9,6 +9,7 @@
 #include <string>
 #include <tuple>
 
+#include "core/events/event.pb.h"
 #include "core/state/fleet_state.h"
 #include "store/views/usage_fold.h"
 #include "tests/simulation/journal.h"

@@ -1,4 +1,5 @@
-// A thousand installations, and some that nobody has seen before. A failure prints the seed and the command.
+// Simulated installations. FewSeeds has some of each kind, for builds with sanitizers; Seeds has a thousand, and some
+// that nobody has seen before. A failure prints the seed and the command.
 
 #include <gtest/gtest.h>
 #include <unistd.h>
@@ -12,6 +13,18 @@ namespace esaas::simulation {
 namespace {
 
 unsigned threads() { return std::max(1U, std::thread::hardware_concurrency()); }
+
+void expect_invariants_hold(std::uint64_t count, const SimulationOptions& options) {
+  const SeedSummary summary = run_seeds({.first = 1, .count = count, .jobs = 1, .options = options});
+  EXPECT_EQ(summary.failed, 0U) << summary.text;
+  EXPECT_TRUE(summary.event_counts.contains("cluster_bootstrapped")) << summary.text;
+}
+
+TEST(FewSeeds, Plain) { expect_invariants_hold(16, {}); }
+TEST(FewSeeds, LeadOut) { expect_invariants_hold(3, {.leads_out = true}); }
+TEST(FewSeeds, Evacuate) { expect_invariants_hold(5, {.evacuates = true}); }
+TEST(FewSeeds, Neighbours) { expect_invariants_hold(2, {.has_neighbours = true}); }
+TEST(FewSeeds, Replicated) { expect_invariants_hold(6, replicated()); }
 
 TEST(Seeds, AThousandFixedOnesHoldAllInvariants) {
   const SeedSummary summary = run_seeds({.first = 1, .count = 1000, .jobs = threads(), .options = {}});
@@ -74,7 +87,7 @@ TEST(Seeds, FreshOnesHoldAllInvariants) {
   EXPECT_EQ(summary.failed, 0U);
 }
 
-TEST(Seeds, OneSeedGivesOneRun) {
+TEST(FewSeeds, OneSeedGivesOneRun) {
   SimulationOptions options;
   options.seed = 42;
   options.active = std::chrono::minutes{3};

@@ -8,6 +8,7 @@
 #include <random>
 #include <set>
 
+#include "core/events/event.pb.h"
 #include "store/log/user_actions.h"
 #include "store/log/words.h"
 

@@ -6,6 +6,8 @@
 #include <functional>
 #include <vector>
 
+#include "core/events/event.pb.h"
+
 namespace esaas::store {
 namespace {
 

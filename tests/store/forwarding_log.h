@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/events/event.pb.h"
 #include "store/log/event_log.h"
 
 namespace esaas::store::testing {

@@ -1,6 +1,5 @@
 #pragma once
-// A process that appends to a log until it is killed (crash_writer.cc). What includes this defines ESAAS_CRASH_WRITER,
-// the path of its program.
+// A process that appends to a log until it is killed (crash_writer.cc).
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
@@ -15,6 +14,9 @@
 #include <optional>
 #include <string>
 
+#include "core/events/event.pb.h"
+#include "tests/support/source_dir.h"
+
 namespace esaas::store::testing {
 
 /// The writer of crash_writer.cc as a child process.
@@ -28,7 +30,7 @@ class KilledWriter {
     posix_spawn_file_actions_t actions;
     posix_spawn_file_actions_init(&actions);
     posix_spawn_file_actions_adddup2(&actions, ends[1], STDOUT_FILENO);
-    std::string program = ESAAS_CRASH_WRITER;
+    std::string program = test::test_program("store_crash_writer");
     std::string path = directory.string();
     std::string number = std::to_string(seed);
     std::string parts = std::to_string(index_parts.value_or(0));

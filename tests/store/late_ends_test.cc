@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "core/events/event.pb.h"
 #include "store/log/memory_event_log.h"
 #include "store/views/usage_view.h"
 

@@ -6,6 +6,7 @@
 #include <fstream>
 #include <iterator>
 
+#include "core/events/event.pb.h"
 #include "store/log/record_codec.h"
 #include "store/snapshots/recovery.h"
 #include "store/snapshots/snapshot_codec.h"

@@ -5,6 +5,7 @@
 
 #include <set>
 
+#include "core/events/event.pb.h"
 #include "core/events/event_kind.h"
 #include "store/digests/log_verifier.h"
 #include "store/log/record_codec.h"

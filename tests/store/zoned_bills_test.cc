@@ -4,6 +4,7 @@
 
 #include <map>
 
+#include "core/events/event.pb.h"
 #include "store/billing/bill_check.h"
 #include "store/billing/calendars.h"
 #include "store/billing/invoice.h"

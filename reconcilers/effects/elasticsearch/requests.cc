@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/events/event.pb.h"
 #include "core/model/capabilities.h"
 #include "reconcilers/effects/elasticsearch/observation_parser.h"
 #include "reconcilers/plan/voter_id.h"

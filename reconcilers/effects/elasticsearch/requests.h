@@ -6,7 +6,13 @@
 #include <string_view>
 #include <vector>
 
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
+
+namespace esaas::event {
+class AllocationIntended;
+class ExclusionsIntended;
+class MinimumMasterNodesIntended;
+}  // namespace esaas::event
 
 namespace esaas::es {
 

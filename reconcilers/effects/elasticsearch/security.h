@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
 
 namespace esaas::es {

@@ -7,8 +7,8 @@
 
 namespace esaas::mesos {
 
-using calls::Call;
 using calls::Subject;
+using wire::scheduler::Call;
 
 namespace {
 

@@ -13,8 +13,8 @@ namespace esaas::embedded {
 namespace {
 
 namespace fs = std::filesystem;
-using mesos::wire::agent::Call;
-using mesos::wire::agent::Response;
+using AgentCall = mesos::wire::agent::Call;
+using AgentResponse = mesos::wire::agent::Response;
 
 /// As a real agent: 16 pages.
 constexpr std::uint64_t kBytesMax = std::uint64_t{64} << 10;
@@ -50,7 +50,7 @@ Result<std::optional<fs::path>> resolve(const fs::path& work_dir, std::string_vi
   return found;
 }
 
-Result<Response> read_file(const fs::path& work_dir, const Call::ReadFile& call) {
+Result<AgentResponse> read_file(const fs::path& work_dir, const AgentCall::ReadFile& call) {
   ESAAS_TRY(const auto path, resolve(work_dir, call.path()));
   if (!path) return fail(ErrorCode::kNotFound, "");
   std::error_code error;
@@ -64,8 +64,8 @@ Result<Response> read_file(const fs::path& work_dir, const Call::ReadFile& call)
   file.seekg(static_cast<std::streamoff>(offset));
   file.read(data.data(), static_cast<std::streamsize>(length));
   data.resize(static_cast<std::size_t>(file.gcount()));
-  Response response;
-  response.set_type(Response::READ_FILE);
+  AgentResponse response;
+  response.set_type(AgentResponse::READ_FILE);
   response.mutable_read_file()->set_size(size);
   response.mutable_read_file()->set_data(std::move(data));
   return response;
@@ -73,19 +73,19 @@ Result<Response> read_file(const fs::path& work_dir, const Call::ReadFile& call)
 
 }  // namespace
 
-Result<Response> ask_agent(const fs::path& work_dir, const Call& call) {
+Result<AgentResponse> ask_agent(const fs::path& work_dir, const AgentCall& call) {
   if (!call.IsInitialized()) {
     return fail(ErrorCode::kInvalidArgument,
                 "Failed to validate agent::Call: Not initialized: " + call.InitializationErrorString());
   }
   switch (call.type()) {
-    case Call::GET_HEALTH: {
-      Response response;
-      response.set_type(Response::GET_HEALTH);
+    case AgentCall::GET_HEALTH: {
+      AgentResponse response;
+      response.set_type(AgentResponse::GET_HEALTH);
       response.mutable_get_health()->set_healthy(true);
       return response;
     }
-    case Call::READ_FILE:
+    case AgentCall::READ_FILE:
       if (call.has_read_file()) return read_file(work_dir, call.read_file());
       return fail(ErrorCode::kInvalidArgument, "Failed to validate agent::Call: Expecting 'read_file' to be present");
     default: return fail(ErrorCode::kUnavailable, "The call is not supported by the embedded Mesos");

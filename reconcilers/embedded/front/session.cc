@@ -18,7 +18,7 @@ namespace {
 
 namespace asio = boost::asio;
 namespace beast = boost::beast;
-namespace http = beast::http;
+namespace http = boost::beast::http;
 using boost::system::error_code;
 
 constexpr std::size_t kChunkBytes = std::size_t{64} << 10U;

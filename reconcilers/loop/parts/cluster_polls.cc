@@ -7,6 +7,7 @@
 #include <utility>
 #include <variant>
 
+#include "core/events/event.pb.h"
 #include "core/model/address.h"
 #include "core/model/capabilities.h"
 #include "core/model/engine.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/events/event.pb.h"
 #include "core/model/address.h"
 #include "core/state/following.h"
 #include "core/state/security.h"

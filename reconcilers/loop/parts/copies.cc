@@ -1,5 +1,6 @@
 #include "reconcilers/loop/parts/copies.h"
 
+#include "core/events/event.pb.h"
 #include "core/state/following.h"
 #include "core/state/node_facts.h"
 #include "reconcilers/loop/parts/cluster_polls.h"

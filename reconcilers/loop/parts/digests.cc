@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "core/events/event.pb.h"
+
 namespace esaas::loop {
 
 void Digests::ask(const command::Caller& caller, DigestWork::Answer answer) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/events/event.pb.h"
 #include "core/state/security.h"
 #include "reconcilers/effects/mesos/calls.h"
 #include "reconcilers/loop/mesos_intents.h"

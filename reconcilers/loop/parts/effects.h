@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/base/time.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "reconcilers/loop/controller_options.h"
 #include "reconcilers/loop/offer_pool.h"
 #include "reconcilers/loop/parts/companions.h"

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/text.h"
+#include "core/events/event.pb.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
 
 namespace esaas::loop {
@@ -49,7 +50,7 @@ bool is_known(const state::Cluster& cluster, const event::Event& applied) {
 void ElasticsearchRequests::put(const state::Cluster& cluster, const event::Event& intent) {
   const auto [next, is_first] = settings_under_way_.try_emplace(cluster.name() + "/" + effect_key(intent));
   if (is_first) return ports_.elasticsearch_put(address_of(cluster), intent);
-  next->second = intent;
+  next->second = std::make_shared<event::Event>(intent);
 }
 
 /// What is in force is not put a second time: the cluster's owner may have changed it at once.

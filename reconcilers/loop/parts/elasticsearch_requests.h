@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <span>
@@ -53,7 +54,7 @@ class ElasticsearchRequests {
   Repeats& repeats_;
   Ports& ports_;
   /// By cluster and effect: what is to be put once the one on its way is answered.
-  std::map<std::string, std::optional<event::Event>, std::less<>> settings_under_way_;
+  std::map<std::string, std::shared_ptr<const event::Event>, std::less<>> settings_under_way_;
   std::set<std::uint64_t> requests_under_way_;                                         // by their intents
   std::map<std::string, std::vector<reconcile::SettingAnswer>, std::less<>> answers_;  // by cluster
 };

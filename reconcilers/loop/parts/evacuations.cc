@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/events/event.pb.h"
 #include "reconcilers/effects/mesos/calls.h"
 #include "reconcilers/loop/offer_pool.h"
 
@@ -169,8 +170,8 @@ void Evacuations::append_if_new(const reconcile::MaintenanceWindow& window, cons
   payload.set_why(verdict.why);
   payload.mutable_basis()->Assign(verdict.basis.begin(), verdict.basis.end());
   const auto known = answers_.find(window.agent_id);
-  if (known != answers_.end() && is_same_answer(known->second, payload)) return;
-  answers_.insert_or_assign(window.agent_id, payload);
+  if (known != answers_.end() && is_same_answer(*known->second, payload)) return;
+  answers_.insert_or_assign(window.agent_id, std::make_shared<event::MaintenanceAnswered>(payload));
   journal_.append_fleet(std::move(event), event::ACTOR_KIND_CONTROLLER, now);
 }
 

@@ -5,6 +5,7 @@
 
 #include <functional>
 #include <map>
+#include <memory>
 #include <span>
 #include <string>
 #include <string_view>
@@ -16,6 +17,10 @@
 #include "reconcilers/loop/ports.h"
 #include "reconcilers/offers/offer.h"
 #include "reconcilers/reservations/maintenance.h"
+
+namespace esaas::event {
+class MaintenanceAnswered;
+}  // namespace esaas::event
 
 namespace esaas::loop {
 
@@ -49,7 +54,8 @@ class Evacuations {
   ClusterSchedule& schedule_;
   Ports& ports_;
   InputOf input_of_;
-  std::map<std::string, event::MaintenanceAnswered, std::less<>> answers_;  // by agent: the newest
+  // By agent: the newest.
+  std::map<std::string, std::shared_ptr<const event::MaintenanceAnswered>, std::less<>> answers_;
   std::map<std::string, Time, std::less<>> asked_at_;  // by agent: when the master last asked for a maintenance
 };
 

@@ -3,6 +3,7 @@
 #include <chrono>
 #include <utility>
 
+#include "core/events/event.pb.h"
 #include "core/model/task_state.h"
 #include "reconcilers/effects/elasticsearch/error_lines.h"
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "reconcilers/loop/attribution.h"
 
@@ -58,6 +59,10 @@ bool Journal::made(const std::string& id) const {
   const auto event = (*cursor)->next();
   if (!event || *event == nullptr) return false;
   return (*event)->task_launch_intended().task_id() == id || (*event)->place_intended().place().volume_id() == id;
+}
+
+const event::Event& Journal::sequence(event::Event event, Time now) {
+  return sequencer_.sequence(std::move(event), now);
 }
 
 }  // namespace esaas::loop

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/base/time.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "core/state/fleet_state.h"
 #include "reconcilers/loop/sequencer.h"
 #include "store/log/event_log.h"
@@ -37,7 +37,7 @@ class Journal {
   void flush() { sequencer_.flush(); }
 
   /// Appends an event that is complete but for its place in the log. `Changed` is not told.
-  const event::Event& sequence(event::Event event, Time now) { return sequencer_.sequence(std::move(event), now); }
+  const event::Event& sequence(event::Event event, Time now);
   /// Appends events of the controller's own about a cluster; nothing when it is gone.
   void append(const std::string& cluster_name, std::vector<event::Event> events, event::ActorKind actor,
               std::uint64_t cause_seq, Time now);

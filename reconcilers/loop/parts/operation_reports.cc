@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <utility>
 
+#include "core/events/event.pb.h"
 #include "core/model/mesos_operation_state.h"
 #include "reconcilers/effects/mesos/calls.h"
 #include "reconcilers/loop/mesos_outcomes.h"

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/events/event.pb.h"
 #include "core/model/ids.h"
 
 namespace esaas::loop {

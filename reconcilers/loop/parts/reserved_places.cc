@@ -4,6 +4,7 @@
 #include <chrono>
 #include <utility>
 
+#include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "core/model/task_state.h"
 #include "reconcilers/loop/disk_source.h"

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <utility>
 
+#include "core/events/event.pb.h"
 #include "core/model/task_state.h"
 #include "reconcilers/effects/mesos/calls.h"
 #include "reconcilers/loop/mesos_intents.h"

@@ -16,6 +16,10 @@
 #include "reconcilers/loop/parts/mesos_questions.h"
 #include "reconcilers/loop/ports.h"
 
+namespace esaas::event {
+class TaskStatusChanged;
+}  // namespace esaas::event
+
 namespace esaas::loop {
 
 class TaskReports {

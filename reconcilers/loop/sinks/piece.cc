@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/events/event.pb.h"
 #include "store/views/event_reader.h"
 
 namespace esaas::sinks {

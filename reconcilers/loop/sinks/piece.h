@@ -7,7 +7,7 @@
 #include <string>
 
 #include "core/base/result.h"
-#include "core/events/event.pb.h"
+#include "core/events/fwd.h"
 #include "core/model/sink.pb.h"
 #include "reconcilers/effects/sinks/destination.h"
 #include "store/log/event_log.h"

@@ -3,6 +3,7 @@
 #include <utility>
 #include <variant>
 
+#include "core/events/event.pb.h"
 #include "reconcilers/loop/changed_objects.h"
 #include "reconcilers/loop/owed_answers.h"
 

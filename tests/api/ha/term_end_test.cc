@@ -5,6 +5,7 @@
 #include <future>
 
 #include "api/serve/recovered_state.h"
+#include "core/events/event.pb.h"
 #include "reconcilers/loop/controller_host.h"
 #include "store/log/memory_event_log.h"
 #include "tests/store/fake_topic.h"

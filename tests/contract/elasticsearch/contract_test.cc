@@ -68,7 +68,8 @@ class ElasticsearchContract : public testing::TestWithParam<const char*> {
       return;
     }
     auto lab = make_real_lab(which);
-    if (!lab) GTEST_SKIP() << "no real Elasticsearch " << which << " here: " << lab.error().detail;
+    if (!lab && lab.error().code == ErrorCode::kNotFound) GTEST_SKIP() << lab.error().detail;
+    ASSERT_TRUE(lab) << lab.error().detail;
     lab_ = std::move(*lab);
   }
 

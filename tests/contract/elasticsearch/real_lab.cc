@@ -31,7 +31,11 @@ Result<std::string> run(const std::string& command) {
   std::string output;
   std::array<char, 4096> buffer{};
   while (const std::size_t size = std::fread(buffer.data(), 1, buffer.size(), pipe)) output.append(buffer.data(), size);
-  if (::pclose(pipe) != 0) return fail(ErrorCode::kUnavailable, command + " failed");
+  const int status = ::pclose(pipe);
+  if (WIFEXITED(status) && WEXITSTATUS(status) == 77) {
+    return fail(ErrorCode::kNotFound, "this machine lacks something: run " + command + " to see what to install");
+  }
+  if (status != 0) return fail(ErrorCode::kUnavailable, command + " failed");
   while (!output.empty() && output.back() == '\n') output.pop_back();
   return output;
 }

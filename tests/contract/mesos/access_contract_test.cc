@@ -10,6 +10,7 @@
 
 #include "reconcilers/embedded/embedded_config.h"
 #include "tests/contract/mesos/masters.h"
+#include "tests/support/source_dir.h"
 
 namespace esaas::contract {
 namespace {
@@ -24,7 +25,7 @@ class AccessContract : public MasterTest {
  protected:
   [[nodiscard]] std::vector<embedded::AgentSpec> agents() const override { return {embedded::testing::agent_spec(1)}; }
   [[nodiscard]] embedded::Access access() const override {
-    std::ifstream file(ESAAS_ACCESS_LISTS);
+    std::ifstream file(test::source_dir() + "/tests/contract/mesos/access.json");
     const std::string text{std::istreambuf_iterator<char>(file), {}};
     return {.roles = {{"es-barred", "es-hidden", kRole}}, .acls = embedded::parse_acls(text).value()};
   }

@@ -31,10 +31,8 @@ def programs():
     if os.getuid() != 0:
         raise Unavailable("a Docker daemon needs root")
     if Path("/sys/class/net/docker0").exists():
-        raise Unavailable("another Docker daemon has the bridge docker0, which a daemon without a bridge would delete")
+        raise Unavailable("another Docker daemon has the bridge docker0, which a daemon without a bridge would delete: stop it")
     fetched = subprocess.run([TOP / ".ci/fetch-docker"], stdout=subprocess.PIPE, text=True)
-    if fetched.returncode == 75:
-        raise Unavailable("Docker cannot be fetched here")
     fetched.check_returncode()
     return Path(fetched.stdout.strip())
 

@@ -37,8 +37,8 @@ def programs():
             raise Unavailable(f"ESAAS_MESOS_LAB={named} holds no libexec/mesos-host")
         return Path(named)
     fetched = subprocess.run([TOP / ".ci/fetch-mesos"], stdout=subprocess.PIPE, text=True)
-    if fetched.returncode == 75:
-        raise Unavailable("Apache Mesos cannot be fetched here")
+    if fetched.returncode == 77:
+        raise Unavailable("Mesos is published for x86_64 only: use such a machine, or name a master in ESAAS_MESOS_MASTER")
     fetched.check_returncode()
     return Path(fetched.stdout.strip())
 
@@ -161,7 +161,7 @@ def make_file_system(folder, mib):
     made = subprocess.run(["mount", "-t", "tmpfs", "-o", f"size={mib}m,mode=755", "esaas-lab", folder],
                           stderr=subprocess.PIPE, text=True)
     if made.returncode != 0:
-        raise Unavailable(f"a mount disk cannot be made here: {made.stderr.strip()}")
+        raise Unavailable(f"it needs root to mount a disk: {made.stderr.strip()}")
 
 
 def unmount_below(root):

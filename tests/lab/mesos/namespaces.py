@@ -70,7 +70,7 @@ class Machines:
         except BaseException as error:
             self.close()
             if isinstance(error, (OSError, subprocess.CalledProcessError)):
-                raise Unavailable(f"no network namespaces can be had here: {error}") from error
+                raise Unavailable(f"it needs root for network namespaces: {error}") from error
             raise
         return self
 

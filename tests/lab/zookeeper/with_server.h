@@ -16,7 +16,7 @@ namespace esaas::mesos::testing {
 class WithZookeeper : public ::testing::Test {
  protected:
   void SetUp() override {
-    if (!zookeeper_program().missing.empty()) GTEST_SKIP() << zookeeper_program().missing;
+    ASSERT_EQ(zookeeper_program().missing, "") << "run .ci/setup";
     ASSERT_TRUE(server_.start());
     // A server answers "ruok" before it takes sessions, and takes its first one slowly; the tests' timeouts are short.
     ASSERT_TRUE(GroupMember(address()).connected());

@@ -37,7 +37,7 @@ def java():
             return str(Path(home, "bin/java"))
     found = shutil.which("java")
     if not found:
-        raise Unavailable("there is no Java")
+        raise Unavailable("there is no Java: run .ci/setup")
     return found
 
 
@@ -51,7 +51,7 @@ def fetch(folder):
         done = subprocess.run(["apt-get", "-q", "download", *PACKAGES], cwd=work, capture_output=True, text=True,
                               timeout=300)
         if done.returncode != 0:
-            raise Unavailable("ZooKeeper's packages cannot be fetched here: " + done.stderr.strip()[-300:])
+            raise RuntimeError("ZooKeeper's packages could not be fetched: " + done.stderr.strip()[-300:])
         for package in work.glob("*.deb"):
             subprocess.run(["dpkg-deb", "-x", package, work / "root"], check=True)
             package.unlink()

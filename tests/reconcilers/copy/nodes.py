@@ -48,8 +48,7 @@ class Node:
 
 def fetch(script: str, *arguments: str) -> str:
     done = subprocess.run([CI / script, *arguments], stdout=subprocess.PIPE, text=True, check=False)
-    if done.returncode == 75:
-        print("skipped: nothing could be fetched by", script, *arguments)
+    if done.returncode == 77:  # it has printed why it skips
         sys.exit(77)
     done.check_returncode()
     return done.stdout.strip()
@@ -76,7 +75,7 @@ def configure(node: Node, home: pathlib.Path) -> dict[str, str]:
     if has_agent or node.api >= 9:
         java = fetch("fetch-java")
     elif not (java := str(next(pathlib.Path("/usr/lib/jvm").glob("java-17-*"), ""))):
-        print("skipped: Java 17 is not installed")
+        print("skipped: Java 17 is not installed: run .ci/setup")
         sys.exit(77)
     return (
         {"PATH": os.environ["PATH"], "LANG": "C.UTF-8", "ES_GC_OPTS": JVM if node.api == 2 else ""}

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "core/events/event.pb.h"
+
 namespace esaas::es {
 namespace {
 

@@ -15,6 +15,7 @@
 #include "reconcilers/embedded/runner/work_folders.h"
 #include "tests/contract/mesos/framework.h"
 #include "tests/reconcilers/embedded/temporary_folder.h"
+#include "tests/support/source_dir.h"
 
 extern char** environ;
 
@@ -30,9 +31,16 @@ class EmbeddedProcess : public ::testing::Test {
   ~EmbeddedProcess() override { end(SIGTERM); }
 
   void start(std::vector<std::string> more = {}) {
-    std::vector<std::string> words = {
-        ESAAS_EMBEDDED_HELPER, "embedded-mesos", "--work-dir", folder_.path().string(), "--listen",
-        "127.0.0.1:0",         "--agents",       "2",          "--allocation-ms",       "10"};
+    std::vector<std::string> words = {test::test_program("embedded_helper"),
+                                      "embedded-mesos",
+                                      "--work-dir",
+                                      folder_.path().string(),
+                                      "--listen",
+                                      "127.0.0.1:0",
+                                      "--agents",
+                                      "2",
+                                      "--allocation-ms",
+                                      "10"};
     words.insert(words.end(), more.begin(), more.end());
     std::vector<char*> arguments;
     for (std::string& word : words) arguments.push_back(word.data());
@@ -152,7 +160,7 @@ TEST_F(EmbeddedProcess, AgentsAnswerWhereOffersSayThatTheyListen) {
 
 TEST_F(EmbeddedProcess, EndsPolitelyAndOnlyOneWorksInAFolder) {
   start();
-  std::string helper = ESAAS_EMBEDDED_HELPER;
+  std::string helper = test::test_program("embedded_helper");
   const std::string second = helper + " embedded-mesos --listen 127.0.0.1:0 --work-dir " + folder_.path().string() +
                              " 2>" + (folder_.path() / "second").string();
   EXPECT_EQ(WEXITSTATUS(std::system(second.c_str())), 1);
@@ -168,7 +176,7 @@ TEST_F(EmbeddedProcess, DamagedStateIsRefused) {
   end(SIGTERM);
   std::ofstream(folder_.path() / "state", std::ios::app) << "more";
   const std::string again =
-      fmt::format("{} embedded-mesos --listen 127.0.0.1:0 --work-dir {} 2>{}", ESAAS_EMBEDDED_HELPER,
+      fmt::format("{} embedded-mesos --listen 127.0.0.1:0 --work-dir {} 2>{}", test::test_program("embedded_helper"),
                   folder_.path().string(), (folder_.path() / "told").string());
   EXPECT_EQ(WEXITSTATUS(std::system(again.c_str())), 1);
   std::ifstream told(folder_.path() / "told");

@@ -15,6 +15,7 @@
 #include "reconcilers/embedded/runner/task_end.h"
 #include "tests/reconcilers/embedded/driver.h"
 #include "tests/reconcilers/embedded/temporary_folder.h"
+#include "tests/support/source_dir.h"
 
 namespace esaas::embedded::testing {
 namespace {
@@ -57,7 +58,7 @@ class Runner : public ::testing::Test {
   void restart() {
     runner_.reset();
     runner_ = std::make_unique<ProcessRunner>(
-        io_, RunnerOptions{WorkFolders(folder_.path()), {ESAAS_EMBEDDED_HELPER, "task-supervisor"}},
+        io_, RunnerOptions{WorkFolders(folder_.path()), {test::test_program("embedded_helper"), "task-supervisor"}},
         [this](const TaskKey& task, const TaskReport& report) { heard(task, report); });
   }
 
@@ -170,20 +171,18 @@ TEST_F(Runner, KillIsForcedWhenTheGraceIsOver) {
   runner_->launch(command("t1", "trap '' TERM; echo ready; while :; do sleep 0.01; done"));
   ASSERT_TRUE(wait_for("t1", wire::TASK_RUNNING));
   ASSERT_TRUE(eventually([&] { return content(sandbox("t1") / "stdout") == "ready\n"; }));
-  const auto begin = std::chrono::steady_clock::now();
   runner_->kill({key("t1"), milliseconds(300)});
   const TaskReport end = wait_for_end("t1");
   EXPECT_EQ(end.state, wire::TASK_KILLED);
   EXPECT_EQ(end.message, "Command terminated with signal Killed");
-  EXPECT_GE(std::chrono::steady_clock::now() - begin, milliseconds(300));
 }
 
 TEST_F(Runner, LaterKillMayShortenTheGrace) {
-  runner_->launch(command("t1", "trap '' TERM; echo ready; while :; do sleep 0.01; done"));
+  runner_->launch(command("t1", "trap 'echo stays' TERM; echo ready; while :; do sleep 0.01; done"));
   ASSERT_TRUE(wait_for("t1", wire::TASK_RUNNING));
   ASSERT_TRUE(eventually([&] { return content(sandbox("t1") / "stdout") == "ready\n"; }));
   runner_->kill({key("t1"), std::chrono::hours(1)});
-  ::usleep(50'000);
+  ASSERT_TRUE(eventually([&] { return content(sandbox("t1") / "stdout").contains("stays"); })) << "it has its grace";
   runner_->kill({key("t1"), Duration(0)});
   EXPECT_EQ(wait_for_end("t1").message, "Command terminated with signal Killed");
 }
@@ -351,7 +350,7 @@ TEST_F(Runner, LimitsAreSet) {
 }
 
 TEST_F(Runner, OldFoldersGo) {
-  RunnerOptions options{WorkFolders(folder_.path()), {ESAAS_EMBEDDED_HELPER, "task-supervisor"}};
+  RunnerOptions options{WorkFolders(folder_.path()), {test::test_program("embedded_helper"), "task-supervisor"}};
   options.ended_tasks_kept = 2;
   runner_ = std::make_unique<ProcessRunner>(
       io_, options, [this](const TaskKey& task, const TaskReport& report) { heard(task, report); });

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "core/events/event.pb.h"
 #include "reconcilers/loop/controller.h"
 #include "store/log/memory_event_log.h"
 #include "tests/reconcilers/loop/fake_ports.h"

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/events/event.pb.h"
 #include "reconcilers/loop/ports.h"
 
 namespace esaas::loop {

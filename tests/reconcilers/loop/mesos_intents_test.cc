@@ -6,6 +6,7 @@
 #include <map>
 #include <string>
 
+#include "core/events/event.pb.h"
 #include "reconcilers/effects/mesos/resources.h"
 
 namespace esaas::loop {

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "core/events/event.pb.h"
 #include "core/state/evolve_node.h"
 
 namespace esaas::loop {

@@ -1,6 +1,0 @@
-pkg_check_modules(LIBPQ REQUIRED IMPORTED_TARGET libpq)
-add_executable(log_vs_postgresql log_vs_postgresql.cc postgresql.cc)
-target_include_directories(log_vs_postgresql PRIVATE ${PROJECT_SOURCE_DIR})
-target_link_libraries(log_vs_postgresql PRIVATE esaas_store_samples PkgConfig::LIBPQ esaas_rocksdb fmt::fmt esaas_warnings esaas_allocator)
-add_test(NAME log_vs_postgresql COMMAND log_vs_postgresql)
-set_tests_properties(log_vs_postgresql PROPERTIES LABELS bench TIMEOUT 120 ENVIRONMENT ESAAS_BENCH_SMOKE=1 SKIP_RETURN_CODE 77)

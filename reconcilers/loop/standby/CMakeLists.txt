@@ -1,3 +1,0 @@
-esaas_library(esaas_standby
-  SOURCES handover.cc standby.cc succession.cc
-  DEPS esaas_loop esaas_topic)

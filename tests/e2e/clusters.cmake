@@ -1,0 +1,33 @@
+# The life of a cluster, and what runs beside its nodes.
+story(main_job e2e main_job)
+story(elasticsearch_operations e2e elasticsearch_operations)
+story(undo_and_why e2e undo_and_why)
+foreach(name life_cycle preemptible_node repositories two_installations owners_settings)
+  story(${name} stories ${name})
+endforeach()
+
+# Wrong configurations: tried beforehand, explained, and left by a way that keeps the data.
+story(rehearsal stories rehearsal)
+story(ways_out stories exits)
+story(task_logs stories task_logs)
+
+# Proxies, and programs that others wrote behind them.
+story(proxy stories proxy)
+story(independent_client_2.3.3 stories independent_client 2.3.3)
+story(kibana console kibana)
+
+# Companions with real Kafka, rsyslog, carbon and exporter; from lag to an alert to one more indexer.
+story(companions e2e companions indexer 2.3.3)
+foreach(name catalogue following image)
+  story(companions_${name} stories companions ${name} 2.3.3)
+endforeach()
+story(kafka_lag stories kafka_lag $<TARGET_FILE:read_lag>)
+story(signals stories signals)
+story(served_marathon e2e marathon)
+
+# Nodes and proxies from images, each test with a Docker daemon of its own.
+story(containers stories containers embedded)
+story(container_tasks stories container_tasks)
+
+story(copies_standby e2e copies standby)
+story(copies_life copies copies life)

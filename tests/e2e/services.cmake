@@ -1,0 +1,23 @@
+# What the controller serves besides clusters.
+story(served_past e2e past)
+story(served_backup e2e backup)
+story(served_digests e2e digests)
+story(served_sinks e2e sinks)
+story(sign_in e2e sign_in)
+story(full_disk e2e full_disk)
+story(clock stories clock ${clock})
+
+# The web console in a browser: a first visit, then every task in each language and at every width.
+story(console e2e console ${clock} first_visit en)
+set_tests_properties(console_test PROPERTIES RESOURCE_LOCK console)
+foreach(language en zh)
+  foreach(name first_visit changes administration kibana engines monitoring)
+    story(console_${name}_${language} console console ${clock} ${name} ${language} --every-width)
+    set_tests_properties(console_${name}_${language}_test PROPERTIES TIMEOUT 1800 RESOURCE_LOCK console)
+  endforeach()
+endforeach()
+
+# Made of the API's own description by public generators.
+story(generated_client stories generated_client)
+story(schemathesis stories schemathesis 10)
+story(schemathesis_at_length faults schemathesis 100)

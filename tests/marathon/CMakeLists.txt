@@ -1,1 +1,0 @@
-esaas_test(marathon_import_test SOURCES proposal_test.cc DEPS esaas_marathon esaas_test_story esaas_source_dir)
