@@ -229,6 +229,7 @@ ControllerView Membership::self() const {
   const bool hears = steady_now() - heard_at_ < loop::kPresenceLasts;
   lock.unlock();
   ControllerView view = view_of(presence(), role, leading_generation());
+  view.plans_pending = role == Role::kStandby ? plans_pending_.load() : 0;
   if (!hears && role == Role::kStandby) view.problem = "it does not reach Kafka, and so knows nothing of the others";
   return view;
 }

@@ -49,6 +49,7 @@ class Membership final : public Peers {
   /// For the leader to log.
   void relay(const command::Caller& use);
   void relay(const reconcile::PlanWatch::Difference& difference);
+  void set_plans_pending(std::size_t clusters) { plans_pending_ = clusters; }
 
   [[nodiscard]] ControllerView self() const override;
   [[nodiscard]] std::optional<ControllerView> leader() const override;
@@ -76,6 +77,7 @@ class Membership final : public Peers {
   bool reaches_mesos_ = false;
   Time heard_at_{};  // when its newest presence that Kafka gave back was sent
   std::uint64_t plan_differences_ = 0;
+  std::atomic<std::size_t> plans_pending_ = 0;
   std::vector<std::pair<Time, store::topic::Difference>> untold_;
   std::map<std::string, store::topic::TokenUse> uses_;  // by token and address
 

@@ -60,6 +60,8 @@ void add_peer_gauges(Metrics& metrics, const Peers& peers) {
   });
   metrics.add_gauge("esaas_ha_plan_differences", "Differences from the leader's plans that this process has found",
                     [&peers] { return static_cast<double>(peers.self().plan_differences); });
+  metrics.add_gauge("esaas_ha_plans_pending", "Clusters whose plan this standby has yet to compare with the leader's",
+                    [&peers] { return static_cast<double>(peers.self().plans_pending); });
 }
 
 }  // namespace esaas::api

@@ -24,6 +24,7 @@ struct ControllerView {
   bool reaches_leader = false;
   bool mesos_connected = false;
   std::uint64_t plan_differences = 0;
+  std::uint64_t plans_pending = 0;  ///< clusters that it has yet to compare; known of this controller only
 };
 
 inline const char* name_of(ControllerView::Role role) {

@@ -48,6 +48,7 @@ Result<void> StandbyLife::advance() {
     log::warning("plan_differs", {{"cluster", difference.cluster}, {"what", difference.what}});
     membership_.relay(difference);
   }
+  membership_.set_plans_pending(standby_.plans_pending());
   if (snapshots_.is_due(seq())) save_snapshot();
   return {};
 }

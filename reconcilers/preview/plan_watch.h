@@ -40,6 +40,8 @@ class PlanWatch {
   void take(const event::Event& event, Time now);
   /// What was found since the last call. A difference that lasts is found once.
   std::vector<Difference> look(const state::FleetState& state, Time now);
+  /// How many clusters are still to be planned.
+  [[nodiscard]] std::size_t pending() const { return due_.size(); }
 
  private:
   struct Watched {

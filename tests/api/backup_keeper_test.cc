@@ -11,8 +11,10 @@
 #include <fstream>
 
 #include "tests/api/test_api.h"
+#include "tests/store/backup_begun.h"
 #include "tests/store/sample_events.h"
 #include "tests/store/temp_directory.h"
+#include "tests/support/eventually.h"
 
 namespace esaas::api {
 namespace {
@@ -46,12 +48,24 @@ class BackupKeeperTest : public ::testing::Test {
     keeper_.emplace(plan, BackupGround{.front = api_.front,
                                        .log = *log_,
                                        .secrets = *secrets_,
-                                       .now = [this] { return from_us(now_us_.load()); },
+                                       .now = [this] { return now(); },
                                        .check_room = [this]() -> Result<void> {
                                          if (has_room_) return {};
                                          return fail(ErrorCode::kResourceExhausted, "no room", "", "backup_free_space");
                                        }});
     forwarding_.keeper = &*keeper_;
+  }
+  Time now() {
+    ++clock_reads_;
+    return from_us(now_us_.load());
+  }
+  /// An idle keeper reads the clock once for each look, so a look is over when the next one has begun.
+  void let_it_look() {
+    for (int i = 0; i < 3; ++i) {
+      const int before = clock_reads_;
+      keeper_->look();
+      ASSERT_TRUE(test::eventually([&] { return clock_reads_ > before; }));
+    }
   }
   [[nodiscard]] std::filesystem::path folder() const { return home_.path() / "backups"; }
 
@@ -108,6 +122,7 @@ class BackupKeeperTest : public ::testing::Test {
   std::unique_ptr<store::SecretStore> secrets_;
   std::unique_ptr<store::DurableLog> log_;
   std::atomic<std::int64_t> now_us_ = to_us(kTestNow);
+  std::atomic<int> clock_reads_ = 0;
   std::atomic<bool> has_room_ = true;
   Forwarding forwarding_;
   TestApi api_{{}, 1, &forwarding_};
@@ -201,10 +216,9 @@ TEST_F(BackupKeeperTest, OneAtATimeAndAStopLeavesItForTheNextStart) {
   EXPECT_EQ(second.problem_rule(), "one_backup_at_a_time");
   const auto under_way = client_->request("GET", "/v1/backups").json().at("under_way");
   EXPECT_EQ(under_way.at("name").as_string(), "long");
-  std::this_thread::sleep_for(500ms);  // it copies
-  const auto stop = std::chrono::steady_clock::now();
+  ASSERT_TRUE(test::eventually([&] { return store::testing::has_begun_a_backup(folder()); }));
   keeper_.reset();
-  EXPECT_LT(std::chrono::steady_clock::now() - stop, 30s) << "at that speed it takes minutes";
+  EXPECT_THAT(*(*store::Backups::open(folder())).list(), SizeIs(0)) << "the stop does not wait for it";
   EXPECT_TRUE(api_.front.head()->has_backup()) << "it is still to be taken";
   EXPECT_THAT(logged(Kind::kBackupFailed), SizeIs(0));
   begin({});
@@ -335,8 +349,7 @@ TEST_F(BackupKeeperTest, OneThatFailsByThePlanIsTriedOnceAPeriodAlsoOverRestarts
   begin(plan);
   const auto status = wait_until_failed();
   EXPECT_EQ(status.failed_seq, logged(Kind::kBackupIntended).front().seq());
-  for (int i = 0; i < 50; ++i) keeper_->look();
-  std::this_thread::sleep_for(1500ms);
+  let_it_look();
   EXPECT_THAT(logged(Kind::kBackupIntended), SizeIs(1));
   copy_to_log(Kind::kBackupIntended);
   copy_to_log(Kind::kBackupFailed);
@@ -344,7 +357,7 @@ TEST_F(BackupKeeperTest, OneThatFailsByThePlanIsTriedOnceAPeriodAlsoOverRestarts
   now_us_ += 59'000'000;
   begin(plan);
   EXPECT_EQ(wait_until_failed().failed, status.failed) << "as the log says";
-  std::this_thread::sleep_for(1500ms);
+  let_it_look();
   EXPECT_THAT(logged(Kind::kBackupIntended), SizeIs(1));
   now_us_ += 1'000'000;
   wait_until([&](const BackupStatus&) { return logged(Kind::kBackupFailed).size() == 2; });
@@ -357,8 +370,12 @@ TEST_F(BackupKeeperTest, DoesNotPressAControllerThatIsFull) {
   const std::size_t before = api_.front.submissions_seen();
   begin({});
   wait_until([](const BackupStatus& s) { return s.backups.size() == 1; });
-  for (int i = 0; i < 20; ++i) std::this_thread::sleep_for(50ms);
-  EXPECT_EQ(api_.front.submissions_seen() - before, 1U) << "it waits before it asks again";
+  const auto asked = [&] { return api_.front.submissions_seen() - before; };
+  for (std::size_t times = 1; times <= 10; ++times) {
+    ASSERT_TRUE(test::eventually([&] { return asked() >= times; }));
+    keeper_->look();
+  }
+  EXPECT_LT(asked(), 30U) << "it asks again when it is woken or has waited, not in a loop";
   EXPECT_EQ(keeper_->status().under_way, "asked-before") << "until it is in the log";
 }
 

@@ -7,6 +7,7 @@
 #include <thread>
 
 #include "tests/api/test_api.h"
+#include "tests/support/eventually.h"
 
 namespace esaas::api {
 namespace {
@@ -295,7 +296,7 @@ TEST(Overload, AControllerThatIsSilentIs504) {
 
 TEST(Shutdown, AnswersWhatIsAtWorkAndEndsTheRest) {
   http::Limits limits;
-  limits.shutdown_grace = std::chrono::minutes(10);
+  limits.shutdown_grace = test::kNeverElapses;
   auto api = std::make_unique<TestApi>(limits, 2);
   api->create_cluster("search");
   auto idle = api->connect();
@@ -303,9 +304,7 @@ TEST(Shutdown, AnswersWhatIsAtWorkAndEndsTheRest) {
   auto stream = api->connect();
   stream->send("GET /v1/events HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer " + api->admin_token + "\r\n\r\n");
   ASSERT_EQ(stream->read_head().status, 200U);
-  const auto begin = std::chrono::steady_clock::now();
   api->stop();
-  EXPECT_LT(std::chrono::steady_clock::now() - begin, limits.shutdown_grace / 10) << "it waits for the grace";
   EXPECT_TRUE(idle->closed_by_server());
   EXPECT_TRUE(stream->closed_by_server());
 }

@@ -1,18 +1,19 @@
-// A stop while somebody reads much: the read ends within a bound, and what waits behind it is not begun.
+// A stop while somebody reads much: the endless read ends, and what waits behind it is not begun.
 
 #include <gtest/gtest.h>
 
+#include <array>
 #include <atomic>
 #include <chrono>
 #include <thread>
 
 #include "store/log/stoppable_log.h"
 #include "tests/api/test_api.h"
+#include "tests/support/eventually.h"
 
 namespace esaas::api {
 namespace {
 
-using Clock = std::chrono::steady_clock;
 using namespace std::chrono_literals;
 
 /// Its reads never come to an end.
@@ -77,7 +78,7 @@ class ReadStopTest : public ::testing::Test {
   TestApi with_front_;
   http::Limits limits_;
   EndlessLog endless_{with_front_.front.log};
-  ReadPool reads_{1};
+  ReadPool reads_{1, 2};  // one read runs, and one may wait
   store::StoppableLog log_{endless_, reads_.stop()};
   EventFeed feed_{log_};
   Metrics metrics_{std::make_shared<prometheus::Registry>()};
@@ -93,19 +94,20 @@ class ReadStopTest : public ::testing::Test {
 };
 
 TEST_F(ReadStopTest, EndsALongReadSoon) {
-  const auto reader = connect();
-  const auto waiter = connect();
-  const auto ask = [](TestClient& client) { client.request("GET", "/v1/usage?to=2016-10-10T00:00:00Z"); };
-  std::jthread reading(ask, std::ref(*reader));
-  for (int i = 0; i < 1'000 && endless_.begun == 0; ++i) std::this_thread::sleep_for(10ms);
-  ASSERT_EQ(endless_.begun, 1);
-  std::jthread waiting(ask, std::ref(*waiter));
-  std::this_thread::sleep_for(200ms);
+  const std::array clients{connect(), connect(), connect()};
+  std::atomic<int> refused = 0;
+  const auto ask = [&](TestClient& client) {
+    const auto answer = client.request("GET", "/v1/usage?to=2016-10-10T00:00:00Z");
+    if (answer.body.contains("reads_waiting_max")) ++refused;
+  };
+  const std::jthread reading(ask, std::ref(*clients[0]));
+  EXPECT_TRUE(test::eventually([&] { return endless_.begun > 0; }));
+  const std::jthread second(ask, std::ref(*clients[1]));
+  const std::jthread third(ask, std::ref(*clients[2]));
+  EXPECT_TRUE(test::eventually([&] { return refused == 1; })) << "so the other one waits";
   EXPECT_EQ(endless_.begun, 1) << "the pool has one thread";
-  const auto begin = Clock::now();
   server_->stop();
   reads_.finish();
-  EXPECT_LT(Clock::now() - begin, 5s);
   EXPECT_EQ(endless_.begun, 1) << "what waited is not begun";
 }
 

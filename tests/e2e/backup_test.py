@@ -18,7 +18,6 @@ import urllib.request
 from installation import Installation
 
 KILLS = 6
-STOP_S = 20
 
 
 def with_backups(esaas, folder, kib_per_s_max=0):
@@ -68,7 +67,7 @@ def killed_while_it_takes_backups(esaas, random_numbers):
         esaas.kill()
         esaas.start()
         assert post_backup(esaas, name, name)["seq"] == answer["seq"], "the same key, the same answer"
-        esaas.wait(f"{name} is taken", lambda: is_listed(esaas, name), timeout=60)
+        esaas.wait(f"{name} is taken", lambda name=name: is_listed(esaas, name), timeout=60)
     listed = [backup["name"] for backup in esaas.json("backup", "list")]
     esaas.stop()
     backups = esaas.root / "backups"
@@ -80,17 +79,20 @@ def killed_while_it_takes_backups(esaas, random_numbers):
 
 
 def stopped_while_it_takes_a_backup(esaas, folder):
-    """The stop is quick, and the next start takes the backup."""
+    """The stop does not wait for the backup, and the next start takes the backup."""
     esaas.stop()
     with_backups(esaas, folder, kib_per_s_max=1)
     esaas.start()
+    before = set(folder.glob("**/private/*"))  # RocksDB has a folder there for each backup
     post_backup(esaas, "stopped", "stopped")
-    time.sleep(1)
-    assert not is_listed(esaas, "stopped"), "it takes longer than that"
+    esaas.wait("the backup has begun", lambda: set(folder.glob("**/private/*")) - before)
+    assert not is_listed(esaas, "stopped"), "at that speed it takes minutes"
     begin = time.monotonic()
     esaas.stop()
     took = time.monotonic() - begin
-    assert took < STOP_S, f"the stop took {took:.1f} s"
+    unfinished = subprocess.run([esaas.binary, "backup", "verify", "--backups", folder, "--name", "stopped"],
+                                capture_output=True, text=True, timeout=60)
+    assert unfinished.returncode != 0, "the stop waited for the backup"
     with_backups(esaas, folder)
     esaas.start()
     esaas.wait("the backup that was under way is taken", lambda: is_listed(esaas, "stopped"), timeout=60)
@@ -164,11 +166,12 @@ def main(binary):
         # What it does not know it leaves alone, and shows.
         second.wait("the reservation of the new cluster is in the ledger",
                     lambda: any(line["cluster"] == "new" for line in second.json("ledger")))
-        time.sleep(5)
-        for name, pids in processes.items():
-            assert first.processes(f"{name}.data-0") == pids, f"{name}: {pids} and now {first.processes(f'{name}.data-0')}"
-        # It is a controller like any other.
+        assert first.processes("old.data-0") == processes["old"]
+        # It is a controller like any other, and the many plans of a restart touch nothing else.
+        attempt = second.nodes("old")["data-0"]["attempt"]
         second.run("cluster", "restart", "old", "--wait", "--timeout", "120")
+        assert second.nodes("old")["data-0"]["attempt"] == attempt + 1 == 2
+        assert first.processes("new.data-0") == processes["new"]
         assert second.cluster("old")["health"]["status"] == "green"
         second.stop()
         verified = subprocess.run([second.binary, "log", "verify", "--data-dir", second.data], capture_output=True, text=True,

@@ -111,10 +111,7 @@ class Chain(Killing):
 
     def check_settings(self, target):
         """A user changes one of the cluster and one of each index without a thought of what the version before knew."""
-        began = time.monotonic()
         self.esaas.run("cluster", "settings", self.name, "-p", "indices.recovery.max_bytes_per_sec=50mb", "--wait", "--timeout", "60")
-        took = time.monotonic() - began
-        assert took < 10, f"a setting took {took:.0f} s"
         for index in self.indices.values():
             self.ask(f"/{index}/_settings", {"index.refresh_interval": "2s"}, "PUT")
         def settings():

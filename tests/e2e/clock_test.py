@@ -21,13 +21,19 @@ def moment(text):
     return datetime.fromisoformat(text.replace("Z", "+00:00")).timestamp()
 
 
+def is_between(logged, before, after):
+    """The log's clock follows the wall clock to within a second."""
+    return before - 1 <= logged <= after + 1
+
+
 class Clocks:
     def __init__(self, esaas, library):
         self.esaas = esaas
         self.shift = esaas.root / "shift"
         self.shift.write_bytes(struct.pack("q", 0))
         esaas.environment = {"LD_PRELOAD": library, "SHIFTED_CLOCK": str(self.shift)}
-        self.created = {}
+        self.installed = time.time()
+        self.created = {}  # by cluster: the moments before and after its creation
         self.began = time.monotonic()
 
     def report(self, what):
@@ -51,9 +57,10 @@ class Clocks:
             return False
 
     def create(self, name):
-        self.created[name] = time.time()
+        asked = time.time()
         self.esaas.run("cluster", "create", name, "--tenant", "shop", "--version", self.esaas.version, "--nodes", "1",
                        "--cpus-milli", "500", "--mem-mib", "512", "--disk-mib", "1024", "--wait", "--timeout", "90")
+        self.created[name] = (asked, time.time())
 
     def intervals(self):
         lines = self.esaas.run("export", "usage", "--format", "jsonl").stdout.splitlines()
@@ -67,16 +74,16 @@ class Clocks:
         times = [moment(json.loads(line)["time_at"])
                  for line in self.esaas.run("--at", now, "--json", "events", timeout=60).stdout.splitlines()]
         assert times == sorted(times), "the log's times are not in order"
-        assert self.created["one"] - 60 < times[0] and times[-1] <= time.time(), (times[0], times[-1])
+        assert is_between(times[0], self.installed, self.created["one"][0]) and times[-1] <= time.time(), (times[0], times[-1])
 
     def check_use(self):
         """Of each cluster, from its creation until now."""
+        asked = time.time()
         used = {each["cluster"]: each for each in self.intervals() if each["kind"] == "cluster"}
         assert used.keys() == self.created.keys(), used
         for name, created in self.created.items():
-            lasted = moment(used[name]["to"]) - moment(used[name]["from"])
-            assert abs(moment(used[name]["from"]) - created) < 5, (name, created, used[name])
-            assert abs(lasted - (time.time() - created)) < 10, (name, lasted)
+            assert is_between(moment(used[name]["from"]), *created), (name, created, used[name])
+            assert is_between(moment(used[name]["to"]), asked, time.time()), (name, asked, used[name])
 
     def check_no_restart(self):
         for name in self.created:
@@ -88,14 +95,15 @@ class Clocks:
         time.sleep(2)
         died = time.time()
         os.kill(node, 9)
-        time.sleep(8)
+        time.sleep(8)  # an outage that must not be billed
+        back = time.time()
         self.esaas.start()
         self.esaas.wait("the node runs again",
                         lambda: [each["attempt"] for each in self.esaas.nodes("one").values()] == [2], timeout=60)
         # Until Mesos has told of all, a file ends where the controller did.
         self.esaas.wait("its end is known", lambda: not self.first_use()["open"], timeout=10)
         first = self.first_use()
-        assert abs(moment(first["to"]) - died) < 1.5, (first, died)
+        assert is_between(moment(first["to"]), died, back - 2), (first, died, back)
 
     def run(self):
         self.esaas.start()

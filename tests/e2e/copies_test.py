@@ -120,7 +120,9 @@ def standby(esaas):
     second.do("copy first", "--standby", "--failover")
     write(range(20, 30))
     esaas.wait("the standby follows", lambda: ask(second.known[0], "/orders/_count")["count"] == 30)
-    time.sleep(2)  # until that pass has ended
+    for alias in ("one", "two"):  # the second is copied by a later pass than those documents, so theirs has ended
+        ask(first.known[0], f"/orders/_alias/{alias}", {}, "PUT")
+        esaas.wait("the alias is copied", lambda alias=alias: alias in ask(second.known[0], "/orders/_alias")["orders"]["aliases"])
     esaas.server.send_signal(signal.SIGSTOP)
     write(range(30, 37))
     first.kill_process("data-0")

@@ -6,11 +6,10 @@ import json
 import shutil
 import subprocess
 import sys
-import time
 
 from ha_clients import last_seq
 from ha_lab import TOPIC, VERSION, LoopbackLab
-from ha_story import COMPARED_AFTER, QUICK, HaStory, changed, events, plan_differences, tenants, without_mesos
+from ha_story import QUICK, HaStory, changed, events, plan_differences, plans_pending, tenants, without_mesos
 from installation import java_home
 
 
@@ -26,7 +25,8 @@ class Standbys(HaStory):
         standby = self.standbys()[0]
         standby.run("tenant", "create", "shop")
         standby.run("operation", "wait", standby.create_cluster("search", 1), "--timeout", 240)
-        self.quiet_since, self.pids = time.monotonic(), self.lab.node_pids()
+        self.lab.wait("the standbys are to compare its plan", lambda: all(map(plans_pending, self.standbys())))
+        self.pids = self.lab.node_pids()
         self.report("three controllers run a cluster")
 
     def keep_and_look_back(self):
@@ -72,7 +72,7 @@ class Standbys(HaStory):
             controller.kill()
 
     def compare_plans(self):
-        time.sleep(max(0, self.quiet_since + COMPARED_AFTER - time.monotonic()))
+        self.lab.wait("the standbys have compared every plan", lambda: not any(map(plans_pending, self.standbys())), 120)
         leader, standbys = self.lab.leader(), self.standbys()
         assert not events(leader, "plan_differed") and not any(map(plan_differences, self.lab.controllers))
         other_java = self.lab.root / "java"

@@ -10,7 +10,6 @@ from ha_clients import History, Labeller, last_seq, own_log
 from ha_history_checker import Checker
 
 QUICK = {"lease_ms": 2000, "session_timeout_ms": 3000}
-COMPARED_AFTER = 27  # seconds of a quiet cluster: a standby plans it twice, 12 s apart
 
 
 def refused(done, *words):
@@ -48,8 +47,16 @@ def tenants(controller):
     return {tenant["name"] for tenant in controller.get("/v1/tenants")["items"]}
 
 
+def gauge(controller, name):
+    return float(re.search(rf"^{name}\S* (\S+)", controller.get("/metrics"), re.MULTILINE)[1])
+
+
 def plan_differences(controller):
-    return float(re.search(r"^esaas_ha_plan_differences\S* (\S+)", controller.get("/metrics"), re.MULTILINE)[1])
+    return gauge(controller, "esaas_ha_plan_differences")
+
+
+def plans_pending(controller):
+    return gauge(controller, "esaas_ha_plans_pending")
 
 
 class HaStory:

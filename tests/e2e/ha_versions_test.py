@@ -6,7 +6,7 @@ import sys
 import time
 
 from ha_lab import LoopbackLab
-from ha_story import COMPARED_AFTER, QUICK, HaStory, events, plan_differences
+from ha_story import QUICK, HaStory, events, plan_differences, plans_pending
 from installation import fetched_tool
 
 FIRST_WITH_HA = "2976dd3750a2"
@@ -28,13 +28,19 @@ class Versions(HaStory):
         self.lab.wait("all can lead",
                       lambda: not any(each.get("problem") for each in self.lab.leader().get("/v1/controllers")["items"]))
 
+    def wait_until_compared(self, standby):
+        if "esaas_ha_plans_pending" in standby.get("/metrics"):
+            self.lab.wait("the standby has compared every plan", lambda: not plans_pending(standby), 120)
+        else:
+            time.sleep(27)  # the earlier program gives no sign; it plans a quiet cluster twice, 12 s apart
+
     def work_together(self, cluster):
         """A standby of the other version forwards a creation, and would have planned it the same."""
         leader = self.lab.leader()
         other = next(each for each in self.standbys() if each.binary != leader.binary)
         other.run("operation", "wait", other.create_cluster(cluster, 1), "--timeout", 240)
         self.pids |= self.lab.node_pids()
-        time.sleep(COMPARED_AFTER)
+        self.wait_until_compared(other)
         assert self.lab.leader() is leader
         assert not events(leader, "plan_differed") and not any(map(plan_differences, self.lab.controllers))
         versions = {each["name"]: each["version"] for each in other.get("/v1/controllers")["items"]}

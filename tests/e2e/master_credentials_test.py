@@ -12,13 +12,13 @@ import shutil
 import subprocess
 import sys
 import tempfile
-import time
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "lab/mesos"))
 from installation import SKIPPED  # noqa: E402
 from master_detection_test import Controller  # noqa: E402
 from mesos_lab import MesosLab, Unavailable  # noqa: E402
+from mesos_relay import MesosRelay  # noqa: E402
 
 RIGHT = "kept-from-every-log"
 WRONG = "also-kept-from-every-log"
@@ -58,9 +58,9 @@ def takes_part(binary, root, lab, controller):
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-def is_refused(text, controller):
+def is_refused(relay, text, controller):
     controller.expect("credentials_refused")
-    time.sleep(3)  # several more attempts
+    controller.wait_for_more_attempts(relay)
     assert controller.logged("mesos_disconnected") == 1 and controller.logged(text) == 1, controller.log.read_text()
 
 
@@ -68,10 +68,10 @@ def main():
     binary = Path(sys.argv[1]).resolve()
     root = Path(tempfile.mkdtemp(prefix="esaas-credentials-"))
     try:
-        with lab_with_credentials(root) as lab:
+        with lab_with_credentials(root) as lab, MesosRelay.before(lab.master.endpoint) as relay:
             (root / "right").write_text(f"esaas {RIGHT}\n")
             (root / "wrong").write_text(f"esaas {WRONG}\n")
-            list_of_one = f'master = "http://{lab.master.endpoint}"'
+            list_of_one = f'master = "http://{relay.endpoint}"'
             named = f'{list_of_one}\ncredentials_file = "{root}/'
             with_controller(binary, root, "from-a-file", f'{named}right"', {},
                             functools.partial(takes_part, binary, root, lab))
@@ -79,9 +79,9 @@ def main():
                             {"ESAAS_MESOS_PRINCIPAL": "esaas", "ESAAS_MESOS_SECRET": RIGHT},
                             functools.partial(takes_part, binary, root, lab))
             with_controller(binary, root, "wrong-secret", f'{named}wrong"', {},
-                            functools.partial(is_refused, "refuses the credentials of principal"))
+                            functools.partial(is_refused, relay, "refuses the credentials of principal"))
             with_controller(binary, root, "none", list_of_one, {},
-                            functools.partial(is_refused, "requires credentials (status 401), and none are configured"))
+                            functools.partial(is_refused, relay, "requires credentials (status 401), and none are configured"))
     except Unavailable as reason:
         print(f"skipped: {reason}")
         return SKIPPED

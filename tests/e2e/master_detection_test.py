@@ -19,6 +19,7 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "lab/zookeeper"))
 from installation import SKIPPED, free_port  # noqa: E402
+from mesos_relay import MesosRelay  # noqa: E402
 from zookeeper_lab import Unavailable, ZookeeperLab  # noqa: E402
 
 SECRET = "kept-from-every-log"
@@ -87,6 +88,10 @@ class Controller:
             return json.load(refusal)
         except OSError:
             return None
+
+    def wait_for_more_attempts(self, relay):
+        answered = relay.answered()
+        self.wait("it has asked the master twice more", lambda: relay.answered() >= answered + 2)
 
     def wait(self, what, condition):
         def ends_early():
@@ -170,8 +175,10 @@ class Scene:
         assert controller.logged("the session expired; a new one is opened") == 1
         self.report("the session expired, and the new one found the master")
 
+        noticed = "the last known leading master is kept"
+        before = controller.logged(noticed)
         self.lab.kill()
-        time.sleep(2)
+        controller.wait("it has noticed ZooKeeper's silence", lambda: controller.logged(noticed) > before)
         assert controller.readyz()["mesos_problem"] == "none", "ZooKeeper's silence must not end a subscription"
         self.report("ZooKeeper is down, and the subscription goes on")
         self.end(controller)
@@ -183,11 +190,12 @@ class Scene:
     def refuse(self, mesos):
         """Wrong credentials, from a file this time, in a list of masters with a dead one."""
         (self.root / "credentials").write_text(f"esaas {WRONG}\n")
-        controller = self.keep(Controller(
-            self.binary, self.root, "refused",
-            f'master = "http://{mesos.address}"\ncredentials_file = "{self.root / "credentials"}"', {}))
-        controller.expect("credentials_refused")
-        time.sleep(4)  # several more attempts
+        with MesosRelay.before(mesos.address) as relay:
+            controller = self.keep(Controller(
+                self.binary, self.root, "refused",
+                f'master = "http://{relay.endpoint}"\ncredentials_file = "{self.root / "credentials"}"', {}))
+            controller.expect("credentials_refused")
+            controller.wait_for_more_attempts(relay)
         text = 'refuses the credentials of principal \\"esaas\\"'
         assert controller.logged(text) + controller.logged(text.replace("\\", "")) == 1, controller.log.read_text()
         assert WRONG not in controller.log.read_text(), "a secret is in the log"

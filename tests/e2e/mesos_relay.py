@@ -32,6 +32,15 @@ class MesosRelay:
         self.endpoint = f"{address}:{self.listener.getsockname()[1]}"
         threading.Thread(target=self._accept, daemon=True).start()
 
+    def answered(self):
+        """How many requests the master has answered."""
+        return sum("status" in request for request in self.requests)
+
+    @classmethod
+    def before(cls, endpoint):
+        host, port = endpoint.split(":")
+        return contextlib.closing(cls("127.0.0.1", (host, int(port))))
+
     def close(self):
         self.listener.shutdown(socket.SHUT_RDWR)
         self.listener.close()

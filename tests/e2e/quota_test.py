@@ -114,9 +114,13 @@ class Quota:
     def wait_full(self, noisy, shares):
         """The neighbour has all that is nobody's, and keeps asking."""
         most = self.most_for_noise(shares)
-        self.esaas.wait("the neighbour has taken what is free",
-                        lambda: all(noisy.taken()[name] > most[name] - LEAST[name] for name in most), 60)
-        time.sleep(3)
+
+        def is_full():
+            return all(noisy.taken()[name] > most[name] - LEAST[name] for name in most)
+
+        self.esaas.wait("the neighbour has taken what is free", is_full, 60)
+        task_id = noisy.give_back_a_task()
+        self.esaas.wait("the neighbour has taken it once more", lambda: not noisy.runs(task_id) and is_full(), 60)
         self.report(f"the neighbour has {self.check_noise(noisy, shares)}")
 
     def check_admission(self):
@@ -143,8 +147,7 @@ class Quota:
             for number in (1, 2):
                 self.esaas.run("cluster", "delete", f"shop-{number}", "--confirm", f"shop-{number}", "--wait",
                                "--timeout", "120")
-            time.sleep(3)
-            self.check_noise(noisy, 2)
+            self.wait_full(noisy, 2)
             self.report("what shop gave back is still its own")
             for number in (1, 2):
                 self.create("shop", number)

@@ -48,6 +48,17 @@ class NoisyFramework:
             tasks = list(self._tasks.values())
         return {name: sum(task.get(name, 0) for task in tasks) for name in ("cpus", "mem")}
 
+    def give_back_a_task(self):
+        """Returns its id. What the task had is offered again, and so shows that the allocator has had another round."""
+        with self._lock:
+            task_id = next(iter(self._tasks))
+        self._call("KILL", kill={"task_id": {"value": task_id}})
+        return task_id
+
+    def runs(self, task_id):
+        with self._lock:
+            return task_id in self._tasks
+
     # --- life ---
 
     def __enter__(self):

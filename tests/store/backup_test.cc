@@ -15,9 +15,11 @@
 #include "core/base/text.h"
 #include "store/backup/backup_room.h"
 #include "store/backup/restore.h"
+#include "tests/store/backup_begun.h"
 #include "tests/store/log_without_indexes.h"
 #include "tests/store/sample_events.h"
 #include "tests/store/temp_directory.h"
+#include "tests/support/eventually.h"
 
 namespace esaas::store {
 namespace {
@@ -285,17 +287,14 @@ TEST_F(BackupsTest, ThatWereRestoredHalfwayAreRestoredAnew) {
 }
 
 TEST_F(BackupsTest, AStopEndsOneThatIsUnderWaySoonAndLeavesNothing) {
-  using Clock = std::chrono::steady_clock;
   {
     Backups slow = *Backups::open(home_.path() / "backups", {.bytes_per_second_max = 2'000});
     std::stop_source stop;
     const std::jthread stops([&] {
-      std::this_thread::sleep_for(std::chrono::milliseconds(300));
+      EXPECT_TRUE(test::eventually([&] { return testing::has_begun_a_backup(home_.path() / "backups"); }));
       stop.request_stop();
     });
-    const auto begin = Clock::now();
     const auto taken = slow.take(*log_, {.name = "a", .now = kNow, .stop = stop.get_token()});
-    EXPECT_LT(Clock::now() - begin, std::chrono::seconds(25));
     ASSERT_FALSE(taken);
     EXPECT_EQ(taken.error().code, ErrorCode::kUnavailable);
     EXPECT_THAT(*slow.list(), SizeIs(0));

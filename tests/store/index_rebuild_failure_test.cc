@@ -98,9 +98,8 @@ TEST_F(IndexRebuildFailureTest, AStopDoesNotWaitForTheNextTry) {
   ASSERT_NE(log, nullptr);
   for (int i = 0; i < 3'000 && failures() < 1; ++i) std::this_thread::sleep_for(10ms);
   ASSERT_EQ(failures(), 1);
-  const auto begin = std::chrono::steady_clock::now();
   log.reset();
-  EXPECT_LT(std::chrono::steady_clock::now() - begin, 1min);
+  EXPECT_EQ(failures(), 1) << "there was no other try";
 }
 
 }  // namespace

@@ -26,6 +26,7 @@ class Standby final : public PublishedFront {
   /// copy is current and the leader is subscribed to Mesos. `now` is of a steady clock. Errors: the log's.
   Result<std::vector<reconcile::PlanWatch::Difference>> advance(bool leader_acts, Time now);
   [[nodiscard]] const state::FleetState& state() const { return state_; }
+  [[nodiscard]] std::size_t plans_pending() const { return plans_.pending(); }
   /// What was published stays readable.
   [[nodiscard]] state::FleetState promote() { return std::move(state_); }
 

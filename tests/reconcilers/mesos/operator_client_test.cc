@@ -163,7 +163,7 @@ TEST_F(OperatorClientTest, AClientThatIsGoneCallsNobody) {
     run_until([this] { return !master_.seen.empty(); });
   }
   io_.restart();
-  io_.run_for(milliseconds(50));
+  io_.poll();  // what the destructor has cancelled is ready to run
   EXPECT_FALSE(called);
 }
 
@@ -282,7 +282,7 @@ TEST_F(SandboxReaderTest, AReaderThatIsGoneCallsNobody) {
     run_until([this] { return master_.seen.size() == 2; });
   }
   io_.restart();
-  io_.run_for(milliseconds(50));
+  io_.poll();  // what the destructor has cancelled is ready to run
   EXPECT_FALSE(called);
 }
 

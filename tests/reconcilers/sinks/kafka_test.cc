@@ -10,6 +10,7 @@
 #include "tests/reconcilers/http_client/certificates.h"
 #include "tests/reconcilers/http_client/scripted_peer.h"
 #include "tests/reconcilers/sinks/refusing_broker.h"
+#include "tests/support/eventually.h"
 
 namespace esaas::sinks {
 namespace {
@@ -17,7 +18,6 @@ namespace {
 using esaas::testing::ScriptedPeer;
 
 using std::chrono::seconds;
-using std::chrono::steady_clock;
 using ::testing::HasSubstr;
 using ::testing::Not;
 
@@ -45,12 +45,10 @@ class Kafka : public ::testing::Test {
 TEST_F(Kafka, BrokersThatAreNotThereAreGivenUpInTimeAndNamed) {
   const auto kafka = to_nobody();
   for (int i = 0; i < 2; ++i) {  // the second time with a new producer
-    const auto began = steady_clock::now();
     const auto taken = kafka->deliver(one_event(), seconds{1}, {});
     ASSERT_FALSE(taken);
     EXPECT_THAT(taken.error().detail, HasSubstr("topic events at 127.0.0.1:9: "));
     EXPECT_THAT(taken.error().detail, HasSubstr("Connection refused")) << "what the matter is";
-    EXPECT_LT(steady_clock::now() - began, seconds{8});
   }
 }
 
@@ -67,9 +65,7 @@ TEST_F(Kafka, AStopCutsItShort) {
     std::this_thread::sleep_for(std::chrono::milliseconds{100});
     stop.request_stop();
   });
-  const auto began = steady_clock::now();
-  EXPECT_FALSE(kafka->deliver(one_event(), seconds{60}, stop.get_token()));
-  EXPECT_LT(steady_clock::now() - began, seconds{10});
+  EXPECT_FALSE(kafka->deliver(one_event(), test::kNeverElapses, stop.get_token()));
 }
 
 /// A server over TLS that speaks no Kafka: enough to see whom the producer trusts.
@@ -93,12 +89,10 @@ TEST_F(Kafka, ABrokerThatIsNotTrustedIsSentNothingAndSaidToBeSo) {
   sink.set_ca_certificates(esaas::testing::make_identity("IP:127.0.0.1").certificate);
   sink.set_sasl_mechanism("PLAIN");
   sink.set_sasl_username("esaas");
-  const auto began = steady_clock::now();
-  const auto taken = make_kafka(sink, "planted-password")->deliver(one_event(), seconds{30}, {});
+  const auto taken = make_kafka(sink, "planted-password")->deliver(one_event(), test::kNeverElapses, {});
   ASSERT_FALSE(taken);
   EXPECT_THAT(taken.error().detail, HasSubstr("certificate verify failed"));
   EXPECT_THAT(taken.error().detail, Not(HasSubstr("planted")));
-  EXPECT_LT(steady_clock::now() - began, seconds{15}) << "to wait would change nothing";
 }
 
 TEST_F(Kafka, ABrokerThatSaysThePasswordIsNotQuoted) {

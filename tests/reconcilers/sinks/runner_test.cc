@@ -9,6 +9,7 @@
 #include <thread>
 
 #include "tests/api/fake_front.h"
+#include "tests/support/eventually.h"
 
 namespace esaas::sinks {
 namespace {
@@ -31,7 +32,6 @@ class Receiver {
     if (is_too_large_) return fail(ErrorCode::kUnavailable, "it is too large");
     if (failures_ > 0) {
       --failures_;
-      failed_at_.push_back(std::chrono::steady_clock::now());
       changed_.notify_all();
       return fail(ErrorCode::kUnavailable, "it does not want to");
     }
@@ -62,10 +62,6 @@ class Receiver {
     const std::lock_guard lock(mutex_);
     return asked_to_wait_;
   }
-  [[nodiscard]] std::vector<std::chrono::steady_clock::time_point> failed_at() {
-    const std::lock_guard lock(mutex_);
-    return failed_at_;
-  }
   void hang(const std::string& sink) {
     const std::lock_guard lock(mutex_);
     hanging_.insert(sink);
@@ -88,7 +84,6 @@ class Receiver {
   std::condition_variable_any changed_;
   std::map<std::string, std::vector<std::uint64_t>> taken_;
   std::set<std::string> hanging_;
-  std::vector<std::chrono::steady_clock::time_point> failed_at_;
   Duration asked_to_wait_ = Duration::zero();
   int failures_ = 0;
   int deliveries_ = 0;
@@ -96,6 +91,8 @@ class Receiver {
   std::uint64_t too_large_ = 0;
   bool is_too_large_ = false;
 };
+
+using test::eventually;
 
 class ToReceiver final : public Destination {
  public:
@@ -132,13 +129,6 @@ class SinkRunner : public ::testing::Test {
     runner_.emplace(
         options_, front_, front_.log, [this](const model::Sink&) { return std::make_unique<ToReceiver>(receiver_); },
         [](const model::Sink&, const event::Event&) { return std::string("{}"); });
-  }
-  static bool eventually(const std::function<bool()>& condition) {
-    for (int i = 0; i < 1'000; ++i) {
-      if (condition()) return true;
-      std::this_thread::sleep_for(milliseconds{10});
-    }
-    return false;
   }
   state::SinkState sink(const std::string& name) {
     const auto head = front_.head();
@@ -206,8 +196,9 @@ TEST_F(SinkRunner, TwoSinksDoNotTellEachOtherOfTheirPositionsForEver) {
   run();
   const auto both_are_told = [&] { return sink("a").through_seq() >= 32 && sink("b").through_seq() >= 32; };
   ASSERT_TRUE(eventually(both_are_told));
+  ASSERT_TRUE(eventually([&] { return has_come_to_the_end("a") && has_come_to_the_end("b"); }));
   const auto last = front_.log.last_seq();
-  std::this_thread::sleep_for(milliseconds{600});  // six intervals
+  runner_.reset();  // reports at once what a sink would report after its interval
   EXPECT_EQ(front_.log.last_seq(), last);
   EXPECT_LE(positions(), 8U);
 }
@@ -285,9 +276,7 @@ TEST_F(SinkRunner, ADestinationThatHangsHoldsUpNobodyElseAndNoStop) {
   configure("well", 1);
   run();
   EXPECT_TRUE(eventually([&] { return receiver_.taken("well").size() == 32; }));
-  const auto began = std::chrono::steady_clock::now();
   runner_.reset();
-  EXPECT_LT(std::chrono::steady_clock::now() - began, seconds{5});
 }
 
 TEST_F(SinkRunner, ASinkThatIsRemovedGetsNothingMore) {
@@ -298,7 +287,8 @@ TEST_F(SinkRunner, ASinkThatIsRemovedGetsNothingMore) {
   ASSERT_TRUE(eventually([&] { return !runner_->progress("gone"); }));
   const auto taken = receiver_.taken("gone").size();
   append(10);
-  std::this_thread::sleep_for(milliseconds{50});
+  configure("stays", 1);
+  ASSERT_TRUE(eventually([&] { return has_come_to_the_end("stays"); }));
   EXPECT_EQ(receiver_.taken("gone").size(), taken);
 }
 
@@ -332,11 +322,23 @@ TEST_F(SinkRunner, IsTriedAgainWhenItAskedToBe) {
   configure("busy", 1);
   run();
   ASSERT_TRUE(eventually([&] { return receiver_.taken("busy").size() == 6; }));
-  const auto failed_at = receiver_.failed_at();
-  ASSERT_EQ(failed_at.size(), 3U);
-  for (std::size_t i = 1; i < failed_at.size(); ++i) {
-    EXPECT_GE(failed_at[i] - failed_at[i - 1], milliseconds{145}) << "by itself it would be back in 20 ms";
+  EXPECT_EQ(receiver_.failures_left(), 0);
+}
+
+TEST_F(SinkRunner, IsNotTriedAgainBeforeItAskedToBe) {
+  receiver_.fail_next(1);
+  receiver_.ask_to_wait(test::kNeverElapses);
+  configure("busy", 1);
+  run();
+  ASSERT_TRUE(eventually([&] { return receiver_.failures_left() == 0; }));
+  // Another sink's reports are an interval apart: five times the longest pause that "busy" would make by itself.
+  configure("clock", 1);
+  for (int i = 0; i < 3; ++i) {
+    append(1);
+    const auto appended = all_from(1).back();
+    ASSERT_TRUE(eventually([&] { return sink("clock").through_seq() >= appended; }));
   }
+  EXPECT_TRUE(receiver_.taken("busy").empty());
 }
 
 TEST_F(SinkRunner, AnEventThatItCanNotTakeIsSetAsideAndToldOf) {

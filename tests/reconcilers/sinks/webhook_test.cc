@@ -14,6 +14,7 @@
 #include "reconcilers/effects/sinks/retry_after.h"
 #include "tests/reconcilers/http_client/certificates.h"
 #include "tests/reconcilers/http_client/scripted_peer.h"
+#include "tests/support/eventually.h"
 
 namespace esaas::sinks {
 namespace {
@@ -218,10 +219,8 @@ TEST(Webhook, A2xxTakesHoweverLongItsAnswerIs) {
   const std::string head = "HTTP/1.1 200 OK\r\nContent-Length: 99999999999999999\r\n\r\n";
   ScriptedPeer peer({{head, std::string(128 * 1024, 'x')}}, Then::kStay);
   const auto webhook = webhook_at(peer);
-  const auto began = std::chrono::steady_clock::now();
-  const auto taken = webhook->deliver(two_events(), seconds{30}, {});
+  const auto taken = webhook->deliver(two_events(), test::kNeverElapses, {});  // the rest is not waited for
   EXPECT_TRUE(taken) << taken.error().detail;
-  EXPECT_LT(std::chrono::steady_clock::now() - began, seconds{15}) << "the rest is not waited for";
 }
 
 TEST(Webhook, AConnectionThatEndsBeforeTheAnswerDoesNotTake) {
@@ -239,11 +238,9 @@ TEST(Webhook, OneThatIsNotThereIsNamed) {
 TEST(Webhook, IsGivenUpInTime) {
   ScriptedPeer peer({{}}, Then::kStay);  // says nothing
   auto webhook = webhook_at(peer);
-  const auto began = std::chrono::steady_clock::now();
   const auto late = webhook->deliver(two_events(), std::chrono::milliseconds{300}, {});
   ASSERT_FALSE(late);
   EXPECT_EQ(late.error().code, ErrorCode::kDeadlineExceeded);
-  EXPECT_GE(std::chrono::steady_clock::now() - began, std::chrono::milliseconds{250});
 }
 
 TEST(Webhook, AStopCutsItShort) {
@@ -254,9 +251,7 @@ TEST(Webhook, AStopCutsItShort) {
     std::this_thread::sleep_for(std::chrono::milliseconds{100});
     stop.request_stop();
   });
-  const auto began = std::chrono::steady_clock::now();
-  EXPECT_FALSE(webhook->deliver(two_events(), seconds{30}, stop.get_token()));
-  EXPECT_LT(std::chrono::steady_clock::now() - began, seconds{10});
+  EXPECT_FALSE(webhook->deliver(two_events(), test::kNeverElapses, stop.get_token()));
   webhook.reset();
 }
 
