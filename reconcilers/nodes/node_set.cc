@@ -99,6 +99,8 @@ void add_replacement(const state::Cluster& cluster, int index, const Node& node,
 /// True when it has begun. A replacement that finds no place would stand in the way of all else. Beside one that has
 /// stopped for long none could start: as long as it may come back it counts as a master.
 bool begin_move(const View& view, Draft& draft, const Node& node, int index, const state::Evacuation& evacuation) {
+  // First, or the reason would alternate with the lack of room as offers come and go.
+  if (is_stopped_by_drain(view, node) && keeps_its_place(view, draft, node)) return true;
   RefusalTally tally;
   if (has_room_for_replacement(view, draft, node, tally)) {
     if (is_stopped_by_drain(view, node)) {

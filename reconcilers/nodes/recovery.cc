@@ -296,8 +296,14 @@ void repeat_kill(const View& view, Draft& draft, const Node& node) {
 
 }  // namespace
 
+bool keeps_its_place(const View& view, Draft& draft, const Node& node) {
+  auto refusal = refuse_loss(view, node);
+  if (refusal) draft.hold(refusal->rule, node.name(), std::move(refusal->refusal));
+  return refusal.has_value();
+}
+
 void give_up_lost_place(const View& view, Draft& draft, const Node& node, std::string why) {
-  if (auto refusal = refuse_loss(view, node)) return draft.hold(refusal->rule, node.name(), refusal->refusal);
+  if (keeps_its_place(view, draft, node)) return;
   event::Event event;
   event::PlaceFailed& payload = *event.mutable_place_failed();
   payload.set_node(node.name());

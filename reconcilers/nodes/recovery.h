@@ -40,6 +40,9 @@ namespace esaas::reconcile {
 
 void reconcile_recovery(const View& view, Draft& draft);
 
+/// True, with a hold that says why, when the cluster cannot afford to lose the node's volume.
+bool keeps_its_place(const View& view, Draft& draft, const state::Node& node);
+
 /// The node begins anew elsewhere, with an empty volume. A hold says so when the cluster can not afford it.
 void give_up_lost_place(const View& view, Draft& draft, const state::Node& node, std::string why);
 

@@ -7,6 +7,7 @@ is declared gone by mistake, with nowhere else to go, and is back; one is declar
 down. After each but the last the documents are there and the cluster is green, and the log says what happened.
 """
 
+import contextlib
 import json
 import shutil
 import time
@@ -14,18 +15,12 @@ import urllib.error
 import urllib.request
 
 from installation import Installation
+from mesos_relay import MesosRelay
 from real_mesos import main
 from real_mesos_test import CLUSTER, RealMesos
 
 
 class Operators(RealMesos):
-    def agent_id(self, agent):
-        return next(each["agent_info"]["id"]["value"] for each in self.lab.registered_agents()
-                    if each["agent_info"]["hostname"] == agent.address)
-
-    def place(self, name):
-        return self.esaas.nodes(CLUSTER)[name].get("place", {})
-
     def request(self, path, of=None):
         esaas = of or self.esaas
         token = (esaas.data / "admin-token").read_text().strip()
@@ -84,18 +79,18 @@ class Operators(RealMesos):
     def begin_beside(self):
         """A data directory that knows no framework: its own may have been lost."""
         [own] = self.frameworks()
-        other = Installation(self.esaas.binary, master=self.lab.master.endpoint)
-        try:
+        with MesosRelay.before(self.lab.master.endpoint) as relay, \
+                contextlib.closing(Installation(self.esaas.binary, master=relay.endpoint)) as other:
             other.start(ready=False)
             other.wait("it is not subscribed",
                        lambda: other.readiness()["mesos_problem"] == "live_framework", timeout=60)
             told = [line for line in (other.root / "esaas.log").read_text().splitlines() if own in line]
             assert len(told) == 1 and "framework_id" in told[0] and "TEARDOWN" in told[0], told
-            time.sleep(3)
+            answered = relay.answered()
+            other.wait("it has asked the master again", lambda: relay.answered() > answered)
+            assert not any(request["subscribes"] for request in relay.requests), relay.requests
             assert not other.readiness()["mesos_connected"], other.readiness()
             assert self.frameworks() == [own], self.frameworks()
-        finally:
-            other.close()
         self.report("an empty data directory beside live tasks: not subscribed, told which framework and both ways out")
 
     def take_over(self):

@@ -1,16 +1,19 @@
 """real_mesos_test.py ESAAS: one cluster's life on a real Mesos 1.11.0 with real Elasticsearch 2.3.3, through its losses.
 
-Four agents. A node is killed, an agent, the master, the controller, then all three at once; an agent is cut off and comes
+Four agents. The one with the only copy of a shard is drained and reactivated.
+A node is killed, an agent, the master, the controller, then all three at once; an agent is cut off and comes
 back. After each: the documents are there, no node was doubled, and what should have gone on did. In the end the master
 knows no reservation, no volume and no task.
 """
 
 import os
+import re
 import signal
 import time
 from pathlib import Path
 
 from cluster_story import ClusterStory
+from documents import ask
 from real_mesos import main
 
 CLUSTER = "search"
@@ -50,6 +53,13 @@ class RealMesos(ClusterStory):
     def occupied_agent(self):
         return next(agent for agent in self.lab.agents if self.node_on(agent))
 
+    def agent_id(self, agent):
+        return next(each["agent_info"]["id"]["value"] for each in self.lab.registered_agents()
+                    if each["agent_info"]["hostname"] == agent.address)
+
+    def place(self, name):
+        return self.esaas.nodes(CLUSTER)[name].get("place", {})
+
     def wait_connected(self):
         self.esaas.wait("the controller and the master have found each other",
                         lambda: self.esaas.readiness().get("mesos_connected"), timeout=60)
@@ -66,6 +76,26 @@ class RealMesos(ClusterStory):
         held = self.lab.reservations()
         assert set(held) == places, f"reservations are where the nodes are: {held.keys()}"
         self.report("created: three nodes, green, on three agents, not as root, each on its reservation")
+
+    def drain_the_only_copy(self):
+        """The controller hears of the kill while its newest health is still green."""
+        agent = self.occupied_agent()
+        name, agent_id = self.node_on(agent), {"value": self.agent_id(agent)}
+        before = self.place(name)
+        settings = {"number_of_shards": 1, "number_of_replicas": 0, "index.routing.allocation.require._name": name}
+        ask(self.known[0], "/single", {"settings": settings}, "PUT", timeout=30)
+        ask(self.known[0], "/single/document/1?refresh=true", {"number": 1}, "PUT", timeout=30)
+        self.wait_whole(3, "with an index without replicas")
+        self.lab.operator("DRAIN_AGENT", drain_agent={"agent_id": agent_id, "max_grace_period": {"seconds": 60}})
+        self.esaas.wait("the node waits for its agent, or has lost its volume", lambda: self.place(name) != before or any(
+            re.search("(is red|does not answer).*reactivated", hold["why"]) for hold in self.esaas.cluster(CLUSTER)["holds"]))
+        assert self.place(name) == before, "the only copy was given up"
+        self.lab.operator("REACTIVATE_AGENT", reactivate_agent={"agent_id": agent_id})
+        self.wait_whole(3, "after the agent with the only copy is back")
+        assert self.place(name)["volume_id"] == before["volume_id"]
+        assert ask(self.known[0], "/single/_count")["count"] == 1
+        ask(self.known[0], "/single", None, "DELETE", timeout=30)
+        self.report(f"agent with the only copy of a shard drained: {name} waited for it, and has its document")
 
     def lose_a_node(self):
         before = self.attempts()
@@ -144,6 +174,7 @@ class RealMesos(ClusterStory):
     def run(self):
         self.esaas.start()
         self.create()
+        self.drain_the_only_copy()
         self.begin_writing()
         self.lose_a_node()
         self.lose_parts()

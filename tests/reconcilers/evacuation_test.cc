@@ -188,6 +188,12 @@ TEST_F(DrainBeforeTheNextPoll, KeepsTheOnlyCopyOfAShard) {
   expect_it_waits_for_its_agent(holder(0));
 }
 
+TEST_F(DrainBeforeTheNextPoll, NamesTheOnlyCopyAlsoWhileNoAgentOffersRoom) {
+  given_one_copy(3);
+  for (WorldAgent& agent : world_->agents) agent.is_up = is_used(agent.id);
+  expect_it_waits_for_its_agent(holder(0));
+}
+
 TEST_F(DrainBeforeTheNextPoll, KeepsTheOnlyNode) {
   given_one_copy(1);
   expect_it_waits_for_its_agent("data-0");
@@ -195,7 +201,8 @@ TEST_F(DrainBeforeTheNextPoll, KeepsTheOnlyNode) {
 
 TEST_F(DrainBeforeTheNextPoll, KeepsTheOnlyMaster) {
   world_.emplace(5);
-  world_->create({World::group("master", 1, {model::NODE_ROLE_MASTER}), World::group("data", 2, {model::NODE_ROLE_DATA})});
+  world_->create(
+      {World::group("master", 1, {model::NODE_ROLE_MASTER}), World::group("data", 2, {model::NODE_ROLE_DATA})});
   ASSERT_TRUE(world_->settle()) << world_->show();
   expect_it_waits_for_its_agent("master-0");
 }

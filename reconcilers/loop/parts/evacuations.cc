@@ -117,6 +117,11 @@ void Evacuations::note(reconcile::Offer& offer, Time now) {
   if (!offer.unavailability && find(offer.agent_id, model::EVACUATION_CAUSE_MAINTENANCE) != nullptr) {
     end(offer.agent_id, model::EVACUATION_CAUSE_MAINTENANCE, "The agent no longer has a maintenance scheduled.", now);
   }
+  // Mesos offers nothing of a drained agent. Until the next look at its books, a node that waited there would be
+  // replaced.
+  if (find(offer.agent_id, model::EVACUATION_CAUSE_DRAINED) != nullptr) {
+    end(offer.agent_id, model::EVACUATION_CAUSE_DRAINED, "The agent is active again.", now);
+  }
   const auto& all = journal_.state().head.evacuations();
   offer.is_evacuated = std::ranges::find(all, offer.agent_id, &state::Evacuation::agent_id) != all.end();
 }

@@ -75,6 +75,16 @@ TEST_F(AgentsTest, ADrainedAgentIsToBeLeftUntilItIsUsedAgain) {
   EXPECT_TRUE(evacuations().empty());
 }
 
+TEST_F(AgentsTest, AnOfferShowsThatADrainedAgentIsActiveAgain) {
+  place_search();
+  Agents agents;
+  add_agent(agents, "agent-1", "127.0.0.11").set_deactivated(true);
+  line_after(agents);
+  ASSERT_EQ(evacuations().size(), 1);
+  offer("o7");
+  EXPECT_TRUE(evacuations().empty());
+}
+
 TEST_F(AgentsTest, WhatTheMasterDoesNotShowIsNotMissing) {
   place_search();
   controller_->audit().roles_shown({"*"});
