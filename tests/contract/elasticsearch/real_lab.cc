@@ -32,8 +32,8 @@ Result<std::string> run(const std::string& command) {
   std::array<char, 4096> buffer{};
   while (const std::size_t size = std::fread(buffer.data(), 1, buffer.size(), pipe)) output.append(buffer.data(), size);
   const int status = ::pclose(pipe);
-  if (WIFEXITED(status) && WEXITSTATUS(status) == 77) {
-    return fail(ErrorCode::kNotFound, "this machine lacks something: run " + command + " to see what to install");
+  if (WIFEXITED(status) && WEXITSTATUS(status) == 77) {  // only .ci/fetch-java skips
+    return fail(ErrorCode::kNotFound, "this engine needs Java 21: set ESAAS_NEW_JAVA_HOME, or install micromamba");
   }
   if (status != 0) return fail(ErrorCode::kUnavailable, command + " failed");
   while (!output.empty() && output.back() == '\n') output.pop_back();
@@ -137,7 +137,7 @@ class RealLab final : public Lab {
 
 Result<std::unique_ptr<Lab>> make_real_lab(const std::string& version) {
   const std::string& repository = test::source_dir();
-  ESAAS_TRY(const std::string archive, run(repository + "/.ci/fetch-elasticsearch '" + version + "' 2>/dev/null"));
+  ESAAS_TRY(const std::string archive, run(repository + "/.ci/fetch-elasticsearch '" + version + "'"));
   ESAAS_TRY(const std::string java, run(model::java_for(version).oldest > 17
                                             ? repository + "/.ci/fetch-java"
                                             : "bash -c '. " + repository + "/.ci/lib.sh && java_home' 2>/dev/null"));
