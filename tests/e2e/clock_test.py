@@ -96,14 +96,13 @@ class Clocks:
         died = time.time()
         os.kill(node, 9)
         time.sleep(8)  # an outage that must not be billed
-        back = time.time()
         self.esaas.start()
         self.esaas.wait("the node runs again",
                         lambda: [each["attempt"] for each in self.esaas.nodes("one").values()] == [2], timeout=60)
         # Until Mesos has told of all, a file ends where the controller did.
         self.esaas.wait("its end is known", lambda: not self.first_use()["open"], timeout=10)
         first = self.first_use()
-        assert is_between(moment(first["to"]), died, back - 2), (first, died, back)
+        assert abs(moment(first["to"]) - died) < 1.5, (first, died)
 
     def run(self):
         self.esaas.start()

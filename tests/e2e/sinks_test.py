@@ -31,6 +31,7 @@ VERSION = "2.3.3"
 SECRET = "planted-secret-of-the-webhook"
 PASSWORD = "planted-password-of-the-user"
 POSITIONS = ("sink_advanced", "sink_stalled")
+REPORT_INTERVAL = 5  # seconds, of a sink's position
 SILENCE = 14  # seconds
 KILLS = 3
 
@@ -340,7 +341,16 @@ class Sinks:
             return "\n".join(line for line in answer.read().decode().splitlines() if "sink" in line)
 
     def check(self, follower, watcher):
-        log = self.log()
+        # What sinks come to makes no more of it. When something else is logged meanwhile, as a digest is, they come to that first.
+        for _ in range(5):
+            time.sleep(REPORT_INTERVAL + 1)
+            before = self.esaas.readiness()["durable_seq"]
+            time.sleep(REPORT_INTERVAL + 1)
+            log = self.log()
+            later = [event["kind"] for event in log if event["seq"] > before]
+            if not later:
+                break
+        assert not later, log[-20:]
         assert [event["seq"] for event in log] == list(range(1, len(log) + 1))
         wanted = [event for event in log if event["kind"] not in POSITIONS]
         positions = len(log) - len(wanted)
