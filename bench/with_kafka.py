@@ -1,9 +1,8 @@
 #!/usr/bin/env python3
 """with_kafka.py BROKERS PROGRAM [ARGUMENT...]: runs a bench beside a Kafka of so many brokers on loopback, whose addresses
-it finds in ESAAS_BENCH_KAFKA. Ends with 77 when there is no Java, or .ci/fetch-kafka cannot get Kafka."""
+it finds in ESAAS_BENCH_KAFKA."""
 
 import os
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -11,8 +10,9 @@ from pathlib import Path
 
 TOP = Path(__file__).resolve().parents[1]
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(TOP / "tests/lab/kafka"))
+sys.path[:0] = [str(TOP / "tests/e2e"), str(TOP / "tests/lab/kafka")]
 import kafka_lab  # noqa: E402
+from installation import fetched_tool, java_home  # noqa: E402
 
 FIRST_PORT = 24900
 # Kafka's defaults: the lab's short time-outs would drop a broker that only waits for a core.
@@ -20,15 +20,11 @@ SETTINGS = {"broker.session.timeout.ms": 9000, "broker.heartbeat.interval.ms": 2
 
 
 def main(brokers: int, command: list[str]) -> int:
-    java = shutil.which("java")
-    fetched = subprocess.run([TOP / ".ci/fetch-kafka"], stdout=subprocess.PIPE, text=True, check=False)
-    if java is None or fetched.returncode != 0:
-        print("skipped: Kafka or Java is missing")
-        return 77
+    jars, java = fetched_tool("kafka"), kafka_lab.java_of(java_home())
     kafka_lab.JAVA_OPTIONS += ["-Xms512m", "-Xmx512m"]
     places = [("127.0.0.1", (FIRST_PORT + 2 * at, FIRST_PORT + 2 * at + 1), ()) for at in range(brokers)]
     with tempfile.TemporaryDirectory(prefix="esaas-kafka-") as root:
-        cluster = kafka_lab.Cluster(fetched.stdout.strip(), java, root, places, SETTINGS)
+        cluster = kafka_lab.Cluster(jars, java, root, places, SETTINGS)
         try:
             cluster.start()
             environment = {**os.environ, "ESAAS_BENCH_KAFKA": ",".join(cluster.addresses)}

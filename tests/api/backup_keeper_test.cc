@@ -368,6 +368,7 @@ TEST_F(BackupKeeperTest, DoesNotPressAControllerThatIsFull) {
   intend("asked-before");
   api_.front.refuse_all();
   const std::size_t before = api_.front.submissions_seen();
+  const auto began = std::chrono::steady_clock::now();
   begin({});
   wait_until([](const BackupStatus& s) { return s.backups.size() == 1; });
   const auto asked = [&] { return api_.front.submissions_seen() - before; };
@@ -375,7 +376,9 @@ TEST_F(BackupKeeperTest, DoesNotPressAControllerThatIsFull) {
     ASSERT_TRUE(test::eventually([&] { return asked() >= times; }));
     keeper_->look();
   }
-  EXPECT_LT(asked(), 30U) << "it asks again when it is woken or has waited, not in a loop";
+  const std::size_t times = asked();
+  const auto pauses = static_cast<std::size_t>((std::chrono::steady_clock::now() - began) / 5s);
+  EXPECT_LE(times, 1 + 10 + pauses) << "it asks again only when it is woken or has waited";
   EXPECT_EQ(keeper_->status().under_way, "asked-before") << "until it is in the log";
 }
 

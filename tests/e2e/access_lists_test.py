@@ -12,14 +12,12 @@ import os
 import signal
 import sys
 import tempfile
-import time
 from pathlib import Path
 
 from installation import Installation
 from quota_test import VERSION, make_program
 from refused_roles_test import RefusedRoles
 
-WATCHED = 30  # seconds
 # Of each tenant or principal: what is tried again and again, and the action that the master refuses.
 REFUSALS = {
     "barred": ("place_intended", "RESERVE_RESOURCES"),
@@ -27,7 +25,7 @@ REFUSALS = {
     "no-destroy": ("place_release_intended", "DESTROY_VOLUME"),
     "no-unreserve": ("place_release_intended", "UNRESERVE_RESOURCES"),
 }
-LEAST_PAUSES = (0, 5, 10, 20, 40)  # seconds between one try and the next
+LEAST_PAUSES = (0, 5, 10, 20)  # seconds between one try and the next
 
 
 def seconds(event):
@@ -68,20 +66,22 @@ class Member(RefusedRoles):
         self.esaas.run("cluster", "delete", name, "--confirm", name, "--wait", "--timeout", "60")
 
     def check_refusal(self, who, cluster):
-        """Since it was asked for, WATCHED seconds ago or longer."""
         kind, action = REFUSALS[who]
-        why = self.esaas.run("why", "cluster", cluster, check=False)
-        held = why.stdout.partition("\nheld\n")[2].partition("\nnext\n")[0]
-        assert f"no authorized to perform action {action}" in held, f"{who}: {action} is not told of: {why}"
-        tries = [seconds(event) for event in self.events(cluster, kind)]
-        tries = [each for each in tries if each < tries[0] + WATCHED]
+        count = len(LEAST_PAUSES) + 1
+
+        def is_told():
+            why = self.esaas.run("why", "cluster", cluster, check=False).stdout
+            return f"no authorized to perform action {action}" in why.partition("\nheld\n")[2].partition("\nnext\n")[0]
+
+        self.esaas.wait(f"{who}: {action} is tried {count} times", lambda: len(self.events(cluster, kind)) >= count)
+        self.esaas.wait(f"{who}: the refusal of {action} is told", is_told)
+        tries = [seconds(event) for event in self.events(cluster, kind)][:count]
         pauses = [after - before for before, after in zip(tries, tries[1:])]
-        events = [event for event in self.events(cluster) if tries[0] <= seconds(event) < tries[0] + WATCHED]
-        self.report(f"{action} refused {len(tries)} times in {WATCHED} s, after pauses of "
-                    f"{', '.join(f'{pause:.1f}' for pause in pauses)} s: {len(events)} events")
+        events = [event for event in self.events(cluster) if tries[0] <= seconds(event) < tries[-1]]
+        self.report(f"{action} refused after pauses of {', '.join(f'{pause:.1f}' for pause in pauses)} s: {len(events)} events")
         # An offer that was declined meanwhile comes back up to 10 s later: each try may be late, and none is early.
         early = [pause for pause, least in zip(pauses, LEAST_PAUSES) if pause < least - 0.1]
-        assert 2 <= len(tries) <= 6 and not early, pauses
+        assert not early, pauses
         assert len(events) <= 60, events
 
 
@@ -147,10 +147,8 @@ class AccessLists:
 
     def run(self):
         self.ask()
-        asked = time.monotonic()
         self.serve()
         self.stay_hidden()
-        time.sleep(max(0, asked + WATCHED + 1 - time.monotonic()))
         for name in ("barred", "diskless"):
             self.ours.check_refusal(name, name)
         left = self.ours.esaas.json("ledger", "--status", "without_owner")

@@ -19,7 +19,6 @@ from datetime import datetime, timezone
 from pathlib import Path
 
 import kibana_test
-import plugin_archives
 from installation import TOP, Installation, fetched_tool, skip
 
 DAY_US = 86_400_000_000
@@ -61,7 +60,7 @@ def driver():
 def configure(esaas, story):
     more = f'[backup]\ndirectory = "{esaas.root}/backups"\n'
     if story == "changes":
-        plugin = plugin_archives.published(esaas.version)
+        plugin = fetched_tool("plugin", esaas.version)
         more = f'[[elasticsearch.plugins]]\nname = "delete-by-query"\nuri = "file://{plugin}"\n' + esaas.artifact("2.4.6")
     if story == "engines":
         more = esaas.artifact("8.19.0") + esaas.artifact("opensearch 2.19.4")

@@ -8,10 +8,9 @@ import json
 import subprocess
 import sys
 import urllib.request
-from pathlib import Path
 
 from cluster_story import ClusterStory
-from installation import TOP, Installation
+from installation import Installation, fetched_tool
 
 CLUSTER = "search"
 LIBRARIES = {"2.3.3": "python-2.4.1", "7.17.28": "python-7.17.12"}
@@ -39,12 +38,6 @@ print("1000 books indexed, counted, searched and scanned; a wrong password is re
 """
 
 
-def fetched(name):
-    done = subprocess.run([TOP / ".ci/fetch-clients", name], capture_output=True, text=True)
-    assert done.returncode == 0, done.stderr
-    return Path(done.stdout.strip())
-
-
 class Independent(ClusterStory):
     def add_proxy(self):
         token = (self.esaas.data / "admin-token").read_text().strip()
@@ -59,7 +52,7 @@ class Independent(ClusterStory):
         return endpoint["url"].removeprefix("http://")
 
     def run(self):
-        python = fetched(LIBRARIES[self.esaas.version]) / "bin/python"
+        python = fetched_tool("clients", LIBRARIES[self.esaas.version]) / "bin/python"
         self.esaas.start()
         self.create_three()
         address = self.add_proxy()
@@ -69,7 +62,7 @@ class Independent(ClusterStory):
                               text=True, timeout=120)
         assert done.returncode == 0, done.stdout + done.stderr
         self.report(f"{LIBRARIES[self.esaas.version]}: {done.stdout.strip()}")
-        dump = fetched("elasticdump") / "node_modules/.bin/elasticdump"
+        dump = fetched_tool("clients", "elasticdump") / "node_modules/.bin/elasticdump"
         url = f"http://{USER}:{PASSWORD}@{address}"
         copy = self.esaas.root / "books.json"
         for source, target in ((f"{url}/books", copy), (copy, f"{url}/copies")):

@@ -10,13 +10,12 @@ import base64
 import json
 import os
 import signal
-import subprocess
 import sys
 import urllib.error
 import urllib.request
 
 from cluster_story import ClusterStory
-from installation import TOP, Installation
+from installation import Installation, fetched_tool
 
 CLUSTER = "logs"
 VERSION = "5.6.16"
@@ -27,9 +26,7 @@ def kibana_archive():
     named = os.environ.get("ESAAS_KIBANA_ARCHIVE")
     if named:
         return named
-    fetched = subprocess.run([TOP / ".ci/fetch-kibana"], stdout=subprocess.PIPE, text=True)
-    fetched.check_returncode()
-    return fetched.stdout.strip()
+    return str(fetched_tool("kibana"))
 
 
 def get(url, password=None, body=None, method=None):

@@ -8,7 +8,7 @@ import zipfile
 from pathlib import Path
 
 from engines import number, product
-from installation import TOP, elasticsearch_archive, java_home, skip
+from installation import elasticsearch_archive, fetched_tool, java_home, skip
 
 DESCRIPTOR = """description=Does nothing
 version=1.0
@@ -18,12 +18,6 @@ java.version=1.8
 {product}.version={version}
 """
 SOURCE = "package probe; public class Probe extends org.{product}.plugins.Plugin {{}}\n"
-
-
-def published(version):
-    fetched = subprocess.run([TOP / ".ci/fetch-plugin", version], stdout=subprocess.PIPE, text=True)
-    fetched.check_returncode()
-    return Path(fetched.stdout.strip())
 
 
 def built(version, folder):
@@ -51,5 +45,5 @@ def built(version, folder):
 def plugin_of(version, folder):
     """Its name, and the path of its archive, which may be below `folder`."""
     if version.startswith("2."):
-        return "delete-by-query", published(version)
+        return "delete-by-query", fetched_tool("plugin", version)
     return "probe", built(version, folder)

@@ -4,7 +4,6 @@ server-sent events, while the controller is killed again and again and the broke
 Each of them has to have every event, in order and without a gap; what came twice has to be the same. A filtered webhook has
 just its tenant's; one takes CloudEvents in arrays, and is left alone for as long as it asks; Kafka is also sent to over TLS,
 by a user with a password, a wrong one at first. Elasticsearch is played by a script that sleeps; the events are those of tenants, a cluster and the sinks.
-Without Kafka (.ci/fetch-kafka) or the cloudevents package all but its part is run, and the test ends with code 77.
 """
 
 import email.utils
@@ -31,7 +30,7 @@ VERSION = "2.3.3"
 SECRET = "planted-secret-of-the-webhook"
 PASSWORD = "planted-password-of-the-user"
 POSITIONS = ("sink_advanced", "sink_stalled")
-REPORT_INTERVAL = 5  # seconds, of a sink's position
+SINKS = ("all", "shops", "cloud", "topic", "secured")
 SILENCE = 14  # seconds
 KILLS = 3
 
@@ -316,9 +315,11 @@ class Sinks:
         self.report(f"the broker silent for {SILENCE} s, longer than a delivery may take")
         self.stall()
         self.esaas.run("cluster", "delete", "search", "--confirm", "search", "--wait", "--timeout", "60")
-        for name in ("all", "shops", "cloud", "topic", "secured"):
+        log = self.log()
+        for name in SINKS:
             self.esaas.wait(f"sink {name} has come to the end", lambda name=name: self.has_come_to_the_end(name), timeout=60)
-        self.check(follower, watcher)
+        self.check(follower, watcher, log)
+        self.check_positions(self.log())
 
     def stall(self):
         """A receiver that is down is told of once, with the error, and gets all of it when it is back."""
@@ -340,17 +341,17 @@ class Sinks:
         with urllib.request.urlopen(request, timeout=10) as answer:
             return "\n".join(line for line in answer.read().decode().splitlines() if "sink" in line)
 
-    def check(self, follower, watcher):
-        # What sinks come to makes no more of it. When something else is logged meanwhile, as a digest is, they come to that first.
-        for _ in range(5):
-            time.sleep(REPORT_INTERVAL + 1)
-            before = self.esaas.readiness()["durable_seq"]
-            time.sleep(REPORT_INTERVAL + 1)
-            log = self.log()
-            later = [event["kind"] for event in log if event["seq"] > before]
-            if not later:
-                break
-        assert not later, log[-20:]
+    @staticmethod
+    def check_positions(log):
+        """Each new position of a sink is past an event that is no position. Otherwise an idle log would grow for ever."""
+        reached = {}
+        for advance in (event["sink_advanced"] for event in log if event["kind"] == "sink_advanced"):
+            passed = log[reached.get(advance["name"], 0):advance["through_seq"]]
+            assert any(event["kind"] not in POSITIONS for event in passed), (advance, passed)
+            reached[advance["name"]] = advance["through_seq"]
+        assert len(reached) == len(SINKS), reached
+
+    def check(self, follower, watcher, log):
         assert [event["seq"] for event in log] == list(range(1, len(log) + 1))
         wanted = [event for event in log if event["kind"] not in POSITIONS]
         positions = len(log) - len(wanted)

@@ -11,16 +11,11 @@
 #include "api/ha/topic_copy.h"
 #include "api/ha/topic_setup.h"
 #include "tests/store/temp_directory.h"
+#include "tests/support/eventually.h"
 
 namespace esaas::api::ha {
 
-inline bool eventually(const std::function<bool()>& is_so) {
-  for (const auto deadline = kafka::within(std::chrono::seconds{60}); !kafka::is_over(deadline);) {
-    if (is_so()) return true;
-    std::this_thread::sleep_for(std::chrono::milliseconds{10});
-  }
-  return false;
-}
+using test::eventually;
 
 inline config::HaConfig new_topics() {
   static std::atomic<int> count = 0;

@@ -15,6 +15,7 @@
 #include "reconcilers/embedded/runner/work_folders.h"
 #include "tests/contract/mesos/framework.h"
 #include "tests/reconcilers/embedded/temporary_folder.h"
+#include "tests/support/eventually.h"
 #include "tests/support/source_dir.h"
 
 extern char** environ;
@@ -46,7 +47,7 @@ class EmbeddedProcess : public ::testing::Test {
     for (std::string& word : words) arguments.push_back(word.data());
     arguments.push_back(nullptr);
     ASSERT_EQ(::posix_spawn(&pid_, arguments[0], nullptr, nullptr, arguments.data(), environ), 0);
-    ASSERT_TRUE(eventually([&] { return answers(); })) << "it does not answer";
+    ASSERT_TRUE(test::eventually([&] { return answers(); })) << "it does not answer";
   }
   int end(int signal) {
     if (pid_ == 0) return -1;
@@ -57,13 +58,6 @@ class EmbeddedProcess : public ::testing::Test {
     return status;
   }
 
-  static bool eventually(const std::function<bool()>& holds) {
-    for (int turn = 0; turn < 1000; ++turn) {
-      if (holds()) return true;
-      ::usleep(20'000);
-    }
-    return false;
-  }
   bool answers() {
     int port = 0;
     std::ifstream(folder_.path() / "port") >> port;
@@ -101,7 +95,7 @@ TEST_F(EmbeddedProcess, KillAndStartAgainLeavesTasksAlone) {
   ASSERT_TRUE(stays);
   const auto process = identify(static_cast<int>(stays->container_status().executor_pid()));
   ASSERT_TRUE(process);
-  ASSERT_TRUE(eventually([&] { return fs::exists(sandbox(framework, "ends")); }));
+  ASSERT_TRUE(test::eventually([&] { return fs::exists(sandbox(framework, "ends")); }));
 
   end(SIGKILL);
   std::ofstream(sandbox(framework, "ends") / "stop") << "x";
@@ -141,7 +135,7 @@ TEST_F(EmbeddedProcess, TearDownEndsTheTasks) {
     process = identify(static_cast<int>(running->container_status().executor_pid()));
     ASSERT_TRUE(process);
   }
-  EXPECT_TRUE(eventually([&] { return !is_running(*process); }));
+  EXPECT_TRUE(test::eventually([&] { return !is_running(*process); }));
 }
 
 TEST_F(EmbeddedProcess, AgentsAnswerWhereOffersSayThatTheyListen) {

@@ -15,6 +15,7 @@
 #include "reconcilers/embedded/runner/task_end.h"
 #include "tests/reconcilers/embedded/driver.h"
 #include "tests/reconcilers/embedded/temporary_folder.h"
+#include "tests/support/eventually.h"
 #include "tests/support/source_dir.h"
 
 namespace esaas::embedded::testing {
@@ -32,14 +33,7 @@ std::string content(const fs::path& path) {
 }
 
 /// Waits for files and processes that others change.
-bool eventually(const std::function<bool()>& holds, milliseconds timeout = seconds(20)) {
-  const auto end = std::chrono::steady_clock::now() + timeout;
-  while (!holds()) {
-    if (std::chrono::steady_clock::now() > end) return false;
-    ::usleep(5000);
-  }
-  return true;
-}
+using test::eventually;
 
 class Runner : public ::testing::Test {
  protected:
