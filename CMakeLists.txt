@@ -16,6 +16,7 @@ option(ESAAS_SANITIZE_THREAD "Build with ThreadSanitizer" OFF)
 option(ESAAS_WARNINGS_ARE_ERRORS "Stop at a warning in our own code (dev, release, syntax and asan do)" OFF)
 option(ESAAS_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
 option(ESAAS_UNITY_BUILD "Compile sources in groups: a cold build takes a fraction of the time, a small change more" OFF)
+set(ESAAS_UNITY_FOLDER unity CACHE STRING "Where the groups are written, below the build")
 set(ESAAS_CORE_FLAGS "" CACHE STRING "Further flags for the code that computes: core, store, reconcilers, loop, simulation")
 
 if(NOT CMAKE_CXX_COMPILER_LAUNCHER)
@@ -176,8 +177,8 @@ function(esaas_proto_library name)
   target_link_libraries(${name} PUBLIC protobuf::libprotobuf ${ARG_DEPS} PRIVATE esaas_common_options)
 endfunction()
 
-# What most files of a kind include is compiled once. A file still includes what it uses: the target headers_alone, the
-# fuzz preset and clang-tidy compile without this.
+# What most files of a kind include is compiled once. A file still includes what it uses: the target headers_alone and
+# the fuzz preset compile without this.
 if(ESAAS_FUZZ)
   set(CMAKE_DISABLE_PRECOMPILE_HEADERS ON)
 endif()
@@ -226,10 +227,10 @@ endforeach()
 
 if(ESAAS_UNITY_BUILD)
   get_property(grouped GLOBAL PROPERTY esaas_grouped)
-  file(WRITE ${PROJECT_BINARY_DIR}/unity/targets.txt "${grouped}")
-  execute_process(COMMAND ${Python3_EXECUTABLE} -B ${PROJECT_SOURCE_DIR}/.ci/unity.py ${PROJECT_BINARY_DIR}/unity
-                  COMMAND_ERROR_IS_FATAL ANY)
-  include(${PROJECT_BINARY_DIR}/unity/groups.cmake)
+  set(groups ${PROJECT_BINARY_DIR}/${ESAAS_UNITY_FOLDER})
+  file(WRITE ${groups}/targets.txt "${grouped}")
+  execute_process(COMMAND ${Python3_EXECUTABLE} -B ${PROJECT_SOURCE_DIR}/.ci/unity.py ${groups} COMMAND_ERROR_IS_FATAL ANY)
+  include(${groups}/groups.cmake)
   # Which sources can share a group changes with the names in them.
   esaas_find_sources(named .ci/unity.py .ci/cpp_names.py core/**.cc core/**.h store/**.cc store/**.h reconcilers/**.cc
                      reconcilers/**.h api/**.cc api/**.h tests/**.cc tests/**.h bench/**.cc bench/**.h)

@@ -1,8 +1,8 @@
 """lint.py [BUILD FOLDER...]: lints what is new or changed since the commit BASE, tests included. Older files keep their ways, also
 where they were only moved.
 
-Without BUILD: the format of changed C++ lines, Python, and shell scripts. With BUILD, a folder that has been
-configured for clang: clang-tidy over the C++ sources in the FOLDERs: all of the product's, and changed tests and benches.
+Without BUILD: the format of changed C++ lines, unused `using`, Python, and shell scripts. With BUILD, the folder of the preset
+`tidy`: clang-tidy over the C++ sources in the FOLDERs: all of the product's, and changed tests and benches.
 Exits with 1 when something is to be mended, and with 77 (which ctest counts as skipped) when the history lacks BASE.
 """
 
@@ -15,11 +15,17 @@ import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from cpp_names import NOISE
+
 TOP = Path(__file__).resolve().parent.parent
 BASE = "f75becc88aec"
 SKIPPED = 77
 PRODUCT = ("core/", "store/", "reconcilers/", "api/")
 UNTYPED = ("tests/",)  # type annotations are asked of the rest
+# Each assertion doubles the paths of a test, so the analyzer would spend its whole budget of 225,000 nodes on every one.
+NODES_FOR_A_TEST = 10_000
+# The analyzer loses its way in Asio's coroutine frames, and reports Asio.
+IN_ASIO = re.compile(r"\S+/boost/asio/.*\[clang-analyzer-")
 
 
 def output_of(*command: str | Path) -> str:
@@ -75,11 +81,25 @@ def ruff_passes(files: list[str]) -> bool:
     return passes(ruff, "check", "--quiet", "--no-cache", "--select", "E,F,W,B,PLE", "--ignore", "E501", *files)
 
 
+def usings_pass(files: list[str]) -> bool:
+    """clang-tidy's checks for unused using-declarations and namespace aliases see nothing in a group of sources."""
+    unused = []
+    for name in files:
+        text = NOISE.sub(" ", (TOP / name).read_text())
+        for found in re.finditer(r"^ *(?:using [\w:]*::(\w+);|namespace (\w+) = .*;)", text, re.MULTILINE):
+            word = found[1] or found[2]
+            inherits_constructors = f"{word}::{word};" in found[0]
+            if not inherits_constructors and not re.search(rf"\b{word}\b", text.replace(found[0], "")):
+                unused.append(f"{name}: not used: {found[0].strip()}\n")
+    print(*unused, sep="", end="")
+    return not unused
+
+
 def texts_pass(files: list[str]) -> bool:
     python = [name for name in files if name.endswith(".py")]
     typed = [name for name in python if not name.startswith(UNTYPED)]
     shell = [name for name in files if is_shell_script(name)]
-    results = [format_passes()]
+    results = [format_passes(), usings_pass([name for name in files if name.endswith(".cc")])]
     if python:
         results.append(ruff_passes(python))
     with tempfile.TemporaryDirectory() as cache:
@@ -92,22 +112,41 @@ def texts_pass(files: list[str]) -> bool:
     return all(results)
 
 
+def sources_of(unit: Path) -> list[str]:
+    """Those of a group, or the source itself."""
+    grouped = re.findall(r'^#include "(.+\.cc)"', unit.read_text(), re.MULTILINE)
+    return grouped or [os.path.relpath(unit, TOP)]
+
+
+def findings_in(unit: Path, build: Path, files: str) -> list[str]:
+    limit = []
+    if not sources_of(unit)[0].startswith(PRODUCT):
+        limit = [f"--extra-arg={word}" for word in ("-Xclang", "-analyzer-config", "-Xclang", f"max-nodes={NODES_FOR_A_TEST}")]
+    ended = subprocess.run(["clang-tidy-19", "--quiet", "-p", build, f"--header-filter={files}", *limit, unit], cwd=TOP,
+                           capture_output=True, text=True, check=False)
+    findings = [one for one in re.split(r"^(?=\S+: error: )", ended.stdout, flags=re.MULTILINE) if one.strip()]
+    if ended.returncode not in (0, 1) or (ended.returncode == 1 and not findings):
+        return [f"{unit}: clang-tidy ended with {ended.returncode}\n{ended.stderr}"]
+    return [one for one in findings if not IN_ASIO.match(one)]
+
+
 def code_passes(changed: list[str], build: Path, folders: list[str]) -> bool:
+    wanted = {name for name in output_of("git", "ls-files", "--", *(f"{folder}/*.cc" for folder in folders)).split()
+              if name.startswith(PRODUCT) or name in changed}
     compiled = {Path(entry["file"]) for entry in json.loads((build / "compile_commands.json").read_text())}
-    candidates = output_of("git", "ls-files", "--", *(f"{folder}/*.cc" for folder in folders)).split()
-    sources = [name for name in candidates if TOP / name in compiled and (name.startswith(PRODUCT) or name in changed)]
-    headers = "|".join([f"^{re.escape(str(TOP))}/({'|'.join(PRODUCT)}).*", *(re.escape(name) for name in changed if name.endswith(".h"))])
+    units = [unit for unit in compiled if unit.is_file() and wanted.intersection(sources_of(unit))]
+    units.sort(key=lambda unit: -len(sources_of(unit)))  # the longest first
+    others = (re.escape(name) for name in changed if name.endswith((".cc", ".h")) and not name.startswith(PRODUCT))
+    files = f"^{re.escape(str(TOP))}/({'|'.join([*(folder + '.*' for folder in PRODUCT), *others])})$"
 
-    def lint(name: str) -> bool:
-        checks = []
-        if "co_await" in (TOP / name).read_text():
-            checks = ["--checks=-clang-analyzer-*"]  # it loses its way in Asio's coroutine frames, and reports Asio
-        return passes("clang-tidy-19", "--quiet", "-p", build, f"--header-filter=({headers})$", *checks, name)
-
+    seen: set[str] = set()  # each group reports a header's fault again
     with ThreadPoolExecutor(int(os.environ.get("ESAAS_JOBS", os.cpu_count() or 1))) as pool:
-        results = list(pool.map(lint, sources))
-    print(f"lint: clang-tidy read {len(sources)} sources")
-    return all(results)
+        for done, findings in enumerate(pool.map(lambda unit: findings_in(unit, build, files), units), 1):
+            print("".join(one for one in findings if one not in seen) + f"lint: {done} of {len(units)} groups", flush=True)
+            seen.update(findings)
+    read = wanted.intersection(name for unit in units for name in sources_of(unit))
+    print(f"lint: clang-tidy read {len(read)} sources, and has {len(seen)} findings")
+    return bool(read) and not seen
 
 
 def main() -> int:

@@ -46,8 +46,4 @@ foreach(library event_proto model_proto mesos_proto core store reconcilers loop 
   target_link_options(esaas PRIVATE $<$<CONFIG:Release>:$<TARGET_FILE:esaas_${library}>>)
 endforeach()
 
-# The product without its link, for the preset `syntax`.
-add_custom_target(esaas_libraries)
-add_dependencies(esaas_libraries esaas_cli esaas_embedded)
-
 add_subdirectory(package)

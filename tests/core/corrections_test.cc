@@ -14,7 +14,6 @@ namespace {
 
 using std::chrono::hours;
 using std::chrono::minutes;
-using std::chrono::seconds;
 using test::Story;
 using test::submit_json;
 using testing::ElementsAre;

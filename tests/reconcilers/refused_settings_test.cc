@@ -11,7 +11,6 @@ namespace esaas::test {
 namespace {
 
 using reconcile::SettingAnswer;
-using testing::HasSubstr;
 
 constexpr auto kAllocation = event::Event::kAllocationIntended;
 

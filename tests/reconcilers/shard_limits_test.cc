@@ -14,7 +14,6 @@ namespace {
 using reconcile::ShardState;
 using testing::AllOf;
 using testing::HasSubstr;
-using testing::Not;
 
 /// Three data nodes of 7.17.28; each index has one shard on each node.
 struct Limits {

@@ -14,7 +14,6 @@ namespace {
 
 using reconcile::Observation;
 using reconcile::Offer;
-using reconcile::ShardCopy;
 using reconcile::ShardState;
 using state::Node;
 

@@ -9,7 +9,6 @@
 namespace esaas::simulation {
 namespace {
 
-using std::chrono::milliseconds;
 using std::chrono::seconds;
 
 }  // namespace

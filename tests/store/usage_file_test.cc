@@ -27,7 +27,6 @@ namespace {
 
 namespace json = boost::json;
 using billing::Month;
-using billing::Quantity;
 using ::testing::HasSubstr;
 using ::testing::StartsWith;
 using testing::StretchedLog;

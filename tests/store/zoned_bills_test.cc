@@ -15,7 +15,6 @@ namespace esaas::store {
 namespace {
 
 using billing::Month;
-using std::chrono::hours;
 
 Time at(const char* text) { return *parse_rfc3339(text); }
 

@@ -9,7 +9,7 @@ esaas_add_test(lint lint ${Python3_EXECUTABLE} -B ${PROJECT_SOURCE_DIR}/.ci/lint
 esaas_add_test(console_types lint ${PROJECT_SOURCE_DIR}/api/console/check ${PROJECT_BINARY_DIR}/api/console
                ${PROJECT_BINARY_DIR}/api/openapi.yaml)
 
-# Every header compiles alone: one translation unit for each, built by `.ci/full` (target headers_alone).
+# Every header compiles alone: one translation unit for each, built by `.ci/full alone`.
 file(GLOB_RECURSE headers RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS
      ${PROJECT_SOURCE_DIR}/core/*.h ${PROJECT_SOURCE_DIR}/store/*.h ${PROJECT_SOURCE_DIR}/reconcilers/*.h
      ${PROJECT_SOURCE_DIR}/api/*.h)

@@ -22,7 +22,6 @@ namespace {
 
 using google::protobuf::util::MessageDifferencer;
 using ::testing::ElementsAre;
-using ::testing::HasSubstr;
 using wire::scheduler::Call;
 using wire::scheduler::Event;
 

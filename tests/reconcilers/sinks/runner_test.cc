@@ -15,7 +15,6 @@ namespace esaas::sinks {
 namespace {
 
 using std::chrono::milliseconds;
-using std::chrono::seconds;
 
 /// Where all destinations of a test put what they get, and what goes wrong with them.
 class Receiver {
