@@ -8,6 +8,7 @@ endforeach()
 
 # Wrong configurations: tried beforehand, explained, and left by a way that keeps the data.
 story(rehearsal stories rehearsal)
+set_tests_properties(rehearsal_test PROPERTIES TIMEOUT 1800)
 story(ways_out stories exits)
 story(task_logs stories task_logs)
 

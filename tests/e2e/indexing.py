@@ -55,6 +55,12 @@ class Kafka:
         assert done.returncode == 0, done.stdout + done.stderr
         return done.stdout
 
+    def groups(self, *arguments):
+        """Kafka's tool for consumer groups. By default it gives up after 5 s, and it ends with 0 when it has failed."""
+        said = self.tool("kafka.admin.ConsumerGroupCommand", "--timeout", 100_000, *arguments)
+        assert "command failed" not in said, said
+        return said
+
     def create_topic(self, topic, partitions):
         self.tool("kafka.admin.TopicCommand", "--create", "--topic", topic, "--partitions", partitions)
 
@@ -66,7 +72,7 @@ class Kafka:
 
     def lag(self, group):
         """As Kafka's own tool sees it: only partitions with a commit count."""
-        lines = map(str.split, self.tool("kafka.admin.ConsumerGroupCommand", "--describe", "--group", group).splitlines())
+        lines = map(str.split, self.groups("--describe", "--group", group).splitlines())
         return sum(int(words[5]) for words in lines if words[:1] == [group] and words[5].isdigit())
 
 

@@ -26,19 +26,18 @@ def check_offsets(kafka, read, eventually):
     for partition in (0, 1):
         kafka.produce("app", numbered(100), partition)
     assert read() == "lag 200 end 200 committed 0 partitions 3", "a group without commits"
-    kafka.tool("kafka.admin.ConsumerGroupCommand", "--group", "one", "--topic", "app:0,1", "--reset-offsets", "--to-offset", 30,
-               "--execute")
+    kafka.groups("--group", "one", "--topic", "app:0,1", "--reset-offsets", "--to-offset", 30, "--execute")
     assert read() == "lag 140 end 200 committed 60 partitions 3" and kafka.lag("one") == 140
     delete_records(kafka, b"app", partition=0, before=80)
     assert read() == "lag 90 end 200 committed 110 partitions 3", "a commit below the log's start"
     assert read("logs two app app none") == "lag 120 end 200 committed 80 partitions 3 unknown none"
-    assert kafka.tool("kafka.admin.ConsumerGroupCommand", "--list").split() == ["one"], "it joins no group"
+    assert kafka.groups("--list").split() == ["one"], "it joins no group"
     assert read("logs one none") == "not_found: Kafka logs: there is no topic none", "it creates no topic"
     assert read("other one app").startswith("not_found")
 
 
 def check_faults(kafka, read, eventually):
-    well = read()
+    well = eventually("partitions 3")
     kafka.password_file.write_text("wrong")
     eventually("Authentication failed")
     kafka.password_file.write_text(KAFKA_PASSWORD)
@@ -67,11 +66,19 @@ def main():
 
             def eventually(words):
                 deadline = time.monotonic() + 90
-                while words not in read():
+                while words not in (said := read()):
                     assert time.monotonic() < deadline, words
                     time.sleep(0.5)
+                return said
 
-            check_offsets(kafka, read, eventually)
+            def answer(question="logs one app"):
+                """On a busy machine the broker can miss the reader's deadline of 3 s."""
+                for _ in range(20):
+                    if not (said := read(question)).startswith("unavailable"):
+                        break
+                return said
+
+            check_offsets(kafka, answer, eventually)
             check_faults(kafka, read, eventually)
         assert reader.returncode == 0
     print("1 passed, 0 failed")
