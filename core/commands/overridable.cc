@@ -50,6 +50,7 @@ constexpr std::array kBinding{
     Binding{"all_masters_placed_first", kTwoMasters},
     Binding{"one_new_master_at_a_time", kTwoMasters},
     Binding{"minimum_master_nodes_first", kTwoMasters},
+    Binding{"waits_for_newest_copy", "later writes would be lost: start the node that is away, or declare it lost"},
 };
 
 // Each protects from a loss that an administrator may know not to be one, or accept.

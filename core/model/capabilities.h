@@ -17,8 +17,6 @@ inline constexpr Engines kUnsetSettings{since({5}), kAllVersions};
 /// A change of one exclusion filter drops the others unless the request repeats them.
 inline constexpr Engines kForgetFilters{since({6}), kAllVersions};
 inline constexpr Engines kLimitShardsPerNode{since({7}), kAllVersions};
-/// Opening or closing by a pattern needs action.destructive_requires_name to be off.
-inline constexpr Engines kRefusePatterns{since({8})};
 inline constexpr Engines kSyncedFlush{before({8})};
 
 // ---- Masters ----
@@ -32,6 +30,8 @@ inline constexpr Engines kExcludeVotersById{since({7, 8}), kAllVersions};
 inline constexpr Engines kAnswerLocally{since({9})};
 
 // ---- Nodes ----
+/// It does not know which copies of a shard are in sync, and makes the first that it finds the primary.
+inline constexpr Engines kPromoteStaleCopies{before({5})};
 inline constexpr Engines kRunAsRoot{before({5})};
 inline constexpr Engines kDataTiers{since({8}), kAllVersions};
 /// TLS, users and roles, if the catalogue's build includes them.

@@ -152,9 +152,12 @@ class Follower {
       const auto has_moved = [](const state::Cluster* one) { return has_moved_its_address(*one); };
       if (!has_moved(&view_.cluster()) || !std::ranges::all_of(view_.followers(), has_moved))
         return draft_.check_soon();
-      const bool has_address =
-          has_proxies(view_.cluster()) ||
-          std::ranges::any_of(view_.followers(), [](const state::Cluster* one) { return has_proxies(*one); });
+      const auto wants_proxies = [](const state::Cluster* one) {
+        return std::ranges::any_of(one->spec().node_groups(), [](const model::NodeGroup& group) {
+          return state::is_proxy(group) && group.count() > 0;
+        });
+      };
+      const bool has_address = wants_proxies(&view_.cluster()) || std::ranges::any_of(view_.followers(), wants_proxies);
       return operation_->succeed(
           (has_address ? "The address leads to " : "Neither cluster has proxies, so point the clients to ") +
           view_.cluster().name() + ". The former source follows it until it is released.");

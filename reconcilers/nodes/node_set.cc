@@ -7,6 +7,7 @@
 #include "core/state/companions.h"
 #include "core/state/fleet_state.h"
 #include "reconcilers/facts/group_members.h"
+#include "reconcilers/facts/master_count.h"
 #include "reconcilers/nodes/growth.h"
 #include "reconcilers/nodes/recovery.h"
 #include "reconcilers/placement/placement.h"
@@ -18,6 +19,8 @@ namespace esaas::reconcile {
 namespace {
 
 using state::Node;
+
+constexpr std::string_view kDrained = "An operator has drained its agent.";
 
 event::Event node_added(std::string name, const model::NodeGroup& group, const std::string& replaces) {
   event::Event event;
@@ -59,6 +62,12 @@ std::optional<NamedRefusal> refuse_removal(const View& view, const Node& node) {
   return view.is_companion(node) ? std::nullopt : first_refusal(kRemovalRules, view, node);
 }
 
+/// The quorum may have been raised for it just before the old one stopped. Then the others need its vote.
+bool may_be_needed_as_voter(const View& view, const Node& replacement, const Node& old) {
+  if (!view.is_master_eligible(replacement) || view.answers_without(old)) return false;
+  return view.cluster().minimum_master_nodes_intended() > quorum(count_masters(view).possible);
+}
+
 /// Ends replacements that are done or no longer wanted. True while one is under way.
 bool finish_replacements(const View& view, Draft& draft) {
   const state::Cluster& cluster = view.cluster();
@@ -67,7 +76,7 @@ bool finish_replacements(const View& view, Draft& draft) {
     const Node* old = replaced_by(cluster, node);
     if (old == nullptr) continue;
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
-    if (node.attempt() == 0 && is_stopped_by_drain(view, *old)) {
+    if (node.attempt() == 0 && is_stopped_by_drain(view, *old) && !may_be_needed_as_voter(view, node, *old)) {
       draft.act("remove_nodes",
                 removal_began(node, old->name() + " has stopped and is itself being recreated on another agent."));
       return true;
@@ -96,20 +105,9 @@ void add_replacement(const state::Cluster& cluster, int index, const Node& node,
   draft.act("add_replacement", node_added(model::node_name(group.name(), ordinal), group, node.name()));
 }
 
-/// True when it has begun. A replacement that finds no place would stand in the way of all else. Beside one that has
-/// stopped for long none could start: as long as it may come back it counts as a master.
-bool begin_move(const View& view, Draft& draft, const Node& node, int index, const state::Evacuation& evacuation) {
-  // First, or the reason would alternate with the lack of room as offers come and go.
-  if (is_stopped_by_drain(view, node) && keeps_its_place(view, draft, node)) return true;
-  RefusalTally tally;
-  if (has_room_for_replacement(view, draft, node, tally)) {
-    if (is_stopped_by_drain(view, node)) {
-      give_up_lost_place(view, draft, node, "An operator has drained its agent.");
-    } else {
-      add_replacement(view.cluster(), index, node, draft);
-    }
-    return true;
-  }
+void wait_for_another_agent(const View& view, Draft& draft, const Node& node, const state::Evacuation& evacuation,
+                            const RefusalTally& tally) {
+  if (draft.has_hold(kWaitsForAnotherAgent, node.name())) return;
   std::vector<model::Figure> basis{figure("agent_id", node.place().agent_id())};
   tally.add_to(basis);
   draft.hold(kWaitsForAnotherAgent, node.name(),
@@ -117,6 +115,28 @@ bool begin_move(const View& view, Draft& draft, const Node& node, int index, con
                   ", and no other agent offers what the node needs.",
               std::move(basis)},
              view.now() + std::chrono::seconds{30});
+}
+
+/// True when it has begun. A replacement that finds no place would stand in the way of all else. Beside one that has
+/// stopped for long none could start: as long as it may come back it counts as a master.
+bool begin_move(const View& view, Draft& draft, const Node& node, int index, const state::Evacuation& evacuation) {
+  // It is about to stop, and nothing could move away from it any more.
+  if (evacuation.cause() == model::EVACUATION_CAUSE_DRAINED && node.task().state() == model::TASK_STATE_KILLING) {
+    draft.check_soon();
+    return true;
+  }
+  // First, or the reason would alternate with the lack of room as offers come and go.
+  if (is_stopped_by_drain(view, node) && keeps_its_place(view, draft, node)) return true;
+  RefusalTally tally;
+  if (has_room_for_replacement(view, draft, node, tally)) {
+    if (is_stopped_by_drain(view, node)) {
+      give_up_lost_place(view, draft, node, std::string(kDrained));
+    } else {
+      add_replacement(view.cluster(), index, node, draft);
+    }
+    return true;
+  }
+  wait_for_another_agent(view, draft, node, evacuation, tally);
   return false;
 }
 
@@ -130,6 +150,20 @@ bool awaits_replacement(const state::Cluster& cluster, const model::NodeGroup& g
   return group.has_companion() && std::ranges::any_of(cluster.nodes(), [&](const Node& node) {
            return node.group() == group.name() && replaced_by(cluster, node) != nullptr;
          });
+}
+
+/// A companion keeps no data, so one that a drain has stopped does not wait for its turn behind nodes that do.
+bool move_stopped_companion(const View& view, Draft& draft) {
+  return std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
+    if (!view.is_companion(node) || node.removing() || !is_stopped_by_drain(view, node)) return false;
+    RefusalTally tally;
+    if (!has_room_for_replacement(view, draft, node, tally)) {
+      wait_for_another_agent(view, draft, node, *reason_to_move(view, draft, node), tally);
+      return false;
+    }
+    give_up_lost_place(view, draft, node, std::string(kDrained));
+    return true;
+  });
 }
 
 /// At the most one node of the cluster grows or is being replaced: until the last one has, no further one begins.
@@ -156,6 +190,7 @@ void begin_resize(const View& view, Draft& draft) {
 }  // namespace
 
 void reconcile_node_set(const View& view, Draft& draft) {
+  if (!view.is_paused() && move_stopped_companion(view, draft)) return;
   const state::Cluster& cluster = view.cluster();
   bool settled = true;
   for (int index = 0; index < cluster.spec().node_groups_size(); ++index) {

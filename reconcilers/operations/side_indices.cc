@@ -1,5 +1,5 @@
-// Requests about named indices. Elasticsearch resolves aliases and patterns by itself; of a data stream it wants the
-// names of the indices behind it.
+// Requests about named indices. Elasticsearch resolves aliases by itself; of a data stream it wants the names of the
+// indices behind it. Patterns are resolved here: version 8 refuses them, and old versions match them by backtracking.
 
 #include <algorithm>
 #include <ranges>
@@ -16,10 +16,13 @@ namespace {
 
 using Names = google::protobuf::RepeatedPtrField<std::string>;
 
-/// As Elasticsearch has it, only a pattern that begins with a dot reaches hidden indices.
-bool fits(const IndexInfo& index, const std::string& pattern) {
+bool is_pattern(const std::string& name) { return name.contains('*'); }
+
+/// As Elasticsearch has it since it hides indices, only a pattern that begins with a dot reaches those.
+bool fits(const View& view, const IndexInfo& index, const std::string& pattern) {
+  const bool hides = !pattern.starts_with('.') && can::kHiddenIndices.contains(view.cluster().spec().version());
   const auto fits_name = [&](const std::string& name) {
-    return name.starts_with('.') == pattern.starts_with('.') && matches(pattern, name);
+    return !(hides && name.starts_with('.')) && matches(pattern, name);
   };
   return fits_name(index.name) || std::ranges::any_of(index.aliases, fits_name);
 }
@@ -28,10 +31,10 @@ std::vector<std::string> resolved(const View& view, const Names& names) {
   std::vector<std::string> indices;
   for (const std::string& name : names) {
     const std::size_t before = indices.size();
-    const bool expands = name.contains('*') && can::kRefusePatterns.contains(view.cluster().spec().version());
+    const bool expands = is_pattern(name);
     for (const IndexInfo& index : view.fresh()->indices) {
       const bool is_behind = index.name.starts_with(".ds-") && index.name != name && goes_by(index, name);
-      if (is_behind || (expands && fits(index, name))) {
+      if (is_behind || (expands && fits(view, index, name))) {
         indices.push_back(index.name);
       }
     }
@@ -57,7 +60,8 @@ std::vector<event::SettingChange> changes_in(const SideOperation& operation, con
   const model::IndexValues wanted = model::index_values_of(operation.request());
   std::vector<event::SettingChange> changes;
   for (const IndexInfo& index : operation.view().fresh()->indices) {
-    if (std::ranges::none_of(names, [&](const std::string& name) { return fits(index, name); })) continue;
+    if (std::ranges::none_of(names, [&](const std::string& name) { return fits(operation.view(), index, name); }))
+      continue;
     for (const auto& [key, after] : wanted) {
       const std::string before = value_of(index, key);
       if (before == after) continue;
@@ -78,8 +82,10 @@ std::vector<event::SettingChange> changes_in(const SideOperation& operation, con
 /// One request for as many names as fit into a path, one after the other.
 void ask_about_indices(SideOperation& operation, const command::IndexRequest& asked) {
   // Patterns are resolved from an answer that is newer than the operation.
-  if (can::kRefusePatterns.contains(operation.view().cluster().spec().version()) && operation.seen() == nullptr) return;
+  if (operation.seen() == nullptr && std::ranges::any_of(*asked.indices, is_pattern)) return;
+  if (auto why = refuse_costly_patterns(*asked.indices, *operation.view().fresh())) return operation.fail(*why);
   const auto parts = joined_in_parts(resolved(operation.view(), *asked.indices));
+  if (parts.empty()) return operation.succeed("No index matches, so nothing was changed.");
   for (const std::string& part : parts) {
     WantedRequest wanted{
         .purpose = std::string(model::kind_of(operation.request())),

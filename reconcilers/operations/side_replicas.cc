@@ -78,6 +78,7 @@ void reconcile_replicas(SideOperation& operation) {
   const Observation* seen = operation.seen_after(answered_at_us);
   if (seen == nullptr) return;
   const model::SetReplicas& wanted = operation.request().replicas();
+  if (auto why = refuse_costly_patterns(wanted.indices(), *seen)) return operation.fail(*why);
   const Selection selection = select(wanted, *seen);
   operation.step("replicas", selection.matching - selection.differ.size(), selection.matching);
   for (const std::string& name : selection.missing) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "reconcilers/plan/held.h"
+#include "reconcilers/reservations/evacuation.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -40,7 +41,10 @@ void hold_for_own_agent(const View& view, Draft& draft, const state::Node& node)
   if (std::string refused = why_nothing_is_offered(view); !refused.empty()) {
     return draft.hold(kWaitsForOwnAgent, node.name(), {std::move(refused), {}}, view.now() + std::chrono::seconds{30});
   }
-  std::string why = "The reservation of the node on " + node.place().hostname() + " has not been offered yet.";
+  std::string why = is_stopped_by_drain(view, node)
+                        ? "An operator has drained its agent, " + node.place().hostname() +
+                              ", in Mesos. It can start there once that agent is reactivated."
+                        : "The reservation of the node on " + node.place().hostname() + " has not been offered yet.";
   if (held_for(view, kWaitsForOwnAgent, node) >= kAwayForLong) {
     why += " If the machine never comes back, give it up: esaas agent lost " + node.place().agent_id();
   }

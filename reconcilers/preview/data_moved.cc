@@ -165,6 +165,7 @@ std::uint64_t placed_copies(const Observation& seen, const std::string& index) {
 }
 
 DataMoved of(const model::SetReplicas& request, const Observation& seen) {
+  if (auto why = refuse_costly_patterns(request.indices(), seen)) return nothing(std::move(*why));
   DataMoved moved;
   moved.estimated = true;
   moved.how =
@@ -173,7 +174,7 @@ DataMoved of(const model::SetReplicas& request, const Observation& seen) {
   const std::uint64_t copies_max = std::max(seen.health.data_nodes(), 1U);
   for (const IndexInfo& index : seen.indices) {
     if (!index.open || expands_by_itself(index) || index.replicas == request.replicas()) continue;
-    if (!matches_any(request.indices(), index.name)) continue;
+    if (!is_named(request.indices(), index)) continue;
     std::uint64_t bytes = 0;
     for (const NodeStore& store : seen.stores) {
       if (const auto kept = store.indices.find(index.name); kept != store.indices.end()) bytes += kept->second;

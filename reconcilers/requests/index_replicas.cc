@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "core/model/wildcard.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
@@ -22,6 +23,22 @@ bool matches_any(const google::protobuf::RepeatedPtrField<std::string>& patterns
 bool is_named(const google::protobuf::RepeatedPtrField<std::string>& patterns, const IndexInfo& index) {
   return matches_any(patterns, index.name) ||
          std::ranges::any_of(index.aliases, [&](const std::string& alias) { return matches_any(patterns, alias); });
+}
+
+std::optional<std::string> refuse_costly_patterns(const google::protobuf::RepeatedPtrField<std::string>& patterns,
+                                                  const Observation& seen) {
+  constexpr std::size_t kBytesSearchedMax = 50'000'000;
+  std::size_t bytes = 1;
+  for (const IndexInfo& index : seen.indices) {
+    bytes += index.name.size();
+    for (const std::string& alias : index.aliases) bytes += alias.size();
+  }
+  const auto count = std::ranges::count_if(patterns, [](const std::string& one) { return one.contains('*'); });
+  const std::size_t allowed = std::max<std::size_t>(kBytesSearchedMax / bytes, 1);
+  if (std::cmp_less_equal(count, allowed)) return std::nullopt;
+  return fmt::format(
+      "The cluster has too many indices and aliases for {} patterns at once: give at most {} in one request.", count,
+      allowed);
 }
 
 bool goes_by(const IndexInfo& index, std::string_view name) {

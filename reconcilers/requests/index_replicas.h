@@ -1,6 +1,7 @@
 #pragma once
 // Which indices have how many replicas, and the requests that change it. Pure.
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -16,6 +17,10 @@ bool matches_any(const google::protobuf::RepeatedPtrField<std::string>& patterns
 
 /// The same of an index, which may be named by an alias or its data stream too.
 bool is_named(const google::protobuf::RepeatedPtrField<std::string>& patterns, const IndexInfo& index);
+/// Each pattern is tried on each name and alias, on the controller's thread. Why that is too much work; nothing: it is
+/// not.
+std::optional<std::string> refuse_costly_patterns(const google::protobuf::RepeatedPtrField<std::string>& patterns,
+                                                  const Observation& seen);
 /// `name` is its own, an alias of it, or its data stream.
 bool goes_by(const IndexInfo& index, std::string_view name);
 

@@ -20,6 +20,7 @@
 // nothing is set. An index that Elasticsearch does not let be changed is told by a hold and not waited for.
 
 #include "reconcilers/plan/draft.h"
+#include "reconcilers/rules/launch_rules.h"
 
 namespace esaas::reconcile {
 
@@ -33,8 +34,7 @@ inline constexpr std::string_view kTakeGuardAway = "policy_wait_for_quorum_of_co
 /// Rule of a node that is not stopped before its indices are guarded, and of an operation that ends when they are not
 /// any more.
 inline constexpr std::string_view kWaitsForGuard = "waits_for_recovery_guard";
-/// Rules of a cluster that is red because of it: not all data nodes are members, or they are.
-inline constexpr std::string_view kWaitsForNewestCopy = "waits_for_newest_copy";
+/// Rule of a cluster that is red because of it although all data nodes are members; before that, kWaitsForNewestCopy.
 inline constexpr std::string_view kNewestCopyIsMissing = "newest_copy_is_missing";
 /// Rule of indices that Elasticsearch does not let be guarded.
 inline constexpr std::string_view kGuardIsRefused = "recovery_guard_is_refused";

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 
 #include "core/events/event.pb.h"
+#include "core/model/capabilities.h"
 #include "core/model/engine.h"
 #include "core/model/task_state.h"
 #include "core/state/launch_inputs.h"
@@ -118,6 +120,50 @@ std::optional<Refusal> quorum_is_raised(const View& view, const LaunchSubject& s
                  {figure("needed", needed), figure("in_force", masters.in_force_min)}};
 }
 
+/// A node that has run so long without joining lacks a master, and perhaps the vote of the one that waits for it.
+constexpr Duration kJoinsIfItCan = std::chrono::minutes{1};
+
+/// Its agent may be active again by now.
+bool was_ended_by_drain(const Node& node) {
+  return node.task().reason() == "REASON_AGENT_DRAINING" && node.task().agent_id() == node.place().agent_id();
+}
+
+/// It went away after `stopped`, or is still on its way back.
+bool may_have_newer_copies(const View& view, const Node& node, const Node& stopped) {
+  if (!view.holds_data(node) || !node.ever_joined() || !is_reserved(node) || is_given_up(node)) return false;
+  const state::Task& task = node.task();
+  if (task.state_since_at_us() <= stopped.task().state_since_at_us()) return false;
+  if (task.state() != model::TASK_STATE_RUNNING) return true;
+  return !task.joined() && view.now() < from_us(task.state_since_at_us()) + kJoinsIfItCan;
+}
+
+bool has_no_primary_to_choose(const View& view, const Node& stopped) {
+  if (!view.knows_of_loss(stopped) || !view.knows_of_last_change()) return false;
+  std::set<std::string_view> replicated;
+  for (const IndexInfo& index : view.fresh()->indices) {
+    if (index.replicas > 0) replicated.insert(index.name);
+  }
+  return std::ranges::none_of(view.fresh()->shards, [&](const ShardCopy& copy) {
+    return copy.primary && copy.state == ShardState::kUnassigned && replicated.contains(copy.index);
+  });
+}
+
+/// A drain comes without warning, so no recovery guard was set (rollout/recovery_guard.h), and it may last for days.
+std::optional<Refusal> newer_copies_are_back(const View& view, const LaunchSubject& subject) {
+  const Node& node = subject.node;
+  if (!was_ended_by_drain(node) || !view.holds_data(node)) return std::nullopt;
+  if (!can::kPromoteStaleCopies.contains(view.cluster().spec().version())) return std::nullopt;
+  const auto& nodes = view.cluster().nodes();
+  const auto newer =
+      std::ranges::find_if(nodes, [&](const Node& other) { return may_have_newer_copies(view, other, node); });
+  if (newer == nodes.end() || has_no_primary_to_choose(view, node)) return std::nullopt;
+  return Refusal{"Node " + newer->name() + " on " + newer->place().hostname() +
+                     " stopped later and may have newer writes, so it starts first. If it never comes back: esaas "
+                     "cluster node-lost " +
+                     view.cluster().name() + " " + newer->name() + " --confirm",
+                 {}};
+}
+
 constexpr std::array kRules{
     LaunchRule{"version_in_the_catalogue", "Only versions in the catalogue can be fetched.", version_is_known},
     LaunchRule{kWaitsAfterFailure, "Relaunching a failing node without delay would overload the agent.",
@@ -132,6 +178,8 @@ constexpr std::array kRules{
     LaunchRule{"one_new_master_at_a_time", "The quorum can be adjusted for only one new master at a time.",
                one_new_master},
     LaunchRule{"minimum_master_nodes_first", "Otherwise two halves could each elect a master.", quorum_is_raised},
+    LaunchRule{kWaitsForNewestCopy, "Elasticsearch 2 would make a stale shard copy the primary, and lose later writes.",
+               newer_copies_are_back},
 };
 
 }  // namespace

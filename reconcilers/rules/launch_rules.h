@@ -24,6 +24,7 @@ struct LaunchSubject {
 using LaunchRule = Rule<LaunchSubject>;
 
 inline constexpr std::string_view kWaitsAfterFailure = "waits_after_failure";
+inline constexpr std::string_view kWaitsForNewestCopy = "waits_for_newest_copy";
 
 extern const std::span<const LaunchRule> kLaunchRules;
 

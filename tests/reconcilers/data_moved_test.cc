@@ -132,6 +132,14 @@ TEST(DataMoved, ReplicasAreCopiedOrDropped) {
   EXPECT_EQ(Scene().of(request).dropped, 0U);
 }
 
+TEST(DataMoved, ReplicasOfAnIndexThatIsNamedByItsAliasCount) {
+  Scene scene;
+  scene.seen.indices.front().aliases = {"current"};
+  model::Request request;
+  request.mutable_replicas()->add_indices("cur*");
+  EXPECT_EQ(scene.of(request).dropped, 3 * kGib);
+}
+
 TEST(DataMoved, ReplicasThatFollowTheNodesAreLeftAlone) {
   Scene scene;
   scene.seen.indices.front().auto_expand_replicas = "0-1";

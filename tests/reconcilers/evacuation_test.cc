@@ -4,6 +4,8 @@
 
 #include <gtest/gtest.h>
 
+#include <utility>
+
 #include "tests/reconcilers/world.h"
 
 namespace esaas::test {
@@ -30,7 +32,15 @@ class EvacuationTest : public ::testing::Test {
   void drain(const std::string& agent, const std::string& node) {
     leave(agent, model::EVACUATION_CAUSE_DRAINED);
     std::ranges::find(world_->agents, agent, &WorldAgent::id)->is_up = false;
-    world_->end_task(node, model::TASK_STATE_KILLED);
+    world_->end_task(node, model::TASK_STATE_KILLED, "REASON_AGENT_DRAINING");
+  }
+  void reactivate(const std::string& agent) {
+    auto& all = *world_->state.head.mutable_evacuations();
+    all.erase(std::ranges::find(all, agent, &state::Evacuation::agent_id));
+    std::ranges::find(world_->agents, agent, &WorldAgent::id)->is_up = true;
+  }
+  void let_pass(int seconds) {
+    for (int i = 0; i < seconds; ++i) world_->round();
   }
   [[nodiscard]] std::string agent_of(const std::string& node) const { return world_->node(node).place().agent_id(); }
   [[nodiscard]] bool is_used(const std::string& agent) const {
@@ -149,6 +159,86 @@ TEST_F(EvacuationTest, TheLastCopyWaitsForADrainedAgent) {
   world_->see_agents_again();
   ASSERT_TRUE(world_->settle()) << world_->show();
   EXPECT_EQ(agent_of(node), agent);
+  EXPECT_EQ(world_->joined().size(), 3U);
+}
+
+TEST_F(EvacuationTest, ANodeThatADrainIsKillingGetsNoReplacement) {
+  given(4, 3);
+  const std::string agent = agent_of("data-1");
+  leave(agent, model::EVACUATION_CAUSE_DRAINED);
+  world_->end_task("data-1", model::TASK_STATE_KILLING, "REASON_AGENT_DRAINING");
+  let_pass(3);
+  EXPECT_EQ(world_->cluster().nodes_size(), 3);
+  EXPECT_EQ(world_->cluster().minimum_master_nodes_intended(), 2U);
+}
+
+/// The master's books show the drain before the task's status does.
+TEST_F(EvacuationTest, AReplacementForWhichTheQuorumWasRaisedStartsThoughTheOldNodeHasStopped) {
+  given(4, 3);
+  const std::string agent = agent_of("data-1");
+  leave(agent, model::EVACUATION_CAUSE_DRAINED);
+  const auto catalogue = std::exchange(world_->settings.catalogue, {});  // holds the launch back
+  let_pass(5);
+  world_->settings.catalogue = catalogue;
+  ASSERT_EQ(world_->minimum_master_nodes, 3U);
+  ASSERT_EQ(world_->node("data-3").attempt(), 0U);
+  drain(agent, "data-1");
+  let_pass(120);
+  EXPECT_EQ(world_->joined(), (std::set<std::string>{"data-0", "data-2", "data-3"})) << world_->show();
+  EXPECT_TRUE(world_->violations.empty()) << world_->violations.front();
+}
+
+TEST_F(EvacuationTest, AProxyDoesNotWaitBehindTheOnlyCopyOfAShard) {
+  world_.emplace(3);
+  world_->settings.haproxy.controller_certificate = "CERTIFICATE";
+  world_->create({World::group("data", 1), World::group("proxy", 1, {model::NODE_ROLE_PROXY})});
+  let_pass(20);
+  const std::string data_agent = agent_of("data-0");
+  const std::string proxy_agent = agent_of("proxy-0");
+  ASSERT_TRUE(state::may_run(world_->node("proxy-0"))) << world_->show();
+  drain(data_agent, "data-0");
+  drain(proxy_agent, "proxy-0");
+  let_pass(20);
+  EXPECT_EQ(agent_of("data-0"), data_agent);
+  EXPECT_NE(agent_of("proxy-0"), proxy_agent) << world_->show();
+  EXPECT_TRUE(state::may_run(world_->node("proxy-0"))) << world_->show();
+}
+
+/// Elasticsearch 2 makes the first copy that it finds the primary.
+class TwoDrainsInTurn : public EvacuationTest {
+ protected:
+  void SetUp() override {
+    given(3, 3);
+    for (const std::string node : {"data-0", "data-1"}) {
+      drain(agent_of(node), node);
+      let_pass(5);
+    }
+  }
+};
+
+TEST_F(TwoDrainsInTurn, TheNodeThatStoppedLastStartsFirst) {
+  reactivate(agent_of("data-0"));
+  let_pass(300);
+  EXPECT_TRUE(state::is_stopped(world_->node("data-0")));
+  EXPECT_TRUE(world_->has_hold("waits_for_newest_copy")) << world_->show();
+  reactivate(agent_of("data-1"));
+  ASSERT_TRUE(world_->settle()) << world_->show();
+  EXPECT_EQ(world_->joined().size(), 3U);
+  EXPECT_LT(world_->node("data-1").task().launched_at_us(), world_->node("data-0").task().launched_at_us());
+  EXPECT_TRUE(world_->events_of(event::Event::kPlaceFailed).empty());
+}
+
+TEST_F(TwoDrainsInTurn, TheNodeThatStoppedLastWaitsForNobody) {
+  reactivate(agent_of("data-1"));
+  let_pass(20);
+  EXPECT_TRUE(world_->joined().contains("data-1")) << world_->show();
+}
+
+TEST_F(TwoDrainsInTurn, TheOtherStartsWhenItsVoteIsMissing) {
+  drain(agent_of("data-2"), "data-2");
+  let_pass(5);
+  for (const char* node : {"data-0", "data-1", "data-2"}) reactivate(agent_of(node));
+  ASSERT_TRUE(world_->settle()) << world_->show();
   EXPECT_EQ(world_->joined().size(), 3U);
 }
 

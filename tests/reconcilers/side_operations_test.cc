@@ -240,13 +240,56 @@ TEST(IndicesOperation, ClosesByNameAndFailsInElasticsearchsOwnWords) {
   side.start(request);
   side.look();
   side.reconcile();
-  ASSERT_THAT(side.lines(), ElementsAre("POST /logs-*,shop/_close?master_timeout=10s&timeout=10s"));
+  ASSERT_THAT(side.lines(), ElementsAre("POST /logs-1,shop/_close?master_timeout=10s&timeout=10s"));
   const auto changes = side.intended().back().elasticsearch_request_intended().changes();
   ASSERT_EQ(changes.size(), 1);
   EXPECT_EQ(changes[0].ShortDebugString(), R"(scope: "logs-1" key: "state" before: "open" after: "closed")");
   side.answer(false, "index_not_found_exception: no such index");
   side.reconcile();
   EXPECT_EQ(side.outcome(), "failed: index_not_found_exception: no such index");
+}
+
+void close_by(SideScene& side, const std::string& pattern) {
+  model::Request request;
+  request.mutable_close_indices()->add_indices(pattern);
+  side.start(request);
+  side.look();
+  side.reconcile();
+}
+
+/// Elasticsearch 2 would spend hours on it.
+TEST(IndicesOperation, SendsNoPatternToElasticsearch) {
+  SideScene side;
+  side.index("logs-" + std::string(52, 'a'), 1);
+  close_by(side, "*a*a*a*a*a*a*a*a*a*a*a*a*a*a*b");
+  EXPECT_THAT(side.lines(), IsEmpty());
+  EXPECT_EQ(side.outcome(), "succeeded: No index matches, so nothing was changed.");
+}
+
+TEST(IndicesOperation, RecordsForAnUndoEachIndexThatAPatternReaches) {
+  for (const auto& [version, reached] : {std::pair{"2.3.3", ".kibana,aba"}, std::pair{"7.17.28", "aba"}}) {
+    SideScene side(3, version);
+    side.index(".kibana", 1);
+    side.index("aba", 1);
+    close_by(side, "*ba*");
+    ASSERT_THAT(side.lines(), ElementsAre(StartsWith(std::string("POST /") + reached + "/_close")));
+    std::string recorded;
+    for (const auto& change : side.intended().back().elasticsearch_request_intended().changes()) {
+      recorded += (recorded.empty() ? "" : ",") + change.scope();
+    }
+    EXPECT_EQ(recorded, reached);
+  }
+}
+
+TEST(ReplicasOperation, RefusesMorePatternsThanTheClustersNamesAllow) {
+  SideScene side;
+  side.index("logs", 1).aliases.assign(5'000, std::string(245, 'a'));
+  model::Request request = replicas(0);
+  for (int i = 0; i < 256; ++i) request.mutable_replicas()->add_indices("*ab" + std::to_string(i) + "*");
+  side.start(request);
+  side.look();
+  side.reconcile();
+  EXPECT_THAT(side.outcome(), ::testing::AllOf(StartsWith("failed"), HasSubstr("at most 40 in one request")));
 }
 
 TEST(IndicesOperation, SetsWhatIsNamedAndNothingElse) {

@@ -370,6 +370,7 @@ Observation World::observe_now() const {
   seen.observed_at = now;
   seen.health.set_status(model::HEALTH_STATUS_UNKNOWN);
   const std::set<std::string> members = joined();
+  seen.has_no_master = !elasticsearch_is_silent && !alive_.empty() && !has_master();
   if (elasticsearch_is_silent || members.empty()) return seen;
   seen.nodes.assign(members.begin(), members.end());
   seen.master = seen.nodes.front();

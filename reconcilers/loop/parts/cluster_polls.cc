@@ -11,6 +11,7 @@
 #include "core/model/address.h"
 #include "core/model/capabilities.h"
 #include "core/model/engine.h"
+#include "core/state/following.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/security.h"
 #include "reconcilers/facts/shard_limits.h"
@@ -62,6 +63,13 @@ std::string oldest_version(const state::Cluster& cluster) {
   return oldest;
 }
 
+/// With no node left to ask, its last health would stand for ever.
+bool has_health_to_forget(const state::Cluster& cluster) {
+  const model::HealthStatus status = cluster.health().status();
+  return cluster.phase() == state::CLUSTER_PHASE_RUNNING && !state::is_released(cluster) &&
+         status != model::HEALTH_STATUS_UNSPECIFIED && status != model::HEALTH_STATUS_UNKNOWN;
+}
+
 }  // namespace
 
 ClusterAddress address_of(const state::Cluster& cluster) {
@@ -108,7 +116,7 @@ Duration ClusterPolls::idle_interval() const {
 void ClusterPolls::plan(const std::string& name, Time now) {
   const state::Cluster* cluster = journal_.state().find_cluster(name);
   if (cluster == nullptr || under_way_.contains(name)) return;
-  if (address_of(*cluster).nodes.empty()) {
+  if (address_of(*cluster).nodes.empty() && !has_health_to_forget(*cluster)) {
     due_.clear(name);
     return;
   }
@@ -143,7 +151,13 @@ void ClusterPolls::ask_due(Time now) {
     const state::Cluster* cluster = journal_.state().find_cluster(name);
     if (cluster == nullptr) continue;
     ClusterAddress address = address_of(*cluster);
-    if (address.nodes.empty()) continue;
+    if (address.nodes.empty()) {
+      reconcile::Observation silence;
+      silence.observed_at = now;
+      silence.health.set_status(model::HEALTH_STATUS_UNKNOWN);
+      if (has_health_to_forget(*cluster)) answered(name, std::move(silence), now);
+      continue;
+    }
     under_way_.insert_or_assign(name, now);
     auto operations = state::side_operations_of(journal_.state(), *cluster);
     if (const auto* active = journal_.state().find_operation(cluster->active_operation())) operations.push_back(active);

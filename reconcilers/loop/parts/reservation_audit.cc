@@ -33,6 +33,8 @@ std::set<std::string> known_places(const state::FleetState& state) {
 }  // namespace
 
 void ReservationAudit::ask_agents(Time now) {
+  // Not when the answer comes: what makes the books due meanwhile, as a drain does, is not in that answer.
+  conditions_.books_due = now + options_.ledger_period;
   check_.emplace(Check{.asked_at = now,
                        .asked_about = reconcile::reserved_places(journal_.state()),
                        .known = known_places(journal_.state()),
@@ -56,7 +58,6 @@ void ReservationAudit::ask(Answer answer, Time now) {
 
 void ReservationAudit::settle(Time now) {
   if (!conditions_.connected || check_ || !conditions_.books_due || now < *conditions_.books_due) return;
-  conditions_.books_due = now + options_.ledger_period;
   ask_agents(now);
 }
 
@@ -113,7 +114,6 @@ void ReservationAudit::answered(Result<AgentBooks> agents, Time now) {
       offers_.seek(model::role_of_tenant(line.tenant));
     }
   }
-  conditions_.books_due = now + options_.ledger_period;
   if (ledger_.imbalances != imbalances_before) {
     ports_.note("ledger", {{"imbalances", std::to_string(ledger_.imbalances)}});
   }

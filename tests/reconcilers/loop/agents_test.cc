@@ -62,6 +62,40 @@ TEST_F(AgentsTest, APlannedMaintenanceIsAReasonToLeaveTheAgentUntilItIsCalledOff
   EXPECT_TRUE(evacuations().empty()) << "it is offered without a window";
 }
 
+TEST_F(AgentsTest, ADrainWhileTheBooksAreOnTheirWayHasThemAskedForAgain) {
+  place_search();
+  controller_->audit().ask([](const Result<reconcile::Ledger>&) {}, now_);
+  const int asked = ports_.agents_asked;
+  Event event;
+  event.set_type(Event::UPDATE);
+  auto& status = *event.mutable_update()->mutable_status();
+  status.mutable_task_id()->set_value(search_node().task().task_id());
+  status.set_state(wire::TASK_KILLED);
+  status.set_reason(wire::TaskStatus::REASON_AGENT_DRAINING);
+  give(event);
+  answer({});
+  EXPECT_EQ(ports_.agents_asked, asked + 1);
+}
+
+TEST_F(AgentsTest, AClusterWithoutARunningNodeDoesNotStayGreen) {
+  place_search();
+  report(wire::TASK_RUNNING);
+  settle();
+  now_ += std::chrono::seconds{1};
+  reconcile::Observation green;
+  green.observed_at = now_;
+  green.health.set_status(model::HEALTH_STATUS_GREEN);
+  green.nodes = {search_node().name()};
+  controller_->polls().answered("search", green, now_);
+  const auto health = [&] { return controller_->state().find_cluster("search")->health().status(); };
+  ASSERT_EQ(health(), model::HEALTH_STATUS_GREEN);
+  report(wire::TASK_KILLED);
+  settle();
+  now_ += options_.poll_idle;
+  settle();
+  EXPECT_EQ(health(), model::HEALTH_STATUS_UNKNOWN);
+}
+
 TEST_F(AgentsTest, ADrainedAgentIsToBeLeftUntilItIsUsedAgain) {
   place_search();
   Agents agents;
