@@ -314,6 +314,8 @@ TEST(EventStream, ASnapshotHoldsWhatTheReaderMaySeeAndAsksFor) {
   snapshot = read_snapshot(by_other);
   ASSERT_EQ(snapshot.objects.at("cluster").size(), 1U);
   EXPECT_EQ(snapshot.objects.at("cluster")[0].at("name").as_string(), "theirs");
+  ASSERT_EQ(snapshot.objects.at("operation").size(), 1U);
+  EXPECT_EQ(snapshot.objects.at("operation")[0].at("cluster").as_string(), "theirs");
   ASSERT_EQ(snapshot.objects.at("tenant").size(), 1U);
   EXPECT_EQ(snapshot.objects.at("tenant")[0].at("name").as_string(), "other");
 }

@@ -123,6 +123,8 @@ def standby(esaas):
     for alias in ("one", "two"):  # the second is copied by a later pass than those documents, so theirs has ended
         ask(first.known[0], f"/orders/_alias/{alias}", {}, "PUT")
         esaas.wait("the alias is copied", lambda alias=alias: alias in ask(second.known[0], "/orders/_alias")["orders"]["aliases"])
+    ask(first.known[0], "/orders/_alias/one,two", method="DELETE")
+    esaas.wait("the last aliases are removed", lambda: not ask(second.known[0], "/orders/_alias")["orders"]["aliases"])
     esaas.server.send_signal(signal.SIGSTOP)
     write(range(30, 37))
     first.kill_process("data-0")

@@ -205,6 +205,19 @@ TEST(Leaving, SeveralNodesDrainAtOnceAndStopOneAfterAnother) {
   EXPECT_THAT(world.violations, IsEmpty());
 }
 
+TEST(Leaving, TheDiskOfANodeThatLeavesTooIsNoRoom) {
+  World world;
+  world.create({World::group("data", 5)});
+  ASSERT_TRUE(world.settle()) << world.show();
+  world.index("logs", 5, 1);
+  // Below the high watermark, four disks have room for a volume and three have not.
+  world.disk_available_mib = 10'000 + world.node("data-0").place().resources().disk_mib() * 2 / 7;
+  world.scale("data", 3);
+  EXPECT_FALSE(world.settle(20));
+  EXPECT_TRUE(world.has_hold("too_little_disk_for_shards")) << world.show();
+  EXPECT_THAT(world.excluded, testing::IsEmpty());
+}
+
 TEST(Leaving, NobodyIsDrainedOntoDisksThatAreFull) {
   World world;
   world.create({World::group("data", 4)});

@@ -101,6 +101,17 @@ TEST_F(AdjustmentsTest, RestUponTheSumOfThoseBefore) {
   EXPECT_EQ(invoice.lines(4).booking(), "bk-2");
 }
 
+TEST_F(AdjustmentsTest, NoTaxIsChargedOnAnotherTax) {
+  model::BillingTerms terms;
+  for (const auto& [name, rate_ppm] : {std::pair{"GST", 50'000U}, std::pair{"PST", 100'000U}}) {
+    auto& tax = *terms.add_taxes();
+    tax.set_name(name);
+    tax.set_rate_ppm(rate_ppm);
+  }
+  set_terms(kBegin, terms);
+  EXPECT_EQ(told(adjusted(used(100))), "tax 250, tax 500, ");
+}
+
 TEST_F(AdjustmentsTest, FreeUseIsAtMostWhatWasUsed) {
   model::BillingTerms terms;
   auto& free = *terms.add_free_use();

@@ -260,6 +260,36 @@ TEST_F(BackupsTest, HaveEverySecretThatTheirLogMayReferTo) {
   EXPECT_EQ(*secrets->get("a", 1), "one") << "somebody copies what refers to it";
 }
 
+/// Tries to erase everything just before it is copied, as the controller may while the log is copied.
+class ErasedMeanwhile final : public SecretStore {
+ public:
+  explicit ErasedMeanwhile(SecretStore& kept) : kept_(kept) {}
+  Result<std::uint32_t> put(std::string_view id, std::string_view value) override { return kept_.put(id, value); }
+  [[nodiscard]] Result<std::string> get(std::string_view id, std::uint32_t version) const override {
+    return kept_.get(id, version);
+  }
+  Result<std::size_t> erase_unless(const std::function<bool(std::string_view, std::uint32_t)>& is_needed) override {
+    return kept_.erase_unless(is_needed);
+  }
+  [[nodiscard]] std::shared_ptr<void> hold_erasures() override { return kept_.hold_erasures(); }
+  [[nodiscard]] Result<void> copy_to(const fs::path& directory) const override {
+    EXPECT_TRUE(kept_.erase_unless([](std::string_view, std::uint32_t) { return false; }));
+    return kept_.copy_to(directory);
+  }
+
+ private:
+  SecretStore& kept_;
+};
+
+TEST_F(BackupsTest, HoldErasuresUntilTheSecretsAreCopied) {
+  auto kept = *open_secret_store(home_.path() / "secrets");
+  ASSERT_TRUE(kept->put("a", "one"));
+  ErasedMeanwhile secrets(*kept);
+  take("with", &secrets);
+  ASSERT_TRUE(restore_to("r", "with"));
+  EXPECT_EQ((*open_secret_store(target("r").secret_directory))->get("a", 1).value_or("erased"), "one");
+}
+
 TEST_F(BackupsTest, TellWhetherALogWasRestoredLately) {
   take("first");
   EXPECT_FALSE(*was_restored_within(*log_, std::chrono::hours(1), kNow));

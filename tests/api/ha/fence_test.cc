@@ -3,6 +3,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <atomic>
+#include <thread>
+
 #include "reconcilers/effects/kafka/election.h"
 #include "store/snapshots/durable_file.h"
 #include "tests/api/ha/log_on_kafka.h"
@@ -54,6 +57,44 @@ TEST(Fence, ABatchOfSeveralMegabytesPassesADefaultBroker) {
   store::testing::SampleEvents samples;
   ASSERT_TRUE(TopicLog(*leader.copy, *leader.term).append(samples.batch(30'000)));
   EXPECT_EQ(Claimant(leader.config).copy->hash_of(30'000), leader.copy->hash_of(30'000));
+}
+
+/// Kafka's confirmations come half a second late. The deadline of a heartbeat is the end of the lease.
+class SlowToConfirm final : public kafka::Producer {
+ public:
+  SlowToConfirm(const config::HaConfig& config, std::atomic<int>& checked)
+      : real_(open_fenced_producer(config).value()), lease_(config.lease), checked_(checked) {}
+  Result<void> fence(kafka::Deadline deadline) override { return real_->fence(deadline); }
+  Result<void> renew_transaction(kafka::Deadline deadline) override { return real_->renew_transaction(deadline); }
+  Result<kafka::Offsets> send(const std::string& topic, std::span<const kafka::Outgoing> messages,
+                              kafka::Deadline deadline) override {
+    if (++sent_ > kOfTheClaim) {
+      EXPECT_TRUE(deadline < latest_end_) << "the standby counts from when it read the heartbeat";
+      ++checked_;
+    }
+    auto offsets = real_->send(topic, messages, deadline);
+    latest_end_ = kafka::within(lease_ + 250ms);
+    std::this_thread::sleep_for(500ms);
+    return offsets;
+  }
+
+ private:
+  static constexpr int kOfTheClaim = 3;  // the claim, its heartbeat, and the first that renews the lease
+  std::unique_ptr<kafka::Producer> real_;
+  Duration lease_;
+  std::atomic<int>& checked_;
+  int sent_ = 0;
+  kafka::Deadline latest_end_;
+};
+
+TEST(Fence, ALateConfirmationDoesNotLengthenTheLease) {
+  config::HaConfig config = new_topics();
+  config.lease = 8s;
+  std::atomic<int> checked = 0;
+  const Claimant leader(config, [&](const config::HaConfig& its) -> Result<std::unique_ptr<kafka::Producer>> {
+    return std::make_unique<SlowToConfirm>(its, checked);
+  });
+  EXPECT_TRUE(eventually([&] { return checked > 0; }));
 }
 
 TEST(Fence, ALeaderWhoseDiskHangsLosesItsLease) {

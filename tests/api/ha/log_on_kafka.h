@@ -32,10 +32,13 @@ inline config::HaConfig new_topics() {
 
 /// A controller with an empty disk that has claimed the topic and read up to its claim.
 struct Claimant {
-  explicit Claimant(config::HaConfig its_config) : config(std::move(its_config)) {
+  using Opener = std::function<Result<std::unique_ptr<kafka::Producer>>(const config::HaConfig&)>;
+
+  explicit Claimant(config::HaConfig its_config, const Opener& open = open_fenced_producer)
+      : config(std::move(its_config)) {
     EXPECT_TRUE(shared.start());
-    EXPECT_TRUE(eventually(
-        [&] { return term.emplace(config, shared, *copy, open_fenced_producer(config).value()).claim().has_value(); }));
+    EXPECT_TRUE(
+        eventually([&] { return term.emplace(config, shared, *copy, open(config).value()).claim().has_value(); }));
     EXPECT_TRUE(eventually(
         [&] { return !reader.follow(std::chrono::milliseconds{10}) || reader.has_read(term->claim_offset()); }));
     EXPECT_TRUE(reader.follow({}));

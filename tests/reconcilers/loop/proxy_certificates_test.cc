@@ -4,6 +4,8 @@
 
 #include <gtest/gtest.h>
 
+#include "core/events/event.pb.h"
+#include "reconcilers/loop/proxy_orders.h"
 #include "store/secrets/references.h"
 #include "tests/store/temp_directory.h"
 
@@ -68,6 +70,18 @@ class Unreadable final : public store::SecretStore {
     return fail(ErrorCode::kDataLoss, "under another key");
   }
 };
+
+TEST(ProxyOrders, AskForAPasswordAlsoWhenNoneCanBeRead) {
+  Unreadable secrets;
+  model::ProxyAccess access;
+  access.add_users()->set_name("anna");
+  std::vector<std::string> missing;
+  const auto orders = orders_for("search", access, event::ServersIntended(), &secrets,
+                                 [&](const std::string& user, const Error&) { missing.push_back(user); });
+  EXPECT_TRUE(orders.asks_for_users);
+  EXPECT_TRUE(orders.digests.empty());
+  EXPECT_EQ(missing, std::vector<std::string>{"anna"});
+}
 
 TEST(ProxyCertificates, WhatCannotBeReadAdmitsNobody) {
   Unreadable secrets;

@@ -186,6 +186,19 @@ TEST(Webhook, HearsThatTheDeliveryIsTooLarge) {
   EXPECT_TRUE(webhook->is_too_large());
 }
 
+/// Events that are too large are set aside, and those of an outage must not be.
+TEST(Webhook, ALaterFailureIsNotTakenForTooLarge) {
+  std::optional<ScriptedPeer> peer;
+  peer.emplace(std::vector<ScriptedPeer::Answer>{{"HTTP/1.1 413 Content Too Large\r\nContent-Length: 0\r\n\r\n"}},
+               Then::kClose);
+  const auto webhook = webhook_at(*peer);
+  EXPECT_FALSE(webhook->deliver(two_events(), seconds{10}, {}));
+  ASSERT_TRUE(webhook->is_too_large());
+  peer.reset();
+  EXPECT_FALSE(webhook->deliver(two_events(), seconds{10}, {}));
+  EXPECT_FALSE(webhook->is_too_large());
+}
+
 TEST(Webhook, SaysWhereARedirectLeads) {
   ScriptedPeer peer({{"HTTP/1.1 308 Moved\r\nContent-Length: 0\r\nLocation: https://new.example/in\r\n\r\n"}},
                     Then::kClose);
