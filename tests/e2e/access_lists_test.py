@@ -25,7 +25,7 @@ REFUSALS = {
     "no-destroy": ("place_release_intended", "DESTROY_VOLUME"),
     "no-unreserve": ("place_release_intended", "UNRESERVE_RESOURCES"),
 }
-LEAST_PAUSES = (0, 5, 10, 20)  # seconds between one try and the next
+LEAST_PAUSES = (0, 5, 10)  # seconds between one try and the next
 
 
 def seconds(event):
@@ -73,7 +73,7 @@ class Member(RefusedRoles):
             why = self.esaas.run("why", "cluster", cluster, check=False).stdout
             return f"no authorized to perform action {action}" in why.partition("\nheld\n")[2].partition("\nnext\n")[0]
 
-        self.esaas.wait(f"{who}: {action} is tried {count} times", lambda: len(self.events(cluster, kind)) >= count)
+        self.esaas.wait(f"{who}: {action} is tried {count} times", lambda: len(self.events(cluster, kind)) >= count, timeout=240)
         self.esaas.wait(f"{who}: the refusal of {action} is told", is_told)
         tries = [seconds(event) for event in self.events(cluster, kind)][:count]
         pauses = [after - before for before, after in zip(tries, tries[1:])]

@@ -47,3 +47,12 @@ upgrade(upgrades upgrade_clients opensearch-2.19.4 opensearch-3.3.2)
 story(chain upgrades chain)
 story(chain_with_kills faults chain kill)
 set_tests_properties(chain_test chain_with_kills_test PROPERTIES TIMEOUT 1800)
+
+# Current engines keep a core busy for most of a story: more at once would end no sooner, and miss their deadlines.
+get_directory_property(stories TESTS)
+foreach(name ${stories})
+  get_test_property(${name} LABELS label)
+  if(label MATCHES "^(elasticsearch-8-9|opensearch|upgrades)$")
+    set_tests_properties(${name} PROPERTIES PROCESSORS 2 TIMEOUT 2700)
+  endif()
+endforeach()

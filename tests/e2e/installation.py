@@ -184,7 +184,14 @@ repository_root = "{self.repositories}"
             if condition():
                 return
             time.sleep(0.2 + min(time.monotonic() - asked, 1))  # a costly question is asked less often
-        raise AssertionError(f"not within {timeout} s: {what}\n" + (self.root / "esaas.log").read_text()[-2000:])
+        raise AssertionError(f"not within {timeout} s: {what}\n" + (self.root / "esaas.log").read_text()[-2000:] + self.reasons())
+
+    def reasons(self):
+        """What the controller says of its first clusters, for the message of a failure."""
+        with contextlib.suppress(AssertionError, subprocess.TimeoutExpired):
+            clusters = self.json("cluster", "list", timeout=10)
+            return "".join(self.run("why", "cluster", one["name"], timeout=10).stdout for one in clusters[:5])
+        return "The controller does not answer."
 
     def processes(self, *words):
         """Pids of the Java processes below this installation whose command line has all the words."""

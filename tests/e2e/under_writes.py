@@ -6,7 +6,6 @@ volumes. Nothing of what was set for an operation may be left behind. Ends with 
 """
 
 import contextlib
-import time
 
 from documents import HealthWatch, Reader, Writer, ask
 from engines import LOSE_PRIMARY_TERMS
@@ -81,6 +80,7 @@ class UnderWrites(Killing):
         """Of the first two nodes one is killed in its step, and the controller in the step of the other. The last kill is of that
         other one, when the third is a member again, or with TWO while it is away."""
         before, attempts = self.pids(), self.attempts()
+        refused = self.refusals_by_stuck_primaries()
         operation = self.begin(*words)
         killed = crashed = None
         while not (killed and crashed):
@@ -103,8 +103,8 @@ class UnderWrites(Killing):
             self.started(third, than=before[third])
             self.listed(3)
         self.kill_process(crashed)
-        if last == TWO and self.esaas.version in LOSE_PRIMARY_TERMS:
-            self.reopen_stuck_primaries()
+        if any(version in LOSE_PRIMARY_TERMS for version in (self.esaas.version, *words)):  # an upgrade names its target
+            self.reopen_stuck_primaries(operation, since=refused)
         self.finish(operation)
         after = self.attempts()
         assert all(after[name] > attempts[name] for name in before), (attempts, after)
@@ -112,12 +112,18 @@ class UnderWrites(Killing):
         self.nothing_is_left_behind()
         self.report(f"{label}: {after}")
 
-    def reopen_stuck_primaries(self):
-        """The remedy that api/manual/engines.md gives for a fault of OpenSearch."""
-        time.sleep(5)  # until the killed node is no longer listed
+    def refusals_by_stuck_primaries(self):
+        """A node logs it when it has tried a write for a minute."""
+        logs = self.esaas.data.glob("embedded-mesos/tasks/*/*/sandbox/stdout")
+        return sum(log.read_bytes().count(b"RetryOnPrimaryException: shard is not in primary mode") for log in logs)
+
+    def reopen_stuck_primaries(self, operation, since):
+        """The remedy that api/manual/engines.md gives for a fault of OpenSearch, if that fault shows."""
+        self.esaas.wait("the operation ends, or a primary is stuck",
+                        lambda: self.status(operation) != "running" or self.refusals_by_stuck_primaries() > since, timeout=300)
+        if self.status(operation) != "running":
+            return
         self.listed(3)
-        with contextlib.suppress(AssertionError):
-            return self.esaas.wait("green", lambda: self.says_green(self.known[0], 3), timeout=60)
         copies = ask(self.known[0], "/_cat/shards?format=json", timeout=20)
         stuck = {(copy["index"], copy["shard"]) for copy in copies if copy["state"] != "STARTED"}
         commands = [{"cancel": {"index": copy["index"], "shard": int(copy["shard"]), "node": copy["node"], "allow_primary": True}}
@@ -157,6 +163,12 @@ class UnderWrites(Killing):
 
     # --- from the creation to the deletion ---
 
+    def print_shards(self):
+        """What the engine says of shards that do not start."""
+        for path in ("/_cat/shards?format=json", "/_cat/recovery?active_only=true&format=json", "/_cluster/allocation/explain"):
+            with contextlib.suppress(OSError):
+                print(path, ask(self.known[0], path, timeout=20), flush=True)
+
     def told(self, parts, red_is_announced=False):
         """Each of these methods, on a new cluster under writes, and all that has to hold after them."""
         self.esaas.start()
@@ -170,6 +182,7 @@ class UnderWrites(Killing):
         except BaseException:
             self.counts.print(self.known[0])
             print(self.esaas.run("why", "cluster", self.name, check=False).stdout, flush=True)
+            self.print_shards()
             raise
         self.end_writing(red_is_announced)
         assert self.volumes() == self.own_volumes, (self.own_volumes, self.volumes())

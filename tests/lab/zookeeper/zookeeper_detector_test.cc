@@ -103,14 +103,16 @@ TEST_F(ZookeeperDetectorTest, SessionThatExpiredIsReplacedAndFollowsOn) {
   auto master = std::make_unique<GroupMember>(address());
   ASSERT_NE(master->join("/mesos", master_info_json(kFirst)), "");
   auto patient = config();
-  patient.session_timeout = milliseconds(4000);
+  // After three of these the detector gives the session up by itself: two starts of the server must fit into the other
+  // two.
+  patient.session_timeout = milliseconds(10'000);
   begin(patient);
   ASSERT_TRUE(hears({"127.0.0.1:6051"}));
 
   master.reset();
   server_.kill();
   ASSERT_TRUE(server_.start_elsewhere());
-  run_until([] { return false; }, milliseconds(5000));
+  run_until([] { return false; }, patient.session_timeout + milliseconds(1000));
   server_.kill();
   ASSERT_TRUE(server_.start());
   ASSERT_TRUE(notes("the session expired; a new one is opened"));
