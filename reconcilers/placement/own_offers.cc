@@ -3,8 +3,8 @@
 #include <chrono>
 #include <utility>
 
+#include "reconcilers/facts/drained.h"
 #include "reconcilers/plan/held.h"
-#include "reconcilers/reservations/evacuation.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -41,10 +41,9 @@ void hold_for_own_agent(const View& view, Draft& draft, const state::Node& node)
   if (std::string refused = why_nothing_is_offered(view); !refused.empty()) {
     return draft.hold(kWaitsForOwnAgent, node.name(), {std::move(refused), {}}, view.now() + std::chrono::seconds{30});
   }
-  std::string why = is_stopped_by_drain(view, node)
-                        ? "An operator has drained its agent, " + node.place().hostname() +
-                              ", in Mesos. It can start there once that agent is reactivated."
-                        : "The reservation of the node on " + node.place().hostname() + " has not been offered yet.";
+  std::string why = "The reservation of the node on " + node.place().hostname() + " has not been offered yet.";
+  if (was_ended_by_drain(node))
+    why += " An operator drained that agent in Mesos: it offers nothing until it is reactivated.";
   if (held_for(view, kWaitsForOwnAgent, node) >= kAwayForLong) {
     why += " If the machine never comes back, give it up: esaas agent lost " + node.place().agent_id();
   }

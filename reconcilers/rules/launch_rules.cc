@@ -9,6 +9,7 @@
 #include "core/model/engine.h"
 #include "core/model/task_state.h"
 #include "core/state/launch_inputs.h"
+#include "reconcilers/facts/drained.h"
 #include "reconcilers/facts/master_count.h"
 #include "reconcilers/facts/votes.h"
 
@@ -122,11 +123,6 @@ std::optional<Refusal> quorum_is_raised(const View& view, const LaunchSubject& s
 
 /// A node that has run so long without joining lacks a master, and perhaps the vote of the one that waits for it.
 constexpr Duration kJoinsIfItCan = std::chrono::minutes{1};
-
-/// Its agent may be active again by now.
-bool was_ended_by_drain(const Node& node) {
-  return node.task().reason() == "REASON_AGENT_DRAINING" && node.task().agent_id() == node.place().agent_id();
-}
 
 /// It went away after `stopped`, or is still on its way back.
 bool may_have_newer_copies(const View& view, const Node& node, const Node& stopped) {
