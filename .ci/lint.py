@@ -3,6 +3,7 @@ where they were only moved.
 
 Without BUILD: the format of changed C++ lines, unused `using`, Python, and shell scripts. With BUILD, the folder of the preset
 `tidy`: clang-tidy over the C++ sources in the FOLDERs: all of the product's, and changed tests and benches.
+A FOLDER that begins with ":!" is left out.
 Exits with 1 when something is to be mended, and with 77 (which ctest counts as skipped) when the history lacks BASE.
 """
 
@@ -22,8 +23,6 @@ BASE = "f75becc88aec"
 SKIPPED = 77
 PRODUCT = ("core/", "store/", "reconcilers/", "api/")
 UNTYPED = ("tests/",)  # type annotations are asked of the rest
-# Each assertion doubles the paths of a test, so the analyzer would spend its whole budget of 225,000 nodes on every one.
-NODES_FOR_A_TEST = 10_000
 # The analyzer loses its way in Asio's coroutine frames, and reports Asio.
 IN_ASIO = re.compile(r"\S+/boost/asio/.*\[clang-analyzer-")
 
@@ -99,7 +98,8 @@ def texts_pass(files: list[str]) -> bool:
     python = [name for name in files if name.endswith(".py")]
     typed = [name for name in python if not name.startswith(UNTYPED)]
     shell = [name for name in files if is_shell_script(name)]
-    results = [format_passes(), usings_pass([name for name in files if name.endswith(".cc")])]
+    sources = [name for name in output_of("git", "ls-files", "-co", "--exclude-standard", "*.cc").split() if (TOP / name).is_file()]
+    results = [format_passes(), usings_pass([name for name in sources if name.startswith(PRODUCT) or name in files])]
     if python:
         results.append(ruff_passes(python))
     with tempfile.TemporaryDirectory() as cache:
@@ -119,10 +119,7 @@ def sources_of(unit: Path) -> list[str]:
 
 
 def findings_in(unit: Path, build: Path, files: str) -> list[str]:
-    limit = []
-    if not sources_of(unit)[0].startswith(PRODUCT):
-        limit = [f"--extra-arg={word}" for word in ("-Xclang", "-analyzer-config", "-Xclang", f"max-nodes={NODES_FOR_A_TEST}")]
-    ended = subprocess.run(["clang-tidy-19", "--quiet", "-p", build, f"--header-filter={files}", *limit, unit], cwd=TOP,
+    ended = subprocess.run(["clang-tidy-19", "--quiet", "-p", build, f"--header-filter={files}", unit], cwd=TOP,
                            capture_output=True, text=True, check=False)
     findings = [one for one in re.split(r"^(?=\S+: error: )", ended.stdout, flags=re.MULTILINE) if one.strip()]
     if ended.returncode not in (0, 1) or (ended.returncode == 1 and not findings):
