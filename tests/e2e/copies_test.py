@@ -85,7 +85,8 @@ def life(esaas):
     assert "delete old first" in new.do("delete", "--confirm", "new", check=False).stderr
 
     last = Copied(esaas, "last").create_of(THIRD, 1, "--no-security")
-    last.do("copy new", "--accept-differences")
+    switched = last.do("copy new", "--accept-differences").stdout
+    assert "The address leads to last." in switched, switched  # the proxies are those of a third cluster
     last.leads(address, writer)
     assert new.follows(last)["lost_writes"] == 0
     new.do("release", "--detach", "--confirm", "new")
