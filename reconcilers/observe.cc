@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/events/event.pb.h"
+#include "core/model/health.h"
 #include "core/state/fleet_state.h"
 #include "core/state/node_facts.h"
 #include "reconcilers/facts/allocation_setting.h"
@@ -13,10 +14,6 @@ namespace esaas::reconcile {
 namespace {
 
 using state::Node;
-
-bool is_known(const model::Health& health) {
-  return health.status() != model::HEALTH_STATUS_UNSPECIFIED && health.status() != model::HEALTH_STATUS_UNKNOWN;
-}
 
 bool is_settled(const model::Health& health) {
   return health.relocating_shards() == 0 && health.initializing_shards() == 0;

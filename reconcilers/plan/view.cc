@@ -2,17 +2,11 @@
 
 #include <algorithm>
 
+#include "core/model/health.h"
 #include "core/state/fleet_state.h"
 #include "core/state/following.h"
 
 namespace esaas::reconcile {
-namespace {
-
-bool is_known(const model::Health& health) {
-  return health.status() != model::HEALTH_STATUS_UNSPECIFIED && health.status() != model::HEALTH_STATUS_UNKNOWN;
-}
-
-}  // namespace
 
 View::View(const Input& input) : input_(input) {
   const Observation* newest = input.observation;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/events/event.pb.h"
+#include "core/model/health.h"
 #include "reconcilers/effects/elasticsearch/launch.h"
 #include "reconcilers/preview/standing_plan.h"
 
@@ -26,9 +27,7 @@ Plan plan_with(const Observation* observation, const state::FleetState& state, c
 
 /// As far as the log knows.
 bool answers(const state::Cluster& cluster) {
-  const model::HealthStatus health = cluster.health().status();
-  return cluster.phase() == state::CLUSTER_PHASE_RUNNING && health != model::HEALTH_STATUS_UNSPECIFIED &&
-         health != model::HEALTH_STATUS_UNKNOWN;
+  return cluster.phase() == state::CLUSTER_PHASE_RUNNING && is_known(cluster.health());
 }
 
 /// Before it sends Elasticsearch something or stops a node, a leader heeds shards, indices and settings, which are not

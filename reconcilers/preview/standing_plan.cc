@@ -54,7 +54,7 @@ Observation imagined_observation(const state::Cluster& cluster, Time now) {
 bool is_at_rest(const state::Cluster& cluster) {
   if (!cluster.active_operation().empty() || !cluster.queued_operations().empty()) return false;
   if (!cluster.side_operations().empty() || !cluster.requests().empty() || cluster.has_full_restart()) return false;
-  if (cluster.phase() == state::CLUSTER_PHASE_SUSPENDED) return std::ranges::all_of(cluster.nodes(), is_stopped);
+  if (cluster.phase() == state::CLUSTER_PHASE_SUSPENDED) return std::ranges::all_of(cluster.nodes(), state::is_stopped);
   if (cluster.phase() != state::CLUSTER_PHASE_RUNNING || !settings_are_in_force(cluster)) return false;
   const model::HealthStatus health = cluster.health().status();
   const bool is_well = health == model::HEALTH_STATUS_GREEN || health == model::HEALTH_STATUS_YELLOW;

@@ -6,6 +6,7 @@
 
 #include "core/commands/repositories.h"
 #include "core/events/event.pb.h"
+#include "core/model/health.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -19,10 +20,7 @@ command::RepositoryRoots roots_of(const View& view) {
 }  // namespace
 
 std::optional<event::Event> repositories_found(const state::Cluster& cluster, const Observation& observation) {
-  if (observation.health.status() == model::HEALTH_STATUS_UNSPECIFIED ||
-      observation.health.status() == model::HEALTH_STATUS_UNKNOWN) {
-    return std::nullopt;
-  }
+  if (!model::is_known(observation.health)) return std::nullopt;
   const auto is_known = [](const model::Repository& known, const model::Repository& seen) {
     return known.name() == seen.name() && known.type() == seen.type() && known.location() == seen.location() &&
            known.read_only() == seen.read_only();

@@ -4,6 +4,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/state/launch_inputs.h"
+#include "reconcilers/facts/allocation_setting.h"
 #include "reconcilers/plan/held.h"
 #include "reconcilers/rollout/allocation.h"
 #include "reconcilers/rollout/recovery_guard.h"

@@ -234,6 +234,23 @@ TEST_F(TwoDrainsInTurn, TheNodeThatStoppedLastWaitsForNobody) {
   EXPECT_TRUE(world_->joined().contains("data-1")) << world_->show();
 }
 
+TEST_F(TwoDrainsInTurn, TheOtherStartsWhenTheLastIsDeclaredLost) {
+  reactivate(agent_of("data-0"));
+  let_pass(20);
+  ASSERT_TRUE(state::is_stopped(world_->node("data-0")));
+  world_->declare_lost("data-1");
+  let_pass(20);
+  EXPECT_TRUE(world_->joined().contains("data-0")) << world_->show();
+}
+
+TEST_F(TwoDrainsInTurn, TheHoldSaysThatTheAgentWasDrained) {
+  const auto& holds = world_->cluster().holds();
+  const auto hold = std::ranges::find_if(
+      holds, [](const state::Hold& one) { return one.rule() == "waits_for_own_agent" && one.node() == "data-1"; });
+  ASSERT_NE(hold, holds.end()) << world_->show();
+  EXPECT_TRUE(hold->why().contains("offers nothing until it is reactivated")) << hold->why();
+}
+
 TEST_F(TwoDrainsInTurn, TheOtherStartsWhenItsVoteIsMissing) {
   drain(agent_of("data-2"), "data-2");
   let_pass(5);

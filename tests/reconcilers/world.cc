@@ -196,6 +196,13 @@ void World::override_rule(const std::string& rule) {
   append_all(std::move(*events));
 }
 
+void World::declare_lost(const std::string& node) {
+  const command::DeclareLost command{.agent = "", .cluster = kName, .node = node, .reason = "its disk is broken"};
+  auto events = command::decide(state, command, {.now = now, .caller = admin(), .next_seq = state.seq() + 1});
+  ESAAS_ASSERT(events.has_value(), events.error().detail);
+  append_all(std::move(*events));
+}
+
 void World::give_up_operation() {
   event::Event event;
   event.mutable_operation_finished()->set_id(cluster().active_operation());

@@ -67,6 +67,7 @@ class World {
   void control(command::OperationVerb verb);
   /// An administrator puts a rule that holds now out of force for the active operation.
   void override_rule(const std::string& rule);
+  void declare_lost(const std::string& node);
   /// The active operation ends as cancelled, and what it asked for stays wanted.
   void give_up_operation();
   /// A refusal of `decide` is an answer too, and not a mistake of the test.

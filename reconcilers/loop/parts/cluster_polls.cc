@@ -11,6 +11,7 @@
 #include "core/model/address.h"
 #include "core/model/capabilities.h"
 #include "core/model/engine.h"
+#include "core/model/health.h"
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/security.h"
@@ -65,9 +66,8 @@ std::string oldest_version(const state::Cluster& cluster) {
 
 /// With no node left to ask, its last health would stand for ever.
 bool has_health_to_forget(const state::Cluster& cluster) {
-  const model::HealthStatus status = cluster.health().status();
   return cluster.phase() == state::CLUSTER_PHASE_RUNNING && !state::is_released(cluster) &&
-         status != model::HEALTH_STATUS_UNSPECIFIED && status != model::HEALTH_STATUS_UNKNOWN;
+         model::is_known(cluster.health());
 }
 
 }  // namespace
