@@ -191,10 +191,11 @@ void refused(benchmark::State& state) { run(state, 1U << 20U, 0); }
 
 int main(int argc, char** argv) {
   using namespace esaas::bench;
-  for (const std::int64_t agents : {size_of_run(10'000, 1'000), size_of_run(50'000, 1'500)}) {
+  for (const std::size_t agents : {size_of_run(10'000, 1'000), size_of_run(50'000, 1'500)}) {
     for (auto* one :
          {benchmark::RegisterBenchmark("placed", placed), benchmark::RegisterBenchmark("refused", refused)}) {
-      one->Arg(agents)->Unit(benchmark::kMillisecond)->Iterations(static_cast<std::int64_t>(size_of_run(10, 1)));
+      one->Arg(static_cast<std::int64_t>(agents))->Unit(benchmark::kMillisecond);
+      one->Iterations(static_cast<std::int64_t>(size_of_run(10, 1)));
     }
   }
   benchmark::Initialize(&argc, argv);

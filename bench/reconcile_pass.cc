@@ -98,7 +98,7 @@ void one_of(benchmark::State& state) {
     yellow = !yellow;
     fleet.change(name, other(yellow));
   }
-  ESAAS_ASSERT(fleet.events() >= before + state.iterations(), "each change is an event");
+  ESAAS_ASSERT(fleet.events() >= before + static_cast<std::uint64_t>(state.iterations()), "each change is an event");
 }
 
 void all_of(benchmark::State& state) {
