@@ -32,17 +32,7 @@ Delivery one_event(std::size_t bytes = 10) {
   return {.sink = "topic", .events = {{.seq = 7, .key = "search", .json = std::string(bytes, 'x')}}};
 }
 
-class Kafka : public ::testing::Test {
- protected:
-  void SetUp() override {
-#ifdef __SANITIZE_THREAD__
-    GTEST_SKIP()
-        << "librdkafka starts its threads by C11's thrd_create, which ThreadSanitizer does not know and crashes in";
-#endif
-  }
-};
-
-TEST_F(Kafka, BrokersThatAreNotThereAreGivenUpInTimeAndNamed) {
+TEST(Kafka, BrokersThatAreNotThereAreGivenUpInTimeAndNamed) {
   const auto kafka = to_nobody();
   for (int i = 0; i < 2; ++i) {  // the second time with a new producer
     const auto taken = kafka->deliver(one_event(), seconds{1}, {});
@@ -52,13 +42,13 @@ TEST_F(Kafka, BrokersThatAreNotThereAreGivenUpInTimeAndNamed) {
   }
 }
 
-TEST_F(Kafka, AnEventThatNoBrokerTakesIsNamed) {
+TEST(Kafka, AnEventThatNoBrokerTakesIsNamed) {
   const auto taken = to_nobody()->deliver(one_event(9'000'000), seconds{5}, {});
   ASSERT_FALSE(taken);
   EXPECT_THAT(taken.error().detail, HasSubstr("event 7: "));
 }
 
-TEST_F(Kafka, AStopCutsItShort) {
+TEST(Kafka, AStopCutsItShort) {
   const auto kafka = to_nobody();
   std::stop_source stop;
   std::jthread stopper([&stop] {
@@ -80,7 +70,7 @@ class Impostor {
   ScriptedPeer peer_;
 };
 
-TEST_F(Kafka, ABrokerThatIsNotTrustedIsSentNothingAndSaidToBeSo) {
+TEST(Kafka, ABrokerThatIsNotTrustedIsSentNothingAndSaidToBeSo) {
   const Impostor impostor(esaas::testing::make_identity("IP:127.0.0.1"));
   model::KafkaSink sink;
   sink.set_brokers(impostor.address());
@@ -95,7 +85,7 @@ TEST_F(Kafka, ABrokerThatIsNotTrustedIsSentNothingAndSaidToBeSo) {
   EXPECT_THAT(taken.error().detail, Not(HasSubstr("planted")));
 }
 
-TEST_F(Kafka, ABrokerThatSaysThePasswordIsNotQuoted) {
+TEST(Kafka, ABrokerThatSaysThePasswordIsNotQuoted) {
   const esaas::testing::RefusingBroker broker("user esaas has no password planted-password");
   model::KafkaSink sink;
   sink.set_brokers(broker.address());
@@ -112,7 +102,7 @@ TEST_F(Kafka, ABrokerThatSaysThePasswordIsNotQuoted) {
   EXPECT_THAT(taken.error().detail, Not(HasSubstr("planted")));
 }
 
-TEST_F(Kafka, CertificatesThatAreNoneAreSaidToBeSo) {
+TEST(Kafka, CertificatesThatAreNoneAreSaidToBeSo) {
   model::KafkaSink sink;
   sink.set_brokers("127.0.0.1:9");
   sink.set_topic("events");
