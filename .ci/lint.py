@@ -13,7 +13,7 @@ import re
 import subprocess
 import sys
 import tempfile
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import ThreadPoolExecutor, as_completed
 from pathlib import Path
 
 from cpp_names import NOISE
@@ -138,7 +138,8 @@ def code_passes(changed: list[str], build: Path, folders: list[str]) -> bool:
 
     seen: set[str] = set()  # each group reports a header's fault again
     with ThreadPoolExecutor(int(os.environ.get("ESAAS_JOBS", os.cpu_count() or 1))) as pool:
-        for done, findings in enumerate(pool.map(lambda unit: findings_in(unit, build, files), units), 1):
+        for done, ended in enumerate(as_completed([pool.submit(findings_in, unit, build, files) for unit in units]), 1):
+            findings = ended.result()
             print("".join(one for one in findings if one not in seen) + f"lint: {done} of {len(units)} groups", flush=True)
             seen.update(findings)
     read = wanted.intersection(name for unit in units for name in sources_of(unit))

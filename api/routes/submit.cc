@@ -143,7 +143,7 @@ Result<ChangeOptions> read_change_options(const Call& call, std::string_view als
   const std::string rehearse = query.optional_choice("rehearse", "only|never");
   if (rehearse == "only") options.rehearsal = model::REHEARSAL_ONLY;
   if (rehearse == "never") options.rehearsal = model::REHEARSAL_NONE;
-  if (!also.empty()) *value = query.text(also);
+  if (value != nullptr) *value = query.text(also);
   ESAAS_CHECK(query.done());
   ESAAS_TRY(options.idempotency_key, idempotency_key_of(call.request()));
   ESAAS_TRY(options.if_match, if_match_of(call.request()));

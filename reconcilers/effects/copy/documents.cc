@@ -207,7 +207,7 @@ Document Document::from_key(std::string_view key) {
 std::string Document::content() const { return digest_of(on_one_line(source)); }
 
 std::string search_path(const Place& place, std::string_view endpoint) {
-  const std::string path = path_of(place.index, endpoint);
+  std::string path = path_of(place.index, endpoint);
   if (place.preference.empty()) return path;
   return path + (endpoint.contains('?') ? "&" : "?") + "preference=" + escaped(place.preference);
 }

@@ -39,7 +39,7 @@ int leading_number(const std::string& text) { return static_cast<int>(std::strto
 
 Result<std::optional<ProcessId>> first_process_of(const std::string& id) {
   ESAAS_TRY(const std::string pid, container_state(id, "Pid"));
-  const auto process = identify(leading_number(pid));
+  auto process = identify(leading_number(pid));
   // The number is the daemon's: in another PID namespace it belongs to an unrelated process.
   const auto groups = read_file("/proc/" + pid + "/cgroup");
   if (process && groups && *groups && (*groups)->contains(id)) return process;

@@ -91,8 +91,7 @@ void OperationReports::take_of_place(const std::string& cluster_name, const stat
   event::Event event = operation_event(node.name(), status);
   if (!model::is_last_word(event.mesos_operation_changed().state())) return;  // nothing has come of it yet
   const event::MesosOperationChanged change = event.mesos_operation_changed();
-  // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): journal_.append() folds, and the node may be gone
-  // after it.
+  // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): append() folds, and the node may be gone after it
   const std::string node_name = node.name();
   const std::uint64_t cause = intent_of_operation(node, change.mesos_operation());
   journal_.append(cluster_name, {std::move(event)}, event::ACTOR_KIND_MESOS, cause, now);

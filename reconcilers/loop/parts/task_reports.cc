@@ -89,7 +89,8 @@ void TaskReports::take(const wire::TaskStatus& status, Time now) {
 
 void TaskReports::take_of_node(const state::Node& node, const std::string& cluster_name,
                                const mesos::wire::TaskStatus& status, Time now) {
-  const std::string node_name = node.name();  // append() folds, and the node may be gone after it
+  // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): append() folds, and the node may be gone after it
+  const std::string node_name = node.name();
   const state::Task& task = node.task();
   // A task that ended stays ended: a late word about it is acknowledged and no more. That its agent is gone for good,
   // with the data of a node that waits there, is told in the same words, and is news.
