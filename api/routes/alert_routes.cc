@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/json/serialize.hpp>
 
 #include "api/http/co_try.h"
 #include "api/monitor/alertmanager.h"
