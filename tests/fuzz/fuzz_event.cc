@@ -6,6 +6,7 @@
 
 #include "core/base/assert.h"
 #include "core/events/codec.h"
+#include "core/events/event.pb.h"
 #include "core/events/event_kind.h"
 #include "core/events/storable.h"
 
