@@ -16,6 +16,7 @@ Result<void> read_authority(std::string_view authority, WebUrl& url) {
     const auto end = authority.find(']');
     if (end == std::string_view::npos) return wrong("a bracket is not closed");
     url.host = authority.substr(1, end - 1);
+    if (url.host.contains('[')) return wrong("a bracket is opened twice");
     rest = authority.substr(end + 1);
   } else {
     url.host = authority.substr(0, authority.find(':'));
