@@ -6,6 +6,7 @@
 #include "core/model/ids.h"
 #include "core/state/companions.h"
 #include "core/state/fleet_state.h"
+#include "reconcilers/facts/drained.h"
 #include "reconcilers/facts/group_members.h"
 #include "reconcilers/facts/master_count.h"
 #include "reconcilers/nodes/growth.h"
@@ -19,8 +20,6 @@ namespace esaas::reconcile {
 namespace {
 
 using state::Node;
-
-constexpr std::string_view kDrained = "An operator has drained its agent.";
 
 event::Event node_added(std::string name, const model::NodeGroup& group, const std::string& replaces) {
   event::Event event;

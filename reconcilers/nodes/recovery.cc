@@ -4,6 +4,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/model/task_state.h"
+#include "reconcilers/facts/drained.h"
 #include "reconcilers/plan/held.h"
 #include "reconcilers/reservations/evacuation.h"
 #include "reconcilers/rules/rollout_rules.h"
@@ -330,7 +331,7 @@ void reconcile_recovery(const View& view, Draft& draft) {
     if (lost_its_agent(node)) give_up_lost_place(view, draft, node, why_agent_is_lost(node));
     // Until its place is given back it would count as a master that may come back.
     if (node.removing() && is_stopped_by_drain(view, node)) {
-      give_up_lost_place(view, draft, node, "An operator has drained its agent.");
+      give_up_lost_place(view, draft, node, std::string(kDrained));
     }
     reconcile_reservation(view, draft, node);
     hold_unreachable(view, draft, node);
