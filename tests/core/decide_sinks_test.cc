@@ -229,8 +229,9 @@ TEST(WebUrl, IsTakenApart) {
   EXPECT_EQ(secure->target, "/in?x=1");
   EXPECT_EQ(model::parse_web_url("http://example:8080?x")->target, "/?x");
   EXPECT_EQ(model::parse_web_url("http://example:8080/")->port, 8080U);
-  for (const char* bad : {"", "example", "http://", "http://:80/", "http://example:/", "http://example:65536/",
-                          "http://example:80x/", "http://[::1/", "http://[::1]x80/", "http://a b/", "http://a/#b"}) {
+  for (const char* bad :
+       {"", "example", "http://", "http://:80/", "http://example:/", "http://example:65536/", "http://example:80x/",
+        "http://[::1/", "http://[[]", "http://[::1]x80/", "http://a b/", "http://a/#b"}) {
     EXPECT_FALSE(model::parse_web_url(bad)) << bad;
   }
 }
