@@ -20,8 +20,8 @@ struct ChangeOptions {
   std::optional<std::uint64_t> if_match;
 };
 
-/// Reads them, and refuses other query parameters than `dry_run`, `rehearse` and (when not empty) `also`, whose value
-/// it gives.
+/// Reads them, and refuses other query parameters than `dry_run`, `rehearse` and `also`. That one is read into `value`,
+/// and only when `value` is given.
 Result<ChangeOptions> read_change_options(const Call& call, std::string_view also = {}, std::string* value = nullptr);
 
 /// The command of this call as a submission: caller, key and body hash filled in.
