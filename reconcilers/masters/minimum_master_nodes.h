@@ -13,11 +13,11 @@
 // quorum(N) is put in force *before* the new one is launched (rule minimum_master_nodes_first); the
 // new one carries it in its own configuration. Were it raised only after the join, three nodes with
 // m = 2 and a fourth could split two against two. Were one of the others not joined, it might not
-// have heard of the new value. The one exception is N = 2: a single master can not require two. It
-// is safe there, because the new node's own configuration says two, so it can not elect itself, and
-// the old one is alone in its half. Its value follows the join. So the old one need not be joined
-// either: one that was cut off while the other of two left may have stored a two, which no restart
-// takes from it (a stored value rules over the configured one), and is silent until there are two.
+// have heard of the new value. The one exception is N = 2: a single master can not require two, so
+// the value follows the join. Until it joins, the new node's own configuration says two, and it can
+// not elect itself. Then it takes the cluster's one: cut off before it has heard the two, it can.
+// The old one need not be joined: one that was cut off while the other of two left may have stored a
+// two, which no restart takes from it (a stored value rules), and is silent until there are two.
 //
 // When one of the others is lost between the raise and the launch, those that are left may be one vote short of the new
 // value: three of which two are left require three. Then the new one is launched as soon as they say themselves that
