@@ -3,8 +3,8 @@ under writes; each version leads, follows, forwards to and seeds the other."""
 
 import shutil
 import sys
-import time
 
+from ha_clients import last_seq, own_log
 from ha_lab import LoopbackLab
 from ha_story import QUICK, HaStory, events, plan_differences, plans_pending
 from installation import fetched_tool
@@ -25,14 +25,24 @@ class Versions(HaStory):
             controller.log.unlink()
         controller.start()
         assert not wipe or "seeded" in controller.log.read_text(), controller.end_of_log()
+        self.wait_until_all_can_lead()
+
+    def wait_until_all_can_lead(self):
         self.lab.wait("all can lead",
                       lambda: not any(each.get("problem") for each in self.lab.leader().get("/v1/controllers")["items"]))
 
-    def wait_until_compared(self, standby):
-        if "esaas_ha_plans_pending" in standby.get("/metrics"):
+    def compare_plans(self, standby):
+        if standby.binary == self.new:
             self.lab.wait("the standby has compared every plan", lambda: not plans_pending(standby), 120)
-        else:
-            time.sleep(27)  # the earlier program gives no sign; it plans a quiet cluster twice, 12 s apart
+            return
+        # The earlier standby gives no sign that it has compared, so its program is asked about its copy of the log.
+        through = last_seq(self.lab.leader())
+        own_log(standby, through)
+        standby.stop()
+        planned = standby.json("plan", "--data-dir", standby.data)
+        assert planned["last_seq"] >= through and planned["moments_at_rest"] > 0 and not planned["actions"], planned
+        standby.start()
+        self.wait_until_all_can_lead()
 
     def work_together(self, cluster):
         """A standby of the other version forwards a creation, and would have planned it the same."""
@@ -40,7 +50,7 @@ class Versions(HaStory):
         other = next(each for each in self.standbys() if each.binary != leader.binary)
         other.run("operation", "wait", other.create_cluster(cluster, 1), "--timeout", 240)
         self.pids |= self.lab.node_pids()
-        self.wait_until_compared(other)
+        self.compare_plans(other)
         assert self.lab.leader() is leader
         assert not events(leader, "plan_differed") and not any(map(plan_differences, self.lab.controllers))
         versions = {each["name"]: each["version"] for each in other.get("/v1/controllers")["items"]}
