@@ -193,7 +193,8 @@ class Companions(ClusterStory):
         self.wait_count(100)
         copy = ClusterStory(self.esaas, "next", "data").create_of(self.esaas.version, 1)
         kafka.produce("app", numbered(1400, 100))
-        self.do("copy", "next")
+        switched = self.do("copy", "next").stdout
+        assert "Neither cluster has proxies, so point the clients to next." in switched, switched
         self.known = copy.known
         self.wait_count(1500)
         self.report("no message was lost in the switch")
