@@ -19,7 +19,7 @@ using std::chrono::milliseconds;
 /// Where all destinations of a test put what they get, and what goes wrong with them.
 class Receiver {
  public:
-  Result<void> take(const Delivery& delivery, std::stop_token stop) {
+  Result<void> take(const Delivery& delivery, const std::stop_token& stop) {
     std::unique_lock lock(mutex_);
     ++deliveries_;
     if (hanging_.contains(delivery.sink)) {
