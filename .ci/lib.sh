@@ -2,6 +2,11 @@
 # Shared by the scripts beside it; sourced, not run. Sets `repo`, `cache`, `jobs`, `version_es`.
 set -euo pipefail
 
+# The help of a script is the comment at its head.
+case ${1:-} in
+  -h | --help) sed -n '2,/^[^#]/s/^# \?//p' "$0"; exit ;;
+esac
+
 scripts=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 repo=${scripts%/*}
 jobs=${ESAAS_JOBS:-$(nproc)}

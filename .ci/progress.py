@@ -69,8 +69,8 @@ class Progress:
         if done <= left / 30:  # too little to go by
             return text
         seconds = max(self.seconds_for_done * (done + left) / done - elapsed, 0)
-        in_all = f" ({duration(seconds + self.seconds_after)} in all)" if self.seconds_after else ""
-        return f"{text}, about {duration(seconds)} left{in_all}"
+        with_later = f" ({duration(seconds + self.seconds_after)} with what follows)" if self.seconds_after else ""
+        return f"{text}, about {duration(seconds)} left{with_later}"
 
 
 def main(log: Path, seconds_after: float, command: list[str]) -> int:
@@ -83,8 +83,10 @@ def main(log: Path, seconds_after: float, command: list[str]) -> int:
         print(("\r\033[K" if is_terminal else "") + text + end, end="", flush=True)
 
     def tick() -> None:
-        while not ended.wait(1 if is_terminal else 30):
+        pause = 1
+        while not ended.wait(pause):
             show(progress.line(), "" if is_terminal else "\n")
+            pause = 1 if is_terminal else 30
 
     ticker = threading.Thread(target=tick, daemon=True)
     ticker.start()
