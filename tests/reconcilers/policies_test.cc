@@ -235,7 +235,7 @@ std::string name_of(const SideScene& side) {
   return subject.substr(subject.find('/') + 1);
 }
 
-void show(SideScene& side, std::vector<std::pair<std::string, std::string>> snapshots) {
+void show(SideScene& side, const std::vector<std::pair<std::string, std::string>>& snapshots) {
   side.scene.observation.snapshots.clear();
   for (auto& [name, state] : snapshots) side.scene.observation.snapshots.push_back({"backup", name, state, "", 0});
   side.look();
