@@ -26,9 +26,11 @@ void shell(const std::string& command) {
   ESAAS_ASSERT(status == 0, command + ": " + std::to_string(status));
 }
 
+std::string program(const char* name) { return (fs::path(PostgreSql::kPrograms) / name).string(); }
+
 }  // namespace
 
-bool PostgreSql::is_installed() { return fs::exists(fs::path(kPrograms) / "initdb"); }
+bool PostgreSql::is_installed() { return fs::exists(program("initdb")); }
 
 PostgreSql::PostgreSql(fs::path folder) : folder_(std::move(folder)) {
   fs::create_directories(folder_);
@@ -39,9 +41,8 @@ PostgreSql::PostgreSql(fs::path folder) : folder_(std::move(folder)) {
     }
     shell("chown postgres " + folder_.string());
   }
-  const std::string programs = std::string(kPrograms) + "/";
-  shell(as_its_user(programs + "initdb -D " + data + " -U bench -A trust -E UTF8 --no-locale > /dev/null"));
-  shell(as_its_user(programs + "pg_ctl -D " + data + " -w -l " + (folder_ / "log").string() +
+  shell(as_its_user(program("initdb") + " -D " + data + " -U bench -A trust -E UTF8 --no-locale > /dev/null"));
+  shell(as_its_user(program("pg_ctl") + " -D " + data + " -w -l " + (folder_ / "log").string() +
                     " -o \"-c listen_addresses= -c unix_socket_directories=" + folder_.string() +
                     " -c shared_buffers=1GB -c max_wal_size=8GB\" start > /dev/null"));
   connection_.reset(PQconnectdb(("host=" + folder_.string() + " user=bench dbname=postgres").c_str()));
@@ -50,8 +51,7 @@ PostgreSql::PostgreSql(fs::path folder) : folder_(std::move(folder)) {
 
 PostgreSql::~PostgreSql() {
   connection_.reset();
-  shell(as_its_user(std::string(kPrograms) + "/pg_ctl -D " + (folder_ / "data").string() +
-                    " -w -m immediate stop > /dev/null"));
+  shell(as_its_user(program("pg_ctl") + " -D " + (folder_ / "data").string() + " -w -m immediate stop > /dev/null"));
 }
 
 void PostgreSql::run(const std::string& sql) {
