@@ -36,6 +36,14 @@ def ask(address, path, body=None, method=None, timeout=5):
         raise ConnectionError(repr(cut_off)) from cut_off
 
 
+def has_no_master(address):
+    """True only if the node says so."""
+    try:
+        return ask(address, "/_cluster/state/master_node?local=true").get("master_node") is None
+    except (OSError, ValueError):
+        return False
+
+
 class Client(threading.Thread):
     """Does the same again and again until it is stopped."""
 
@@ -103,13 +111,17 @@ class Writer(Client):
 
 
 class Reader(Client):
-    """Looks for acknowledged documents of a writer all the time. A shard that can not be asked says nothing."""
+    """Looks for acknowledged documents of a writer all the time. A shard that can not be asked says nothing.
+
+    A node without a master may answer with stale data: a replica takes back its last writes for a new primary, and lacks them
+    until that has sent them again. What such a node lacks is counted apart."""
 
     def __init__(self, writer):
         super().__init__()
         self.writer = writer
         self.checked = 0
-        self.absent = []  # documents that the cluster said it does not have
+        self.absent = []  # documents that the cluster said it does not have, with the node and the time
+        self.stale = []  # the same of nodes without a master
 
     def run(self):
         number = 0
@@ -118,9 +130,12 @@ class Reader(Client):
             try:
                 addresses = self.writer.addresses()
                 sample = self.writer.sample(20)
-                docs = self.writer.get(addresses[number % len(addresses)], sample) if sample else []
+                address = addresses[number % len(addresses)]
+                docs = self.writer.get(address, sample) if sample else []
                 self.checked += sum("error" not in doc for doc in docs)
-                self.absent += [doc["_id"] for doc in docs if "error" not in doc and not doc["found"]]
+                if lacked := [doc["_id"] for doc in docs if "error" not in doc and not doc["found"]]:
+                    counted = self.stale if has_no_master(address) else self.absent
+                    counted += [f"{self.writer.index}/{each} at {address}, {time.strftime('%X')}" for each in lacked]
             except (OSError, ValueError, KeyError, ZeroDivisionError):
                 pass
             time.sleep(0.25)  # more often it would take the processors that nodes start on
