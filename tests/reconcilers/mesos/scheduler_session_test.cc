@@ -101,7 +101,7 @@ class SchedulerSessionTest : public ::testing::Test {
     return {.status = status, .content_type = {}, .stream_id = {}, .location = location, .error_text = text};
   }
 
-  std::vector<std::string> text(SessionActions actions) {
+  std::vector<std::string> text(const SessionActions& actions) {
     std::vector<std::string> lines;
     for (const auto& action : actions) {
       lines.push_back(describe(action));
