@@ -11,6 +11,8 @@ import time
 import urllib.error
 import urllib.request
 
+NO_MASTER_BLOCK = "2"  # its id; the engines word it differently
+
 
 class Secured(str):
     """An address of a secured cluster, with what a client needs there."""
@@ -39,7 +41,7 @@ def ask(address, path, body=None, method=None, timeout=5):
 def has_no_master(address):
     """True only if the node says so."""
     try:
-        return ask(address, "/_cluster/state/master_node?local=true").get("master_node") is None
+        return NO_MASTER_BLOCK in ask(address, "/_cluster/state/blocks?local=true")["blocks"].get("global", {})
     except (OSError, ValueError):
         return False
 
