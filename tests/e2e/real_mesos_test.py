@@ -138,7 +138,8 @@ class RealMesos(ClusterStory):
         before = self.attempts()
         agent.pause()
         self.esaas.wait("the master has given the agent up", lambda: len(self.active_agents()) == 3, timeout=30)
-        time.sleep(3)
+        self.esaas.wait("the controller has decided to wait for the node", lambda: any(
+            hold["rule"] == "waits_for_unreachable_task" for hold in self.esaas.cluster(self.name)["holds"]), timeout=30)
         agent.resume()
         self.lab.wait_ready()
         self.wait_whole(3, "after the partition")
