@@ -72,7 +72,7 @@ struct Beside {
     for (const char* proxy : {"proxy-0", "proxy-1"}) scene.node(proxy).set_servers_applied_seq(900);
     say({});
   }
-  void say(std::map<std::string, std::uint32_t, std::less<>> sessions) {
+  void say(const std::map<std::string, std::uint32_t, std::less<>>& sessions) {
     for (const char* proxy : {"proxy-0", "proxy-1"}) seen[proxy] = {.observed_at = scene.now, .sessions = sessions};
   }
 

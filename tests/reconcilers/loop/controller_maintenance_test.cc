@@ -92,8 +92,8 @@ TEST_F(ControllerMaintenanceTest, AnAgentWithoutOursIsFreeAndNothingIsLogged) {
 
 TEST_F(ControllerMaintenanceTest, AnAgentThatIsToBeTakenDownSoonGetsNoNode) {
   subscribe();
-  submit(command::CreateTenant{"shop"});
-  submit(create("search"));
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
+  ASSERT_TRUE(submit(create("search")));
   const auto offer_with_window = [&](const std::string& id, Duration from_now) {
     Event event;
     add_offer(event, id, {});

@@ -45,7 +45,7 @@ TEST_F(ControllerTest, ARefusalIsAnsweredAtOnce) {
 }
 
 TEST_F(ControllerTest, TheSameKeyGivesTheSameAnswerAndAnotherBodyAConflict) {
-  submit(command::CreateTenant{"shop"});
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
   auto first = create("search");
   first.idempotency_key = "k";
   first.body_hash = "a";
@@ -117,9 +117,9 @@ TEST_F(ControllerTest, ANamedFrameworkThatHasEndedDoesNotEndTheLog) {
 }
 
 TEST_F(ControllerTest, IntentsAreDurableBeforeAcceptIsSent) {
-  submit(command::CreateTenant{"shop"});
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
   subscribe();
-  submit(create("search"));
+  ASSERT_TRUE(submit(create("search")));
   offer("o1");
   const auto accepts = ports_.calls_of(wire::scheduler::Call::ACCEPT);
   ASSERT_EQ(accepts.size(), 1U);
@@ -135,8 +135,8 @@ TEST_F(ControllerTest, IntentsAreDurableBeforeAcceptIsSent) {
 
 /// Asked first, the master would call the task unknown; launched after that, it would run beside its successor.
 TEST_F(ControllerTest, MesosIsAskedAboutATaskOnlyAfterItsLaunchIsSent) {
-  submit(command::CreateTenant{"shop"});
-  submit(create("search"));
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
+  ASSERT_TRUE(submit(create("search")));
   wire::scheduler::Event::Subscribed subscribed;
   subscribed.mutable_framework_id()->set_value("fw-1");
   controller_->mesos_subscribed(subscribed, true, now_);
@@ -153,12 +153,12 @@ TEST_F(ControllerTest, MesosIsAskedAboutATaskOnlyAfterItsLaunchIsSent) {
 
 TEST_F(ControllerTest, ATenantThatIsMadeWhileSubscribedGetsOffersWhenItWaits) {
   subscribe();
-  submit(command::CreateTenant{"shop"});
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
   EXPECT_EQ(ports_.roles, std::vector<std::string>{"es-shop"});
   now_ += seconds{10};
   settle();
   ASSERT_EQ(ports_.calls_of(wire::scheduler::Call::SUPPRESS).size(), 1U);
-  submit(create("search"));
+  ASSERT_TRUE(submit(create("search")));
   now_ += seconds{1};
   settle();
   const auto revives = ports_.calls_of(wire::scheduler::Call::REVIVE);
@@ -167,7 +167,7 @@ TEST_F(ControllerTest, ATenantThatIsMadeWhileSubscribedGetsOffersWhenItWaits) {
 }
 
 TEST_F(ControllerTest, AFreePlaceGoesToTheClusterThatHasWaitedLongest) {
-  submit(command::CreateTenant{"shop"});
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
   subscribe();
   const auto has_place = [this](const std::string& name) {
     return controller_->state().find_cluster(name)->nodes(0).place_status() != state::PLACE_STATUS_NONE;
@@ -186,7 +186,7 @@ TEST_F(ControllerTest, AFreePlaceGoesToTheClusterThatHasWaitedLongest) {
 }
 
 TEST_F(ControllerTest, OffersThatNobodyWantsAreDeclinedAtOnce) {
-  submit(command::CreateTenant{"shop"});
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
   subscribe();
   offer("o1");
   const auto declines = ports_.calls_of(wire::scheduler::Call::DECLINE);
@@ -196,9 +196,9 @@ TEST_F(ControllerTest, OffersThatNobodyWantsAreDeclinedAtOnce) {
 }
 
 TEST_F(ControllerTest, AStatusIsAcknowledgedOnlyWhenItIsDurable) {
-  submit(command::CreateTenant{"shop"});
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
   subscribe();
-  submit(create("search"));
+  ASSERT_TRUE(submit(create("search")));
   offer("o1");
   report(wire::TASK_RUNNING);
   EXPECT_TRUE(ports_.calls_of(wire::scheduler::Call::ACKNOWLEDGE).empty());
@@ -208,7 +208,7 @@ TEST_F(ControllerTest, AStatusIsAcknowledgedOnlyWhenItIsDurable) {
 }
 
 TEST_F(ControllerTest, ADryRunAppendsNothing) {
-  submit(command::CreateTenant{"shop"});
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
   const auto before = controller_->state().seq();
   std::optional<Preview> shown;
   controller_->preview(
@@ -230,11 +230,11 @@ TEST_F(ControllerTest, ADryRunAppendsNothing) {
 }
 
 TEST_F(ControllerTest, WhatIsNotUtf8IsMendedOrTheLogCouldNeverBeReadAgain) {
-  submit(command::CreateTenant{"shop"});
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
   subscribe();
   auto request = create("search");
   std::get<command::SubmitOperation>(request.command).reason = "caf\xe9";
-  submit(std::move(request));
+  ASSERT_TRUE(submit(std::move(request)));
   offer("o1");
   report(wire::TASK_FAILED, "l\xf6schen");
   settle();
@@ -254,7 +254,7 @@ TEST_F(ControllerTest, WhatIsNotUtf8IsMendedOrTheLogCouldNeverBeReadAgain) {
 
 TEST_F(ControllerTest, ADryRunAndARefusalWaitForWhatTheyRestUpon) {
   std::vector<std::string> answered;
-  const auto note = [&](std::string what) { return [&answered, what](auto&&) { answered.push_back(what); }; };
+  const auto note = [&](const std::string& what) { return [&answered, what](auto&&) { answered.push_back(what); }; };
   controller_->submit({by_admin(command::CreateTenant{"shop"})}, note("made"), now_);
   controller_->submit({by_admin(command::CreateTenant{"shop"})}, note("refused"), now_);
   controller_->preview(create("search"), note("previewed"), now_);
@@ -264,9 +264,9 @@ TEST_F(ControllerTest, ADryRunAndARefusalWaitForWhatTheyRestUpon) {
 }
 
 TEST_F(ControllerTest, TheStateIsTheFoldOfTheLog) {
-  submit(command::CreateTenant{"shop"});
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
   subscribe();
-  submit(create("search"));
+  ASSERT_TRUE(submit(create("search")));
   offer("o1");
   state::FleetState folded;
   auto cursor = log_.read(1);
@@ -276,9 +276,9 @@ TEST_F(ControllerTest, TheStateIsTheFoldOfTheLog) {
 }
 
 TEST_F(ControllerTest, PollsThatBringNothingBecomeRarer) {
-  submit(command::CreateTenant{"shop"});
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
   subscribe();
-  submit(create("search"));
+  ASSERT_TRUE(submit(create("search")));
   offer("o1");
   report(wire::TASK_RUNNING);
   const auto polls_in = [&](std::chrono::seconds duration) {
@@ -298,15 +298,15 @@ TEST_F(ControllerTest, PollsThatBringNothingBecomeRarer) {
   EXPECT_GE(polls_in(seconds{15}), 30U);
   polls_in(seconds{900});
   EXPECT_LE(polls_in(seconds{60}), 8U);
-  submit(by_admin(command::ControlOperation{controller_->state().find_cluster("search")->active_operation(),
-                                            command::OperationVerb::kPause}));
+  ASSERT_TRUE(submit(by_admin(command::ControlOperation{controller_->state().find_cluster("search")->active_operation(),
+                                                        command::OperationVerb::kPause})));
   EXPECT_GE(polls_in(seconds{15}), 30U);
 }
 
 TEST_F(ControllerTest, NothingIsLoggedPerTick) {
-  submit(command::CreateTenant{"shop"});
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
   subscribe();
-  submit(create("search"));
+  ASSERT_TRUE(submit(create("search")));
   const auto before = log_.last_seq();
   for (int i = 0; i < 100; ++i) {
     now_ += seconds{1};
@@ -345,7 +345,7 @@ TEST_F(ControllerTest, ATaskThatWasKilledIsNotAskedForItsLastWords) {
   command::SubmitOperation remove;
   remove.cluster = "search";
   remove.request.mutable_delete_()->set_confirm("search");
-  submit(std::move(remove));
+  ASSERT_TRUE(submit(std::move(remove)));
   ASSERT_TRUE(search_node().task().kill_intended());
   report(wire::TASK_FAILED, "Command exited with status 143");
   settle();

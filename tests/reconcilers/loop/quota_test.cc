@@ -38,7 +38,7 @@ class QuotaTest : public ControllerFixture {
 
   /// The master holds the quota of 2 cpus, and is asked for it in a new subscription.
   void subscribe_anew_with_a_quota() {
-    submit(command::CreateTenant{"shop"});
+    ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
     subscribe();
     compare(GetQuota{});
     set_limit(2000);
@@ -63,13 +63,13 @@ class QuotaTest : public ControllerFixture {
 };
 
 TEST_F(QuotaTest, TheIntentIsDurableBeforeTheMasterIsAsked) {
-  submit(command::CreateTenant{"shop"});
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
   subscribe();
   command::SetTenantQuota command;
   command.tenant = "shop";
   command.quota.mutable_limit()->set_cpus_milli(2500);
   command.quota.mutable_guarantee()->set_mem_mib(1024);
-  controller_->submit({by_admin(command)}, [](auto) {}, now_);
+  controller_->submit({by_admin(command)}, [](const auto&) {}, now_);
   controller_->turn(now_);
   EXPECT_TRUE(ports_.quotas_sent.empty());
   settle();
@@ -82,7 +82,7 @@ TEST_F(QuotaTest, TheIntentIsDurableBeforeTheMasterIsAsked) {
 }
 
 TEST_F(QuotaTest, TheMastersYesPutsItInForce) {
-  submit(command::CreateTenant{"shop"});
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
   subscribe();
   set_limit(2000);
   EXPECT_FALSE(shop().has_quota());
@@ -97,7 +97,7 @@ TEST_F(QuotaTest, TheMastersYesPutsItInForce) {
 }
 
 TEST_F(QuotaTest, TheMastersNoIsKeptInItsWordsAndTheOldQuotaStays) {
-  submit(command::CreateTenant{"shop"});
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
   subscribe();
   set_limit(2000);
   answer({});
@@ -109,7 +109,7 @@ TEST_F(QuotaTest, TheMastersNoIsKeptInItsWordsAndTheOldQuotaStays) {
 }
 
 TEST_F(QuotaTest, WhileTheMasterCannotBeAskedItIsRepeatedEverMoreRarely) {
-  submit(command::CreateTenant{"shop"});
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
   subscribe();
   set_limit(2000);
   answer(std::unexpected(unavailable()));
@@ -130,7 +130,7 @@ TEST_F(QuotaTest, WhileTheMasterCannotBeAskedItIsRepeatedEverMoreRarely) {
 }
 
 TEST_F(QuotaTest, WithoutASubscriptionNothingIsSent) {
-  submit(command::CreateTenant{"shop"});
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
   set_limit(2000);
   EXPECT_TRUE(ports_.quotas_sent.empty());
   subscribe();
@@ -138,7 +138,7 @@ TEST_F(QuotaTest, WithoutASubscriptionNothingIsSent) {
 }
 
 TEST_F(QuotaTest, AfterARestartWhatHasNoOutcomeIsSentAgain) {
-  submit(command::CreateTenant{"shop"});
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
   subscribe();
   set_limit(2000);
   ASSERT_EQ(ports_.quotas_sent.size(), 1U);
@@ -151,7 +151,7 @@ TEST_F(QuotaTest, AfterARestartWhatHasNoOutcomeIsSentAgain) {
 }
 
 TEST_F(QuotaTest, ALateAnswerToAnOlderIntentIsNotTakenForTheNewOne) {
-  submit(command::CreateTenant{"shop"});
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
   subscribe();
   set_limit(2000);
   const auto older = ports_.quotas_sent.back();
@@ -198,7 +198,7 @@ TEST_F(QuotaTest, AQuotaThatTheMasterHasLostIsSentAgain) {
 }
 
 TEST_F(QuotaTest, WhatIsFoundForATenantWithoutAQuotaIsOnlyReported) {
-  submit(command::CreateTenant{"shop"});
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
   subscribe();
   EXPECT_EQ(ports_.quotas_asked, 1);
   compare(limit_of(3));
@@ -244,9 +244,9 @@ TEST_F(QuotaTest, AComparisonThatFailsIsMadeAgain) {
 /// A master chops an offer to what the quota leaves, and another role's offer may hold the ports: each alone is of no
 /// use. Declined in one call, both go back, and the next allocation offers them as one.
 TEST_F(QuotaTest, ChoppedOffersGoBackTogetherAndTheWholeIsUsed) {
-  submit(command::CreateTenant{"shop"});
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
   subscribe();
-  submit(create("search"));
+  ASSERT_TRUE(submit(create("search")));
   Event event;
   add_offer(event, "no-cpus", {.cpus = 0});
   add_offer(event, "no-ports", {.mem = 64, .ports = false});
@@ -262,10 +262,10 @@ TEST_F(QuotaTest, ChoppedOffersGoBackTogetherAndTheWholeIsUsed) {
 }
 
 TEST_F(QuotaTest, OfManyRolesOnlyThoseWithoutAWantAreSuppressed) {
-  submit(command::CreateTenant{"shop"});
-  submit(command::CreateTenant{"other"});
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
+  ASSERT_TRUE(submit(command::CreateTenant{"other"}));
   subscribe();
-  submit(create("search"));
+  ASSERT_TRUE(submit(create("search")));
   now_ += seconds{10};
   settle();
   const auto suppressed = ports_.calls_of(Call::SUPPRESS);

@@ -97,7 +97,7 @@ class ToReceiver final : public Destination {
  public:
   explicit ToReceiver(Receiver& receiver) : receiver_(receiver) {}
   Result<void> deliver(const Delivery& delivery, Duration, std::stop_token stop) override {
-    return receiver_.take(delivery, std::move(stop));
+    return receiver_.take(delivery, stop);
   }
   [[nodiscard]] Duration asked_to_wait() const override { return receiver_.asked_to_wait(); }
   [[nodiscard]] bool is_too_large() const override { return receiver_.is_too_large(); }
