@@ -123,7 +123,7 @@ TEST_F(FleetRoutes, MissingAndMovingShardsComeFirst) {
 }
 
 TEST_F(FleetRoutes, SearchFindsWhatTheCallerMaySee) {
-  api_.connect_as("shop-viewer", model::TOKEN_ROLE_VIEWER, "shop");
+  (void)api_.connect_as("shop-viewer", model::TOKEN_ROLE_VIEWER, "shop");
   EXPECT_EQ(get("/v1/search?text=Logs", "/items/0/name"), "logs");
   EXPECT_EQ(get("/v1/search?text=" + created_, "/items/0/detail"), "logs");
   EXPECT_EQ(get("/v1/search?text=full+NAME", "/items/0/name"), "shop-viewer");

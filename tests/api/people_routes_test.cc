@@ -117,7 +117,7 @@ TEST_F(PeopleRoutes, ACookieIsGoodForItsOwnPersonOnlyAndSessionsAreBounded) {
   std::string& cookie = forged->always[0].second;
   cookie.replace(cookie.find("operator"), 8, "boss");
   EXPECT_FALSE(is_in(*forged));
-  for (int i = 0; i < state::kSessionsMax; ++i) api_.connect_as("boss", model::TOKEN_ROLE_ADMIN, "");
+  for (int i = 0; i < state::kSessionsMax; ++i) (void)api_.connect_as("boss", model::TOKEN_ROLE_ADMIN, "");
   EXPECT_FALSE(is_in(*oldest));
 }
 

@@ -47,7 +47,9 @@ class PayloadFiller {
     using Of = google::protobuf::Reflection;
     const Of& of = *message.GetReflection();
     const bool many = field->is_repeated();
-    const auto put = [&](auto add, auto set, auto value) { (of.*(many ? add : set))(&message, field, value); };
+    const auto put = [&](auto add, auto set, auto value) {
+      (of.*(many ? add : set))(&message, field, std::move(value));
+    };
     const auto put_number = [&](auto add, auto set, auto value) {
       put(add, set, value);
       note(std::to_string(value));

@@ -105,7 +105,7 @@ TEST_F(Invoices, OfTheSameStretchNeverChangeWhileTheLogGrows) {
   ASSERT_EQ(after.size(), before.size());
   for (std::size_t i = 0; i < after.size(); ++i) {
     // What was open is closed meanwhile, and a line may name the event that closed it.
-    auto told = after[i];
+    const auto& told = after[i];
     model::Invoice first;
     ASSERT_TRUE(first.ParseFromString(before[i]));
     ASSERT_EQ(told.lines_size(), first.lines_size());

@@ -153,7 +153,7 @@ TEST_F(Past, StatesOfAnotherFoldAreRemoved) {
   fs::create_directories(directory_.path() / "past" / "version-0");
   std::ofstream(directory_.path() / "past" / "version-0" / "100.state") << "old";
   grow(10);
-  open();
+  (void)open();
   EXPECT_FALSE(fs::exists(directory_.path() / "past" / "version-0"));
 }
 

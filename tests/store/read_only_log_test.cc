@@ -52,7 +52,7 @@ class ReadOnlyLog : public ::testing::Test {
 
 TEST_F(ReadOnlyLog, AnEventInATableIsFoundAgainAndAgain) {
   fill(*must_open(), 2);
-  must_open();  // which puts the write-ahead log into a table
+  (void)must_open();  // which puts the write-ahead log into a table
   const auto log = must_open(true);
   for (int time = 0; time < 3; ++time) {
     EXPECT_TRUE(log->read_one(7));

@@ -319,7 +319,7 @@ TEST_F(RocksDbLog, HasFewTablesHoweverOftenItIsOpened) {
 }
 
 TEST_F(RocksDbLog, IsNotHeldUpByHowMuchIsStored) {
-  must_open();
+  (void)must_open();
   rocksdb::DBOptions options;
   std::vector<rocksdb::ColumnFamilyDescriptor> families;
   const auto path = (directory_.path() / "db").string();
