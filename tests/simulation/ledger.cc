@@ -45,7 +45,6 @@ void Ledger::take(const event::Event& event) {
   }
   if (event.has_place_intended()) check_place(event);
   if (event.has_cluster_version_changed()) check_version(event);
-  if (event.has_node_joined()) remember_first_join(event);
   state::evolve(state_, event);
   newest_at_ = from_us(event.time_at_us());
   remember(event);
@@ -89,14 +88,6 @@ void Ledger::remember_kill(const event::Event& event) {
   for (const state::Node& other : cluster->nodes()) {
     if (other.task().joined()) joined_at_kill_.emplace(task_id, other.task().task_id());
   }
-}
-
-/// Before the event is folded.
-void Ledger::remember_first_join(const event::Event& event) {
-  const std::string& task_id = event.node_joined().task_id();
-  const state::Cluster* cluster = state_.find_cluster(event.cluster());
-  const state::Node* node = cluster == nullptr ? nullptr : state::find_node_by_task(*cluster, task_id);
-  if (node != nullptr && !node->ever_joined()) first_joins_.insert(task_id);
 }
 
 void Ledger::remember(const event::Event& event) {

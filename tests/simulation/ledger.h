@@ -38,8 +38,6 @@ class Ledger {
   [[nodiscard]] bool was_joined_at_kill(const std::string& task_id, const std::string& companion) const {
     return joined_at_kill_.contains({task_id, companion});
   }
-  /// With this task its node was a member for the first time.
-  [[nodiscard]] bool joined_first(const std::string& task_id) const { return first_joins_.contains(task_id); }
   /// Reserve, create, grow, destroy, unreserve.
   [[nodiscard]] bool operation_intended(const std::string& id) const { return mesos_operations_.contains(id); }
   /// The last word on one of them is in the log, or nothing depends on it any more.
@@ -59,7 +57,6 @@ class Ledger {
  private:
   void remember(const event::Event& event);
   void remember_kill(const event::Event& event);
-  void remember_first_join(const event::Event& event);
   void check_version(const event::Event& event);
   void check_place(const event::Event& event);
   void check_usage(const event::Event& event);
@@ -75,7 +72,6 @@ class Ledger {
   std::set<std::string> rollouts_;
   std::set<std::string> suspensions_;
   std::set<std::pair<std::string, std::string>> joined_at_kill_;
-  std::set<std::string> first_joins_;
   std::set<std::string> mesos_operations_;
   std::set<std::string> ended_operations_;
   std::set<std::string> settings_;

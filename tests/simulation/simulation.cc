@@ -136,8 +136,8 @@ std::size_t masters_on_their_way_out(const state::Cluster& cluster) {
 }
 
 /// Before 7 a majority of two can only be asked for once there are two masters: cut off between its first join and the
-/// moment when it has heard that, the second elects itself. check_documents shows that nothing is lost by it.
-std::size_t masters_on_their_way_in(const state::Cluster& cluster, const Ledger& ledger, Time now) {
+/// moment when it has heard that, the second elects itself. Nothing is on it yet.
+std::size_t masters_on_their_way_in(const state::Cluster& cluster, Time now) {
   constexpr Duration kHears = minutes{1};
   const auto needed = cluster.minimum_master_nodes_applied();
   return static_cast<std::size_t>(std::ranges::count_if(cluster.nodes(), [&](const state::Node& node) {
@@ -145,8 +145,7 @@ std::size_t masters_on_their_way_in(const state::Cluster& cluster, const Ledger&
     if (node.removing() || !state::may_run(node) || group == nullptr || !state::is_master_eligible(*group)) {
       return false;
     }
-    const bool has_just_come =
-        ledger.joined_first(node.task().task_id()) && now < from_us(node.task().state_since_at_us()) + kHears;
+    const bool has_just_come = node.attempt() == 1 && now < from_us(node.task().state_since_at_us()) + kHears;
     return needed == 1 ? !node.ever_joined() || has_just_come : needed == 2 && has_just_come;
   }));
 }
@@ -280,7 +279,7 @@ void Simulation::watch() {
   clock_.after(seconds{1}, [this] {
     for (const auto& [name, cluster] : ledger_.state().clusters) {
       if (elasticsearch_.masters_of(name) >
-          1 + masters_on_their_way_out(cluster) + masters_on_their_way_in(cluster, ledger_, clock_.now())) {
+          1 + masters_on_their_way_out(cluster) + masters_on_their_way_in(cluster, clock_.now())) {
         journal_.violate("cluster " + name + " has two masters");
       }
       known_clusters_.insert(name);
