@@ -42,7 +42,7 @@ def has_no_master(address):
     """True only if the node says so."""
     try:
         return NO_MASTER_BLOCK in ask(address, "/_cluster/state/blocks?local=true")["blocks"].get("global", {})
-    except (OSError, ValueError):
+    except (OSError, ValueError, KeyError):
         return False
 
 
@@ -113,17 +113,13 @@ class Writer(Client):
 
 
 class Reader(Client):
-    """Looks for acknowledged documents of a writer all the time. A shard that can not be asked says nothing.
-
-    A node without a master may answer with stale data: a replica takes back its last writes for a new primary, and lacks them
-    until that has sent them again. What such a node lacks is counted apart."""
+    """Looks for acknowledged documents of a writer all the time. A shard that can not be asked says nothing."""
 
     def __init__(self, writer):
         super().__init__()
         self.writer = writer
         self.checked = 0
         self.absent = []  # documents that the cluster said it does not have, with the node and the time
-        self.stale = []  # the same of nodes without a master
 
     def run(self):
         number = 0
@@ -136,8 +132,8 @@ class Reader(Client):
                 docs = self.writer.get(address, sample) if sample else []
                 self.checked += sum("error" not in doc for doc in docs)
                 if lacked := [doc["_id"] for doc in docs if "error" not in doc and not doc["found"]]:
-                    counted = self.stale if has_no_master(address) else self.absent
-                    counted += [f"{self.writer.index}/{each} at {address}, {time.strftime('%X')}" for each in lacked]
+                    where = f"{address}{' (no master)' if has_no_master(address) else ''}, {time.strftime('%X')}"
+                    self.absent += [f"{self.writer.index}/{each} at {where}" for each in lacked]
             except (OSError, ValueError, KeyError, ZeroDivisionError):
                 pass
             time.sleep(0.25)  # more often it would take the processors that nodes start on

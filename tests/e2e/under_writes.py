@@ -153,8 +153,6 @@ class UnderWrites(Killing):
         self.counts.print(self.known[0])
         print(f"          {sum(reader.checked for reader in self.readers)} times a document was looked for meanwhile, "
               f"{len(absent)} times in vain; health seen: {self.watch.seen}", flush=True)
-        if stale := [each for reader in self.readers for each in reader.stale]:
-            print(f"          {len(stale)} stale answers of nodes without a master: {stale[:10]}", flush=True)
         missing = self.counts.missing(self.known[0])
         assert not any(missing.values()), f"acknowledged documents are missing: {missing}"
         assert not absent, f"acknowledged documents were not there for a while: {absent[:10]}"
