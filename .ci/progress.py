@@ -17,6 +17,7 @@ NINJA_STEP = re.compile(r"\[\d+/\d+\] (.*)")
 CTEST_RESULT = re.compile(r" *\d+/\d+ Test +#\d+: (\S+) [ .]*(?:[^*]*\*\*\*)?(\w[\w ]*?)(?::.*?)? +([\d.]+) sec")
 BYTES_OF_HEADERS = 40_000  # what a compilation costs before its own sources
 BYTES_OF_GENERATED = 200_000
+SECONDS_FROM_CACHE = 0.5  # a compilation that ends so soon after the last one says nothing of how long the others take
 
 
 def output_of(*command: str) -> str:
@@ -51,31 +52,37 @@ def duration(seconds: float) -> str:
 
 
 class Progress:
-    def __init__(self, steps: dict[str, float], unit: str, seconds_after: float) -> None:
-        self.steps, self.unit, self.seconds_after = steps, unit, seconds_after
+    def __init__(self, steps: dict[str, float], unit: str, seconds_after: float, seconds_min: float = 0) -> None:
+        self.steps, self.unit, self.seconds_after, self.seconds_min = steps, unit, seconds_after, seconds_min
         self.left = dict(steps)
         self.began = time.monotonic()
+        self.done = 0.0
         self.seconds_for_done = 0.0
 
     def finish(self, step: str) -> None:
-        if self.left.pop(step, None) is not None:
-            self.seconds_for_done = time.monotonic() - self.began
+        if (weight := self.left.pop(step, None)) is None:
+            return
+        elapsed = time.monotonic() - self.began
+        if elapsed - self.seconds_for_done >= self.seconds_min:
+            self.done += weight
+        self.seconds_for_done = elapsed
 
     def line(self) -> str:
         elapsed = time.monotonic() - self.began
         left = sum(list(self.left.values()))
-        done = sum(self.steps.values()) - left
         text = f"{len(self.steps) - len(self.left)} of {len(self.steps)} {self.unit} in {int(elapsed) // 60}:{int(elapsed) % 60:02}"
-        if done <= left / 30:  # too little to go by
+        if self.done <= left / 30:  # too little to go by
             return text
-        seconds = max(self.seconds_for_done * (done + left) / done - elapsed, 0)
+        seconds = self.seconds_for_done * (self.done + left) / self.done - elapsed
+        if seconds < 0:
+            return f"{text}, longer than expected"
         with_later = f" ({duration(seconds + self.seconds_after)} with what follows)" if self.seconds_after else ""
         return f"{text}, about {duration(seconds)} left{with_later}"
 
 
 def main(log: Path, seconds_after: float, command: list[str]) -> int:
-    is_build = command[0] == "ninja"
-    progress = Progress(build_steps(command) if is_build else test_steps(command), "steps" if is_build else "tests", seconds_after)
+    progress = (Progress(build_steps(command), "steps", seconds_after, SECONDS_FROM_CACHE) if command[0] == "ninja"
+                else Progress(test_steps(command), "tests", seconds_after))
     is_terminal = sys.stdout.isatty()
     ended = threading.Event()
 
