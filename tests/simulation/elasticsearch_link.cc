@@ -143,10 +143,10 @@ void ElasticsearchLink::check_agreement(const std::optional<Observation>& direct
 }
 
 void ElasticsearchLink::put(loop::ClusterAddress address, event::Event intent) {
-  es::SettingRequest request = es::setting_request(intent, address.version);
-  send(address, std::move(request),
-       [this, cluster = address.cluster, intent](loop::Controller& controller, const auto& answer) {
-         const Result<void> outcome = answer ? es::check_put(*answer) : std::unexpected(answer.error());
+  const es::SettingRequest request = es::setting_request(intent, address.version);
+  send(address, request,
+       [this, cluster = address.cluster, intent, request](loop::Controller& controller, const auto& answer) {
+         const Result<void> outcome = answer ? es::check_put(*answer, request.body) : std::unexpected(answer.error());
          controller.requests().setting_answered(cluster, intent, outcome, clock_.now());
        });
 }

@@ -304,10 +304,10 @@ void Client::request(Target target, SettingRequest request, Duration timeout,
 
 void Client::put_setting(Target target, SettingRequest request, Duration timeout,
                          std::function<void(Result<void>)> callback) {
-  this->request(std::move(target), std::move(request), timeout,
-                [callback = std::move(callback)](const Result<RequestAnswer>& answer) {
-                  callback(answer ? check_put(*answer) : std::unexpected(answer.error()));
-                });
+  auto tell = [callback = std::move(callback), body = request.body](const Result<RequestAnswer>& answer) {
+    callback(answer ? check_put(*answer, body) : std::unexpected(answer.error()));
+  };
+  this->request(std::move(target), std::move(request), timeout, std::move(tell));
 }
 
 }  // namespace esaas::es

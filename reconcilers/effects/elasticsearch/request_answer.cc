@@ -89,9 +89,9 @@ struct Echo {
   bool some_taken = false;
 };
 
-Echo echo_of(const state::ElasticsearchRequest& request, const json::object& answer) {
+Echo echo_of(std::string_view request_body, const json::object& answer) {
   Echo echo;
-  const auto sent = object_of(request.body());
+  const auto sent = object_of(request_body);
   if (!sent) return echo;
   for (const std::string_view scope : {"persistent", "transient"}) {
     const json::object* settings = child(*sent, scope);
@@ -108,6 +108,12 @@ Echo echo_of(const state::ElasticsearchRequest& request, const json::object& ans
     }
   }
   return echo;
+}
+
+std::string why_ignored(const Echo& echo) {
+  return "Elasticsearch answered 200 and ignored " + echo.left_out +
+         ": no such setting can be changed while the cluster runs, or the value is not valid." +
+         (echo.some_taken ? " The other settings were applied." : "");
 }
 
 /// Copies of shards that did not do what the rest did (a flush, a refresh); empty when all did, or none is told of.
@@ -129,21 +135,22 @@ std::optional<Verdict> judge(const RequestAnswer& answer, const state::Elasticse
   if (!body) return Verdict{true, {}};
   if (is_unacknowledged(*body)) return std::nullopt;
   if (request.path().starts_with("/_cluster/settings")) {
-    const Echo echo = echo_of(request, *body);
-    if (!echo.left_out.empty()) {
-      return Verdict{false, "Elasticsearch answered 200 and ignored " + echo.left_out +
-                                ": no such setting can be changed while the cluster runs, or the value is not valid." +
-                                (echo.some_taken ? " The other settings were applied." : "")};
-    }
+    const Echo echo = echo_of(request.body(), *body);
+    if (!echo.left_out.empty()) return Verdict{false, why_ignored(echo)};
   }
   return Verdict{true, failed_copies(*body)};
 }
 
-Result<void> check_put(const RequestAnswer& answer) {
+Result<void> check_put(const RequestAnswer& answer, std::string_view request_body) {
   if (answer.status >= 200 && answer.status < 300) {
     const auto body = object_of(answer.body);
-    if (!body || !is_unacknowledged(*body)) return {};
-    return fail(ErrorCode::kUnavailable, "Not all nodes have acknowledged the setting in time.");
+    if (!body) return {};
+    if (is_unacknowledged(*body)) {
+      return fail(ErrorCode::kUnavailable, "Not all nodes have acknowledged the setting in time.");
+    }
+    const Echo echo = body->contains("persistent") ? echo_of(request_body, *body) : Echo{};
+    if (echo.some_taken || echo.left_out.empty()) return {};
+    return fail(ErrorCode::kInvalidArgument, why_ignored(echo));
   }
   return fail(is_refused(answer) ? ErrorCode::kInvalidArgument : ErrorCode::kUnavailable,
               fmt::format("Elasticsearch answered {}: {}", answer.status, shortened(words_of(answer.body))));

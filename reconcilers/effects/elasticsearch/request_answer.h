@@ -29,7 +29,7 @@ struct Verdict {
 std::optional<Verdict> judge(const RequestAnswer& answer, const state::ElasticsearchRequest& request);
 
 /// Whether a PUT of settings, exclusions or votes came through: kInvalidArgument when it is refused, kUnavailable when
-/// nothing is decided.
-Result<void> check_put(const RequestAnswer& answer);
+/// nothing is decided. `request_body` shows the refusal of 2.x, which ignores a quorum above the masters that it has.
+Result<void> check_put(const RequestAnswer& answer, std::string_view request_body = {});
 
 }  // namespace esaas::es

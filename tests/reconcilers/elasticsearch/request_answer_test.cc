@@ -107,5 +107,16 @@ TEST(CheckPut, TellsARefusalFromSilence) {
   EXPECT_EQ(check_put({503, "{}"}).error().code, ErrorCode::kUnavailable);
 }
 
+TEST(CheckPut, AQuorumThatElasticsearch2IgnoredIsRefused) {
+  constexpr std::string_view kSent = R"({"persistent":{"discovery.zen.minimum_master_nodes":2}})";
+  const RequestAnswer ignored{200, R"({"acknowledged":true,"persistent":{},"transient":{}})"};
+  const auto outcome = check_put(ignored, kSent);
+  ASSERT_FALSE(outcome);
+  EXPECT_EQ(outcome.error().code, ErrorCode::kInvalidArgument);
+  EXPECT_THAT(outcome.error().detail, testing::HasSubstr("ignored discovery.zen.minimum_master_nodes"));
+  EXPECT_TRUE(check_put({200, R"({"persistent":{"discovery":{"zen":{"minimum_master_nodes":"2"}}}})"}, kSent));
+  EXPECT_TRUE(check_put(ignored, R"({"transient":{"cluster.routing.allocation.enable":null}})")) << "a reset";
+}
+
 }  // namespace
 }  // namespace esaas::es
