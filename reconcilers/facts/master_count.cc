@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "core/base/contains.h"
 #include "core/events/event.pb.h"
+#include "reconcilers/facts/votes.h"
 
 namespace esaas::reconcile {
 
@@ -32,6 +34,15 @@ MasterCount count_masters(const View& view) {
   count.in_force_min = std::min(applied, seen);
   count.in_force_max = std::max(applied, seen);
   return count;
+}
+
+bool waits_for_quorum_of_two(const View& view, const Node& node) {
+  if (node.ever_joined() && !contains(view.cluster().exclusions_intended(), node.name())) return false;
+  if (node.removing() || !view.is_master_eligible(node) || !view.holds_data(node)) return false;
+  if (view.cluster().minimum_master_nodes_applied() == 0 || keeps_voting_configuration(view)) return false;
+  const MasterCount masters = count_masters(view);
+  if (masters.in_force_min > 1) return false;
+  return node.attempt() == 0 ? masters.next == &node && masters.possible == 1 : masters.possible > 1;
 }
 
 }  // namespace esaas::reconcile

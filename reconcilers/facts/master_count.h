@@ -29,4 +29,7 @@ struct MasterCount {
 
 MasterCount count_masters(const View& view);
 
+/// The second master of a cluster whose quorum is still one, if it holds data: it gets no shard yet.
+bool waits_for_quorum_of_two(const View& view, const state::Node& node);
+
 }  // namespace esaas::reconcile

@@ -16,6 +16,8 @@
 // have heard of the new value. The one exception is N = 2: a single master can not require two, so
 // the value follows the join. Until it joins, the new node's own configuration says two, and it can
 // not elect itself. Then it takes the cluster's one: cut off before it has heard the two, it can.
+// So it is excluded from allocation before its launch, until the two is in force. Every cluster state
+// that gives it a shard then carries the two, and as its own master it has nothing to write to.
 // The old one need not be joined: one that was cut off while the other of two left may have stored a
 // two, which no restart takes from it (a stored value rules), and is silent until there are two.
 //

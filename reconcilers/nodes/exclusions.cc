@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/events/event.pb.h"
+#include "reconcilers/facts/master_count.h"
 #include "reconcilers/facts/returning.h"
 #include "reconcilers/requests/owners_settings.h"
 #include "reconcilers/rules/operation_rules.h"
@@ -61,8 +62,14 @@ event::Event intended(const std::vector<std::string>& names, const event::Owners
 std::vector<std::string> nodes_to_exclude(const View& view, Draft& draft) {
   std::vector<std::string> names;
   for (const Node& node : view.cluster().nodes()) {
+    if (waits_for_quorum_of_two(view, node)) names.push_back(node.name());
+  }
+  const bool keeps_second_master_empty = !names.empty();
+  for (const Node& node : view.cluster().nodes()) {
     if (!is_to_be_excluded(view, node)) continue;
-    if (view.is_paused() && !is_intended(view.cluster(), node)) {
+    if (keeps_second_master_empty && view.is_master_eligible(node) && !is_intended(view.cluster(), node)) {
+      draft.check_soon();  // with both excluded, a new index could have nowhere to go
+    } else if (view.is_paused() && !is_intended(view.cluster(), node)) {
       hold_paused(view, draft);
     } else if (may_be_excluded(view, draft, node)) {
       names.push_back(node.name());

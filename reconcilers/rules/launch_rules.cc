@@ -4,6 +4,7 @@
 #include <array>
 #include <set>
 
+#include "core/base/contains.h"
 #include "core/events/event.pb.h"
 #include "core/model/capabilities.h"
 #include "core/model/engine.h"
@@ -115,6 +116,10 @@ std::optional<Refusal> quorum_is_raised(const View& view, const LaunchSubject& s
                    {figure("joined", masters.joined), figure("could_be_up", masters.possible)}};
   }
   if (keeps_voting_configuration(view)) return std::nullopt;
+  if (view.fresh() != nullptr && waits_for_quorum_of_two(view, subject.node) &&
+      !contains(view.cluster().exclusions_applied(), subject.node.name())) {
+    return Refusal{"A second master-eligible node is excluded from allocation first, until the quorum is two.", {}};
+  }
   const std::uint32_t needed = quorum(masters.to_be_ready_for);
   if (masters.possible <= 1 || masters.in_force_min >= needed) return std::nullopt;
   return Refusal{"minimum_master_nodes must be raised before one more master-eligible node starts.",

@@ -5,6 +5,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <span>
+
 #include "tests/reconcilers/scene.h"
 
 namespace esaas::test {
@@ -21,20 +23,21 @@ TEST(Quorum, IsAMajority) {
   EXPECT_EQ(quorum(5), 3U);
 }
 
+void tell(const event::Event& event, std::vector<std::string>& told) {
+  if (event.has_minimum_master_nodes_applied()) {
+    told.push_back("applied " + std::to_string(event.minimum_master_nodes_applied().value()));
+  }
+  if (event.has_task_launch_intended()) told.push_back("launch " + event.task_launch_intended().node());
+  if (event.has_node_joined()) told.push_back("joined " + event.node_joined().node());
+  if (event.has_task_kill_intended()) told.push_back("kill " + event.task_kill_intended().node());
+  if (event.has_node_removed()) told.push_back("removed " + event.node_removed().node());
+}
+
 /// What the log says of masters from `first` on: "applied 3", "launch data-3", "kill data-3",
 /// "removed data-3".
 std::vector<std::string> story(const World& world, std::size_t first) {
   std::vector<std::string> told;
-  for (std::size_t i = first; i < world.log.size(); ++i) {
-    const event::Event& event = world.log[i];
-    if (event.has_minimum_master_nodes_applied()) {
-      told.push_back("applied " + std::to_string(event.minimum_master_nodes_applied().value()));
-    }
-    if (event.has_task_launch_intended()) told.push_back("launch " + event.task_launch_intended().node());
-    if (event.has_node_joined()) told.push_back("joined " + event.node_joined().node());
-    if (event.has_task_kill_intended()) told.push_back("kill " + event.task_kill_intended().node());
-    if (event.has_node_removed()) told.push_back("removed " + event.node_removed().node());
-  }
+  for (std::size_t i = first; i < world.log.size(); ++i) tell(world.log[i], told);
   return told;
 }
 
@@ -64,6 +67,45 @@ TEST(MinimumMasterNodes, FollowsOneNewMasterAfterAnother) {
 
 TEST(MinimumMasterNodes, OfASingleMasterFollowsTheJoinOfTheSecond) {
   EXPECT_THAT(story_of_scaling(1, 2), ElementsAre("launch data-1", "joined data-1", "applied 2"));
+}
+
+/// The story with "excluded NODES" in it.
+std::vector<std::string> story_with_exclusions(const World& world, std::size_t first) {
+  std::vector<std::string> told;
+  for (std::size_t i = first; i < world.log.size(); ++i) {
+    tell(world.log[i], told);
+    if (!world.log[i].has_exclusions_applied()) continue;
+    told.emplace_back("excluded");
+    for (const std::string& node : world.log[i].exclusions_applied().nodes()) told.back() += " " + node;
+  }
+  return told;
+}
+
+TEST(MinimumMasterNodes, ASecondMasterGetsNoShardWhileItCouldElectItself) {
+  World world = settled(1);
+  world.index("books", 1, 1);
+  const std::size_t first = world.log.size();
+  world.scale("data", 3);
+  ASSERT_TRUE(world.settle()) << world.show();
+  const auto told = story_with_exclusions(world, first);
+  ASSERT_GE(told.size(), 4U);
+  EXPECT_THAT(std::span(told).first(4), ElementsAre("excluded data-1", "launch data-1", "joined data-1", "applied 2"));
+  EXPECT_THAT(world.excluded, testing::IsEmpty());
+  EXPECT_THAT(world.violations, testing::IsEmpty());
+}
+
+TEST(MinimumMasterNodes, TheOnlyMasterIsDrainedIntoItsReplacementOnceTheQuorumIsTwo) {
+  World world = settled(1);
+  world.index("books", 1, 0);
+  const std::size_t first = world.log.size();
+  world.agents[0].free = {};  // it cannot grow where it is
+  world.resize("data", 4096);
+  ASSERT_TRUE(world.settle()) << world.show();
+  EXPECT_THAT(story_with_exclusions(world, first),
+              ElementsAre("excluded data-1", "launch data-1", "joined data-1", "applied 2", "excluded data-0",
+                          "applied 1", "kill data-0", testing::_, testing::_));
+  EXPECT_THAT(world.excluded, testing::IsEmpty());
+  EXPECT_THAT(world.violations, testing::IsEmpty());
 }
 
 TEST(MinimumMasterNodes, IsLoweredAfterTheFourthMasterIsGone) {
