@@ -67,8 +67,13 @@ class Plugins(ClusterStory):
         assert self.says in said, said
         self.esaas.wait("every node has what it had", lambda: self.has(before), timeout=180)
         self.report(f"refused the one for {self.wrong}: the cluster is as it was")
-        lost = self.esaas.run("cluster", "plugin", "install", CLUSTER, "nowhere", "--uri", "file:///plugins/nowhere.zip", "--sha256",
-                              "0" * 64, "--wait", "--timeout", "240", check=False)
+        nowhere = ["cluster", "plugin", "install", CLUSTER, "nowhere", "--uri", "file:///plugins/nowhere.zip", "--sha256", "0" * 64,
+                   "--wait", "--timeout", "240"]
+        attempts = self.attempts()
+        tried = self.esaas.run(*nowhere, check=False)
+        assert tried.returncode == 1 and "cannot fetch file:///plugins/nowhere.zip" in tried.stdout, tried.stdout + tried.stderr
+        assert self.attempts() == attempts, "a node was restarted although the rehearsal failed"
+        lost = self.esaas.run(*nowhere, "--no-rehearsal", check=False)
         assert lost.returncode == 1 and "could not be started with plugin nowhere" in lost.stdout, lost.stdout + lost.stderr
         self.esaas.wait("every node has what it had", lambda: self.has(before), timeout=180)
         self.report("an archive that is not to be had fails the operation: the cluster is as it was")
