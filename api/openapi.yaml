@@ -274,6 +274,107 @@ paths:
         '200': {$ref: '#/components/responses/preview'}
         '202': {$ref: '#/components/responses/accepted'}
         default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/undelete:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+    post:
+      operationId: undelete_cluster
+      summary: Bring back a deleted cluster whose volumes are still kept
+      x-roles: OA
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/Reason'
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/only_reason'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/accepted'}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/protection:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+    put:
+      operationId: protect_cluster
+      summary: Protect a cluster from delete and release, or end that
+      x-roles: OA
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/Reason'
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/protection'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/accepted'}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/kept:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+    get:
+      operationId: list_kept
+      summary: List the volumes and indices that are kept for a second chance, oldest first
+      x-roles: VOA
+      parameters:
+        - $ref: '#/components/parameters/at'
+      responses:
+        '200': {description: All of them, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {allOf: [{$ref: '#/components/schemas/model.Kept'}, {type: object, required: [kind, status], properties: {kind: {type: string, enum: [volume, index]}, status: {type: string, enum: [kept, purging]}}}]}}}}}}}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/kept/{name}/restore:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+      - {name: name, in: path, required: true, schema: {type: string}}
+    post:
+      operationId: restore_kept
+      summary: Start a node on a kept volume, or copy a kept index back to the source
+      x-roles: OA
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/Reason'
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/only_reason'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/accepted'}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/kept/{name}/purge:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+      - {name: name, in: path, required: true, schema: {type: string}}
+    post:
+      operationId: purge_kept
+      summary: Destroy a kept volume or index now
+      x-roles: OA
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/Reason'
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/purge_kept'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/accepted'}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/reinstate:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+    post:
+      operationId: reinstate_cluster
+      summary: Plan a cluster again that was set aside because planning it hung
+      x-roles: a
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {description: Logged, content: {application/json: {schema: {type: object, required: [cluster, seq], properties: {cluster: {type: string}, seq: {type: integer}}}}}}
+        default: {$ref: '#/components/responses/problem'}
   /v1/clusters/{cluster}/labels:
     parameters:
       - $ref: '#/components/parameters/Cluster'
@@ -1732,6 +1833,32 @@ paths:
         '200': {$ref: '#/components/responses/preview'}
         '202': {description: Logged, content: {application/json: {schema: {type: object, required: [tenant, seq], properties: {tenant: {type: string}, seq: {type: integer}}}}}}
         default: {$ref: '#/components/responses/problem'}
+  /v1/tenants/{tenant}/retention:
+    parameters:
+      - {name: tenant, in: path, required: true, schema: {type: string}}
+    get:
+      operationId: get_retention
+      summary: Get how long a tenant's deleted clusters are kept
+      x-roles: VOA
+      parameters:
+        - $ref: '#/components/parameters/at'
+      responses:
+        '200': {description: With 0 a delete is immediate, content: {application/json: {schema: {type: object, required: [tenant, keep_s], properties: {tenant: {type: string}, keep_s: {type: integer}}}}}}
+        default: {$ref: '#/components/responses/problem'}
+    put:
+      operationId: set_retention
+      summary: Set how long a tenant's deleted clusters are kept; their disk is billed meanwhile
+      x-roles: A
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/Reason'
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/retention'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {description: Logged, content: {application/json: {schema: {type: object, required: [tenant, keep_s, seq], properties: {tenant: {type: string}, keep_s: {type: integer}, seq: {type: integer}}}}}}
+        default: {$ref: '#/components/responses/problem'}
   /v1/tenants/{tenant}/budget:
     parameters:
       - {name: tenant, in: path, required: true, schema: {type: string}}
@@ -1839,7 +1966,7 @@ paths:
   /healthz:
     get:
       operationId: get_healthz
-      summary: "Liveness: the process responds"
+      summary: "Liveness: the process responds and the controller's thread is not stuck"
       security: []
       x-roles: open
       x-no-at: of this process, as it is
@@ -2429,7 +2556,7 @@ components:
     IfMatch: {name: If-Match, in: header, description: 'ETag from a previous response; 412 if the cluster has changed since', schema: {type: string}}
     Reason: {name: X-Reason, in: header, description: 'Reason for the change, kept in the audit log; can also be sent as "reason" in the body', schema: {type: string, maxLength: 500}}
     LastEventId: {name: Last-Event-ID, in: header, description: 'Number of the last event received', schema: {type: integer}}
-    action: {name: action, in: query, schema: {type: string, enum: [create, scale, resize, delete, suspend, resume, label, restart, upgrade, configure, settings, replicas, open_indices, close_indices, index_settings, install_plugin, remove_plugin, register_repository, take_snapshot, delete_snapshot, restore_snapshot, policies, proxies, install_kibana, remove_kibana, set_companion, remove_companion, security, set_user, remove_user, copy, switch_over, release, pause, continue, cancel, override, create_tenant, delete_tenant, set_quota, set_policies, issue_token, revoke_token, use_token, request, configure_sink, remove_sink, publish_price_list, close_invoice, set_budget, set_billing_terms, name_seller, silence_alert, end_silence, set_autoscaling, book, sign_digest, set_account, remove_account, set_password, sign_in, sign_out, take_backup, take_over_installation, evacuate_agent, return_agent, declare_lost]}}
+    action: {name: action, in: query, schema: {type: string, enum: [create, scale, resize, delete, suspend, resume, label, restart, upgrade, configure, settings, replicas, open_indices, close_indices, index_settings, install_plugin, remove_plugin, register_repository, take_snapshot, delete_snapshot, restore_snapshot, policies, proxies, install_kibana, remove_kibana, set_companion, remove_companion, security, set_user, remove_user, copy, switch_over, release, undelete, protect, restore_kept, purge_kept, reinstate, set_retention, pause, continue, cancel, override, create_tenant, delete_tenant, set_quota, set_policies, issue_token, revoke_token, use_token, request, configure_sink, remove_sink, publish_price_list, close_invoice, set_budget, set_billing_terms, name_seller, silence_alert, end_silence, set_autoscaling, book, sign_digest, set_account, remove_account, set_password, sign_in, sign_out, take_backup, take_over_installation, evacuate_agent, return_agent, declare_lost]}}
     at: {name: at, in: query, description: 'Point in time: an event number or an RFC 3339 time between the first and the newest event. The response header ESaaS-Seq has the number of the last event before it', schema: {type: string}}
     moment_from: {name: from, in: query, description: Event number or time, schema: {type: string}}
     moment_to: {name: to, in: query, description: 'Event number or time; default: now', schema: {type: string}}
@@ -2458,8 +2585,8 @@ components:
     audit_format: {name: format, in: query, description: 'json: one page; csv: all matching entries with names, local times and old values', schema: {type: string, enum: [json, csv], default: json}}
     time_zone: {name: time_zone, in: query, description: 'IANA time zone of the times in CSV', schema: {type: string, default: UTC}}
     installation: {name: installation, in: query, description: 'Only reservations of this other installation', schema: {type: string}}
-    ledger_status: {name: status, in: query, schema: {type: string, enum: [any, balanced, under_way, agent_away, missing, volume_missing, differs, without_owner, foreign, hidden], default: any}}
-    phase: {name: phase, in: query, schema: {type: string, enum: [any, running, suspended, deleting], default: any}}
+    ledger_status: {name: status, in: query, schema: {type: string, enum: [any, balanced, under_way, agent_away, kept, missing, volume_missing, differs, without_owner, foreign, hidden], default: any}}
+    phase: {name: phase, in: query, schema: {type: string, enum: [any, running, suspended, deleted, deleting], default: any}}
     repository: {name: repository, in: query, description: 'Only this repository', schema: {type: string}}
     snapshot: {name: snapshot, in: query, description: 'Begin with the current state of all clusters', schema: {type: boolean, default: false}}
     status: {name: status, in: query, schema: {type: string, enum: [any, open, queued, running, succeeded, failed, cancelled], default: any}}
@@ -2576,7 +2703,7 @@ components:
       properties:
         name: {type: string}
         tenant: {type: string}
-        phase: {type: string, enum: [running, suspended, deleting]}
+        phase: {type: string, enum: [running, suspended, deleted, deleting]}
         revision: {type: integer}
         created_at: {type: string, format: date-time}
         labels: {type: array, items: {$ref: '#/components/schemas/model.Label'}}
@@ -2717,6 +2844,7 @@ components:
         log_writable: {type: boolean}
         mesos_connected: {type: boolean}
         mesos_problem: {type: string}
+        stuck: {type: boolean, description: "Only while the controller's thread is stuck"}
         framework_stopped: {type: boolean}
         durable_seq: {type: integer}
         leader_term: {type: integer}
@@ -3258,6 +3386,28 @@ components:
       additionalProperties: false
       properties:
         confirm: {type: string}
+        keep_s: {type: integer, minimum: 0, maximum: 7776000, description: 'How long its volumes are kept for an undelete; absent: as its tenant chose'}
+        reason: {type: string, maxLength: 500}
+    protection:
+      type: object
+      additionalProperties: false
+      required: [enabled]
+      properties:
+        enabled: {type: boolean}
+        reason: {type: string, maxLength: 500}
+    purge_kept:
+      type: object
+      additionalProperties: false
+      required: [confirm]
+      properties:
+        confirm: {type: string, description: The cluster's name}
+        reason: {type: string, maxLength: 500}
+    retention:
+      type: object
+      additionalProperties: false
+      required: [keep_s]
+      properties:
+        keep_s: {type: integer, minimum: 0, maximum: 7776000}
         reason: {type: string, maxLength: 500}
     scale:
       type: object
@@ -3632,6 +3782,7 @@ components:
         source: {type: string, description: A cluster of the same tenant}
         standby: {type: boolean, description: Keep following instead of switching}
         failover: {type: boolean, description: The follower takes over when its source loses all data nodes}
+        lag_max_s: {type: integer, minimum: 1, description: 'With more lag it does not take over by itself; absent: controller.failover_lag_max_s'}
         queries: {type: array, maxItems: 100, description: Compared besides the recorded ones, items: {$ref: '#/components/schemas/asked.SearchQuery'}}
         accept_differences: {type: boolean, description: Switch although queries are answered differently}
         reason: {type: string, maxLength: 500}
@@ -4015,7 +4166,7 @@ components:
       properties:
         name: {type: string}
         tenant: {type: string}
-        phase: {type: string, enum: [running, suspended, deleting]}
+        phase: {type: string, enum: [running, suspended, deleted, deleting]}
         version: {type: string}
         health: {type: string, enum: [unknown, red, yellow, green]}
         nodes_wanted: {type: integer}

@@ -7,6 +7,7 @@
 #include "core/state/following.h"
 #include "reconcilers/following/following.h"
 #include "reconcilers/following/released.h"
+#include "reconcilers/following/write_blocks.h"
 #include "reconcilers/masters/minimum_master_nodes.h"
 #include "reconcilers/masters/voting.h"
 #include "reconcilers/nodes/exclusions.h"
@@ -16,6 +17,7 @@
 #include "reconcilers/nodes/node_set.h"
 #include "reconcilers/nodes/phase.h"
 #include "reconcilers/nodes/recovery.h"
+#include "reconcilers/nodes/restoring.h"
 #include "reconcilers/operations/progress.h"
 #include "reconcilers/operations/side_operations.h"
 #include "reconcilers/placement/placement.h"
@@ -26,6 +28,7 @@
 #include "reconcilers/proxies/servers.h"
 #include "reconcilers/requests/refused_settings.h"
 #include "reconcilers/reservations/evacuation.h"
+#include "reconcilers/reservations/kept.h"
 #include "reconcilers/reservations/ledger.h"
 #include "reconcilers/reservations/release.h"
 #include "reconcilers/rollout/allocation.h"
@@ -62,6 +65,7 @@ void reconcile_address(const View& view, Draft& draft) {
   reconcile_launches(view, draft, choose_places(view, draft));
   reconcile_servers(view, draft);
   reconcile_companions(view, draft);
+  reconcile_kept(view, draft);
   reconcile_outcome(view, draft);
 }
 
@@ -74,7 +78,7 @@ void reconcile_running(const View& view, Draft& draft) {
   reconcile_growth(view, draft);
   reconcile_upgrade(view, draft);
   reconcile_full_restart(view, draft);
-  reconcile_launches(view, draft, choose_places(view, draft));
+  reconcile_launches(view, draft, choose_places(view, draft, choose_kept_places(view, draft)));
   reconcile_minimum_master_nodes(view, draft);
   reconcile_exclusions(view, draft);
   reconcile_voting(view, draft);
@@ -92,7 +96,9 @@ void reconcile_running(const View& view, Draft& draft) {
   reconcile_policies(view, draft);
   reconcile_renewal(view, draft);
   reconcile_following(view, draft);
+  reconcile_write_blocks(view, draft);
   reconcile_grants(view, draft);
+  reconcile_kept(view, draft);
 }
 
 void reconcile_suspended(const View& view, Draft& draft) {
@@ -103,9 +109,25 @@ void reconcile_suspended(const View& view, Draft& draft) {
   reconcile_full_restart(view, draft);
   reconcile_rollout(view, draft);
   reconcile_release(view, draft);
+  if (view.cluster().has_following()) {
+    reconcile_launches(view, draft, choose_places(view, draft));
+    reconcile_servers(view, draft);
+    reconcile_companions(view, draft);
+  }
   reconcile_outcome(view, draft);
   reconcile_side_operations(view, draft);
   reconcile_following(view, draft);
+  reconcile_kept(view, draft);
+}
+
+void reconcile_deleted(const View& view, Draft& draft) {
+  reconcile_steps(view, draft);
+  reconcile_recovery(view, draft);
+  reconcile_rehearsals(view, draft);
+  reconcile_deferred_deletion(view, draft);
+  reconcile_full_restart(view, draft);
+  reconcile_rollout(view, draft);
+  reconcile_outcome(view, draft);
 }
 
 void reconcile_deleting(const View& view, Draft& draft) {
@@ -120,8 +142,8 @@ void reconcile_deleting(const View& view, Draft& draft) {
 bool is_under_way(const View& view) {
   if (view.input().operation != nullptr) return true;
   return std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
-    if (node.removing()) return true;
-    if (view.cluster().phase() != state::CLUSTER_PHASE_RUNNING) return !is_stopped(node);
+    if (node.removing() && !view.cluster().has_deleted()) return true;
+    if (!state::shall_run(view.cluster(), node)) return !is_stopped(node);
     return node.has_growth() || node.has_restart() || !is_joined(node);
   });
 }
@@ -146,7 +168,9 @@ Plan reconcile(const Input& input) {
   const View view(input);
   Draft draft(input);
   switch (input.cluster.phase()) {
-    case state::CLUSTER_PHASE_SUSPENDED: reconcile_suspended(view, draft); break;
+    case state::CLUSTER_PHASE_SUSPENDED:
+      (input.cluster.has_deleted() ? reconcile_deleted : reconcile_suspended)(view, draft);
+      break;
     case state::CLUSTER_PHASE_DELETING: reconcile_deleting(view, draft); break;
     default: reconcile_running(view, draft); break;
   }
@@ -161,11 +185,13 @@ bool wants_offers(const state::Cluster& cluster, Time now) {
   return std::ranges::any_of(cluster.nodes(), [&](const Node& node) {
     const bool may_try = to_us(now) >= node.not_before_at_us();
     if (wants_place(cluster, node)) return may_try;
+    if (node.has_kept_volume() && node.place().volume_id() != node.kept_volume())
+      return state::shall_run(cluster, node);
     // Its machine may come back as another agent, which only an offer shows.
     if (has_place(node) && is_out_of_sight(node)) return true;
     if (!is_reserved(node) || !is_stopped(node)) return false;
-    if (node.removing() || cluster.phase() == state::CLUSTER_PHASE_DELETING) return true;
-    return cluster.phase() == state::CLUSTER_PHASE_RUNNING && may_try;
+    if (node.removing() || is_given_up(node) || cluster.phase() == state::CLUSTER_PHASE_DELETING) return true;
+    return state::shall_run(cluster, node) && may_try;
   });
 }
 
@@ -173,6 +199,7 @@ std::optional<Quantities> least_room_wanted(const state::Cluster& cluster) {
   if (wants_offer_to_grow(cluster) || wants_offer_to_rehearse(cluster) || waits_to_move(cluster)) return std::nullopt;
   std::optional<Quantities> least;
   for (const Node& node : cluster.nodes()) {
+    if (node.has_kept_volume()) return std::nullopt;
     if (has_place(node)) {
       if (is_stopped(node) || is_out_of_sight(node)) return std::nullopt;
       continue;

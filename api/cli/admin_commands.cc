@@ -120,6 +120,7 @@ void add_tenants(CLI::App& app, Session& session, Action& action) {
   tenant->require_subcommand(1);
   add_quota_commands(*tenant, session, action);
   add_tenant_budget(*tenant, session, action);
+  add_tenant_retention(*tenant, session, action);
   add_tenant_policies(*tenant, session, action);
   add_delete_tenant(*tenant, session, action);
   tenant->add_subcommand("list", "List the tenants")->callback([&session, &action] {

@@ -58,6 +58,7 @@ void add_client_commands(CLI::App& app, Session& session, Action& action) {
   add_report_commands(app, session, action);
   add_billing_commands(app, session, action);
   add_export_commands(app, session, action);
+  add_kept_commands(app, session, action);
   add_sink_commands(app, session, action);
   add_why_commands(app, session, action);
   add_alert_commands(app, session, action);

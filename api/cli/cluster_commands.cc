@@ -28,6 +28,7 @@ struct ClusterOptions {
   std::uint32_t nodes = 3, masters = 0, coordinating = 0, count = 0, cpus_milli = 0, mem_mib = 0, disk_mib = 0;
   std::vector<std::string> labels, constraints;
   std::uint32_t warm = 0, cold = 0;
+  std::optional<std::uint32_t> keep_s;
   bool preemptible = false, no_security = false;
   std::size_t limit = 0;
 };
@@ -152,7 +153,7 @@ void add_list(CLI::App& parent, Session& session, Action& action) {
   auto options = std::make_shared<ClusterOptions>();
   auto* command = parent.add_subcommand("list", "List the clusters");
   command->add_option("--tenant", options->tenant, "Only this tenant's");
-  command->add_option("--phase", options->phase, "running, suspended or deleting");
+  command->add_option("--phase", options->phase, "running, suspended, deleted or deleting");
   command->add_option("--health", options->health, "green, yellow, red or unknown");
   command->add_option("--label", options->label, "KEY or KEY:VALUE");
   command->add_option("--text", options->text, "Part of the name");
@@ -314,13 +315,24 @@ void add_changes(CLI::App& parent, Session& session, Action& action) {
                         {{"labels", std::move(*labels)}});
     };
   });
+}
 
+void add_delete(CLI::App& parent, Session& session, Action& action) {
   auto gone = std::make_shared<ClusterOptions>();
   auto* deleted = add(parent, gone, "delete", "Delete a cluster and all its data", true);
   deleted->add_option("--confirm", gone->confirm, "Repeat the cluster's name")->required();
+  auto* keep = deleted
+                   ->add_option("--keep", gone->keep_s,
+                                "Keep its volumes so long for an undelete, like 3d; default: as its tenant chose")
+                   ->transform(in_unit(Unit::kSeconds));
+  deleted->add_flag_callback(
+             "--now", [gone] { gone->keep_s = 0; }, "Keep nothing, whatever its tenant chose")
+      ->excludes(keep);
   deleted->callback([gone, &session, &action] {
     action = [gone, &session] {
-      return run_change(session, gone->change, "DELETE", cluster_path(gone->cluster), {{"confirm", gone->confirm}});
+      boost::json::object body{{"confirm", gone->confirm}};
+      if (gone->keep_s) body["keep_s"] = *gone->keep_s;
+      return run_change(session, gone->change, "DELETE", cluster_path(gone->cluster), body);
     };
   });
 }
@@ -334,11 +346,13 @@ void add_cluster_commands(CLI::App& app, Session& session, Action& action) {
   add_list(*cluster, session, action);
   add_reads(*cluster, session, action);
   add_changes(*cluster, session, action);
+  add_delete(*cluster, session, action);
   add_rollout_commands(*cluster, session, action);
   add_elasticsearch_commands(*cluster, session, action);
   add_companion_commands(*cluster, session, action);
   add_security_commands(*cluster, session, action);
   add_copy_commands(*cluster, session, action);
+  add_keeping_commands(*cluster, session, action);
 }
 
 }  // namespace esaas::api::cli

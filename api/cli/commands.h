@@ -22,6 +22,7 @@ void add_person_commands(CLI::App& app, Session& session, Action& action);
 void add_companion_commands(CLI::App& cluster, Session& session, Action& action);
 void add_copy_commands(CLI::App& cluster, Session& session, Action& action);
 void add_security_commands(CLI::App& cluster, Session& session, Action& action);
+void add_keeping_commands(CLI::App& cluster, Session& session, Action& action);
 void add_logs_command(CLI::App& cluster, Session& session, Action& action);
 /// Below `esaas cluster` too.
 void add_rollout_commands(CLI::App& cluster, Session& session, Action& action);
@@ -32,6 +33,8 @@ void add_why_commands(CLI::App& app, Session& session, Action& action);
 void add_tenant_policies(CLI::App& tenant, Session& session, Action& action);
 void add_quota_commands(CLI::App& tenant, Session& session, Action& action);
 void add_tenant_budget(CLI::App& tenant, Session& session, Action& action);
+void add_tenant_retention(CLI::App& tenant, Session& session, Action& action);
+void add_kept_commands(CLI::App& app, Session& session, Action& action);
 void add_alert_commands(CLI::App& app, Session& session, Action& action);
 void add_autoscale_commands(CLI::App& app, Session& session, Action& action);
 void add_top_command(CLI::App& app, Session& session, Action& action);

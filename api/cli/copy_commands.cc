@@ -7,6 +7,7 @@
 #include "api/cli/change.h"
 #include "api/cli/commands.h"
 #include "api/cli/data_file.h"
+#include "api/cli/unit_text.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -16,6 +17,7 @@ namespace json = boost::json;
 struct CopyOptions {
   std::string cluster, source, confirm, queries;
   bool standby = false, failover = false, force = false, accept_differences = false, detach = false;
+  std::optional<std::uint32_t> lag_max_s;
   ChangeOptions change;
 };
 
@@ -41,8 +43,9 @@ int run_with_queries(const Session& session, const CopyOptions& options, std::st
 }
 
 int copy_cluster(const Session& session, const CopyOptions& options) {
-  return run_with_queries(session, options, "/copy",
-                          {{"source", options.source}, {"standby", options.standby}, {"failover", options.failover}});
+  json::object body{{"source", options.source}, {"standby", options.standby}, {"failover", options.failover}};
+  if (options.lag_max_s) body["lag_max_s"] = *options.lag_max_s;
+  return run_with_queries(session, options, "/copy", std::move(body));
 }
 
 int switch_cluster(const Session& session, const CopyOptions& options) {
@@ -63,6 +66,7 @@ int show_following(const Session& session, const CopyOptions& options) {
                                {"automatic failover", "following.failover"},
                                {"writes lost by the last switch", "following.lost_writes"},
                                {"findings", "following.findings"},
+                               {"differences left by the switch", "following.left_behind.items"},
                                {"holds", "holds"}});
 }
 
@@ -82,6 +86,8 @@ void add_copy_commands(CLI::App& cluster, Session& session, Action& action) {
   copy->add_option("to", options->cluster, "The empty cluster")->required();
   copy->add_flag("--standby", options->standby, "Keep following the source instead of switching");
   copy->add_flag("--failover", options->failover, "Let the follower take over when its source loses all data nodes");
+  copy->add_option("--lag-max", options->lag_max_s, "With more lag, like 5m, it does not take over by itself")
+      ->transform(in_unit(Unit::kSeconds));
   auto* over = offer("switch", "Move the address to a follower; its source then follows it", switch_cluster);
   over->add_flag("--force", options->force, "At once, without the source: writes since the last pass are lost");
   auto* release =

@@ -151,7 +151,7 @@ void add_ledger(CLI::App& app, Session& session, Action& action) {
   command->add_option("--cluster", options->cluster, "Only this cluster");
   command->add_option(
       "--status", options->kind,
-      "balanced, under_way, agent_away, missing, volume_missing, differs, without_owner, foreign or hidden");
+      "balanced, under_way, agent_away, kept, missing, volume_missing, differs, without_owner, foreign or hidden");
   command->callback([options, &session, &action] {
     action = [options, &session] {
       const auto target = with_query(

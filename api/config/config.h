@@ -168,6 +168,9 @@ struct Config {
   std::uint64_t queued_commands_max = 16'384;
   bool private_cluster_names = false;
   std::uint64_t certificate_lifetime_s = 31'536'000;
+  std::uint64_t keep_s = 259'200;          ///< what the controller gives up by its own judgement stays so long
+  std::uint64_t failover_lag_max_s = 60;   ///< a standby with more lag does not take over by itself
+  std::uint64_t stuck_after_s = 30;        ///< without a sign of the controller's thread
   std::chrono::seconds budget_check{300};  ///< what tenants have spent is looked at this often
 };
 

@@ -351,6 +351,24 @@ void read_log(const toml::table* table, LogConfig& log, Reading& reading) {
   if (format != "json" && format != "text") reader.mistake("format", "must be text or json");
 }
 
+void read_controller(const toml::table* table, Config& config, Reading& reading) {
+  TableReader controller(table, "controller.", reading.mistakes);
+  config.queued_commands_max = controller.number("queued_commands_max", config.queued_commands_max, 1, 1'000'000);
+  controller.flag("private_cluster_names", config.private_cluster_names);
+  config.certificate_lifetime_s =
+      controller.number("certificate_lifetime_s", config.certificate_lifetime_s, 60, 315'360'000);
+  config.keep_s = controller.number("keep_s", config.keep_s, 1, 7'776'000);
+  config.failover_lag_max_s = controller.number("failover_lag_max_s", config.failover_lag_max_s, 1, 604'800);
+  config.stuck_after_s = controller.number("stuck_after_s", config.stuck_after_s, 1, 3'600);
+  const auto batch_max = config.http.limits.batch_operations_max;
+  if (config.queued_commands_max < batch_max) {
+    controller.mistake("queued_commands_max", "is below http.limits.batch_operations_max (" +
+                                                  std::to_string(batch_max) +
+                                                  "): a full batch could never be accepted");
+  }
+  controller.done();
+}
+
 void read_backup(const toml::table* table, BackupConfig& backup, Reading& reading) {
   TableReader reader(table, "backup.", reading.mistakes);
   reader.path("directory", backup.folder, reading.directory);
@@ -415,18 +433,7 @@ Config read_all(const toml::table& table, Reading& reading) {
   const auto period_s = static_cast<std::uint64_t>(config.digest_period.count());
   config.digest_period = std::chrono::seconds(digests.number("period_s", period_s, 0, 604'800));
   digests.done();
-  TableReader controller(reader.table("controller"), "controller.", reading.mistakes);
-  config.queued_commands_max = controller.number("queued_commands_max", config.queued_commands_max, 1, 1'000'000);
-  controller.flag("private_cluster_names", config.private_cluster_names);
-  config.certificate_lifetime_s =
-      controller.number("certificate_lifetime_s", config.certificate_lifetime_s, 60, 315'360'000);
-  const auto batch_max = config.http.limits.batch_operations_max;
-  if (config.queued_commands_max < batch_max) {
-    controller.mistake("queued_commands_max", "is below http.limits.batch_operations_max (" +
-                                                  std::to_string(batch_max) +
-                                                  "): a full batch could never be accepted");
-  }
-  controller.done();
+  read_controller(reader.table("controller"), config, reading);
   read_backup(reader.table("backup"), config.backup, reading);
   read_monitoring(reader.table("monitoring"), config.monitoring, reading);
   config.ha = read_ha(reader.table("ha"), reading.directory, reading.mistakes);

@@ -117,6 +117,10 @@ void Exposition::add(const state::Cluster& cluster, const ClusterReading* readin
   add_groups(cluster, reading);
   if (reading == nullptr) return;
   put("operations_failed_total", "Operations that failed", static_cast<double>(reading->failed_operations));
+  if (reading->complete_at && cluster.has_following()) {
+    put("follower_lag_seconds", "Time since the follower last had all that its source acknowledged",
+        std::chrono::duration<double>(std::max(now - *reading->complete_at, Duration{0})).count());
+  }
   put("last_answer_age_seconds", "Time since a node answered",
       std::chrono::duration<double>(std::max(now - reading->answered_at, Duration{0})).count());
 }

@@ -153,6 +153,13 @@ class FleetMonitor final : public Monitor {
     samples_.add({watched->cluster, {std::string(es::kNodeStatsPath)}, answered, watched->failures});
   }
 
+  [[nodiscard]] std::optional<Time> complete_at(const state::Cluster& cluster) const {
+    if (!cluster.has_following()) return std::nullopt;
+    const auto times = ground_.front.status().copies_complete_at;
+    if (times == nullptr || !times->contains(cluster.name())) return std::nullopt;
+    return times->at(cluster.name());
+  }
+
   void finish_sample(Watched& watched, std::span<const signals::NodeStats> nodes) {
     const Time now = ground_.now();
     const state::Cluster& cluster = *watched.cluster;
@@ -163,6 +170,7 @@ class FleetMonitor final : public Monitor {
     if (nodes.empty()) ++watched.failures;
     if (!nodes.empty()) reading.answered_at = now;
     reading.groups = watched.meter.totals();
+    reading.complete_at = complete_at(cluster);
     // After the machine has slept, one sample must not stand for all that time.
     reading.sample = watched.meter.sample(cluster, now, std::min<Duration>(now - previous, 3 * settings_.interval));
     {

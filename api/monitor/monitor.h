@@ -20,6 +20,8 @@ struct ClusterReading {
   signals::GroupStats groups = {};
   signals::Sample sample = {};
   std::uint64_t failed_operations = 0;
+  /// Of a follower: it has all that its source acknowledged before then.
+  std::optional<Time> complete_at = {};
 };
 
 class Monitor {

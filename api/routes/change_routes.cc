@@ -63,13 +63,13 @@ Result<void> take_from_path(std::string& member, const std::string& in_path, con
   return {};
 }
 
-/// Of a plugin or a user that the path names.
+/// Of a plugin, a user or something kept that the path names.
 template <auto kMutable>
-Answer remove_named(Call& call) {
+Answer change_named(Call& call) {
   model::Request request;
-  auto& remove = *(request.*kMutable)();
-  ESAAS_CO_TRY(auto change, read_change(call, remove));
-  ESAAS_CO_CHECK(take_from_path(*remove.mutable_name(), call.parameters[1], "name"));
+  auto& named = *(request.*kMutable)();
+  ESAAS_CO_TRY(auto change, read_change(call, named));
+  ESAAS_CO_CHECK(take_from_path(*named.mutable_name(), call.parameters[1], "name"));
   co_return co_await submit_change(call, std::move(change), std::move(request));
 }
 
@@ -101,7 +101,7 @@ constexpr std::array kRoutes{
     Route{Verb::kPost, "/v1/clusters/{cluster}/plugins", auth::kOperators,
           &change_cluster<&Request::mutable_install_plugin>},
     Route{Verb::kDelete, "/v1/clusters/{cluster}/plugins/{plugin}", auth::kOperators,
-          &remove_named<&Request::mutable_remove_plugin>},
+          &change_named<&Request::mutable_remove_plugin>},
     Route{Verb::kPost, "/v1/clusters/{cluster}/repositories", auth::kOperators,
           &change_cluster<&Request::mutable_register_repository>},
     Route{Verb::kPost, "/v1/clusters/{cluster}/snapshots", auth::kOperators,
@@ -113,11 +113,19 @@ constexpr std::array kRoutes{
     Route{Verb::kPut, "/v1/clusters/{cluster}/policies", auth::kOperators, &change_cluster<&Request::mutable_policies>},
     Route{Verb::kPut, "/v1/clusters/{cluster}/security", auth::kOperators, &change_cluster<&Request::mutable_security>},
     Route{Verb::kDelete, "/v1/clusters/{cluster}/users/{user}", auth::kOperators,
-          &remove_named<&Request::mutable_remove_user>},
+          &change_named<&Request::mutable_remove_user>},
     Route{Verb::kPost, "/v1/clusters/{cluster}/copy", auth::kOperators, &change_cluster<&Request::mutable_copy>},
     Route{Verb::kPost, "/v1/clusters/{cluster}/switch", auth::kOperators,
           &change_cluster<&Request::mutable_switch_over>},
     Route{Verb::kPost, "/v1/clusters/{cluster}/release", auth::kOperators, &change_cluster<&Request::mutable_release>},
+    Route{Verb::kPost, "/v1/clusters/{cluster}/undelete", auth::kOperators,
+          &change_cluster<&Request::mutable_undelete>},
+    Route{Verb::kPut, "/v1/clusters/{cluster}/protection", auth::kOperators,
+          &change_cluster<&Request::mutable_protect>},
+    Route{Verb::kPost, "/v1/clusters/{cluster}/kept/{name}/restore", auth::kOperators,
+          &change_named<&Request::mutable_restore_kept>},
+    Route{Verb::kPost, "/v1/clusters/{cluster}/kept/{name}/purge", auth::kOperators,
+          &change_named<&Request::mutable_purge_kept>},
 };
 
 template <std::size_t... kIndex>

@@ -19,7 +19,7 @@ bool has_label(const state::Cluster& cluster, std::string_view wanted) {
 
 ClusterFilter::ClusterFilter(Query& query)
     : tenant_(query.text("tenant")),
-      phase_(query.choice("phase", "any|running|suspended|deleting")),
+      phase_(query.choice("phase", "any|running|suspended|deleted|deleting")),
       health_(query.choice("health", "any|unknown|red|yellow|green")),
       label_(query.text("label")),
       name_(query.text("text")) {}

@@ -15,6 +15,8 @@ namespace json = boost::json;
 
 Result<http::Response> get_healthz(Call& call) {
   ESAAS_CHECK(Query(call.target).done());
+  if (call.foundation.front.status().is_stuck)
+    return fail(ErrorCode::kUnavailable, "the controller's thread is stuck", "", "controller_stuck");
   return http::json_response(json::object{{"status", "ok"}, {"version", call.foundation.version}});
 }
 
@@ -38,7 +40,8 @@ Result<http::Response> get_readyz(Call& call) {
   auto status = call.foundation.front.status();
   json::object body;
   if (const Peers* peers = call.foundation.peers) tell_role(*peers, status, body);
-  const bool ready = status.log_writable && status.mesos_connected && status.stopped_reason.empty();
+  const bool ready = status.log_writable && status.mesos_connected && status.stopped_reason.empty() && !status.is_stuck;
+  if (status.is_stuck) body["stuck"] = true;
   body.insert({{"ready", ready},
                {"log_writable", status.log_writable},
                {"mesos_connected", status.mesos_connected},

@@ -75,7 +75,7 @@ Answer get_ledger(Call& call) {
   filter.tenant = query.text("tenant");
   filter.cluster = query.text("cluster");
   filter.status = query.choice(
-      "status", "any|balanced|under_way|agent_away|missing|volume_missing|differs|without_owner|foreign|hidden");
+      "status", "any|balanced|under_way|agent_away|kept|missing|volume_missing|differs|without_owner|foreign|hidden");
   filter.installation = query.text("installation");
   const auto page = read_page(query);
   ESAAS_CO_CHECK(query.done());

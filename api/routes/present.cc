@@ -21,7 +21,7 @@ json::object present(const state::Cluster& cluster) {
 }
 
 std::string_view phase_name(const state::Cluster& cluster) {
-  if (cluster.phase() == state::CLUSTER_PHASE_SUSPENDED) return "suspended";
+  if (cluster.phase() == state::CLUSTER_PHASE_SUSPENDED) return cluster.has_deleted() ? "deleted" : "suspended";
   return cluster.phase() == state::CLUSTER_PHASE_DELETING ? "deleting" : "running";
 }
 

@@ -36,6 +36,7 @@ const std::string& audit_actions() {
     const auto* kinds = model::Request::descriptor()->FindOneofByName("kind");
     for (int i = 0; i < kinds->field_count(); ++i) text += kinds->field(i)->name() + "|";
     return text +
+           "reinstate|set_retention|"
            "pause|continue|cancel|override|create_tenant|delete_tenant|set_quota|set_policies|issue_token|revoke_token|"
            "use_token|request|configure_sink|remove_sink|publish_price_list|close_invoice|set_budget|set_billing_terms|"
            "name_seller|silence_alert|end_silence|set_autoscaling|book|sign_digest|set_account|remove_account|set_"

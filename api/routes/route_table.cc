@@ -20,6 +20,7 @@
 #include "api/routes/fleet_routes.h"
 #include "api/routes/health_routes.h"
 #include "api/routes/installation_routes.h"
+#include "api/routes/keeping_routes.h"
 #include "api/routes/ledger_routes.h"
 #include "api/routes/log_routes.h"
 #include "api/routes/metric_routes.h"
@@ -46,15 +47,15 @@ namespace esaas::api {
 std::vector<Route> all_routes() {
   std::vector<Route> routes;
   for (const auto& part :
-       {cluster_routes(),   change_routes(),       plain_change_routes(), snapshot_routes(),    companion_routes(),
-        undo_routes(),      why_routes(),          log_routes(),          operation_routes(),   report_routes(),
-        past_routes(),      billing_routes(),      export_routes(),       ledger_routes(),      event_routes(),
-        digest_routes(),    backup_routes(),       sink_routes(),         admin_routes(),       tenant_routes(),
-        health_routes(),    installation_routes(), agent_routes(),        terms_routes(),       console_routes(),
-        catalogue_routes(), settings_routes(),     session_routes(),      oidc_routes(),        people_routes(),
-        fleet_routes(),     search_routes(),       shard_routes(),        cost_routes(),        security_routes(),
-        metric_routes(),    signal_routes(),       alert_routes(),        autoscaling_routes(), advice_routes(),
-        controller_routes()}) {
+       {cluster_routes(),    change_routes(),       plain_change_routes(), snapshot_routes(),    companion_routes(),
+        undo_routes(),       why_routes(),          log_routes(),          operation_routes(),   report_routes(),
+        past_routes(),       billing_routes(),      export_routes(),       ledger_routes(),      event_routes(),
+        digest_routes(),     backup_routes(),       sink_routes(),         admin_routes(),       tenant_routes(),
+        health_routes(),     installation_routes(), agent_routes(),        terms_routes(),       console_routes(),
+        catalogue_routes(),  settings_routes(),     session_routes(),      oidc_routes(),        people_routes(),
+        fleet_routes(),      search_routes(),       shard_routes(),        cost_routes(),        security_routes(),
+        metric_routes(),     signal_routes(),       alert_routes(),        autoscaling_routes(), advice_routes(),
+        controller_routes(), keeping_routes()}) {
     routes.insert(routes.end(), part.begin(), part.end());
   }
   return routes;

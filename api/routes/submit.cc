@@ -117,7 +117,8 @@ asio::awaitable<Result<http::Response>> preview_operation(const Call& call, loop
     co_return std::unexpected(std::move(refusal));
   }
   // With its defaults filled in.
-  if (request.has_set_companion() || request.has_remove_companion()) {
+  if (request.has_set_companion() || request.has_remove_companion() || request.has_delete_() ||
+      request.has_restore_kept()) {
     request = previewed->events.front().operation_requested().request();
   }
   auto object = to_json(*previewed);

@@ -15,6 +15,7 @@
 #include "api/serve/first_token.h"
 #include "api/serve/recovered_state.h"
 #include "api/serve/sinks.h"
+#include "api/serve/stuck_thread.h"
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "store/backup/backup_room.h"
@@ -92,6 +93,7 @@ Result<void> ControllerLife::control(store::EventLog& log, state::FleetState fle
   if (!account) log::warning("first_account_failed", {{"why", account.error().detail}});
   if (account.value_or(false))
     log::info("first_account_created", {{"user", "admin"}, {"file", password_file.string()}});
+  forget_hung_clusters();
   return serve_http(controller);
 }
 
@@ -163,6 +165,10 @@ Result<loop::HostConfig> ControllerLife::host_config() {
     ESAAS_TRY(host.mesos.tls, trust(config_.mesos.ca_file));
   }
   host.controller.clock = clock_->told();
+  host.controller.hung_clusters = hung_clusters();
+  host.on_stuck = [is_replicated = config_.ha.has_value()](const std::string& cluster) {
+    end_when_stuck(cluster, is_replicated);
+  };
   host.now = [&clock = *clock_] { return clock.now(); };
   host.note = note_of_controller;
   return host;

@@ -8,6 +8,7 @@
 #include "api/ha/steady_time.h"
 #include "api/serve/recovered_state.h"
 #include "core/events/event.pb.h"
+#include "core/gate/gate.h"
 #include "store/log/free_space.h"
 
 namespace esaas::api {
@@ -58,6 +59,7 @@ bool LocalCopy::can_be_remade(const Error& error) {
 Result<void> LocalCopy::set_aside(const config::Config& config, const Error& why) {
   const fs::path log = config::log_directory(config.data_dir);
   const fs::path aside = log.string() + ".dropped-" + std::to_string(to_us(system_now()) / 1'000);
+  ESAAS_CHECK(gate::pass(gate::Act::kDropLogCopy, gate::without_data("its files are kept in " + aside.string())));
   log::error("copy_dropped", {{"why", why.detail}, {"kept_in", exists(config) ? aside.string() : "nothing"}});
   std::error_code error;
   fs::remove_all(config::snapshot_directory(config.data_dir), error);

@@ -17,6 +17,7 @@
 #include "api/serve/life_clock.h"
 #include "api/serve/reading_life.h"
 #include "api/serve/replica.h"
+#include "api/serve/stuck_thread.h"
 #include "api/serve/wiring.h"
 #include "reconcilers/effects/kafka/files.h"
 #include "store/log/free_space.h"
@@ -58,6 +59,7 @@ class Service {
       : config_(std::move(config)), secrets_(std::move(secrets)), version_(std::move(version)), signals_(signals) {}
 
   int run() {
+    recall_hung_clusters();
     if (config_.ha) return replicate();
     if (std::filesystem::exists(config::topic_position_file(config_.data_dir))) {
       log::error(

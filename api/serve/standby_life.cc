@@ -4,6 +4,7 @@
 
 #include "api/ha/steady_time.h"
 #include "api/serve/recovered_state.h"
+#include "api/serve/stuck_thread.h"
 #include "api/serve/wiring.h"
 
 namespace esaas::api {
@@ -17,8 +18,12 @@ StandbyLife::StandbyLife(const config::Config& config, const std::string& versio
       membership_(membership),
       settings_(host_config_of(config, {}, version).controller.settings),
       snapshots_(*stores.log, &*stores.snapshots, config.snapshot_events, fleet.seq()),
-      standby_(std::move(fleet), *stores.log, settings_,
-               [&membership](const command::Caller& use) { membership.relay(use); }) {}
+      watchdog_(std::chrono::seconds(config.stuck_after_s),
+                [](const std::string& cluster) { end_when_stuck(cluster, true); }),
+      standby_(
+          std::move(fleet), *stores.log, settings_,
+          [&membership](const command::Caller& use) { membership.relay(use); },
+          [this](const std::string& cluster) { return plans(cluster); }) {}
 
 StandbyLife::~StandbyLife() {
   if (http_) http_->stop();
@@ -51,6 +56,16 @@ Result<void> StandbyLife::advance() {
   membership_.set_plans_pending(standby_.plans_pending());
   if (snapshots_.is_due(seq())) save_snapshot();
   return {};
+}
+
+bool StandbyLife::plans(const std::string& cluster) {
+  if (cluster.empty()) {
+    watchdog_.rest();
+    return true;
+  }
+  if (hung_clusters().contains(cluster)) return false;
+  watchdog_.works_on(cluster);
+  return true;
 }
 
 void StandbyLife::save_snapshot() {

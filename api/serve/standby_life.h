@@ -11,6 +11,7 @@
 #include "api/serve/stores.h"
 #include "reconcilers/loop/snapshot_saver.h"
 #include "reconcilers/loop/standby/standby.h"
+#include "reconcilers/loop/watchdog.h"
 
 namespace esaas::api {
 
@@ -34,6 +35,9 @@ class StandbyLife {
   [[nodiscard]] state::FleetState promote() { return standby_.promote(); }
 
  private:
+  /// PlanWatch::Planning
+  bool plans(const std::string& cluster);
+
   const config::Config& config_;
   const std::string& version_;
   Stores& stores_;
@@ -42,6 +46,7 @@ class StandbyLife {
   const reconcile::Settings settings_;
   loop::SnapshotSaver snapshots_;
   std::future<void> saving_;
+  loop::Watchdog watchdog_;  // over the comparison of plans
   loop::Standby standby_;
   std::optional<HttpSide> http_;
 };

@@ -125,6 +125,9 @@ loop::HostConfig host_config_of(const config::Config& config, const MesosSecrets
   host.controller.settings.haproxy.program = config.haproxy_program;
   host.controller.settings.haproxy.image = config.haproxy_image;
   host.controller.settings.certificate_lifetime = std::chrono::seconds(config.certificate_lifetime_s);
+  host.controller.settings.keep_for = std::chrono::seconds(config.keep_s);
+  host.controller.settings.failover_lag_max = std::chrono::seconds(config.failover_lag_max_s);
+  host.stuck_after = std::chrono::seconds(config.stuck_after_s);
   host.controller.settings.kibana = kibanas_of(config);
   host.controller.settings.companions = config.companions;
   host.controller.version = version;

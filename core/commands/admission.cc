@@ -59,6 +59,7 @@ void change(model::NodeGroup& group, const model::Request& request) {
 
 /// The cluster as it would be told to be.
 state::Cluster changed_by(state::Cluster cluster, const model::Request& request) {
+  if (request.has_undelete()) cluster.clear_deleted();
   bool has_proxies = false;
   bool has_kibana = false;
   for (model::NodeGroup& group : *cluster.mutable_spec()->mutable_node_groups()) {
@@ -108,7 +109,7 @@ Amounts wanted_by(const state::Cluster& cluster) {
     return sum;
   }
   for (const model::NodeGroup& group : cluster.spec().node_groups()) sum = sum + wanted_by(cluster, group);
-  return sum;
+  return cluster.has_deleted() ? Amounts{.disk_mib = sum.disk_mib} : sum;
 }
 
 Amounts wanted_by_tenant(const state::FleetState& state, std::string_view tenant) {
@@ -147,7 +148,8 @@ std::string excess_over(const model::Quantities& limit, const Amounts& wanted) {
 
 Result<void> admit(const state::FleetState& state, const state::Cluster* cluster, const model::Request& request) {
   const bool grows = request.has_create() || request.has_scale() || request.has_resize() || request.has_resume() ||
-                     request.has_proxies() || request.has_install_kibana() || request.has_set_companion();
+                     request.has_proxies() || request.has_install_kibana() || request.has_set_companion() ||
+                     request.has_undelete();
   if (!grows || (cluster == nullptr && !request.has_create())) return {};
   const std::string& name = request.has_create() ? request.create().tenant() : cluster->tenant();
   const state::Tenant* tenant = state.find_tenant(name);

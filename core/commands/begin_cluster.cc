@@ -3,8 +3,10 @@
 #include <algorithm>
 
 #include "core/commands/begin.h"
+#include "core/commands/set_aside.h"
 #include "core/commands/validate_settings.h"
 #include "core/events/event.pb.h"
+#include "core/gate/warrants.h"
 
 namespace esaas::command {
 
@@ -27,7 +29,7 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
 }
 
 /// A delete takes the place of whatever else is asked of the cluster.
-Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::DeleteCluster&) {
+Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::DeleteCluster& request) {
   Events events;
   const std::string detail = "superseded by the delete " + id;
   if (!cluster.active_operation().empty()) {
@@ -40,9 +42,19 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
     if (queued != id) events.push_back(finished(queued, model::OPERATION_STATUS_CANCELLED, detail));
   }
   events.push_back(started(id));
-  event::Event event;
-  event.mutable_cluster_deletion_began();
-  events.push_back(std::move(event));
+  const model::Warrant warrant = gate::by_request(0, "A person deleted the cluster.");
+  if (request.keep_s() == 0) {
+    // Not for a cluster that can come back: it would hang the controller again.
+    if (hang_of(cluster) != nullptr) events.push_back(hang_ended());
+    events.emplace_back().mutable_cluster_deletion_began();
+    *events.back().mutable_warrant() = warrant;
+    return events;
+  }
+  if (cluster.has_following()) {
+    events.emplace_back().mutable_following_changed()->set_why("It is deleted, and follows no longer.");
+    *events.back().mutable_warrant() = warrant;
+  }
+  events.emplace_back().mutable_cluster_deletion_deferred()->set_keep_s(request.keep_s());
   return events;
 }
 

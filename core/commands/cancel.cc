@@ -8,6 +8,7 @@
 #include "core/commands/companions.h"
 #include "core/commands/corrections.h"
 #include "core/commands/operation_holds.h"
+#include "core/commands/second_chance.h"
 #include "core/events/event.pb.h"
 #include "core/model/request.h"
 #include "core/state/companions.h"
@@ -311,7 +312,9 @@ Result<void> check_no_master_joins(const state::Operation& operation, const stat
 
 /// Nothing leads back from these.
 std::string_view why_not_cancelled(const model::Request& request) {
+  if (request.delete_().keep_s() > 0) return "undelete the cluster instead";
   if (request.has_delete_()) return "deleted data cannot be recovered";
+  if (request.has_undelete()) return "delete the cluster instead";
   return "to remove the cluster, delete it; if nodes do not start, change their size, count or settings";
 }
 
@@ -322,7 +325,7 @@ Result<Events> cancel(const state::FleetState& state, const state::Operation& op
   const model::Request& request = operation.request();
   const state::Cluster* cluster = state.find_cluster(operation.cluster());
   if (cluster == nullptr || model::is_rehearsal_only(request)) return cancelled(operation, context, "");
-  if (request.has_create() || request.has_delete_()) {
+  if (request.has_create() || request.has_delete_() || request.has_undelete()) {
     return fail(ErrorCode::kConflict,
                 operation.id() + " has begun and cannot be cancelled: " + std::string(why_not_cancelled(request)), "",
                 "only_queued_operations_cancel");
@@ -337,7 +340,9 @@ Result<Events> cancel(const state::FleetState& state, const state::Operation& op
   }
   if (model::runs_alongside(request)) return cancel_beside(operation, *cluster, context);
   ESAAS_CHECK(check_no_master_joins(operation, *cluster, context.now));
-  return taken_back(state, operation, *cluster, context, specification_back(*cluster, operation.spec_before()));
+  Events events = specification_back(*cluster, operation.spec_before());
+  for (event::Event& event : cancel_restore(*cluster, request.restore_kept())) events.push_back(std::move(event));
+  return taken_back(state, operation, *cluster, context, std::move(events));
 }
 
 }  // namespace esaas::command

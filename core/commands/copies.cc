@@ -14,6 +14,7 @@ namespace esaas::command {
 namespace {
 
 constexpr int kQueriesMax = 100;
+constexpr std::uint32_t kLagSecondsMax = 604'800;
 constexpr std::size_t kQueryBytesMax = 8192;
 
 std::unexpected<Error> unfit(std::string why) {
@@ -64,7 +65,7 @@ Result<void> check_follower(const state::Cluster& cluster, const model::Request&
   const std::string& source = cluster.following().source();
   const std::string follows = cluster.name() + " follows " + source;
   if (state::is_released(cluster)) {
-    if (request.has_proxies() || request.has_label() || request.has_delete_()) return {};
+    if (request.has_proxies() || request.has_label() || request.has_delete_() || request.has_protect()) return {};
     if (state::companion_of(cluster, request) != nullptr) return {};
     return unfit(fmt::format("{0} is released and only an address of {1}: change {1} instead", cluster.name(), source));
   }
@@ -74,11 +75,13 @@ Result<void> check_follower(const state::Cluster& cluster, const model::Request&
   }
   if (request.has_install_kibana()) return unfit(follows + ", and its address shows the Kibana from there");
   const bool blocks_source = stage == model::COPY_STAGE_LAST_PASS || stage == model::COPY_STAGE_UNBLOCKING;
-  if (blocks_source && (request.has_delete_() || request.has_release())) {
-    return unfit("writes to " + source + " are blocked for a switch: wait for its end, or force it");
+  if (blocks_source && request.has_delete_()) {
+    return unfit(fmt::format("writes to {} are blocked for a switch: wait for its end, or release {} first", source,
+                             cluster.name()));
   }
-  const bool is_behind = stage == model::COPY_STAGE_COPYING || stage == model::COPY_STAGE_RESCUING;
-  if (is_behind && request.switch_over().force()) {
+  // A former source has the data of before the switch. Only a first copy may have next to nothing.
+  const bool is_first_copy = stage == model::COPY_STAGE_COPYING && !cluster.following().has_lost_writes();
+  if (is_first_copy && request.switch_over().force()) {
     return unfit(cluster.name() + " has no complete copy of " + source +
                  " yet; `esaas cluster release --detach` lets it serve what it has");
   }
@@ -87,7 +90,7 @@ Result<void> check_follower(const state::Cluster& cluster, const model::Request&
   }
   if (!request.has_release()) return {};
   ESAAS_CHECK(must_run(cluster));
-  if (!cluster.active_operation().empty())
+  if (!request.release().detach() && !cluster.active_operation().empty())
     return unfit(cluster.active_operation() + " is in progress: wait for it or cancel it");
   return validate_confirm(request.release().confirm(), cluster.name(),
                           request.release().detach() ? "clients of its address no longer reach " + source
@@ -98,6 +101,7 @@ Result<void> check_follower(const state::Cluster& cluster, const model::Request&
 
 Result<void> validate(const model::CopyCluster& request) {
   ESAAS_CHECK(validate_name(request.source(), "source"));
+  if (request.has_lag_max_s()) ESAAS_CHECK(in_range(request.lag_max_s(), 1, kLagSecondsMax, "lag_max_s"));
   return validate_queries(request.queries());
 }
 

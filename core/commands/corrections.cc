@@ -95,7 +95,37 @@ std::string what_stays(const state::Cluster& cluster, const state::Operation& ac
   return stays.empty() ? "None of its other changes remain." : "These changes still apply: " + joined(stays) + ".";
 }
 
+/// Every new node waits for a moment before the first offers come.
+constexpr Duration kOffersComeWithin = std::chrono::seconds{5};
+
+bool is_less(std::uint32_t wanted, std::uint32_t now) { return wanted != 0 && wanted < now; }
+
+bool asks_for_less(const model::NodeGroup& group, const model::Request& request) {
+  const auto is_smaller = [&](const model::Resources& wanted) {
+    const model::Resources& now = group.resources();
+    return is_less(wanted.cpus_milli(), now.cpus_milli()) || is_less(wanted.mem_mib(), now.mem_mib()) ||
+           is_less(wanted.disk_mib(), now.disk_mib());
+  };
+  if (request.has_scale()) return request.scale().group() == group.name() && request.scale().count() < group.count();
+  if (request.has_proxies() && state::is_proxy(group))
+    return request.proxies().count() < group.count() || is_smaller(request.proxies().resources());
+  return request.has_resize() && request.resize().group() == group.name() &&
+         (is_less(request.resize().count(), group.count()) || is_smaller(request.resize().resources()));
+}
+
 }  // namespace
+
+std::string why_makes_room(const state::Cluster& cluster, const state::Operation& active, const model::Request& request,
+                           Time now) {
+  if (active.paused() || active.request().has_delete_() || model::runs_alongside(request)) return {};
+  for (const state::Hold& hold : cluster.holds()) {
+    if (hold.rule() != "waits_for_offer" || now < from_us(hold.since_at_us()) + kOffersComeWithin) continue;
+    const Node* node = state::find_node(cluster, hold.node());
+    const model::NodeGroup* group = node == nullptr ? nullptr : state::find_group(cluster.spec(), node->group());
+    if (group != nullptr && asks_for_less(*group, request)) return "because " + node->name() + " fits on no agent";
+  }
+  return {};
+}
 
 std::string why_corrects(const state::Operation& active, const model::Request& request) {
   if (model::runs_alongside(request)) return {};

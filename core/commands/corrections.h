@@ -14,6 +14,11 @@ namespace esaas::command {
 /// things, so that the request waits.
 std::string why_corrects(const state::Operation& active, const model::Request& request);
 
+/// The request makes a group smaller, or its nodes, while one of them fits on no agent: "because data-0 fits on no
+/// agent". Empty: it is no such correction.
+std::string why_makes_room(const state::Cluster& cluster, const state::Operation& active, const model::Request& request,
+                           Time now);
+
 /// The master that has been launched and has not joined yet; null: there is none. The quorum counts on it already, and
 /// nobody knows yet whether it votes: a smaller number of nodes would stop it without the rule of the quorum, and waits
 /// until it has joined, or does not start.

@@ -12,6 +12,8 @@
 #include "core/commands/books.h"
 #include "core/commands/checks.h"
 #include "core/commands/decide_operation.h"
+#include "core/commands/second_chance.h"
+#include "core/commands/set_aside.h"
 #include "core/commands/set_policies.h"
 #include "core/commands/set_quota.h"
 #include "core/commands/sinks.h"

@@ -288,13 +288,24 @@ struct NotePlanDifference {
   event::PlanDiffered difference;
 };
 
+/// How long the tenant's deleted clusters are kept; 0: not at all.
+struct SetTenantRetention {
+  std::string tenant;
+  std::uint32_t keep_s = 0;
+  std::string reason;
+};
+/// The controller plans a cluster again that it had set aside.
+struct ReinstateCluster {
+  std::string cluster;
+};
+
 using Command =
     std::variant<SubmitOperation, ControlOperation, CreateTenant, SetTenantQuota, SetTenantPolicies, PublishPriceList,
                  CloseInvoice, SetBudget, IssueToken, RevokeToken, NoteTokenUse, NoteRefusal, BeginBackup, NoteBackup,
                  AlertBudget, ConfigureSink, RemoveSink, ReportSink, TakeOverInstallation, DeleteTenant, EvacuateAgent,
                  ReturnAgent, DeclareLost, SetBillingTerms, NameSeller, MakeBooking, CreateAccount, ChangeAccount,
                  RemoveAccount, SignIn, SignOut, ReportAlert, SilenceAlert, SetAutoscaling, DecideScaling,
-                 NotePlanDifference>;
+                 NotePlanDifference, SetTenantRetention, ReinstateCluster>;
 
 /// By version of Kibana: the version of Elasticsearch that it is the default for, empty for none.
 using Kibanas = std::map<std::string, std::string, std::less<>>;

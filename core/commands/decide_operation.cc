@@ -12,6 +12,7 @@
 #include "core/commands/kinds.h"
 #include "core/commands/operation_queue.h"
 #include "core/commands/repositories.h"
+#include "core/commands/second_chance.h"
 #include "core/commands/validate.h"
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
@@ -63,8 +64,10 @@ Result<void> check_create(const state::FleetState& state, const model::CreateClu
       (dashes == std::string::npos || request.name().substr(0, dashes) != request.tenant())) {
     return refuse("name", "must have the form " + request.tenant() + "--NAME", "private_cluster_names");
   }
-  if (state.find_cluster(request.name()) != nullptr) {
-    return fail(ErrorCode::kAlreadyExists, "name: cluster " + request.name() + " exists", "name", "unique");
+  if (const state::Cluster* other = state.find_cluster(request.name())) {
+    const bool is_kept = other->has_deleted() && may_see(context.caller, other->tenant());
+    const char* what = is_kept ? " is deleted but still kept: undelete it, or delete it with --now" : " exists";
+    return fail(ErrorCode::kAlreadyExists, "name: cluster " + request.name() + what, "name", "unique");
   }
   return check_secrets(request.spec().access(), request.name(), "spec.access");
 }
@@ -134,6 +137,7 @@ Result<Events> decide_settled(const state::FleetState& state, const SubmitOperat
   } else {
     ESAAS_TRY(cluster, find_visible(state, command.cluster, context));
     ESAAS_CHECK(check_existing(*cluster, command));
+    ESAAS_CHECK(check_keeping(*cluster, command.request));
     ESAAS_CHECK(check_following(state, *cluster, command.request));
     ESAAS_CHECK(check_security(*cluster, command.request));
     ESAAS_CHECK(check_kibana(state, *cluster, command.request, context));
@@ -198,6 +202,12 @@ Result<Events> decide(const state::FleetState& state, const SubmitOperation& com
     ESAAS_TRY(const state::Cluster* cluster, find_visible(state, command.cluster, context));
     SubmitOperation settled = command;
     ESAAS_TRY(settled.request, settle_companion(*cluster, command.request, context));
+    return decide_settled(state, settled, context);
+  }
+  if (command.request.has_delete_() || command.request.has_restore_kept()) {
+    ESAAS_TRY(const state::Cluster* cluster, find_visible(state, command.cluster, context));
+    SubmitOperation settled = command;
+    ESAAS_TRY(settled.request, settle_keeping(state, *cluster, command.request, context));
     return decide_settled(state, settled, context);
   }
   if (!command.request.has_create() && !command.request.has_upgrade()) return decide_settled(state, command, context);

@@ -11,6 +11,7 @@
 #include "core/commands/cluster_security.h"
 #include "core/commands/companions.h"
 #include "core/commands/copies.h"
+#include "core/commands/second_chance.h"
 #include "core/commands/validate.h"
 #include "core/events/event.pb.h"
 
@@ -146,6 +147,12 @@ std::optional<Kind> find_kind(const Request& request) {
     case Request::kCopy: return Kind{valid<&Request::copy>, asking, "switch back to the source, or release the copy"};
     case Request::kSwitchOver: return Kind{valid<&Request::switch_over>, asking, "switch to the other cluster instead"};
     case Request::kRelease: return Kind{nullptr, asking, "copy into a new cluster instead"};
+    case Request::kUndelete: return Kind{nullptr, begun<&Request::undelete>, "delete the cluster instead"};
+    case Request::kProtect:
+      return Kind{valid<&Request::protect>, begun<&Request::protect>, "protect or unprotect the cluster instead"};
+    case Request::kRestoreKept:
+      return Kind{nullptr, begun<&Request::restore_kept>, "scale the group down, or restore the other volume"};
+    case Request::kPurgeKept: return Kind{nullptr, begun<&Request::purge_kept>, kGone};
     case Request::KIND_NOT_SET: break;
   }
   return std::nullopt;

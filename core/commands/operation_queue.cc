@@ -9,6 +9,7 @@
 #include "core/commands/copies.h"
 #include "core/commands/corrections.h"
 #include "core/commands/kinds.h"
+#include "core/commands/second_chance.h"
 #include "core/events/event.pb.h"
 #include "core/model/request.h"
 
@@ -24,6 +25,7 @@ const state::Operation* active_of(const state::FleetState& state, const state::C
 /// end.
 bool takes_place_of(const state::Cluster& cluster, const state::Operation& active, const model::Request& request) {
   if (model::runs_alongside(request)) return false;
+  if (request.has_undelete()) return true;
   if ((request.has_scale() || request.has_resize()) && joining_master(cluster) != nullptr) return false;
   return request.undoes() == active.id() || !why_corrects(active, request).empty();
 }
@@ -66,6 +68,7 @@ Result<Events> begin_in_place_of(const state::Operation* active, const state::Cl
 
 Result<void> check_still_fits(const state::FleetState& state, const state::Cluster& cluster,
                               const model::Request& request) {
+  ESAAS_CHECK(check_keeping(cluster, request));
   ESAAS_CHECK(check_following(state, cluster, request));
   ESAAS_CHECK(check_security(cluster, request));
   return admit(state, &cluster, request);
@@ -134,10 +137,15 @@ Events start_next_operation(const state::FleetState& state, const state::Cluster
   }
   const state::Operation* active = active_of(state, cluster);
   const std::string stuck = active == nullptr ? std::string{} : why_stuck(cluster, *active, context.now);
+  const auto why_gives_way = [&](const model::Request& request) {
+    if (!stuck.empty() || active == nullptr || joining_master(cluster) != nullptr) return stuck;
+    return why_makes_room(cluster, *active, request, context.now);
+  };
   const auto may_start = [&](const state::Cluster& seen, const state::Operation* operation) {
     if (operation == nullptr) return false;
     if (model::runs_alongside(operation->request())) return !running.contains(operation->request().kind_case());
-    return seen.active_operation().empty() || (!stuck.empty() && seen.active_operation() == active->id());
+    if (seen.active_operation().empty()) return true;
+    return !why_gives_way(operation->request()).empty() && seen.active_operation() == active->id();
   };
   const auto may_start_now = [&](const std::string& id) { return may_start(cluster, state.find_operation(id)); };
   if (std::ranges::none_of(queued, may_start_now)) return events;  // the usual case, without a copy
@@ -152,7 +160,7 @@ Events start_next_operation(const state::FleetState& state, const state::Cluster
     if (!may_start(now, operation)) continue;
     const model::Request& request = operation->request();
     const Result<void> admitted = check_still_fits(state, cluster, request);
-    auto begun = admitted ? begin_in_place_of(active_of(after, now), now, id, request, stuck)
+    auto begun = admitted ? begin_in_place_of(active_of(after, now), now, id, request, why_gives_way(request))
                           : std::unexpected(admitted.error());
     // What does not fit beside what the stuck one has changed may fit when that is over.
     if (!begun && !model::runs_alongside(request) && !now.active_operation().empty()) continue;

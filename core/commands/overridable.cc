@@ -38,6 +38,7 @@ constexpr std::array kBinding{
     Binding{"elasticsearch_refuses_setting", kRefused},
     Binding{"waits_for_offer", kMesos},
     Binding{"waits_for_own_agent", kMesos},
+    Binding{"waits_for_kept_volume", kMesos},
     Binding{"waits_for_unreachable_task", kMesos},
     Binding{"waits_for_mesos_answer", kMesos},
     Binding{"waits_for_room_to_grow", kMesos},
@@ -50,6 +51,7 @@ constexpr std::array kBinding{
     Binding{"all_masters_placed_first", kTwoMasters},
     Binding{"one_new_master_at_a_time", kTwoMasters},
     Binding{"minimum_master_nodes_first", kTwoMasters},
+    Binding{"keys_are_missing", "the node could not join the others: restore the keys, or restart all nodes"},
     Binding{"waits_for_newest_copy", "later writes would be lost: start the node that is away, or declare it lost"},
 };
 

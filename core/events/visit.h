@@ -151,6 +151,18 @@ void visit(const Event& event, Visitor&& visitor) {
     case Event::kSilenceEnded: return std::forward<Visitor>(visitor)(event.silence_ended());
     case Event::kAutoscalingSet: return std::forward<Visitor>(visitor)(event.autoscaling_set());
     case Event::kScalingDecided: return std::forward<Visitor>(visitor)(event.scaling_decided());
+    case Event::kKeptBegan: return std::forward<Visitor>(visitor)(event.kept_began());
+    case Event::kKeptVolumeAssigned: return std::forward<Visitor>(visitor)(event.kept_volume_assigned());
+    case Event::kKeptPurged: return std::forward<Visitor>(visitor)(event.kept_purged());
+    case Event::kKeptEnded: return std::forward<Visitor>(visitor)(event.kept_ended());
+    case Event::kClusterDeletionDeferred: return std::forward<Visitor>(visitor)(event.cluster_deletion_deferred());
+    case Event::kClusterUndeleted: return std::forward<Visitor>(visitor)(event.cluster_undeleted());
+    case Event::kProtectionChanged: return std::forward<Visitor>(visitor)(event.protection_changed());
+    case Event::kTenantRetentionSet: return std::forward<Visitor>(visitor)(event.tenant_retention_set());
+    case Event::kIndexDropIntended: return std::forward<Visitor>(visitor)(event.index_drop_intended());
+    case Event::kClusterKeysReplaced: return std::forward<Visitor>(visitor)(event.cluster_keys_replaced());
+    case Event::kWriteBlocksLeft: return std::forward<Visitor>(visitor)(event.write_blocks_left());
+    case Event::kNodeResized: return std::forward<Visitor>(visitor)(event.node_resized());
     case Event::PAYLOAD_NOT_SET: return;
   }
 }

@@ -72,6 +72,12 @@ inline constexpr Engines kDefaultPipeline{since({6, 5}), kAllVersions};
 /// A template has a list index_patterns instead of one pattern.
 inline constexpr Engines kTemplatePatterns{since({6}), kAllVersions};
 inline constexpr Engines kComposableTemplates{since({7, 8}), kAllVersions};
+/// Date formats are patterns of java.time. Before, they are Joda's, in which Y is the year and not the week-based one.
+inline constexpr Engines kJavaDateFormats{since({7}), kAllVersions};
+/// Stored scripts are in the cluster state under their id alone.
+inline constexpr Engines kStoredScripts{since({6}), kAllVersions};
+/// Nodes carry their tier as the attribute `tier`.
+inline constexpr Engines kTierAttribute{since({7}), kAllVersions};
 /// index.mapping.total_fields.limit and index.mapping.depth.limit.
 inline constexpr Engines kMappingLimits{since({5}), kAllVersions};
 /// index.max_ngram_diff, index.max_terms_count and similar settings.

@@ -56,6 +56,11 @@ std::optional<ActiveKind> active_kind_of(const Request& request) {
     case Request::kSecurity: return ActiveKind::kSecurity;
     case Request::kSetCompanion: return ActiveKind::kSetCompanion;
     case Request::kRemoveCompanion: return ActiveKind::kRemoveCompanion;
+    case Request::kUndelete: return ActiveKind::kUndelete;
+    case Request::kRestoreKept:
+      return request.restore_kept().index() ? std::nullopt : std::optional(ActiveKind::kRestoreVolume);
+    case Request::kProtect:
+    case Request::kPurgeKept:
     case Request::kSettings:
     case Request::kReplicas:
     case Request::kIndexSettings:
@@ -132,6 +137,10 @@ std::vector<std::string> things_of(const Request& request) {
     case Request::kSecurity: return {"security"};
     case Request::kCreate:
     case Request::kDelete:
+    case Request::kUndelete:
+    case Request::kProtect:
+    case Request::kRestoreKept:
+    case Request::kPurgeKept:
     case Request::kLabel:
     case Request::kRestart:
     case Request::kIndexSettings:

@@ -43,6 +43,8 @@ enum class ActiveKind : std::uint8_t {
   kSecurity,
   kSetCompanion,
   kRemoveCompanion,
+  kUndelete,
+  kRestoreVolume,
 };
 /// Nothing: it runs beside those.
 std::optional<ActiveKind> active_kind_of(const Request& request);

@@ -16,6 +16,7 @@
 #include "core/state/evolve_rehearsal.h"
 #include "core/state/fleet_state.h"
 #include "core/state/following.h"
+#include "core/state/kept.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/monitoring.h"
 #include "core/state/people.h"
@@ -145,6 +146,13 @@ void apply(FleetState& state, const event::TenantPoliciesSet& payload, const eve
   if (Tenant* tenant = tenant_of(state, payload.name())) *tenant->mutable_policies() = payload.after();
 }
 
+void apply(FleetState& state, const event::TenantRetentionSet& payload, const event::Event&) {
+  Tenant* tenant = tenant_of(state, payload.name());
+  if (tenant == nullptr) return;
+  tenant->clear_keep_deleted_s();
+  if (payload.keep_s_after() > 0) tenant->set_keep_deleted_s(payload.keep_s_after());
+}
+
 void apply(FleetState& state, const event::TokenIssued& payload, const event::Event& event) {
   Token token;
   token.set_token_id(payload.token_id());
@@ -219,6 +227,14 @@ void apply(FleetState& state, const event::NodeJoined& payload, const event::Eve
   if (node == nullptr) return;
   apply(*node, payload, event);
   note_version_joined(cluster->second, *node);
+  if (node->task().joined()) end_keeping(cluster->second, *node);
+}
+
+void apply(Cluster& cluster, const event::PlaceAdopted& payload, const event::Event& event) {
+  Node* node = find_node(cluster, payload.node());
+  if (node == nullptr) return;
+  apply(*node, payload, event);
+  end_keeping(cluster, *node);
 }
 
 /// What is told of the world and changes nothing that is decided on.
@@ -227,6 +243,8 @@ void apply(FleetState&, const event::UnknownTaskKillIntended&, const event::Even
 void apply(FleetState&, const event::MaintenanceAnswered&, const event::Event&) {}
 void apply(FleetState&, const event::RequestRefused&, const event::Event&) {}
 void apply(FleetState&, const event::BookingMade&, const event::Event&) {}
+void apply(FleetState&, const event::IndexDropIntended&, const event::Event&) {}
+void apply(FleetState&, const event::ClusterKeysReplaced&, const event::Event&) {}
 
 template <typename Payload>
 void route(FleetState& state, const Payload& payload, const event::Event& event) {

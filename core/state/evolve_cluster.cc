@@ -165,6 +165,7 @@ void apply(Cluster& cluster, const event::ClusterResumed&, const event::Event& e
 
 void apply(Cluster& cluster, const event::ClusterDeletionBegan&, const event::Event& event) {
   cluster.set_phase(CLUSTER_PHASE_DELETING);
+  cluster.clear_deleted();
   cluster.set_revision(event.seq());
 }
 

@@ -5,6 +5,7 @@
 #include "core/model/capabilities.h"
 #include "core/state/companions.h"
 #include "core/state/fleet_state.h"
+#include "core/state/following.h"
 
 namespace esaas::state {
 namespace {
@@ -159,6 +160,7 @@ void apply(Cluster& cluster, const event::ElasticsearchRequestAnswered& payload,
   const auto found = std::ranges::find(requests, payload.request_seq(), &ElasticsearchRequest::seq);
   if (found == requests.end()) return;
   if (payload.accepted()) note_companion_grant(cluster, *found);
+  if (payload.accepted()) note_lifted_blocks(cluster, *found);
   if (found->operation().empty() && payload.accepted() && found->purpose() != kFlush) {
     requests.erase(found);
     return;

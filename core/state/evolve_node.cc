@@ -4,6 +4,7 @@
 
 #include "core/model/mesos_operation_state.h"
 #include "core/model/task_state.h"
+#include "core/state/node_facts.h"
 
 namespace esaas::state {
 namespace {
@@ -20,34 +21,12 @@ std::int64_t backoff_us(std::uint32_t failures) {
   return std::min(kBackoffBaseUs << doublings, kBackoffMaxUs);
 }
 
-bool has_place(const Node& node) { return node.place_status() != PLACE_STATUS_NONE; }
-
 bool is_current_place(const Node& node, const std::string& volume_id) {
   return node.has_place() && node.place().volume_id() == volume_id;
 }
 
 bool is_current_growth(const Node& node, const std::string& volume_id) {
   return is_current_place(node, volume_id) && node.has_growth();
-}
-
-void clear_place(Node& node) {
-  node.clear_place();
-  node.set_place_status(PLACE_STATUS_NONE);
-  node.clear_reserve_operation();
-  node.clear_create_operation();
-  node.clear_destroy_operation();
-  node.clear_unreserve_operation();
-  node.set_reserve_finished(false);
-  node.set_create_finished(false);
-  node.set_destroy_finished(false);
-  node.set_unreserve_finished(false);
-  node.set_place_seq(0);
-  node.set_release_seq(0);
-  node.clear_growth();
-  node.clear_release_failures();
-  node.clear_release_not_before_at_us();
-  node.clear_release_refusal();
-  node.clear_declared_lost();
 }
 
 /// A place without a reservation is its task's, and ends with it.
@@ -69,6 +48,30 @@ void count_failure(Node& node, std::int64_t now_us) {
 
 }  // namespace
 
+void clear_place(Node& node) {
+  node.clear_place();
+  node.set_place_status(PLACE_STATUS_NONE);
+  node.clear_reserve_operation();
+  node.clear_create_operation();
+  node.clear_destroy_operation();
+  node.clear_unreserve_operation();
+  node.set_reserve_finished(false);
+  node.set_create_finished(false);
+  node.set_destroy_finished(false);
+  node.set_unreserve_finished(false);
+  node.set_place_seq(0);
+  node.set_release_seq(0);
+  node.clear_growth();
+  node.clear_release_failures();
+  node.clear_release_not_before_at_us();
+  node.clear_release_refusal();
+  node.clear_declared_lost();
+}
+
+void apply(Node& node, const event::NodeResized& payload, const event::Event&) {
+  if (!node.has_place()) *node.mutable_resources() = payload.resources();
+}
+
 void apply(Node& node, const event::NodeRemovalBegan& payload, const event::Event&) {
   node.set_removing(true);
   node.set_removal_reason(payload.why());
@@ -80,6 +83,7 @@ void apply(Node& node, const event::PlaceIntended& payload, const event::Event& 
   node.set_place_status(payload.place().transient() ? PLACE_STATUS_TRANSIENT : PLACE_STATUS_INTENDED);
   node.set_reserve_operation(payload.reserve_operation());
   node.set_create_operation(payload.create_operation());
+  node.set_create_finished(node.has_kept_volume());
   node.set_place_seq(event.seq());
 }
 
@@ -92,6 +96,7 @@ void apply(Node& node, const event::PlaceReserved& payload, const event::Event&)
 void apply(Node& node, const event::PlaceFailed& payload, const event::Event& event) {
   if (!is_current_place(node, payload.volume_id())) return;
   if (node.declared_lost()) node.set_lost_volume_id(payload.volume_id());
+  if (payload.data_lost() && node.kept_volume() == payload.volume_id()) node.clear_kept_volume();
   clear_place(node);
   if (payload.data_lost()) return;
   node.set_place_refusal(payload.why());

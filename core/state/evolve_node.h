@@ -6,6 +6,9 @@
 
 namespace esaas::state {
 
+void clear_place(Node& node);
+
+void apply(Node& node, const event::NodeResized& payload, const event::Event& event);
 void apply(Node& node, const event::NodeRemovalBegan& payload, const event::Event& event);
 void apply(Node& node, const event::PlaceIntended& payload, const event::Event& event);
 void apply(Node& node, const event::PlaceReserved& payload, const event::Event& event);

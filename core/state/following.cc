@@ -1,6 +1,8 @@
 #include "core/state/following.h"
 
 #include <algorithm>
+#include <ranges>
+#include <set>
 
 #include "core/events/event.pb.h"
 
@@ -23,6 +25,29 @@ std::vector<const Cluster*> followers_of(const FleetState& state, const Cluster&
 }
 
 bool is_released(const Cluster& cluster) { return cluster.following().stage() == model::COPY_STAGE_RELEASED; }
+
+bool shall_run(const Cluster& cluster, const Node& node) {
+  if (cluster.phase() == CLUSTER_PHASE_RUNNING) return true;
+  if (cluster.phase() != CLUSTER_PHASE_SUSPENDED || !cluster.has_following()) return false;
+  const model::NodeGroup* group = find_group(cluster.spec(), node.group());
+  return group != nullptr && is_proxy(*group);
+}
+
+void note_lifted_blocks(Cluster& cluster, const ElasticsearchRequest& request) {
+  if (request.purpose() != kLiftWriteBlocks) return;
+  auto& indices = *cluster.mutable_write_blocks()->mutable_indices();
+  std::set<std::string_view> lifted;
+  for (const auto name : std::string_view(request.subject()) | std::views::split(','))
+    lifted.emplace(name.begin(), name.end());
+  indices.erase(
+      std::remove_if(indices.begin(), indices.end(), [&](const std::string& name) { return lifted.contains(name); }),
+      indices.end());
+  if (indices.empty()) cluster.clear_write_blocks();
+}
+
+void apply(Cluster& cluster, const event::WriteBlocksLeft& payload, const event::Event&) {
+  cluster.mutable_write_blocks()->mutable_indices()->MergeFrom(payload.indices());
+}
 
 void apply(Cluster& cluster, const event::FollowingChanged& payload, const event::Event& event) {
   cluster.clear_following();

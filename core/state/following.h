@@ -1,6 +1,7 @@
 #pragma once
 // Clusters that follow another one (decision 0039): what the state says of them, and how events change it. Pure.
 
+#include <string_view>
 #include <vector>
 
 #include "core/state/fleet_state.h"
@@ -8,6 +9,7 @@
 namespace esaas::event {
 class FollowerAdded;
 class FollowingChanged;
+class WriteBlocksLeft;
 }  // namespace esaas::event
 
 namespace esaas::state {
@@ -19,6 +21,16 @@ std::vector<const Cluster*> followers_of(const FleetState& state, const Cluster&
 /// Only its address is left.
 bool is_released(const Cluster& cluster);
 
+/// The node is to run: its cluster does, or it is a proxy of a suspended follower, whose address leads to the source.
+bool shall_run(const Cluster& cluster, const Node& node);
+
+/// The purpose of a request whose subject lists indices of `write_blocks`, joined by commas. It belongs to no
+/// operation.
+inline constexpr std::string_view kLiftWriteBlocks = "policy_lift_write_blocks";
+/// The engine has accepted the request.
+void note_lifted_blocks(Cluster& cluster, const ElasticsearchRequest& request);
+
+void apply(Cluster& cluster, const event::WriteBlocksLeft& payload, const event::Event& event);
 void apply(Cluster& cluster, const event::FollowingChanged& payload, const event::Event& event);
 void apply(Cluster& cluster, const event::FollowerAdded& payload, const event::Event& event);
 

@@ -19,6 +19,13 @@ bool runs_secured(const Cluster& cluster, const Node& node) {
   return node.task().has_inputs() ? node.task().inputs().secure() : cluster.spec().security();
 }
 
+bool has_used_keys(const Cluster& cluster) {
+  return std::ranges::any_of(cluster.nodes(), [](const Node& node) {
+    return node.ever_joined() && node.task().inputs().has_renew_at_us() &&
+           node.task().state() != model::TASK_STATE_INTENDED;
+  });
+}
+
 const model::ClusterUser* find_user(const Cluster& cluster, std::string_view name) {
   const auto& users = cluster.users().items();
   const auto found = std::ranges::find(users, name, &model::ClusterUser::name);

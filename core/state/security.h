@@ -21,6 +21,9 @@ std::string user_secrets_prefix(const Cluster& cluster);
 bool runs_secured(const Cluster& cluster, const Node& node);
 
 /// Null when there is none.
+/// Some node has been started with a certificate of the cluster's authority.
+bool has_used_keys(const Cluster& cluster);
+
 const model::ClusterUser* find_user(const Cluster& cluster, std::string_view name);
 
 void apply(Cluster& cluster, const event::SecurityChanged& payload, const event::Event& event);

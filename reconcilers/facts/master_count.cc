@@ -21,7 +21,7 @@ MasterCount count_masters(const View& view) {
     if (!node.removing()) ++count.planned;
     if (is_joined(node) && view.is_listed(node)) ++count.joined;
     if (node.attempt() > 0) {
-      const bool may_start_again = has_place(node) && !is_given_up(node);
+      const bool may_start_again = node.has_kept_volume() || (has_place(node) && !is_given_up(node));
       if (node.removing() && !may_run(node) && !may_start_again) continue;
       ++count.possible;
       if (!node.ever_joined()) ++count.never_joined;

@@ -8,11 +8,16 @@
 
 #include "core/commands/copies.h"
 #include "core/events/event.pb.h"
+#include "core/gate/warrants.h"
 #include "core/model/request.h"
 #include "core/state/following.h"
 #include "core/state/security.h"
 #include "reconcilers/effects/copy/index_names.h"
+#include "reconcilers/following/carrying.h"
+#include "reconcilers/following/failover.h"
+#include "reconcilers/following/kept_indices.h"
 #include "reconcilers/following/stage_events.h"
+#include "reconcilers/following/write_blocks.h"
 #include "reconcilers/operations/side_operation.h"
 #include "reconcilers/plan/held.h"
 #include "reconcilers/proxies/servers.h"
@@ -23,8 +28,6 @@ namespace esaas::reconcile {
 namespace {
 
 constexpr std::string_view kCopyIsStalled = "copy_is_stalled";
-constexpr std::string_view kSourceIsDown = "source_is_down";
-constexpr Duration kFailoverPatience = std::chrono::seconds{3};
 constexpr Duration kRetryPause = std::chrono::seconds{5};
 constexpr std::size_t kFindingsMax = 20;
 
@@ -42,19 +45,20 @@ bool has_step(const SideOperation& operation, std::string_view name) {
 }
 
 std::string summary_of(const CopyResult& result) {
-  return fmt::format("{} of {} queries are answered differently.", result.differences.size(), result.queries);
+  std::string summary =
+      fmt::format("{} of {} queries are answered differently.", result.differences.size(), result.queries);
+  if (const std::size_t others = result.obstacles.size() + result.troubles.size(); others > 0)
+    summary += fmt::format(" Other differences that lose documents, change answers or break writes: {}.", others);
+  return summary;
 }
 
-/// No data node serves, and nothing that was planned explains it.
-bool is_down(const state::FleetState& fleet, const state::Cluster& cluster) {
-  const state::Operation* active = fleet.find_operation(cluster.active_operation());
-  if (cluster.phase() != state::CLUSTER_PHASE_RUNNING || cluster.has_full_restart()) return false;
-  if (active != nullptr && active->request().has_resume()) return false;
-  return std::ranges::none_of(cluster.nodes(), [&](const state::Node& node) {
-    const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
-    return group != nullptr && state::holds_data(*group) && !is_out_of_sight(node) &&
-           (is_joined(node) || node.has_restart() || node.has_growth());
-  });
+/// For the end of a switch's sentence.
+std::string left_behind(const View& view) {
+  std::string text;
+  for (const state::Cluster* former : view.followers()) {
+    for (const std::string& difference : former->following().left_behind().items()) text += " " + difference;
+  }
+  return text.empty() ? text : " What differs:" + text;
 }
 
 std::vector<event::ClusterUserChanged> user_changes(const state::Cluster& source, const state::Cluster& follower) {
@@ -82,7 +86,10 @@ class Follower {
 
   void reconcile() {
     if (!view_.cluster().has_following()) return stand_alone();
-    if (view_.source() == nullptr) return act({following_ended("Its source is gone.")});
+    if (view_.source() == nullptr) {
+      return act({following_ended("Its source is gone.")},
+                 gate::by_evidence(from_us(next_.since_at_us()), view_.now(), "The log has its source's deletion."));
+    }
     if (request().has_release() || request().switch_over().force()) return act_at_once();
     switch (next_.stage()) {
       case model::COPY_STAGE_COPYING: return copy();
@@ -103,8 +110,16 @@ class Follower {
     return operation_ && !request().copy().standby() && !operation_->record().paused();
   }
 
-  void act(std::vector<event::Event> events) {
-    for (event::Event& event : events) event.set_operation_id(operation_ ? operation_->record().id() : "");
+  [[nodiscard]] bool accepts_differences() const {
+    return request().copy().accept_differences() || request().switch_over().accept_differences();
+  }
+
+  /// `warrant` is for the addresses that move.
+  void act(std::vector<event::Event> events, const std::optional<model::Warrant>& warrant = {}) {
+    for (event::Event& event : events) {
+      event.set_operation_id(operation_ ? operation_->record().id() : "");
+      if (warrant && event.has_following_changed()) *event.mutable_warrant() = *warrant;
+    }
     draft_.act("change_following", std::move(events));
   }
 
@@ -114,8 +129,11 @@ class Follower {
 
   void keep_findings(const CopyResult& result) {
     next_.clear_findings();
-    for (const auto* texts : {&result.differences, &result.notes}) {
+    const std::vector<std::string> setup = differences_in_setup(view_);
+    for (const auto* texts : {&result.troubles, &result.obstacles, &result.differences, &setup, &result.notes}) {
       for (std::size_t i = 0; i < std::min(texts->size(), kFindingsMax); ++i) next_.add_findings((*texts)[i]);
+      if (texts->size() > kFindingsMax)
+        next_.add_findings(fmt::format("{} more of this kind are not shown.", texts->size() - kFindingsMax));
     }
   }
 
@@ -123,13 +141,23 @@ class Follower {
   void order() {
     const bool has_failed = report_ != nullptr && !report_->result;
     if (has_failed) draft_.hold(kCopyIsStalled, "", {report_->result.error().detail, {}});
+    if (report_ != nullptr && !has_failed && !report_->result->troubles.empty()) {
+      const auto& troubles = report_->result->troubles;
+      draft_.hold(kCopyIsStalled, "",
+                  {troubles.front() + " The other indices are copied.", {figure("indices", troubles.size())}});
+    }
     const Time due = report_ == nullptr
                          ? view_.now()
                          : report_->ended_at + (has_failed ? kRetryPause : view_.settings().poll_interval);
     if (view_.now() < due) return draft_.check_at(due);
     const auto& queries = request().has_copy() ? request().copy().queries() : request().switch_over().queries();
-    draft_.order(
-        {.queries = {queries.begin(), queries.end()}, .users = user_changes(*view_.source(), view_.cluster())});
+    CopyOrder order{.queries = {queries.begin(), queries.end()},
+                    .users = user_changes(*view_.source(), view_.cluster())};
+    add_kept_indices(view_, order);
+    for (const model::NodeGroup& group : view_.cluster().spec().node_groups()) {
+      if (group.count() > 0 && !state::tier_of(group).empty()) order.tiers.emplace_back(state::tier_of(group));
+    }
+    draft_.order(std::move(order));
     draft_.check_soon();
   }
 
@@ -160,12 +188,14 @@ class Follower {
       const bool has_address = wants_proxies(&view_.cluster()) || std::ranges::any_of(view_.followers(), wants_proxies);
       return operation_->succeed(
           (has_address ? "The address leads to " : "Neither cluster has proxies, so point the clients to ") +
-          view_.cluster().name() + ". The former source follows it until it is released.");
+          view_.cluster().name() + ". The former source follows it until it is released." + left_behind(view_));
     }
     if (has_step(*operation_, "detach")) {
       // The copier's digests. A refusal means that there are none.
-      const RequestAnswered answer =
-          operation_->ask({.purpose = "end_copy", .method = "DELETE", .path = std::string("/") + copy::kReceipts});
+      const RequestAnswered answer = operation_->ask({.purpose = "end_copy",
+                                                      .method = "DELETE",
+                                                      .path = std::string("/") + copy::kReceipts,
+                                                      .warrant = operation_->warrant()});
       if (answer.progress != RequestProgress::kWaits) operation_->succeed("The cluster stands on its own.");
       return;
     }
@@ -180,14 +210,18 @@ class Follower {
       if (!copy::is_system_name(index.name))
         return operation_->fail("A copy needs an empty cluster, and this one has index " + index.name + ".");
     }
-    act(copy_began(view_.cluster(), request().copy()));
+    act(copy_began(view_.cluster(), request().copy()), operation_->warrant());
     operation_->step("copy", 0, 1);
   }
 
   /// It needs nothing of the source, so it is the way on when that is lost (law 14).
   void detach() {
+    std::vector<event::Event> events;
+    if (next_.stage() != model::COPY_STAGE_RESCUING) leave_write_blocks(view_.cluster(), events);
     // A former source still has the write block of its switch.
-    for (const std::string& part : joined_in_parts({next_.blocked().begin(), next_.blocked().end()})) {
+    const auto& own =
+        (next_.stage() == model::COPY_STAGE_RESCUING ? next_ : model::Following::default_instance()).blocked();
+    for (const std::string& part : joined_in_parts({own.begin(), own.end()})) {
       const RequestAnswered answer = operation_->ask(
           {.purpose = "unblock_writes",
            .subject = part,
@@ -195,54 +229,67 @@ class Follower {
            .path = "/" + path_escaped(part) + "/_settings?ignore_unavailable=true&allow_no_indices=true",
            .body = R"({"index.blocks.write":false})"});
       if (answer.progress == RequestProgress::kWaits) return;
-      if (answer.progress == RequestProgress::kRefused) return operation_->fail(std::string(answer.why));
+      // A full disk refuses it. The cluster tries again by itself.
+      if (answer.progress == RequestProgress::kRefused && events.empty()) leave_write_blocks(view_.cluster(), events);
     }
-    act({following_ended("It is detached from " + next_.source() + ".")});
+    events.push_back(following_ended("It is detached from " + next_.source() + "."));
+    act(std::move(events), operation_->warrant());
     operation_->step("detach", 1, 1);
   }
 
   void act_at_once() {
     if (!still_fits()) return;
     if (request().release().detach()) return detach();
-    if (request().has_release()) return act(cluster_released(view_));
+    if (request().has_release()) return act(cluster_released(view_), operation_->warrant());
     if (!view_.is_known_and_not_red())
       return operation_->fail("The cluster is red or does not answer, so it cannot take over.");
-    take_over(true, "The switch from " + next_.source() + " was forced.");
+    take_over(true, "The switch from " + next_.source() + " was forced.", operation_->warrant());
   }
 
-  void take_over(bool forced, const std::string& why) {
-    act(switched(view_, forced, why));
+  void take_over(bool forced, const std::string& why, const model::Warrant& warrant) {
+    // Nothing is compared for a forced switch: what the newest pass found is all that is known.
+    if (forced && report_ != nullptr && report_->result) keep_findings(*report_->result);
+    act(switched(view_, forced, why, {next_.findings().begin(), next_.findings().end()}), warrant);
     if (operation_) operation_->step("switch", 1, 1);
   }
 
   bool fails_over() {
-    if (!next_.failover() || !is_down(*view_.input().fleet, *view_.source()) || !view_.is_known_and_not_red())
-      return false;
-    const std::string why = "No data node of " + next_.source() + " serves: its standby takes over.";
-    if (held_for(view_, kSourceIsDown) < kFailoverPatience) {
-      draft_.hold(kSourceIsDown, "", {why, {}});
-    } else {
-      take_over(true, why);
-    }
-    return true;
+    const Failover failover = judge_failover(view_, draft_);
+    if (failover.warrant) take_over(true, failover.warrant->why(), *failover.warrant);
+    return failover.is_near;
   }
 
   void copy() {
     // After a switch the former source catches up without an operation.
-    if (!operation_ && !next_.has_lost_writes()) return act({following_ended("The copy was cancelled.")});
+    if (!operation_ && !next_.has_lost_writes()) {
+      return act({following_ended("The copy was cancelled.")},
+                 gate::by_request(view_.cluster().revision(), "A person cancelled the copy."));
+    }
     const CopyResult* result = work();
     if (result == nullptr) return;
+    const bool is_whole = result->troubles.empty();
+    if (!is_whole && request().has_copy() && wants_switch() && !accepts_differences()) return order();
     keep_findings(*result);
     next_.set_source_uuid(result->source_uuid);
-    enter(model::COPY_STAGE_FOLLOWING, fmt::format("The copy of {1} is complete and follows it (documents: {0}).",
-                                                   result->documents, next_.source()));
-    if (request().has_copy()) operation_->step("copy", 1, 1);
+    enter(model::COPY_STAGE_FOLLOWING,
+          fmt::format("The copy of {1} {2} follows it (documents: {0}).", result->documents, next_.source(),
+                      is_whole ? "is complete and" : "lacks some indices and"));
+    if (request().has_copy() && is_whole) operation_->step("copy", 1, 1);
+  }
+
+  [[nodiscard]] bool has_whole_copy() const {
+    const auto& steps = operation_->record().steps();
+    const auto step = std::ranges::find(steps, "copy", &state::Step::name);
+    return (step != steps.end() && step->done() == 1) ||
+           (report_ != nullptr && report_->result && report_->result->troubles.empty());
   }
 
   void follow() {
-    if (request().copy().standby()) return operation_->succeed("The standby follows " + next_.source() + ".");
+    const bool is_ready = view_.fresh() == nullptr || carry_repositories(view_, draft_);
+    if (request().copy().standby() && is_ready && (accepts_differences() || has_whole_copy()))
+      return operation_->succeed("The standby follows " + next_.source() + ".");
     if (fails_over()) return;
-    if (!wants_switch()) return order();
+    if (!wants_switch() || !is_ready) return order();
     enter(model::COPY_STAGE_COMPARING, "Queries run on both clusters.");
   }
 
@@ -250,8 +297,7 @@ class Follower {
   bool answers_alike(const CopyResult& result, model::CopyStage fallback) {
     keep_findings(result);
     operation_->step("same answers", result.queries - result.differences.size(), result.queries);
-    if (result.differences.empty() || request().copy().accept_differences() ||
-        request().switch_over().accept_differences())
+    if ((result.differences.empty() && result.obstacles.empty() && result.troubles.empty()) || accepts_differences())
       return true;
     enter(fallback, summary_of(result));
     operation_->fail(
@@ -286,7 +332,7 @@ class Follower {
     std::string why = fmt::format("The copy of {1} is complete and takes over (documents: {0}). {2}", result.documents,
                                   next_.source(), summary_of(result));
     for (const std::string& finding : next_.findings()) why += " " + finding;
-    take_over(false, why);
+    take_over(false, why, operation_->warrant());
   }
 
   void unblock() {
@@ -319,7 +365,10 @@ class Follower {
 }  // namespace
 
 void reconcile_following(const View& view, Draft& draft) {
-  if (view.input().fleet == nullptr || (!view.cluster().has_following() && newest_operation(view) == nullptr)) return;
+  if (view.input().fleet == nullptr) return;
+  const CopyReport* report = view.cluster().has_following() ? view.input().copy : nullptr;
+  reconcile_kept_indices(view, draft, report != nullptr && report->result ? &*report->result : nullptr);
+  if (!view.cluster().has_following() && newest_operation(view) == nullptr) return;
   Follower(view, draft).reconcile();
 }
 

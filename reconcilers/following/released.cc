@@ -1,6 +1,7 @@
 #include "reconcilers/following/released.h"
 
 #include "core/events/event.pb.h"
+#include "core/gate/warrants.h"
 #include "reconcilers/operations/side_operation.h"
 #include "reconcilers/reservations/release.h"
 
@@ -8,7 +9,9 @@ namespace esaas::reconcile {
 namespace {
 
 void remove_node(const View& view, Draft& draft, const state::Node& node) {
-  if (is_stopped(node)) return release_place(view, draft, node);
+  if (is_stopped(node))
+    return release_place(view, draft, node,
+                         gate::by_request(view.cluster().following().seq(), "The cluster is released."));
   if (node.task().kill_intended()) return;
   event::Event event;
   event::TaskKillIntended& kill = *event.mutable_task_kill_intended();
@@ -42,7 +45,9 @@ bool reconcile_released(const View& view, Draft& draft) {
   }
   for (const state::Operation* record : view.input().side_operations) {
     SideOperation operation(view, draft, *record);
-    if (!record->request().has_release()) {
+    if (record->request().has_protect()) {
+      operation.succeed("The protection is changed.");
+    } else if (!record->request().has_release()) {
       operation.fail("The cluster is released.");
     } else if (is_done) {
       operation.succeed("The nodes and their data are deleted. Its proxies lead to " +

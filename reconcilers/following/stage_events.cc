@@ -3,6 +3,8 @@
 #include "core/commands/begin.h"
 #include "core/events/event.pb.h"
 #include "core/state/following.h"
+#include "reconcilers/following/carrying.h"
+#include "reconcilers/following/write_blocks.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -39,12 +41,14 @@ std::vector<event::Event> copy_began(const state::Cluster& cluster, const model:
   model::Following following;
   following.set_source(request.source());
   following.set_failover(request.failover());
+  if (request.has_lag_max_s()) following.set_lag_max_s(request.lag_max_s());
   return {
       follower_added(request.source(), cluster.name()),
       stage_changed(cluster, following, model::COPY_STAGE_COPYING, "The copy of " + request.source() + " has begun.")};
 }
 
-std::vector<event::Event> switched(const View& view, bool forced, const std::string& why) {
+std::vector<event::Event> switched(const View& view, bool forced, const std::string& why,
+                                   const std::vector<std::string>& differences) {
   const state::Cluster& leader = view.cluster();
   const auto moves = [&](const state::Cluster& from) {
     return "The address of " + from.name() + " moves to " + leader.name() + ".";
@@ -63,7 +67,14 @@ std::vector<event::Event> switched(const View& view, bool forced, const std::str
   }
   reversed.set_failover(leader.following().failover());
   reversed.set_forced(forced);
-  *reversed.mutable_blocked() = leader.following().blocked();
+  if (leader.following().has_lag_max_s()) reversed.set_lag_max_s(leader.following().lag_max_s());
+  for (const std::string& difference : differences) reversed.mutable_left_behind()->add_items(difference);
+  if (leader.following().stage() == model::COPY_STAGE_RESCUING) {
+    leave_write_blocks(leader, events);
+  } else {
+    *reversed.mutable_blocked() = leader.following().blocked();
+  }
+  carry_policies(view, events);
   events.push_back(follower_added(leader.name(), view.source()->name()));
   events.push_back(stage_changed(*view.source(), reversed, model::COPY_STAGE_RESCUING, moves(*view.source())));
   return events;
@@ -73,6 +84,9 @@ std::vector<event::Event> cluster_released(const View& view) {
   const state::Cluster& cluster = view.cluster();
   std::vector<event::Event> events{stage_changed(cluster, cluster.following(), model::COPY_STAGE_RELEASED,
                                                  "It is released: only its address stays.")};
+  if (cluster.following().stage() != model::COPY_STAGE_RESCUING) leave_write_blocks(cluster, events);
+  if (cluster.spec().has_policies())
+    *events.emplace_back().mutable_policies_changed()->mutable_before() = cluster.spec().policies();
   for (const model::NodeGroup& group : cluster.spec().node_groups()) {
     if (state::is_proxy(group) || group.has_companion() || group.count() == 0) continue;
     events.push_back(command::scaled(group.name(), group.count(), 0));

@@ -15,7 +15,9 @@ event::Event following_ended(std::string why);
 
 std::vector<event::Event> copy_began(const state::Cluster& cluster, const model::CopyCluster& request);
 /// The follower of the view leads, and its source and that one's other followers follow it.
-std::vector<event::Event> switched(const View& view, bool forced, const std::string& why);
+/// `differences` stay with the source, for whoever releases it.
+std::vector<event::Event> switched(const View& view, bool forced, const std::string& why,
+                                   const std::vector<std::string>& differences);
 std::vector<event::Event> cluster_released(const View& view);
 
 }  // namespace esaas::reconcile

@@ -75,6 +75,11 @@ Result<const ClusterKeys::Keys*> ClusterKeys::find_or_make(const std::string& id
   return find(id);
 }
 
+bool ClusterKeys::has(const std::string& id) {
+  const auto found = find(id);
+  return found || found.error().code != ErrorCode::kNotFound;
+}
+
 es::Target ClusterKeys::target_of(ClusterAddress address) {
   es::Target target;
   if (!address.keys.empty()) {
@@ -106,7 +111,7 @@ Result<void> ClusterKeys::add_credentials(const std::string& id, const model::Pl
 }
 
 Result<void> ClusterKeys::add_certificate(const CompanionAddress& proxy, haproxy::Orders& orders) {
-  ESAAS_TRY(const Keys* keys, find_or_make(proxy.keys));
+  ESAAS_TRY(const Keys* keys, proxy.may_make_keys ? find_or_make(proxy.keys) : find(proxy.keys));
   ESAAS_TRY(const Keys* servers, find(proxy.servers_keys));
   // It is no client certificate, so it cannot join the cluster.
   ESAAS_TRY(const auto own,

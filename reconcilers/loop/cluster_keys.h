@@ -22,6 +22,8 @@ class ClusterKeys {
   /// `secrets` may be null: no cluster can be secured.
   ClusterKeys(store::SecretStore* secrets, Duration lifetime) : secrets_(secrets), lifetime_(lifetime) {}
 
+  /// False only when the secret store is known to lack them.
+  bool has(const std::string& id);
   /// Without the cluster's keys the target has no node: nothing is sent in plain text.
   es::Target target_of(ClusterAddress address);
   Result<void> add_credentials(const std::string& id, const model::Place& place, model::LaunchSpec& launch);

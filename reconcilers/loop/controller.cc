@@ -7,9 +7,13 @@
 #include <utility>
 
 #include "core/commands/repositories.h"
+#include "core/commands/set_aside.h"
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
+#include "core/state/security.h"
+#include "reconcilers/loop/admission.h"
 #include "reconcilers/loop/holds.h"
+#include "reconcilers/loop/working_on.h"
 #include "reconcilers/placement/waiting.h"
 #include "reconcilers/reconcile.h"
 
@@ -119,6 +123,7 @@ void Controller::start(Time now) {
   repository_roots_.own_folder = command::own_repositories_folder(state().head);
   conditions_.stopped_reason = state().head.framework_stopped();
   digests_.begin(now);
+  set_aside_hung(now);
   look_at_all(state(), schedule_, now);
   polls_.begin(now);
   journal_.when_durable([this] {
@@ -127,6 +132,21 @@ void Controller::start(Time now) {
     const std::string& known = state().head.framework_id();
     ports_.mesos_start(known.empty() ? options_.framework_id : known, offers_.roles());
   });
+}
+
+void Controller::set_aside_hung(Time now) {
+  for (const std::string& name : options_.hung_clusters) {
+    const state::Cluster* cluster = state().find_cluster(name);
+    if (cluster == nullptr || command::hang_of(*cluster) != nullptr) continue;
+    event::Event event;
+    event.mutable_hold_began()->set_rule(std::string(command::kPlanningHung));
+    event.mutable_hold_began()->set_why(
+        "The controller hung while it planned this cluster, and leaves its nodes as they are. Please report this "
+        "fault. "
+        "When its cause is gone: esaas cluster reinstate " +
+        name);
+    journal_.append(name, {std::move(event)}, event::ACTOR_KIND_CONTROLLER, journal_.cause_of(name), now);
+  }
 }
 
 std::optional<Time> Controller::turn(Time now) {
@@ -280,7 +300,18 @@ reconcile::Input Controller::input_of(const state::FleetState& state, const stat
           .role_refusal = offers_.refusal_of(model::role_of_tenant(cluster.tenant())),
           .claims = &offers_.claims(),
           .fleet_proxies = &companions_.all(),
-          .copy = copies_.report_of(cluster.name())};
+          .copy = copies_.report_of(cluster.name()),
+          .lacks_keys = cluster.spec().security() && !ports_.has_keys(state::keys_id(cluster))};
+}
+
+reconcile::Plan Controller::plan_of(const reconcile::Input& input) const {
+  const WorkingOn working(ports_, input.cluster.name());
+  reconcile::Plan plan = reconcile::reconcile_guarded(input, options_.planner);
+  for (const reconcile::Action& action : plan.actions) {
+    if (const auto admitted = admit_events(state(), input.cluster.name(), action.events); !admitted)
+      return reconcile::set_aside(action.name + ": " + admitted.error().detail, input.now);
+  }
+  return plan;
 }
 
 bool Controller::reconcile_once(const std::string& name, Time now) {
@@ -291,7 +322,7 @@ bool Controller::reconcile_once(const std::string& name, Time now) {
   const std::string role = model::role_of_tenant(cluster->tenant());
   const bool wants = conditions_.connected && reconcile::wants_offers(*cluster, now);
   const reconcile::OfferSet& offers = wants ? offers_.pool().of_role(role) : offers_.pool().none();
-  const reconcile::Plan plan = reconcile::reconcile(input_of(state(), *cluster, offers, now));
+  const reconcile::Plan plan = plan_of(input_of(state(), *cluster, offers, now));
   append_actions(name, plan, now);
   if (plan.next_check) {
     schedule_.checks.set(name, std::max(*plan.next_check, now + std::chrono::milliseconds{1}));
@@ -301,6 +332,7 @@ bool Controller::reconcile_once(const std::string& name, Time now) {
   if (!plan.actions.empty()) return true;
   append_holds(name, plan, now);
   for (const event::Event& repeat : plan.repeats) effects_.repeat(name, repeat, now);
+  audit_.note_holds(name, now);
   if (plan.copy) copies_.order(name, *plan.copy, now);
   offers_.note_want(name, role, offers, now);
   polls_.plan(name, now);
@@ -313,6 +345,9 @@ void Controller::append_actions(const std::string& name, const reconcile::Plan& 
     for (const event::Event& event : action.events) {
       const std::string* id = offer_id_of(event);
       if (id != nullptr && !id->empty() && !offer) offer = offers_.take(*id);
+      // What is to be given back of a kept volume goes with its agent's next offer.
+      if (event.has_kept_began() || event.has_kept_purged())
+        offers_.seek(model::role_of_tenant(state().find_cluster(name)->tenant()));
     }
     std::vector<event::Event> intents = action.events;
     std::uint64_t seq = journal_.next_seq();

@@ -129,6 +129,9 @@ class Controller {
   /// What a cluster of `state` is reconciled from. Borrows from all that it is given, and from the parts.
   [[nodiscard]] reconcile::Input input_of(const state::FleetState& state, const state::Cluster& cluster,
                                           const reconcile::OfferSet& offers, Time now) const;
+  /// A plan that the log cannot take sets the cluster aside.
+  [[nodiscard]] reconcile::Plan plan_of(const reconcile::Input& input) const;
+  void set_aside_hung(Time now);
   void append_actions(const std::string& name, const reconcile::Plan& plan, Time now);
   void append_holds(const std::string& name, const reconcile::Plan& plan, Time now);
 

@@ -6,7 +6,9 @@
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "core/model/request.h"
+#include "reconcilers/loop/admission.h"
 #include "reconcilers/loop/controller.h"
+#include "reconcilers/loop/working_on.h"
 #include "reconcilers/reconcile.h"
 
 namespace esaas::loop {
@@ -42,6 +44,7 @@ command::Context Controller::context_of(const command::Caller& caller, Time now)
 
 Result<std::vector<event::Event>> Controller::decide(const Submission& submission, Time now) {
   ESAAS_TRY(auto events, command::decide(state(), submission.command, context_of(submission.caller, now)));
+  ESAAS_CHECK(admit_events(state(), {}, events));
   ESAAS_CHECK(polls_.check(submission.command, now));
   ESAAS_CHECK(audit_.check_lost(submission.command, events));
   return events;
@@ -113,7 +116,9 @@ Preview Controller::imagine(std::vector<event::Event> events, Time now) const {
   if (const state::Cluster* cluster = imagined.find_cluster(name)) {
     preview.cluster = std::make_shared<const state::Cluster>(*cluster);
     const reconcile::OfferSet& offers = offers_.pool().of_role(model::role_of_tenant(cluster->tenant()));
-    const reconcile::Plan plan = reconcile::reconcile(input_of(imagined, *cluster, offers, now));
+    const WorkingOn working(ports_, name);
+    const reconcile::Plan plan =
+        reconcile::reconcile_guarded(input_of(imagined, *cluster, offers, now), options_.planner);
     for (const auto& action : plan.actions) {
       for (event::Event event : action.events) {
         journal_.attribute(event, *cluster, event::ACTOR_KIND_CONTROLLER, 0);

@@ -27,6 +27,7 @@
 #include "reconcilers/loop/owed_answers.h"
 #include "reconcilers/loop/proxy_calls.h"
 #include "reconcilers/loop/snapshot_saver.h"
+#include "reconcilers/loop/watchdog.h"
 
 namespace esaas::loop {
 namespace {
@@ -58,6 +59,7 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
   void start() {
     publish_status();
     asio::post(io_, [this] {
+      beat();
       watch_free_space();
       if (!config_.only_reads) controller_.start(config_.now());
       run_turn();
@@ -66,6 +68,7 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
       if (!config_.may_act) io_.run();
       // A wait that a pause has outlasted returns without running anything, so the lease is asked first.
       while (may_act() && !io_.stopped()) io_.run_one_for(kLeaseLook);
+      watchdog_.rest();
       ended_.set_value();
     });
   }
@@ -226,9 +229,16 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
     if (!added) write_note(Severity::kError, "certificate_not_issued", {{"keys", keys}, {"why", added.error().detail}});
   }
 
+  bool has_keys(const std::string& keys) override { return keys_.has(keys); }
+
+  void works_on(const std::string& cluster) override { watchdog_.works_on(cluster); }
+
   void copy_start(CopyJob job) override {
     const std::string name = job.follower.cluster;
-    auto run = copies_.prepare(name, [this, name](const Result<reconcile::CopyResult>& result) {
+    const auto permit = [this, name](const IndexDrop& drop, const std::function<void(Result<gate::Permit>)>& answer) {
+      post([this, name, drop, answer] { controller_.copies().permit_drop(name, drop, answer, config_.now()); });
+    };
+    auto run = copies_.prepare(name, permit, [this, name](const Result<reconcile::CopyResult>& result) {
       post([this, name, result] { controller_.copies().answered(name, result, config_.now()); });
     });
     proxies_.collect_queries(std::move(job), std::move(run));
@@ -387,6 +397,7 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
     const std::lock_guard lock(status_mutex_);
     ControllerStatus status = status_;
     status.queued_commands = inbox_.queued();
+    status.is_stuck = watchdog_.is_stuck();
     return status;
   }
 
@@ -459,6 +470,7 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
     status_.use_known_until = controller_.use_known_until();
     status_.leader_term = controller_.state().head.leader_term();
     status_.ledger_lines = controller_.audit().newest().by_status;
+    status_.copies_complete_at = controller_.copies().complete_times();
   }
 
   /// Commands come in groups that are committed together, and a group may be large: what was taken since the last look
@@ -471,6 +483,14 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
     write_note(writable_ ? Severity::kInfo : Severity::kError, writable_ ? "log_writable" : "log_read_only",
                {{"why", enough ? "" : enough.error().detail}});
     controller_.set_writable(writable_);
+  }
+
+  void beat() {
+    watchdog_.beat();
+    beat_timer_.expires_after(config_.stuck_after / 10);
+    beat_timer_.async_wait([this](const boost::system::error_code& ended) {
+      if (!ended) beat();
+    });
   }
 
   void watch_free_space() {
@@ -507,6 +527,8 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
   asio::executor_work_guard<asio::io_context::executor_type> work_{io_.get_executor()};
   asio::steady_timer timer_{io_};
   asio::steady_timer free_space_timer_{io_};
+  asio::steady_timer beat_timer_{io_};
+  Watchdog watchdog_{config_.stuck_after, config_.on_stuck};
   asio::thread_pool snapshot_pool_{1};
   std::unique_ptr<store::LogWriter> writer_;
   es::Client elasticsearch_;

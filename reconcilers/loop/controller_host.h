@@ -60,6 +60,10 @@ struct HostConfig {
   /// The lease of a leader among several controllers; null: it is alone. Asked before every step. From its first false
   /// on nothing is done or sent, and whoever waits for an answer is told that the outcome is unknown.
   std::function<bool()> may_act;
+  /// The controller's thread counts as stuck after so long without coming round.
+  Duration stuck_after = std::chrono::seconds{10};
+  /// It has been stuck for twice that, while it worked on this cluster or on none (""). On another thread. May be null.
+  std::function<void(const std::string& cluster)> on_stuck;
 };
 
 class ControllerHost final : public PublishedFront {

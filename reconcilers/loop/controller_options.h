@@ -3,11 +3,13 @@
 
 #include <chrono>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "core/base/time.h"
 #include "core/events/fwd.h"
 #include "reconcilers/effects/mesos/reconciliation.h"
+#include "reconcilers/guarded.h"
 #include "reconcilers/plan/settings.h"
 #include "reconcilers/reservations/adoption.h"
 
@@ -31,7 +33,10 @@ struct ControllerOptions {
   std::string installation;
   /// What the times of this life come from (state::begin_clock); absent: the log does not say it.
   std::optional<event::LogClock> clock;
-  bool private_cluster_names = false;  ///< see command::Context
+  /// Clusters whose planning hung in the life before this one: they are set aside at the start.
+  std::set<std::string> hung_clusters;
+  reconcile::Planner planner = nullptr;  ///< null: reconcile::reconcile
+  bool private_cluster_names = false;    ///< see command::Context
   reconcile::OrphanPolicy orphans = reconcile::OrphanPolicy::kAdopt;
   reconcile::UnknownTaskPolicy unknown_tasks = reconcile::UnknownTaskPolicy::kAdopt;
   mesos::ReconciliationConfig reconciliation;

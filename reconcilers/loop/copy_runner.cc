@@ -3,9 +3,12 @@
 #include <boost/asio/post.hpp>
 
 #include <atomic>
+#include <exception>
+#include <future>
 #include <optional>
 #include <set>
 
+#include "core/base/assert.h"
 #include "core/base/text.h"
 #include "reconcilers/effects/copy/copier.h"
 #include "reconcilers/effects/elasticsearch/json_reading.h"
@@ -17,6 +20,7 @@ namespace {
 constexpr std::size_t kThreadsPerStage = 4;
 constexpr Duration kCopyTimeout = std::chrono::seconds{60};
 constexpr int kComparisonsMax = 3;
+constexpr Duration kStopLook = std::chrono::milliseconds{50};
 
 copy::Side side_of(es::Target target, std::string version, const std::atomic<bool>& is_stopped) {
   return {std::move(version),
@@ -27,7 +31,7 @@ copy::Side side_of(es::Target target, std::string version, const std::atomic<boo
             es::Client(io, {}).request(target, {std::move(method), std::move(path), std::move(body)},
                                        kCopyTimeout * std::ssize(target.endpoints),
                                        [&](Result<es::RequestAnswer> got) { answer = std::move(got); });
-            while (!answer && !is_stopped) io.run_one_for(std::chrono::milliseconds{50});
+            while (!answer && !is_stopped) io.run_one_for(kStopLook);
             if (!answer) return fail(ErrorCode::kUnavailable, "The copy was stopped.");
             if (!*answer)
               return fail(answer->error().code,
@@ -45,6 +49,10 @@ Result<std::string> uuid_of(const copy::Side& side) {
   return std::string(uuid);
 }
 
+void append(std::vector<std::string>& all, const auto& more) {
+  for (const std::string& text : more) all.push_back(to_valid_utf8(text));
+}
+
 }  // namespace
 
 struct CopyRunner::Link {
@@ -57,13 +65,28 @@ struct CopyRunner::Task {
   CopyJob job;
   copy::Side source;
   copy::Side follower;
+  AskToDrop ask_to_drop;
   std::vector<es::SettingRequest> users = {};
+
+  [[nodiscard]] Result<gate::Permit> permit(const IndexDrop& drop) const {
+    const auto answer = std::make_shared<std::promise<Result<gate::Permit>>>();
+    auto answered = answer->get_future();
+    ask_to_drop(drop, [answer](Result<gate::Permit> given) { answer->set_value(std::move(given)); });
+    while (answered.wait_for(kStopLook) != std::future_status::ready) {
+      if (link->is_stopped) return fail(ErrorCode::kUnavailable, "The copy was stopped.");
+    }
+    return answered.get();
+  }
 
   [[nodiscard]] Result<reconcile::CopyResult> run() const {
     const model::Following& following = job.following;
     const std::vector<std::string> blocked(following.blocked().begin(), following.blocked().end());
+    if (job.order.only_recalls) {
+      ESAAS_TRY(const auto complete_at, copy::read_complete_at(follower));
+      return reconcile::CopyResult{.recalled = complete_at};
+    }
     switch (following.stage()) {
-      case model::COPY_STAGE_COMPARING: return compare(kComparisonsMax);
+      case model::COPY_STAGE_COMPARING: link->copier.forget_comparisons(); return compare(kComparisonsMax);
       case model::COPY_STAGE_LAST_PASS: {
         ESAAS_CHECK(copy::block_writes(source, blocked));
         // Hits and aggregations of a busy index can be compared only now.
@@ -95,12 +118,32 @@ struct CopyRunner::Task {
       ESAAS_TRY(const auto answer, follower.request(user.method, user.path, user.body));
       if (answer.status != 404 || user.method != "DELETE") ESAAS_CHECK(es::check_put(answer));
     }
-    ESAAS_TRY(copy::Pass done, link->copier.pass(source, follower));
-    for (std::string& note : done.notes) note = to_valid_utf8(note);
-    return reconcile::CopyResult{.documents = done.documents,
-                                 .writable = std::move(done.writable),
-                                 .notes = std::move(done.notes),
-                                 .source_uuid = std::move(uuid)};
+    const reconcile::CopyOrder& order = job.order;
+    const bool switches =
+        job.following.stage() == model::COPY_STAGE_COMPARING || job.following.stage() == model::COPY_STAGE_LAST_PASS;
+    reconcile::CopyResult result{.source_uuid = std::move(uuid)};
+    if (!order.restore.empty()) result.restored = copy::restore_index(follower, source, order.restore);
+    const copy::Terms terms{
+        .permit_drop = [this](const copy::Drop& drop) { return permit({drop.index, drop.uuid, drop.why}); },
+        .kept = order.kept,
+        .tiers = order.tiers,
+        .began_at = job.began_at,
+        .has_users = !job.follower.keys.empty(),
+        .checks_users = switches || !users.empty()};
+    ESAAS_TRY(copy::Pass done, link->copier.pass(source, follower, terms));
+    // A person accepts known differences. What fails for a moment would lose documents that nobody has heard of.
+    for (const Error& trouble : done.troubles) {
+      if (switches && trouble.code != ErrorCode::kInvalidArgument) return std::unexpected(trouble);
+      result.troubles.push_back(to_valid_utf8(trouble.detail) + ".");
+    }
+    result.documents = done.documents;
+    result.writable = std::move(done.writable);
+    result.is_complete = done.is_complete;
+    result.to_keep = std::move(done.to_keep);
+    result.kept_gone = std::move(done.kept_gone);
+    append(result.notes, done.notes);
+    append(result.obstacles, done.obstacles);
+    return result;
   }
 
   /// Writes go on meanwhile, so only a difference that survives several passes counts.
@@ -117,7 +160,11 @@ struct CopyRunner::Task {
         open.emplace(path, body);
         result.differences.push_back(to_valid_utf8(differences.front()));
       }
-      if (open.empty() || round == rounds) return result;
+      if (!open.empty() && round < rounds) continue;
+      ESAAS_TRY(copy::Parity parity, link->copier.compare_contents(source, follower));
+      append(result.obstacles, parity.obstacles);
+      append(result.notes, parity.notes);
+      return result;
     }
   }
 };
@@ -131,12 +178,12 @@ boost::asio::thread_pool& CopyRunner::pool_for(model::CopyStage stage) {
   return pools_.try_emplace(stage, kThreadsPerStage).first->second;
 }
 
-std::function<void(CopyJob)> CopyRunner::prepare(const std::string& follower,
+std::function<void(CopyJob)> CopyRunner::prepare(const std::string& follower, AskToDrop ask,
                                                  std::function<void(Result<reconcile::CopyResult>)> done) {
   if (!links_.contains(follower)) links_.emplace(follower, std::make_shared<Link>());
-  return [this, link = links_.at(follower), done = std::move(done)](const CopyJob& job) {
+  return [this, link = links_.at(follower), ask = std::move(ask), done = std::move(done)](const CopyJob& job) {
     Task task{link, job, side_of(keys_.target_of(job.source), job.source.version, link->is_stopped),
-              side_of(keys_.target_of(job.follower), job.follower.version, link->is_stopped)};
+              side_of(keys_.target_of(job.follower), job.follower.version, link->is_stopped), ask};
     for (const event::ClusterUserChanged& change : job.order.users) {
       es::SettingRequest& request = task.users.emplace_back(es::user_request(change, job.follower.version));
       if (change.has_after() && !keys_.add_hash(es::secret_subject(change.after()), request.body)) {
@@ -145,7 +192,15 @@ std::function<void(CopyJob)> CopyRunner::prepare(const std::string& follower,
       }
     }
     boost::asio::post(pool_for(job.following.stage()), [task = std::move(task), done] {
-      auto result = task.run();
+      Result<reconcile::CopyResult> result;
+      try {
+        const AssertionsThrow contained;  // the job shares nothing with the controller
+        result = task.run();
+      } catch (const std::exception& thrown) {
+        task.link->copier.forget();
+        result =
+            fail(ErrorCode::kInternal, std::string("The copier failed. Please report this fault: ") + thrown.what());
+      }
       if (!result) result.error().detail = to_valid_utf8(result.error().detail);
       done(std::move(result));
     });

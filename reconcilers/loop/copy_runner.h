@@ -8,6 +8,7 @@
 #include <map>
 #include <memory>
 
+#include "core/gate/gate.h"
 #include "reconcilers/loop/cluster_keys.h"
 
 namespace esaas::loop {
@@ -18,8 +19,12 @@ class CopyRunner {
   /// Ends all jobs.
   ~CopyRunner();
 
+  /// Asks the controller whether a job may delete an index. Called on the job's thread; the answer comes on any, or
+  /// never.
+  using AskToDrop = std::function<void(const IndexDrop&, const std::function<void(Result<gate::Permit>)>&)>;
+
   /// The job can be stopped from now on, and runs when the result is called, with its queries complete.
-  std::function<void(CopyJob)> prepare(const std::string& follower,
+  std::function<void(CopyJob)> prepare(const std::string& follower, AskToDrop ask,
                                        std::function<void(Result<reconcile::CopyResult>)> done);
   void stop(const std::string& follower);
 

@@ -42,6 +42,9 @@ class DigestWork {
   /// What was under way has ended. After a failure the next is tried a while later.
   Finished finish(bool failed, Time now);
 
+  /// A person waits for the digest that is being signed.
+  [[nodiscard]] bool is_asked_for() const { return !waiting_now_.empty(); }
+
  private:
   static constexpr Duration kAfterStart = std::chrono::minutes{1};
   static constexpr Duration kAfterFailure = std::chrono::minutes{5};

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -90,6 +91,9 @@ struct ControllerStatus {
   std::uint32_t leader_term = 0;
   /// Lines of the newest ledger by status; none before the master's books were first seen.
   std::vector<std::pair<reconcile::LedgerStatus, std::size_t>> ledger_lines;
+  bool is_stuck = false;  ///< the controller's thread has not come round for a while: all else here is old
+  /// Copies::complete_times; null: not known here.
+  std::shared_ptr<const std::map<std::string, Time>> copies_complete_at = {};
 };
 
 /// The ends of what a task wrote.

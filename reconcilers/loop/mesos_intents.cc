@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "core/events/event.pb.h"
+#include "core/model/ids.h"
 #include "reconcilers/effects/mesos/calls.h"
 #include "reconcilers/effects/mesos/resources.h"
 #include "reconcilers/loop/disk_source.h"
@@ -49,9 +50,12 @@ void set_source(wire::Resource& disk, const model::Place& place, const wire::Off
 NodeResources resources_of(const std::string& cluster, const std::string& node, const model::Place& place,
                            const PooledOffer& offer, const std::string& principal) {
   const std::string& role = offer.view.role;
-  const mesos::Reservation reservation{.role = role,
-                                       .principal = principal,
-                                       .labels = {{"cluster", cluster}, {"node", node}, {"place", place.volume_id()}}};
+  // Mesos cannot relabel a volume, and a kept one may be another node's by now.
+  const auto made_for = model::parse_id(place.volume_id());
+  const mesos::Reservation reservation{
+      .role = role,
+      .principal = principal,
+      .labels = {{"cluster", cluster}, {"node", made_for ? made_for->node : node}, {"place", place.volume_id()}}};
   const auto reserved = [&](wire::Resource resource) {
     if (resource.name() == "disk" && place.has_disk_source()) {
       set_source(resource, place, offer.wire);
@@ -158,6 +162,8 @@ void add_place(Operations& operations, const std::string& cluster, const event::
   if (intent.place().transient()) return;  // nothing is reserved for it
   NodeResources resources = resources_of(cluster, intent.node(), intent.place(), offer, principal);
   std::vector<wire::Resource> all = resources.without_disk;
+  if (intent.create_operation().empty())
+    return operations.push_back(mesos::calls::reserve(intent.reserve_operation(), std::move(all)));
   all.push_back(resources.disk);
   operations.push_back(mesos::calls::reserve(intent.reserve_operation(), std::move(all)));
   operations.push_back(
@@ -226,6 +232,15 @@ void add_growth_release(Operations& operations, const event::PlaceGrowthReleaseI
   if (!added.empty()) operations.push_back(mesos::calls::unreserve(intent.unreserve_operation(), std::move(added)));
 }
 
+/// All but the volume of a place that is kept.
+void add_trim(Operations& operations, const event::OrphanReleaseIntended& intent, const wire::Offer& offer) {
+  std::vector<wire::Resource> rest;
+  for (const wire::Resource& resource : offer.resources()) {
+    if (is_reserved_for(resource, intent.volume_id()) && !resource.disk().has_persistence()) rest.push_back(resource);
+  }
+  if (!rest.empty()) operations.push_back(mesos::calls::unreserve(intent.unreserve_operation(), std::move(rest)));
+}
+
 /// What the offer shows is what there is: a place may have lost its volume or half of its reservation.
 void add_release(Operations& operations, const std::string& volume_id, const std::string& destroy,
                  const std::string& unreserve, const wire::Offer& offer) {
@@ -273,6 +288,8 @@ std::optional<wire::scheduler::Call> accept_call(const std::string& cluster, con
       const auto& release = intent.place_release_intended();
       add_release(operations, release.volume_id(), release.destroy_operation(), release.unreserve_operation(),
                   offer.wire);
+    } else if (intent.orphan_release_intended().keeps_volume()) {
+      add_trim(operations, intent.orphan_release_intended(), offer.wire);
     } else if (intent.has_orphan_release_intended()) {
       const auto& release = intent.orphan_release_intended();
       add_release(operations, release.volume_id(), release.destroy_operation(), release.unreserve_operation(),

@@ -38,7 +38,8 @@ std::vector<event::Event> reservation_outcome(const state::Node& node, const eve
     auto& payload = *event.mutable_place_failed();
     fill(payload, node);
     payload.set_why(why(change));
-    payload.set_data_lost(node.create_finished());
+    // A kept volume stays kept. Any other that was made is kept when an offer shows it.
+    payload.set_data_lost(node.create_finished() && !node.create_operation().empty());
   }
   return {event};
 }

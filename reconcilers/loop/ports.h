@@ -38,6 +38,7 @@ struct CompanionAddress {
   std::string hostname = {};      ///< of its agent
   std::string keys = {};          ///< state::keys_id of a secure proxy
   std::string servers_keys = {};  ///< and of the cluster that it sends requests to
+  bool may_make_keys = false;     ///< no node trusts an authority of its cluster yet
 };
 
 /// The work of one stage of a follower.
@@ -47,6 +48,14 @@ struct CopyJob {
   ClusterAddress source;
   ClusterAddress follower;
   std::vector<CompanionAddress> proxies;  ///< whose recorded queries are compared
+  Time began_at = {};
+};
+
+/// An index that a job wants to delete from its follower.
+struct IndexDrop {
+  std::string index;
+  std::string uuid;
+  std::string why;  ///< what the source has answered
 };
 
 /// A task that failed, whose last words are wanted.
@@ -109,7 +118,9 @@ class Ports {
   // ---- Security and copies ----
   /// Adds a new certificate for the place to a launch that is about to be sent. Without one the task fails and says so.
   virtual void add_credentials(const std::string& keys, const model::Place& place, model::LaunchSpec& launch) = 0;
-  /// What came of it comes to Copies::answered.
+  /// False only when the secret store is known to lack them.
+  virtual bool has_keys(const std::string& /*keys*/) { return true; }
+  /// What came of it comes to Copies::answered. Each index that it deletes passes Copies::permit_drop first.
   virtual void copy_start(CopyJob job) = 0;
   /// The follower's job sends no further request, and what its passes have learnt is forgotten.
   virtual void copy_stop(const std::string& follower) = 0;
@@ -122,6 +133,8 @@ class Ports {
   // ---- The rest ----
   /// Runs `function` on the controller's thread, soon, and then Controller::turn. May be called from any thread.
   virtual void post(std::function<void()> function) = 0;
+  /// Names the cluster that the thread works on, for whoever finds it stuck; "" when that work is over.
+  virtual void works_on(const std::string& /*cluster*/) {}
   /// A commit failed: this controller must never run again (design law 2).
   virtual void fatal(const Error& error) = 0;
   /// For the program's log: a snake_case name, and fields. Never a secret.

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/assert.h"
 #include "core/events/codec.h"
 #include "core/events/event.pb.h"
 #include "core/events/storable.h"
+#include "core/gate/gate.h"
 #include "store/log/clock_corrections.h"
 
 namespace esaas::loop {
@@ -31,6 +33,8 @@ const event::Event& Sequencer::sequence(event::Event event, Time now) {
   event.set_schema_version(event::kSchemaVersion);
   event.set_min_reader_version(event::kSchemaVersion);
   event::make_storable(event);
+  const Result<void> passed = gate::check(state_, event.cluster(), event);
+  ESAAS_ASSERT(passed.has_value(), passed ? "" : passed.error().detail);
   state::evolve(state_, event);
   pending_.changed.note(event, state_);
   pending_.batch.events.push_back(std::move(event));

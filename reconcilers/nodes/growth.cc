@@ -9,6 +9,7 @@
 #include "core/state/fleet_state.h"
 #include "reconcilers/facts/growing.h"
 #include "reconcilers/facts/master_count.h"
+#include "reconcilers/facts/shard_facts.h"
 #include "reconcilers/offers/disks.h"
 #include "reconcilers/placement/own_offers.h"
 #include "reconcilers/plan/held.h"
@@ -90,18 +91,25 @@ struct Obstacle {
 /// Of the shards whose only copy in sync is on the node: will there be another?
 Passing passing_of_last_copy(const View& view, const Node& node) {
   const auto& shards = view.fresh()->shards;
+  struct Copies {
+    int all = 0;
+    int assigned = 0;
+  };
+  std::map<ShardKey, Copies> copies;
+  for (const ShardCopy& copy : shards) {
+    Copies& counted = copies[key_of(copy)];
+    ++counted.all;
+    if (copy.state != ShardState::kUnassigned) ++counted.assigned;
+  }
   Passing worst = Passing::kPasses;
   for (const ShardCopy& copy : shards) {
     if (copy.node != node.name() || copy.state == ShardState::kUnassigned || copy.state == ShardState::kInitializing) {
       continue;
     }
-    Passing best = Passing::kNeverPasses;
-    for (const ShardCopy& other : shards) {
-      if (&other == &copy || other.index != copy.index || other.shard != copy.shard) continue;
-      // One that is being copied will be in sync; one that is not assigned perhaps never is.
-      best = std::min(best, other.state == ShardState::kUnassigned ? Passing::kMayNeverPass : Passing::kPasses);
-    }
-    worst = std::max(worst, best);
+    // One that is being copied will be in sync; one that is not assigned perhaps never is.
+    const Copies& counted = copies[key_of(copy)];
+    if (counted.assigned == 1)
+      worst = std::max(worst, counted.all > 1 ? Passing::kMayNeverPass : Passing::kNeverPasses);
   }
   return worst;
 }

@@ -6,10 +6,13 @@
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/effects/elasticsearch/launch.h"
+#include "reconcilers/facts/certificates.h"
 #include "reconcilers/facts/growing.h"
 #include "reconcilers/facts/returning.h"
 #include "reconcilers/facts/votes.h"
+#include "reconcilers/facts/warrants.h"
 #include "reconcilers/masters/minimum_master_nodes.h"
+#include "reconcilers/nodes/restoring.h"
 #include "reconcilers/placement/containerizer.h"
 #include "reconcilers/placement/own_offers.h"
 #include "reconcilers/proxies/companions.h"
@@ -113,14 +116,16 @@ std::optional<event::Event> launch_intended(const View& view, Draft& draft, cons
 event::Event place_intended(const View& view, PlannedPlace& planned, const Offer& offer, std::uint64_t seq) {
   const std::string& cluster = view.cluster().name();
   const std::string& name = planned.node->name();
-  planned.place.set_volume_id(model::volume_id(cluster, name, seq, view.input().incarnation));
+  const bool is_new = planned.place.volume_id().empty();
+  if (is_new) planned.place.set_volume_id(model::volume_id(cluster, name, seq, view.input().incarnation));
   event::Event event;
   event::PlaceIntended& payload = *event.mutable_place_intended();
   payload.set_node(name);
   *payload.mutable_place() = planned.place;
   if (!planned.place.transient()) {
     payload.set_reserve_operation(model::mesos_operation_id(cluster, name, "reserve", seq, view.input().incarnation));
-    payload.set_create_operation(model::mesos_operation_id(cluster, name, "create", seq, view.input().incarnation));
+    if (is_new)
+      payload.set_create_operation(model::mesos_operation_id(cluster, name, "create", seq, view.input().incarnation));
   }
   payload.set_offer_id(offer.id);
   for (model::Figure& one : planned.basis) *payload.add_basis() = std::move(one);
@@ -143,7 +148,8 @@ void relaunch(const View& view, Draft& draft, const Node& node, std::span<const 
 }  // namespace
 
 bool wants_launch(const View& view, const Node& node) {
-  if (view.cluster().phase() != state::CLUSTER_PHASE_RUNNING || !is_reserved(node) || !is_stopped(node)) return false;
+  if (!is_reserved(node) || !is_stopped(node) || !state::shall_run(view.cluster(), node)) return false;
+  if (is_given_up(node) || (swaps_its_volume(node) && node.task().kill_intended())) return false;
   if (keeps_from_launch(node) || (state::is_released(view.cluster()) && !view.is_proxy(node))) return false;
   return !node.removing() || must_start_again(view, node);
 }
@@ -163,7 +169,13 @@ void reconcile_launches(const View& view, Draft& draft, std::vector<PlannedPlace
     draft.act("place_node", std::move(events));
   }
   for (const Node& node : view.cluster().nodes()) {
-    if (wants_launch(view, node)) relaunch(view, draft, node, planned);
+    if (wants_launch(view, node) && !draft.has_action("keep_volume")) relaunch(view, draft, node, planned);
+  }
+  if (has_lost_keys(view) && may_replace_keys(view) && (draft.has_action("launch_node") || !planned.empty())) {
+    event::Event event;
+    event.mutable_cluster_keys_replaced();
+    *event.mutable_warrant() = asked_by(*view.input().operation);
+    draft.act("replace_keys", std::move(event));
   }
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/events/event.pb.h"
+#include "core/gate/warrants.h"
 #include "core/model/ids.h"
 #include "core/state/companions.h"
 #include "core/state/fleet_state.h"
@@ -13,6 +14,7 @@
 #include "reconcilers/nodes/recovery.h"
 #include "reconcilers/placement/placement.h"
 #include "reconcilers/reservations/evacuation.h"
+#include "reconcilers/reservations/release.h"
 #include "reconcilers/rules/operation_rules.h"
 #include "reconcilers/rules/stop_rules.h"
 
@@ -186,6 +188,29 @@ void begin_resize(const View& view, Draft& draft) {
   }
 }
 
+/// A node that has nothing yet takes the size that is wanted now. A replacement would wait for it, and it may fit
+/// nowhere. True while that goes on.
+bool resize_empty_nodes(const View& view, Draft& draft) {
+  const state::Cluster& cluster = view.cluster();
+  bool is_busy = false;
+  for (const Node& node : cluster.nodes()) {
+    if (node.removing() || node.has_kept_volume() || !is_stopped(node)) continue;
+    const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
+    if (group == nullptr || (equal(node.resources(), group->resources()) && !is_given_up(node))) continue;
+    if (!has_place(node)) {
+      event::Event event;
+      event.mutable_node_resized()->set_node(node.name());
+      *event.mutable_node_resized()->mutable_resources() = group->resources();
+      draft.act("resize_node", std::move(event));
+      is_busy = true;
+    } else if (node.attempt() == 0 && !node.ever_joined() && (is_given_up(node) || !view.has_formed())) {
+      release_place(view, draft, node, gate::without_data("The node was never started."));
+      is_busy = true;
+    }
+  }
+  return is_busy;
+}
+
 }  // namespace
 
 void reconcile_node_set(const View& view, Draft& draft) {
@@ -206,7 +231,9 @@ void reconcile_node_set(const View& view, Draft& draft) {
       let_surplus_go(cluster, group, present - group.count(), draft);
     }
   }
-  if (!settled) return;
+  if (!settled || (!view.is_paused() && resize_empty_nodes(view, draft))) return;
+  // Until a node has joined with its kept volume, nothing replaces it.
+  if (cluster.has_kept() && std::ranges::any_of(cluster.nodes(), &Node::has_kept_volume)) return;
   const bool outdated = std::ranges::any_of(cluster.nodes(), [&](const Node& node) {
     if (!node.replaces().empty() && replaced_by(cluster, node) != nullptr) return true;
     if (reason_to_move(view, draft, node) != nullptr) return true;

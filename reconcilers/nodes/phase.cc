@@ -4,7 +4,11 @@
 #include <utility>
 
 #include "core/events/event.pb.h"
+#include "core/gate/warrants.h"
+#include "core/state/following.h"
+#include "reconcilers/facts/growing.h"
 #include "reconcilers/facts/master_count.h"
+#include "reconcilers/reservations/kept.h"
 #include "reconcilers/reservations/release.h"
 #include "reconcilers/rules/operation_rules.h"
 #include "reconcilers/rules/stop_rules.h"
@@ -17,7 +21,7 @@ using state::Node;
 std::vector<event::Event> kills_of_all(const state::Cluster& cluster, const std::string& why) {
   std::vector<event::Event> events;
   for (const Node& node : cluster.nodes()) {
-    if (!may_run(node) || node.task().kill_intended()) continue;
+    if (!may_run(node) || node.task().kill_intended() || state::shall_run(cluster, node)) continue;
     event::TaskKillIntended& payload = *events.emplace_back().mutable_task_kill_intended();
     payload.set_node(node.name());
     payload.set_task_id(node.task().task_id());
@@ -53,6 +57,29 @@ void reconcile_suspension(const View& view, Draft& draft) {
   draft.act("suspend_cluster", std::move(kills));
 }
 
+void reconcile_deferred_deletion(const View& view, Draft& draft) {
+  const state::Cluster& cluster = view.cluster();
+  const Time until = from_us(cluster.deleted().until_at_us());
+  if (view.now() >= until) {
+    event::Event event;
+    event.mutable_cluster_deletion_began();
+    *event.mutable_warrant() = gate::by_request(cluster.deleted().seq(), "The time to undelete the cluster is over.");
+    return draft.act("end_second_chance", std::move(event));
+  }
+  draft.check_at(until);
+  if (view.is_paused()) return hold_paused(view, draft);
+  if (std::vector<event::Event> kills = kills_of_all(cluster, "The cluster is deleted."); !kills.empty())
+    draft.act("stop_cluster", std::move(kills));
+  for (const Node& node : cluster.nodes()) {
+    if (!is_stopped(node) || !has_place(node)) continue;
+    if (is_reserved(node) && !is_given_up(node) && !awaits_growth_answer(node)) {
+      keep_place(draft, node, until, true, "The cluster was deleted.");
+    } else {
+      release_place(view, draft, node, {});  // which only waits for Mesos, or goes on with what was decided before
+    }
+  }
+}
+
 void reconcile_deletion(const View& view, Draft& draft) {
   const state::Cluster& cluster = view.cluster();
   if (view.is_paused()) return hold_paused(view, draft);
@@ -60,9 +87,10 @@ void reconcile_deletion(const View& view, Draft& draft) {
     draft.act("stop_cluster", std::move(kills));
   }
   for (const Node& node : cluster.nodes()) {
-    if (is_stopped(node)) release_place(view, draft, node);
+    if (is_stopped(node))
+      release_place(view, draft, node, gate::by_request(cluster.revision(), "The cluster is deleted."));
   }
-  if (!cluster.nodes().empty() || !cluster.rehearsals().empty()) return;
+  if (!purge_all_kept(view, draft) || !cluster.nodes().empty() || !cluster.rehearsals().empty()) return;
   std::vector<event::Event> events(1);
   events.front().mutable_cluster_deleted();
   if (!cluster.active_operation().empty()) {

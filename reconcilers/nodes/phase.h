@@ -17,4 +17,7 @@ namespace esaas::reconcile {
 void reconcile_suspension(const View& view, Draft& draft);
 void reconcile_deletion(const View& view, Draft& draft);
 
+/// A deleted cluster that can be undeleted: its tasks stop, and its volumes are kept until the time is over.
+void reconcile_deferred_deletion(const View& view, Draft& draft);
+
 }  // namespace esaas::reconcile

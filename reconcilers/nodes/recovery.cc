@@ -4,7 +4,10 @@
 
 #include "core/events/event.pb.h"
 #include "core/model/task_state.h"
+#include "core/state/kept.h"
 #include "reconcilers/facts/drained.h"
+#include "reconcilers/facts/warrants.h"
+#include "reconcilers/nodes/restoring.h"
 #include "reconcilers/plan/held.h"
 #include "reconcilers/reservations/evacuation.h"
 #include "reconcilers/rules/rollout_rules.h"
@@ -43,7 +46,7 @@ bool holds_nothing(const View& view, const Node& node) {
   const bool is_spared = view.knows_of_loss(node) && view.is_known_and_not_red();
   if (!node.ever_joined()) {
     // It may have been a member between two looks, and what the cluster misses may be there.
-    const bool may_be_missed = node.attempt() > 0 && view.holds_data(node) && view.has_formed();
+    const bool may_be_missed = state::may_hold_data(view.cluster(), node) && view.has_formed();
     return !may_be_missed || is_spared;
   }
   // Shards may have gone back to it since: an exclusion came late, say.
@@ -66,6 +69,18 @@ std::optional<NamedRefusal> refuse_loss(const View& view, const Node& node) {
       " may be lost. If you are sure, recreate the node on another agent: esaas cluster node-lost " +
       view.cluster().name() + " " + node.name() + " --confirm";
   return refusal;
+}
+
+/// Of a loss that `refuse_loss` allows.
+model::Warrant warrant_for_loss(const View& view, const Node& node) {
+  if (node.declared_lost()) return gate::by_request(0, "A person declared it lost.");
+  if (view.cluster().phase() == state::CLUSTER_PHASE_DELETING) return gate::by_request(0, "The cluster is deleted.");
+  if (!state::may_hold_data(view.cluster(), node)) return gate::without_data("The node never stored anything.");
+  if (!view.has_formed()) return gate::without_data("The cluster has never formed.");
+  const state::Operation* operation = view.input().operation;
+  if (!view.knows_of_loss(node) && is_overridden(view, kHealthKnown, node.name()))
+    return gate::by_request(operation->overrides().rbegin()->seq(), "A person overrode the rule health_unknown.");
+  return seen_since(view, node.task().state_since_at_us(), "The cluster answers without the node.");
 }
 
 event::Event task_ended(const Node& node, model::TaskState state, std::string why) {
@@ -265,7 +280,7 @@ void restart_stranger(const View& view, Draft& draft, const Node& node) {
 std::optional<NamedRefusal> refusal_to_stop_now(const View& view, const Node& node) {
   const bool is_told_alone = view.cluster().phase() == state::CLUSTER_PHASE_RUNNING &&
                              !view.cluster().has_full_restart() && !view.is_companion(node);
-  if (!is_told_alone) return std::nullopt;
+  if (!is_told_alone || swaps_its_volume(node)) return std::nullopt;
   if (!node.removing()) return first_refusal(is_joined(node) ? kRolloutStopRules : kStrangerRules, view, node);
   if (view.keeps_nothing(node) || !node.ever_joined()) return std::nullopt;
   return first_refusal(kLateStopRules, view, node);
@@ -313,6 +328,7 @@ void give_up_lost_place(const View& view, Draft& draft, const Node& node, std::s
   payload.set_volume_id(node.place().volume_id());
   payload.set_why(std::move(why));
   payload.set_data_lost(true);
+  *event.mutable_warrant() = warrant_for_loss(view, node);
   draft.act("give_up_lost_place", std::move(event));
 }
 

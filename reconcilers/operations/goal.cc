@@ -6,6 +6,7 @@
 #include "core/model/request.h"
 #include "core/state/companions.h"
 #include "core/state/fleet_state.h"
+#include "core/state/following.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/facts/votes.h"
 #include "reconcilers/plan/held.h"
@@ -93,6 +94,11 @@ std::optional<Outcome> failure_of(const View& view) {
   for (const Node& node : view.cluster().nodes()) {
     if (node.removing() || node.failures() < view.settings().task_errors_max) continue;
     if (node.task().state() != model::TASK_STATE_ERROR) continue;
+    // The task was launched on a reservation that never came to be.
+    if (!node.place_refusal().empty()) {
+      return Outcome{model::OPERATION_STATUS_FAILED,
+                     "Mesos refuses the reservation of " + node.name() + ": " + node.place_refusal()};
+    }
     return Outcome{model::OPERATION_STATUS_FAILED,
                    "Mesos refuses the task of " + node.name() + " as invalid: " + node.task().message()};
   }
@@ -104,6 +110,23 @@ Outcome succeeded(std::string detail) { return {model::OPERATION_STATUS_SUCCEEDE
 std::optional<Outcome> outcome_for_companion(const View& view, const model::NodeGroup& group) {
   if (!companions_are_there(view, [&](const model::NodeGroup& one) { return &one == &group; })) return failure_of(view);
   return succeeded("Companion " + group.name() + (group.count() == 0 ? " is removed." : " runs as requested."));
+}
+
+std::optional<Outcome> outcome_of_deferred_deletion(const state::Cluster& cluster) {
+  const auto holds_more = [](const Node& node) { return may_run(node) || has_place(node); };
+  if (!cluster.has_deleted() || std::ranges::any_of(cluster.nodes(), holds_more)) return std::nullopt;
+  return succeeded("Every task is stopped. The volumes are kept and billed until " +
+                   to_rfc3339(from_us(cluster.deleted().until_at_us())) + "; `esaas cluster undelete " +
+                   cluster.name() + "` brings the cluster back.");
+}
+
+/// Whatever the cluster's health: it may take several volumes to make it whole.
+std::optional<Outcome> outcome_of_restore(const View& view, const std::string& volume_id) {
+  for (const Node& node : view.cluster().nodes()) {
+    if (node.kept_volume() == volume_id) return failure_of(view);
+    if (node.place().volume_id() == volume_id) return succeeded("Node " + node.name() + " has joined with the volume.");
+  }
+  return Outcome{model::OPERATION_STATUS_FAILED, "The volume is no longer kept."};
 }
 
 }  // namespace
@@ -126,10 +149,16 @@ std::optional<Outcome> outcome_of(const View& view, const state::Operation& oper
     return outcome_for_companion(view, *group);
   }
   switch (*kind) {
-    case Kind::kDelete: return std::nullopt;
+    case Kind::kDelete: return outcome_of_deferred_deletion(view.cluster());
+    case Kind::kRestoreVolume: return outcome_of_restore(view, operation.request().restore_kept().name());
     case Kind::kLabel: return succeeded("The labels are changed.");
     case Kind::kSuspend:
-      if (std::ranges::any_of(view.cluster().nodes(), may_run)) return std::nullopt;
+      for (const Node& node : view.cluster().nodes()) {
+        if (may_run(node) && !state::shall_run(view.cluster(), node)) return std::nullopt;
+      }
+      if (std::ranges::any_of(view.cluster().nodes(), may_run))
+        return succeeded("The nodes are stopped. The proxies still lead to " + view.cluster().following().source() +
+                         ".");
       return succeeded("Every task is stopped; reservations and data are kept.");
     case Kind::kCreate:
       if (is_converged(view) && is_as_green_as_can_be(view)) return succeeded("Every node has joined.");
@@ -170,6 +199,7 @@ std::optional<Outcome> outcome_of(const View& view, const state::Operation& oper
     case Kind::kRemoveCompanion: break;
     case Kind::kScale:
     case Kind::kResize:
+    case Kind::kUndelete:
     case Kind::kResume:
       if (is_converged(view) && view.is_known_and_not_red()) return succeeded("The change is applied.");
       break;

@@ -7,6 +7,7 @@
 #include "core/model/request.h"
 #include "core/state/companions.h"
 #include "core/state/fleet_state.h"
+#include "core/state/following.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/operations/goal.h"
 #include "reconcilers/rollout/recovery_guard.h"
@@ -140,8 +141,10 @@ void count_companions(const View& view, bool (*has_role)(const model::NodeGroup&
 
 void count_stops(const View& view, Steps& steps, bool and_releases) {
   const auto& nodes = view.cluster().nodes();
-  const auto present = static_cast<std::uint32_t>(nodes.size());
-  const std::uint32_t running = to_count(std::ranges::count_if(nodes, may_run));
+  const auto stops = [&](const Node& node) { return !state::shall_run(view.cluster(), node); };
+  const std::uint32_t present = to_count(std::ranges::count_if(nodes, stops));
+  const std::uint32_t running =
+      to_count(std::ranges::count_if(nodes, [&](const Node& node) { return stops(node) && may_run(node); }));
   steps.set("stop", gone(steps, "stop", present, running), true);
   if (and_releases) steps.set("release", gone(steps, "release", present, present), true);
 }
@@ -177,6 +180,7 @@ void reconcile_steps(const View& view, Draft& draft) {
   if (!kind) return;
   switch (*kind) {
     case Kind::kCreate:
+    case Kind::kUndelete:
     case Kind::kResume: count_arrivals(view, "", steps); break;
     case Kind::kScale:
       count_arrivals(view, request.scale().group(), steps);
@@ -207,7 +211,8 @@ void reconcile_steps(const View& view, Draft& draft) {
       break;
     case Kind::kRemoveCompanion: count_departures(view, request.remove_companion().name(), steps); break;
     case Kind::kSuspend: count_stops(view, steps, false); break;
-    case Kind::kDelete: count_stops(view, steps, true); break;
+    case Kind::kDelete: count_stops(view, steps, !view.cluster().has_deleted()); break;
+    case Kind::kRestoreVolume:
     case Kind::kLabel: break;
   }
   if (auto events = steps.take(); !events.empty()) draft.act("note_progress", std::move(events));

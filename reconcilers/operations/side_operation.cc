@@ -6,8 +6,11 @@
 
 #include "core/events/event.pb.h"
 #include "core/model/request.h"
+#include "reconcilers/facts/warrants.h"
 
 namespace esaas::reconcile {
+
+model::Warrant SideOperation::warrant() const { return asked_by(operation_); }
 
 const Observation* SideOperation::seen() { return seen_after(operation_.started_at_us()); }
 

@@ -28,6 +28,9 @@ class SideOperation {
   [[nodiscard]] const state::Operation& record() const { return operation_; }
   [[nodiscard]] const model::Request& request() const { return operation_.request(); }
 
+  /// For what it does that cannot be taken back.
+  [[nodiscard]] model::Warrant warrant() const;
+
   /// What the cluster said, if it was asked after the operation had started and after every answer since; null: not
   /// yet, and the plan looks again soon.
   [[nodiscard]] const Observation* seen();

@@ -2,7 +2,9 @@
 
 #include "core/commands/kinds.h"
 #include "core/model/request.h"
+#include "core/state/kept.h"
 #include "reconcilers/operations/side_operation.h"
+#include "reconcilers/reservations/kept.h"
 #include "reconcilers/rollout/rehearsal.h"
 
 namespace esaas::reconcile {
@@ -23,13 +25,28 @@ bool waits(const View& view, SideOperation& operation) {
   return true;
 }
 
+void purge(const View& view, SideOperation& operation) {
+  const std::string& name = operation.request().purge_kept().name();
+  const model::Kept* kept = state::find_kept(view.cluster(), name);
+  if (kept == nullptr) return operation.fail(name + " is no longer kept.");
+  if (kept->purge_seq() == 0) operation.note("purge_kept", kept_purged(view.cluster(), *kept, operation.warrant()));
+  operation.succeed(kept->has_volume() ? "The volume is destroyed as soon as its agent offers it."
+                                       : "The index is deleted by the next pass.");
+}
+
 void reconcile_one(const View& view, Draft& draft, SideOperation& operation) {
   if (operation.request().rehearsal() == model::REHEARSAL_ONLY) {
     return reconcile_rehearsal_alone(view, draft, operation.record());
   }
   // What is wanted from now on is in the state already: nobody has to be asked.
   if (operation.request().has_policies()) return operation.succeed("The policies are set.");
+  if (operation.request().has_protect()) {
+    return operation.succeed(operation.request().protect().enabled() ? "The cluster is protected from deletion."
+                                                                     : "The cluster can be deleted again.");
+  }
+  if (operation.request().has_purge_kept()) return purge(view, operation);
   if (model::is_about_following(operation.request())) return;  // following/ has them
+  if (operation.request().has_restore_kept()) return;          // and this one
   if (waits(view, operation)) return;
   const model::Request& request = operation.request();
   const auto kind = command::find_kind(request);

@@ -252,7 +252,8 @@ void reconcile_delete_snapshot(SideOperation& operation) {
   const RequestAnswered answer = operation.ask({.purpose = std::string(kPurpose),
                                                 .subject = name,
                                                 .method = "DELETE",
-                                                .path = snapshot_path(wanted.repository(), wanted.snapshot())});
+                                                .path = snapshot_path(wanted.repository(), wanted.snapshot()),
+                                                .warrant = operation.warrant()});
   if (answer.progress == RequestProgress::kWaits) return;
   const bool is_gone = answer.why.find("snapshot_missing_exception") != std::string_view::npos;
   if (answer.progress == RequestProgress::kAccepted || is_gone) {

@@ -8,6 +8,7 @@
 #include "core/base/assert.h"
 #include "core/model/resources.h"
 #include "core/state/fleet_state.h"
+#include "core/state/following.h"
 #include "reconcilers/offers/refusal_tally.h"
 #include "reconcilers/offers/revocable.h"
 #include "reconcilers/placement/own_offers.h"
@@ -241,7 +242,8 @@ void hold_for_refusal(const View& view, Draft& draft, const Node& node) {
              std::max(again, view.now() + view.settings().poll_interval));
 }
 
-/// Holds it, or sees to it that it is looked at again, when it may not be placed yet.
+}  // namespace
+
 bool may_be_placed(const View& view, Draft& draft, const Node& node) {
   if (view.is_paused() && node.attempt() == 0) {
     hold_paused(view, draft);
@@ -260,8 +262,6 @@ bool may_be_placed(const View& view, Draft& draft, const Node& node) {
       again);
   return false;
 }
-
-}  // namespace
 
 model::Place place_on(const Offer& offer, const model::Resources& resources, const ChosenDisk& disk) {
   model::Place place;
@@ -295,11 +295,12 @@ bool has_room_for_replacement(const View& view, Draft& draft, const Node& old, R
 }
 
 bool wants_place(const state::Cluster& cluster, const Node& node) {
-  return cluster.phase() == state::CLUSTER_PHASE_RUNNING && !node.removing() && !has_place(node);
+  return !node.removing() && !has_place(node) && !node.has_kept_volume() && state::shall_run(cluster, node);
 }
 
-std::vector<PlannedPlace> choose_places(const View& view, Draft& draft) {
-  std::vector<PlannedPlace> planned;
+std::vector<PlannedPlace> choose_places(const View& view, Draft& draft, std::vector<PlannedPlace> planned) {
+  // Their sizes are about to change.
+  if (draft.has_action("resize_node")) return planned;
   std::optional<Chooser> chooser;
   // What keeps data or votes chooses first. The others have a place only while they run, so one that may not be
   // launched gets none.

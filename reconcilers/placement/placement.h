@@ -28,8 +28,11 @@ namespace esaas::reconcile {
 
 /// Chooses places for all nodes that wait for one and uses up their offers in the draft. Holds what
 /// finds none (waits_for_offer). The events are made by launching.h, because a launch goes into the
-/// same action as its place.
-std::vector<PlannedPlace> choose_places(const View& view, Draft& draft);
+/// same action as its place. They are added to `planned`.
+std::vector<PlannedPlace> choose_places(const View& view, Draft& draft, std::vector<PlannedPlace> planned = {});
+
+/// Holds a node without a place, or sees to it that it is looked at again, when it may not be placed yet.
+bool may_be_placed(const View& view, Draft& draft, const state::Node& node);
 
 /// The place that a node of this size would have there, on the disk that was chosen. Without what it has of revocable
 /// resources, and without its name.

@@ -16,6 +16,11 @@ namespace esaas::reconcile {
 struct CopyOrder {
   std::vector<model::SearchQuery> queries = {};       ///< besides the recorded ones
   std::vector<event::ClusterUserChanged> users = {};  ///< that the follower lacks
+  std::vector<model::Kept> kept = {};                 ///< indices of the follower that passes leave alone
+  std::string restore = {};                           ///< the one of them that is to be copied to the source
+  std::string restore_for = {};                       ///< the operation that asks for that
+  std::vector<std::string> tiers = {};                ///< that the follower has nodes of
+  bool only_recalls = false;                          ///< no pass: the follower is asked when it was last complete
 };
 
 struct CopyResult {
@@ -26,6 +31,14 @@ struct CopyResult {
   std::vector<std::string> notes = {};
   std::vector<std::string> differences = {};
   std::string source_uuid = {};
+  std::vector<std::string> obstacles = {};  ///< what a switch would lose, change or break, besides `differences`
+  std::vector<std::string> troubles = {};   ///< why an index was not copied, one for each
+  bool is_complete = true;                  ///< the follower has all that the source acknowledged before the pass
+  std::vector<model::Kept> to_keep = {};    ///< indices of the follower that never were copies
+  std::vector<std::string> kept_gone = {};  ///< uuids of kept indices that are no longer there
+  std::optional<Result<void>> restored = {};
+  std::string restored_for = {};
+  std::optional<Time> recalled = {};
 };
 
 struct CopyReport {

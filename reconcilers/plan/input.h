@@ -44,6 +44,7 @@ struct Input {
   const Claims* claims = nullptr;  ///< agents that are kept for clusters which have waited for long; null: none
   const FleetProxies* fleet_proxies = nullptr;  ///< for the proxies of its followers
   const CopyReport* copy = nullptr;             ///< the newest of a follower
+  bool lacks_keys = false;                      ///< it has security on, and the secret store has no authority for it
 };
 
 }  // namespace esaas::reconcile

@@ -13,6 +13,7 @@ std::string_view name_of(LedgerStatus status) {
     case LedgerStatus::kWithoutOwner: return "without_owner";
     case LedgerStatus::kForeign: return "foreign";
     case LedgerStatus::kHidden: return "hidden";
+    case LedgerStatus::kKept: return "kept";
   }
   return "unknown";
 }

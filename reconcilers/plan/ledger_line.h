@@ -20,12 +20,13 @@ enum class LedgerStatus : std::uint8_t {
   kWithoutOwner,   ///< reserved for us, and no node's place
   kForeign,        ///< another installation's, which has our principal
   kHidden,         ///< the master does not show us what is reserved for the tenant's role: nothing can be said
+  kKept,           ///< a volume that is kept for a second chance
 };
 
 inline constexpr std::array kLedgerStatuses{
-    LedgerStatus::kBalanced,     LedgerStatus::kUnderWay,      LedgerStatus::kAgentAway,
-    LedgerStatus::kMissing,      LedgerStatus::kVolumeMissing, LedgerStatus::kDiffers,
-    LedgerStatus::kWithoutOwner, LedgerStatus::kForeign,       LedgerStatus::kHidden};
+    LedgerStatus::kBalanced,      LedgerStatus::kUnderWay, LedgerStatus::kAgentAway,    LedgerStatus::kMissing,
+    LedgerStatus::kVolumeMissing, LedgerStatus::kDiffers,  LedgerStatus::kWithoutOwner, LedgerStatus::kForeign,
+    LedgerStatus::kHidden,        LedgerStatus::kKept};
 
 /// "balanced", "under_way", ...
 std::string_view name_of(LedgerStatus status);
@@ -42,9 +43,11 @@ struct LedgerLine {
   Quantities ours = {};    ///< as the log says
   Quantities theirs = {};  ///< as the master says
   LedgerStatus status = LedgerStatus::kBalanced;
-  std::string why = {};           ///< a sentence, where there is something to say
-  std::string installation = {};  ///< of what is foreign: whose it is
-  bool is_renewed = false;        ///< of what is missing: its machine is another agent now
+  std::string why = {};            ///< a sentence, where there is something to say
+  std::string installation = {};   ///< of what is foreign: whose it is
+  bool is_renewed = false;         ///< of what is missing: its machine is another agent now
+  bool wants_offer = false;        ///< of what is kept: something of it is to be given back
+  std::string in_the_way_of = {};  ///< of what is kept: the cluster that cannot heal for want of its disk
 };
 
 }  // namespace esaas::reconcile

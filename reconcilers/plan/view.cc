@@ -5,6 +5,7 @@
 #include "core/model/health.h"
 #include "core/state/fleet_state.h"
 #include "core/state/following.h"
+#include "core/state/kept.h"
 
 namespace esaas::reconcile {
 
@@ -67,10 +68,7 @@ std::vector<const state::Cluster*> View::followers() const {
   return state::followers_of(*input_.fleet, cluster());
 }
 
-bool View::has_formed() const {
-  if (cluster().bootstrapped()) return true;
-  return std::ranges::any_of(cluster().nodes(), [](const state::Node& node) { return node.ever_joined(); });
-}
+bool View::has_formed() const { return state::has_formed(cluster()); }
 
 std::uint32_t View::copies_on(const state::Node& node) const {
   if (fresh_ == nullptr) return 0;

@@ -7,6 +7,7 @@
 #include <chrono>
 
 #include "core/events/event.pb.h"
+#include "core/gate/warrants.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
 #include "reconcilers/policies/policies.h"
 #include "reconcilers/policies/policy_runs.h"
@@ -55,18 +56,17 @@ bool delete_oldest(const View& view, Draft& draft, const state::PolicyRun& run, 
                    std::uint32_t keep) {
   const SnapshotInfo* oldest = oldest_beyond(view, repository, keep);
   if (oldest == nullptr) return false;
-  const RequestAnswered answer = ask(view, draft,
-                                     {.purpose = std::string(kDeletePurpose),
-                                      .subject = subject_of(repository, oldest->name),
-                                      .method = "DELETE",
-                                      .path = snapshot_path(repository, oldest->name)});
+  const WantedRequest request{.purpose = std::string(kDeletePurpose),
+                              .subject = subject_of(repository, oldest->name),
+                              .method = "DELETE",
+                              .path = snapshot_path(repository, oldest->name),
+                              .warrant = gate::by_policy(fmt::format(
+                                  "The snapshot schedule keeps {}, and as many newer ones are whole.", keep))};
+  const RequestAnswered answer = ask(view, draft, request);
   if (answer.progress != RequestProgress::kRefused) return true;
   if (from_us(answer.request->answered_at_us()) < from_us(run.began_at_us())) {
     // Of an earlier run: it is tried once in each.
-    draft.act("ask_elasticsearch", intent_of({.purpose = std::string(kDeletePurpose),
-                                              .subject = subject_of(repository, oldest->name),
-                                              .method = "DELETE",
-                                              .path = snapshot_path(repository, oldest->name)}));
+    draft.act("ask_elasticsearch", intent_of(request));
     return true;
   }
   finish_run(draft, run,

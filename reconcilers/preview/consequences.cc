@@ -7,12 +7,15 @@
 
 #include "core/commands/companions.h"
 #include "core/commands/official_plugins.h"
+#include "core/commands/second_chance.h"
+#include "core/model/address.h"
 #include "core/model/index_changes.h"
 #include "core/model/request.h"
 #include "core/model/rule_names.h"
 #include "core/model/upgrade_path.h"
 #include "core/state/companions.h"
 #include "core/state/fleet_state.h"
+#include "core/state/kept.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/requests/index_replicas.h"
 #include "reconcilers/rollout/upgrade_obstacles.h"
@@ -223,10 +226,14 @@ Sentences of(const state::Cluster&, const model::PutClusterSettings& request) {
   return sentences;
 }
 
-Sentences of(const state::Cluster&, const model::CloseIndices&) {
-  return told("Closed indices are unavailable until they are opened again; their data is kept.",
-              "Before Elasticsearch 7.2 their shards do not move: the rule closed_indices_do_not_move blocks any "
-              "operation that drains a node.");
+Sentences of(const state::Cluster& cluster, const model::CloseIndices&) {
+  Sentences sentences =
+      told("Closed indices are unavailable until they are opened again; their data is kept.",
+           "Before Elasticsearch 7.2 their shards do not move: the rule closed_indices_do_not_move blocks any "
+           "operation that drains a node.");
+  if (cluster.has_followers())
+    add_sentence(sentences, "A follower does not copy closed indices, and they block a planned switch to it.");
+  return sentences;
 }
 
 Sentences of(const state::Cluster& cluster, const model::SetProxies& request) {
@@ -241,14 +248,67 @@ Sentences of(const state::Cluster& cluster, const model::SetProxies& request) {
   return sentences;
 }
 
-Sentences of(const state::Cluster& cluster, const model::DeleteCluster&) {
-  return told(fmt::format("All {} stop, and their volumes are destroyed with all data.", nodes(nodes_of(cluster))),
-              std::string(kNoWayBack));
+/// The addresses of its proxies, for a sentence; empty without any.
+std::string addresses_of(const state::Cluster& cluster) {
+  std::vector<std::string> addresses;
+  for (const state::Node& node : cluster.nodes()) {
+    if (node.has_place() && state::is_proxy(group_of(cluster, node.group())))
+      addresses.push_back(fmt::format("{}:{}", model::address_of(node.place()), node.place().http_port()));
+  }
+  return addresses.empty() ? "" : listed(addresses);
+}
+
+void add_address(Sentences& sentences, const state::Cluster& cluster, bool stops) {
+  const std::string addresses = addresses_of(cluster);
+  if (addresses.empty()) return;
+  const std::string leads = cluster.has_following() ? ", which leads to " + cluster.following().source() + "," : "";
+  add_sentence(sentences, "Its address " + addresses + leads + (stops ? " stops answering." : " keeps answering."));
+}
+
+/// What only this cluster has.
+void add_kept(Sentences& sentences, const state::Cluster& cluster) {
+  std::vector<std::string> names;
+  for (const model::Kept& kept : cluster.kept().items()) names.push_back(kept.name());
+  if (!names.empty() && !cluster.has_deleted())
+    add_sentence(sentences, "What it keeps for a second chance goes with it: " + listed(names) + ".");
+}
+
+Sentences of(const state::Cluster& cluster, const model::DeleteCluster& request) {
+  const std::string all = nodes(nodes_of(cluster));
+  Sentences sentences =
+      request.keep_s() == 0
+          ? told(fmt::format("All {} stop, and their volumes are destroyed with all data.", all), kNoWayBack)
+          : told(fmt::format("All {} stop. Their volumes are kept and billed for {}, and then destroyed.", all,
+                             to_text(std::chrono::seconds{request.keep_s()})),
+                 "Until then `esaas cluster undelete " + cluster.name() + "` brings the cluster back.");
+  add_address(sentences, cluster, true);
+  add_kept(sentences, cluster);
+  return sentences;
+}
+
+Sentences of(const state::Cluster& cluster, const model::RestoreKept& request) {
+  const model::Kept* kept = state::find_kept(cluster, request.name());
+  if (kept == nullptr) return {};
+  if (!kept->has_volume()) {
+    return told(
+        fmt::format("The documents of {} that {} lacks are copied there.", kept->name(), cluster.following().source()));
+  }
+  if (const state::Node* master = command::node_that_swaps(cluster, *kept)) {
+    return told(master->name() + ", the only master, restarts on this volume: the cluster is unavailable meanwhile.",
+                "What was written since the volume was given up stays on the present volume, which is kept in turn.");
+  }
+  return told(
+      "A node starts on this volume, on " + kept->volume().hostname() +
+      "; the group grows by one unless one of its nodes has no place. Elasticsearch uses the shards that it lacks.");
 }
 
 Sentences of(const state::Cluster& cluster, const model::SuspendCluster&) {
-  return told(fmt::format("All {} stop; the cluster is unavailable until it is resumed.", nodes(nodes_of(cluster))),
-              "Reservations and data are kept, and are still billed.");
+  Sentences sentences =
+      told(fmt::format("All {} stop; the cluster is unavailable until it is resumed.", nodes(nodes_of(cluster))),
+           "Reservations and data are kept, and are still billed.");
+  add_address(sentences, cluster, !cluster.has_following());
+  if (cluster.has_following()) add_sentence(sentences, "It copies nothing meanwhile, and cannot take over.");
+  return sentences;
 }
 
 Sentences of(const state::Cluster& cluster, const model::SetSecurity& request) {
@@ -262,8 +322,13 @@ Sentences of_following(const state::Cluster& cluster, const model::Request& requ
   const std::string& source = request.has_copy() ? request.copy().source() : cluster.following().source();
   if (request.release().detach()) return told("It keeps its data, and its address no longer leads to " + source + ".");
   if (request.has_release()) {
-    return told("Its nodes and their data are deleted; its proxies stay as an address of " + source + ".",
-                std::string(kNoWayBack));
+    Sentences sentences =
+        told("Its nodes and their data are deleted; its proxies stay as an address of " + source + ".", kNoWayBack);
+    add_kept(sentences, cluster);
+    const auto& differences = cluster.following().left_behind().items();
+    if (!differences.empty()) add_sentence(sentences, "At the switch, " + source + " differed from it:");
+    sentences.insert(sentences.end(), differences.begin(), differences.end());
+    return sentences;
   }
   Sentences sentences;
   if (request.has_copy())
@@ -273,12 +338,14 @@ Sentences of_following(const state::Cluster& cluster, const model::Request& requ
       sentences,
       "Only clients of proxies are moved by a switch: writes that reach a follower's nodes directly are overwritten.");
   if (request.copy().failover())
-    add_sentence(sentences, "The follower takes over by itself when its source loses all data nodes.");
+    add_sentence(sentences,
+                 "The follower takes over by itself when its source loses all data nodes, unless it lags too far.");
   if (request.copy().standby()) return sentences;
   add_sentence(sentences,
                request.switch_over().force()
                    ? "Writes since the last pass are lost; they are counted when " + source + " answers again."
-                   : "Recorded queries are compared; then " + source + " refuses writes during the last pass.");
+                   : "Definitions, users and the answers to queries are compared; then " + source +
+                         " refuses writes during the last pass.");
   add_sentence(sentences, fmt::format("The address of {0} then leads to {1}, and {0} follows it as the way back.",
                                       source, cluster.name()));
   return sentences;
@@ -321,6 +388,8 @@ Sentences of_active(model::ActiveKind kind, const state::Cluster& cluster, const
     case Kind::kSecurity: return of(cluster, request.security());
     case Kind::kSuspend: return of(cluster, request.suspend());
     case Kind::kDelete: return of(cluster, request.delete_());
+    case Kind::kRestoreVolume: return of(cluster, request.restore_kept());
+    case Kind::kUndelete: return told("The nodes start again on their kept volumes, and are billed in full.");
     case Kind::kCreate:
     case Kind::kResume:
     case Kind::kLabel:
@@ -347,6 +416,8 @@ std::vector<std::string> consequences(const state::Cluster* before, const model:
   if (request.has_replicas()) return of(cluster, request.replicas());
   if (request.has_index_settings()) return of_index_settings(request);
   if (request.has_close_indices()) return of(cluster, request.close_indices());
+  if (request.has_restore_kept()) return of(cluster, request.restore_kept());
+  if (request.has_purge_kept()) return told("Data that exists only there is lost.", kNoWayBack);
   if (request.has_delete_snapshot())
     return told("Data that exists only in this snapshot is lost.", std::string(kNoWayBack));
   if (request.has_restore_snapshot()) {

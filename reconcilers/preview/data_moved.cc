@@ -158,10 +158,13 @@ DataMoved of(const state::Cluster& cluster, const model::ResizeNodeGroup& reques
   return std::move(change).result();
 }
 
-/// Copies of the index's shards that are on some node.
-std::uint64_t placed_copies(const Observation& seen, const std::string& index) {
-  return static_cast<std::uint64_t>(std::ranges::count_if(
-      seen.shards, [&](const ShardCopy& copy) { return copy.index == index && !copy.node.empty(); }));
+/// By index: the copies of its shards that are on some node.
+std::map<std::string_view, std::uint64_t> placed_copies(const Observation& seen) {
+  std::map<std::string_view, std::uint64_t> placed;
+  for (const ShardCopy& copy : seen.shards) {
+    if (!copy.node.empty()) ++placed[copy.index];
+  }
+  return placed;
 }
 
 DataMoved of(const model::SetReplicas& request, const Observation& seen) {
@@ -171,6 +174,7 @@ DataMoved of(const model::SetReplicas& request, const Observation& seen) {
   moved.how =
       "Each added or dropped copy is estimated at the average shard size of its index; copies that cannot be assigned "
       "are not counted.";
+  auto placed = placed_copies(seen);
   const std::uint64_t copies_max = std::max(seen.health.data_nodes(), 1U);
   for (const IndexInfo& index : seen.indices) {
     if (!index.open || expands_by_itself(index) || index.replicas == request.replicas()) continue;
@@ -179,7 +183,7 @@ DataMoved of(const model::SetReplicas& request, const Observation& seen) {
     for (const NodeStore& store : seen.stores) {
       if (const auto kept = store.indices.find(index.name); kept != store.indices.end()) bytes += kept->second;
     }
-    const std::uint64_t before = placed_copies(seen, index.name);
+    const std::uint64_t before = placed[index.name];
     const std::uint64_t after = index.shards * std::min(std::uint64_t{request.replicas()} + 1, copies_max);
     if (after > before) moved.most += share(bytes, after - before, before);
     if (after < before) moved.dropped += share(bytes, before - after, before);

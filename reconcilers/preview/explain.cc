@@ -60,6 +60,10 @@ Wanted wanted_by(const WhyInput& input, const Operation& operation, std::string 
 
 std::string specification(const Cluster& cluster) {
   if (cluster.phase() == state::CLUSTER_PHASE_DELETING) return "The cluster should be deleted completely.";
+  if (cluster.has_deleted()) {
+    return "The cluster is deleted. Its volumes are kept until " +
+           to_rfc3339(from_us(cluster.deleted().until_at_us())) + ", so that it can be undeleted.";
+  }
   if (cluster.phase() == state::CLUSTER_PHASE_SUSPENDED) {
     return "No node should run; reservations and data are kept until it is resumed.";
   }

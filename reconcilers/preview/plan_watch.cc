@@ -5,6 +5,7 @@
 #include "core/events/event.pb.h"
 #include "core/model/health.h"
 #include "reconcilers/effects/elasticsearch/launch.h"
+#include "reconcilers/guarded.h"
 #include "reconcilers/preview/standing_plan.h"
 
 namespace esaas::reconcile {
@@ -13,16 +14,16 @@ namespace {
 Plan plan_with(const Observation* observation, const state::FleetState& state, const state::Cluster& cluster,
                const Settings& settings) {
   const OfferSet no_offers;
-  return reconcile({.cluster = cluster,
-                    .operation = state.find_operation(cluster.active_operation()),
-                    .side_operations = state::side_operations_of(state, cluster),
-                    .tenant = state.find_tenant(cluster.tenant()),
-                    .fleet = &state,
-                    .observation = observation,
-                    .offers = no_offers,
-                    .settings = settings,
-                    .now = from_us(state.head.time_at_us()),
-                    .next_seq = state.seq() + 1});
+  return reconcile_guarded({.cluster = cluster,
+                            .operation = state.find_operation(cluster.active_operation()),
+                            .side_operations = state::side_operations_of(state, cluster),
+                            .tenant = state.find_tenant(cluster.tenant()),
+                            .fleet = &state,
+                            .observation = observation,
+                            .offers = no_offers,
+                            .settings = settings,
+                            .now = from_us(state.head.time_at_us()),
+                            .next_seq = state.seq() + 1});
 }
 
 /// As far as the log knows.
@@ -109,7 +110,9 @@ std::vector<PlanWatch::Difference> PlanWatch::look(const state::FleetState& stat
   while (!due_.empty() && due_.begin()->first <= now) {
     const std::string name = std::move(due_.extract(due_.begin()).value().second);
     const state::Cluster* cluster = state.find_cluster(name);
-    const std::string actions = cluster == nullptr ? "" : actions_from_the_log(state, *cluster, settings_);
+    const bool is_planned = cluster != nullptr && (!planning_ || planning_(name));
+    const std::string actions = is_planned ? actions_from_the_log(state, *cluster, settings_) : "";
+    if (planning_) planning_({});
     Watched& watched = watched_[name];
     if (actions.empty()) {
       watched_.erase(name);

@@ -8,6 +8,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -31,8 +32,12 @@ class PlanWatch {
     std::string what;  ///< a sentence
   };
 
+  /// Told of each cluster before it is planned, and of "" afterwards. False: the cluster is left out.
+  using Planning = std::function<bool(const std::string& cluster)>;
+
   /// `settings` outlives the watch.
-  explicit PlanWatch(const Settings& settings) : settings_(settings) {}
+  explicit PlanWatch(const Settings& settings, Planning planning = nullptr)
+      : settings_(settings), planning_(std::move(planning)) {}
 
   /// Plans every cluster after the grace: for when a leader has just begun to act.
   void begin(const state::FleetState& state, Time now);
@@ -53,6 +58,7 @@ class PlanWatch {
   void plan_at(const std::string& cluster, Time due);
 
   const Settings& settings_;
+  Planning planning_;
   std::map<std::string, Watched> watched_;
   std::set<std::pair<Time, std::string>> due_;
   std::set<std::string> told_launches_;  // by their words, which name no cluster: one cause is told once

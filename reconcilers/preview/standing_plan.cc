@@ -4,7 +4,9 @@
 
 #include "core/events/event.pb.h"
 #include "core/state/fleet_state.h"
+#include "core/state/following.h"
 #include "core/state/node_facts.h"
+#include "reconcilers/guarded.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -54,7 +56,11 @@ Observation imagined_observation(const state::Cluster& cluster, Time now) {
 bool is_at_rest(const state::Cluster& cluster) {
   if (!cluster.active_operation().empty() || !cluster.queued_operations().empty()) return false;
   if (!cluster.side_operations().empty() || !cluster.requests().empty() || cluster.has_full_restart()) return false;
-  if (cluster.phase() == state::CLUSTER_PHASE_SUSPENDED) return std::ranges::all_of(cluster.nodes(), state::is_stopped);
+  if (cluster.phase() == state::CLUSTER_PHASE_SUSPENDED) {
+    return std::ranges::all_of(cluster.nodes(), [&](const Node& node) {
+      return state::shall_run(cluster, node) ? is_settled(node) : is_stopped(node);
+    });
+  }
   if (cluster.phase() != state::CLUSTER_PHASE_RUNNING || !settings_are_in_force(cluster)) return false;
   const model::HealthStatus health = cluster.health().status();
   const bool is_well = health == model::HEALTH_STATUS_GREEN || health == model::HEALTH_STATUS_YELLOW;
@@ -64,7 +70,8 @@ bool is_at_rest(const state::Cluster& cluster) {
 Plan plan_at_rest(const state::Cluster& cluster, const state::Tenant* tenant, const Settings& settings, Time now) {
   const Observation observation = imagined_observation(cluster, now);
   const OfferSet no_offers;
-  Plan plan = reconcile({.cluster = cluster,
+  Plan plan =
+      reconcile_guarded({.cluster = cluster,
                          .tenant = tenant,
                          .observation = cluster.phase() == state::CLUSTER_PHASE_RUNNING ? &observation : nullptr,
                          .offers = no_offers,

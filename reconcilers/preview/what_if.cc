@@ -5,6 +5,7 @@
 
 #include "core/events/event_kind.h"
 #include "core/events/visit.h"
+#include "reconcilers/guarded.h"
 #include "reconcilers/offers/offer_set.h"
 #include "reconcilers/preview/standing_plan.h"
 #include "reconcilers/reconcile.h"
@@ -95,15 +96,15 @@ Plan plan_of(const state::FleetState& state, const state::Cluster& cluster, cons
   for (const std::string& id : cluster.side_operations()) {
     if (const state::Operation* operation = state.find_operation(id)) beside.push_back(operation);
   }
-  return reconcile({.cluster = cluster,
-                    .operation = state.find_operation(cluster.active_operation()),
-                    .side_operations = std::move(beside),
-                    .tenant = state.find_tenant(cluster.tenant()),
-                    .observation = cluster.phase() == state::CLUSTER_PHASE_RUNNING ? &observation : nullptr,
-                    .offers = no_offers,
-                    .settings = settings,
-                    .now = now,
-                    .next_seq = next_seq});
+  return reconcile_guarded({.cluster = cluster,
+                            .operation = state.find_operation(cluster.active_operation()),
+                            .side_operations = std::move(beside),
+                            .tenant = state.find_tenant(cluster.tenant()),
+                            .observation = cluster.phase() == state::CLUSTER_PHASE_RUNNING ? &observation : nullptr,
+                            .offers = no_offers,
+                            .settings = settings,
+                            .now = now,
+                            .next_seq = next_seq});
 }
 
 }  // namespace

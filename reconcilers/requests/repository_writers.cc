@@ -9,15 +9,11 @@
 #include "core/model/health.h"
 
 namespace esaas::reconcile {
-namespace {
-
 command::RepositoryRoots roots_of(const View& view) {
   return {
       .by_version = view.settings().catalogue.repository_roots(),
       .own_folder = view.input().fleet == nullptr ? "" : command::own_repositories_folder(view.input().fleet->head)};
 }
-
-}  // namespace
 
 std::optional<event::Event> repositories_found(const state::Cluster& cluster, const Observation& observation) {
   if (!model::is_known(observation.health)) return std::nullopt;

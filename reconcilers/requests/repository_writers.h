@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "core/commands/decide.h"
 #include "reconcilers/plan/draft.h"
 
 namespace esaas::reconcile {
@@ -29,5 +30,7 @@ struct Registration {
   std::string why_read_only;  ///< if it is, or was when Elasticsearch was asked
 };
 Registration registration_of(const View& view, const state::Operation& operation);
+
+command::RepositoryRoots roots_of(const View& view);
 
 }  // namespace esaas::reconcile

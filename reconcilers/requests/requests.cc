@@ -66,6 +66,7 @@ event::Event intent_of(const WantedRequest& wanted) {
   payload.set_method(wanted.method);
   payload.set_path(wanted.path);
   payload.set_body(wanted.body);
+  if (wanted.warrant) *event.mutable_warrant() = *wanted.warrant;
   for (const event::SettingChange& change : wanted.changes) *payload.add_changes() = change;
   return event;
 }

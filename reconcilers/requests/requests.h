@@ -3,6 +3,7 @@
 // and then looked at. What is known of one is in state::Cluster.requests, so that all of this survives a restart. A
 // request is told by (operation, purpose, node, subject). Pure.
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -28,6 +29,7 @@ struct WantedRequest {
   std::string path = {};
   std::string body = {};
   std::vector<event::SettingChange> changes = {};
+  std::optional<model::Warrant> warrant = {};  ///< for a request that deletes data
 };
 
 enum class RequestProgress : std::uint8_t {

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/state/kept.h"
 #include "core/state/node_facts.h"
 #include "reconcilers/offers/disks.h"
 
@@ -136,7 +137,9 @@ const Node* node_that_lacks(const state::FleetState& state, const ReservedPart& 
   if (node == nullptr || node->removing() || may_run(*node) || !has_only_an_intent(*node)) return nullptr;
   const auto id = model::parse_id(place.volume_id());
   if (!id || id->cluster != part.cluster || id->node != part.node || !may_be_of(state.head, *id, *node)) return nullptr;
-  if (place.volume_id() == node->lost_volume_id()) return nullptr;
+  if (place.volume_id() == node->lost_volume_id() || node->has_kept_volume()) return nullptr;
+  const model::Kept* kept = state::find_kept(*cluster, place.volume_id());
+  if (kept != nullptr && kept->purge_seq() != 0) return nullptr;
   const bool is_taken = std::ranges::any_of(cluster->nodes(), [&](const Node& other) {
     return &other != node && has_place(other) && other.place().agent_id() == place.agent_id();
   });

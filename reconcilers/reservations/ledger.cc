@@ -5,7 +5,9 @@
 #include <tuple>
 
 #include "core/model/ids.h"
+#include "core/state/kept.h"
 #include "core/state/node_facts.h"
+#include "reconcilers/reservations/orphans.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -73,9 +75,9 @@ class AgentIndex {
 };
 
 /// What the books say of a place that they do not show.
-void judge_absent(const MasterBooks& books, const AgentIndex& agents, const Node& node, LedgerLine& line) {
+void judge_absent(const MasterBooks& books, const AgentIndex& agents, const model::Place& place, LedgerLine& line) {
   const std::string role = model::role_of_tenant(line.tenant);
-  const Offer* agent = agents.find(node.place());
+  const Offer* agent = agents.find(place);
   const bool is_hidden = std::ranges::any_of(
       books.hidden_roles, [&](const std::string& hidden) { return model::tenant_of_role(hidden) == line.tenant; });
   if (is_hidden) {
@@ -84,10 +86,10 @@ void judge_absent(const MasterBooks& books, const AgentIndex& agents, const Node
                ": its access lists have to allow our principal to view that role (view_roles).";
   } else if (agent == nullptr) {
     line.status = LedgerStatus::kAgentAway;
-    line.why = "Agent " + node.place().agent_id() + " is not registered with the master now.";
+    line.why = "Agent " + place.agent_id() + " is not registered with the master now.";
   } else {
     line.status = LedgerStatus::kMissing;
-    line.is_renewed = agent->agent_id != node.place().agent_id();
+    line.is_renewed = agent->agent_id != place.agent_id();
     line.why = line.is_renewed ? "The machine is agent " + agent->agent_id + " now, and does not have the reservation."
                                : "Agent " + agent->agent_id + " is registered, but does not have the reservation.";
   }
@@ -96,7 +98,7 @@ void judge_absent(const MasterBooks& books, const AgentIndex& agents, const Node
 /// What the books say of a place that was reserved all the while.
 void judge(const MasterBooks& books, const AgentIndex& agents, const Node& node, LedgerLine& line, const Entry* entry) {
   if (entry == nullptr) {
-    judge_absent(books, agents, node, line);
+    judge_absent(books, agents, node.place(), line);
   } else if (!entry->part->has_volume && node.release_failures() > 0) {
     // Taken for lost, it would be forgotten while Mesos keeps the reservation.
     line.status = LedgerStatus::kUnderWay;
@@ -122,6 +124,34 @@ LedgerLine line_of(const state::Cluster& cluster, const Node& node) {
   line.agent_id = node.place().agent_id();
   line.hostname = node.place().hostname();
   line.ours = to_quantities(node.place().resources());
+  return line;
+}
+
+/// Takes the volume's entry out of `entries`.
+LedgerLine line_of_kept(const MasterBooks& books, const AgentIndex& agents, const state::Cluster& cluster,
+                        const model::Kept& kept, Entries& entries) {
+  const model::Place& place = kept.volume();
+  LedgerLine line{.tenant = cluster.tenant(),
+                  .cluster = cluster.name(),
+                  .node = model::parse_id(kept.name()).value_or(model::ParsedId{}).node,
+                  .place = kept.name(),
+                  .agent_id = place.agent_id(),
+                  .hostname = place.hostname(),
+                  .ours = to_quantities(place.resources()),
+                  .status = LedgerStatus::kUnderWay};
+  const auto found = entries.find(kept.name());
+  if (found == entries.end() || found->second.empty()) {
+    if (kept.since_at_us() < to_us(books.asked_at)) judge_absent(books, agents, place, line);
+    return line;
+  }
+  const Entry entry = found->second.front();
+  found->second.erase(found->second.begin());
+  line.agent_id = entry.agent->agent_id;
+  line.theirs = entry.part->quantities;
+  line.wants_offer = kept.purge_seq() != 0 || has_more_than_its_volume(*entry.part);
+  if (kept.purge_seq() == 0) line.status = LedgerStatus::kKept;
+  line.why = kept.purge_seq() == 0 ? "It is kept until " + to_rfc3339(from_us(kept.until_at_us())) + "."
+                                   : "It was kept, and is being destroyed.";
   return line;
 }
 
@@ -193,6 +223,11 @@ Ledger balance(const state::FleetState& state, const MasterBooks& books, const s
         found->second.erase(found->second.begin());
       }
       ledger.lines.push_back(std::move(line));
+    }
+    for (const model::Kept& kept : cluster.kept().items()) {
+      const Node* node = state::node_assigned_to(cluster, kept.name());
+      if (kept.has_volume() && (node == nullptr || node->place().volume_id() != kept.name()))
+        ledger.lines.push_back(line_of_kept(books, agents, cluster, kept, entries));
     }
   }
   for (const auto& [place, rest] : entries) {

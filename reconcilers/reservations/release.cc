@@ -1,14 +1,18 @@
 #include "reconcilers/reservations/release.h"
 
 #include <algorithm>
+#include <optional>
 
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
+#include "core/state/kept.h"
 #include "reconcilers/facts/growing.h"
 #include "reconcilers/facts/returning.h"
+#include "reconcilers/facts/warrants.h"
 #include "reconcilers/placement/own_offers.h"
 #include "reconcilers/plan/held.h"
 #include "reconcilers/plan/mesos_answer.h"
+#include "reconcilers/reservations/kept.h"
 #include "reconcilers/rules/stop_rules.h"
 
 namespace esaas::reconcile {
@@ -75,6 +79,25 @@ void hold_for_refusal(const View& view, Draft& draft, const Node& node) {
       std::max(again, view.now() + view.settings().poll_interval));
 }
 
+/// Nothing: neither the log nor the cluster shows that the volume can be spared.
+std::optional<model::Warrant> warrant_to_destroy(const View& view, const Node& node) {
+  if (is_given_up(node)) return gate::as_decided(node.release_seq());
+  if (!state::may_hold_data(view.cluster(), node)) return gate::without_data("The node never stored anything.");
+  // For one that has joined, may_give_up has asked the rules, which a person may have overridden.
+  if (!node.ever_joined() && (node.has_kept_volume() || !view.answers_without(node) || !view.is_known_and_not_red()))
+    return std::nullopt;
+  return seen_since(view, node.task().state_since_at_us(), "The cluster answers without the node, which has left.");
+}
+
+void release_or_keep(const View& view, Draft& draft, const Node& node) {
+  const auto warrant = warrant_to_destroy(view, node);
+  if (warrant || !is_reserved(node) || awaits_growth_answer(node))
+    return release_place(view, draft, node, warrant.value_or(model::Warrant()));
+  if (view.fresh() != nullptr && !view.answers_without(node)) return draft.check_soon();
+  keep_place(draft, node, view.now() + view.settings().keep_for, false,
+             "Node " + node.name() + " left before it was seen to join, and may have held data.");
+}
+
 /// Of the place itself, while it is being reserved or given back.
 const std::string& unanswered_operation(const Node& node) {
   if (node.place_status() == state::PLACE_STATUS_INTENDED) {
@@ -85,7 +108,7 @@ const std::string& unanswered_operation(const Node& node) {
 
 }  // namespace
 
-void release_place(const View& view, Draft& draft, const Node& node) {
+void release_place(const View& view, Draft& draft, const Node& node, const model::Warrant& warrant) {
   switch (node.place_status()) {
     case state::PLACE_STATUS_NONE: {
       event::Event event;
@@ -99,7 +122,9 @@ void release_place(const View& view, Draft& draft, const Node& node) {
       const auto own = find_own_offer(view, draft, node);
       if (!own || !shows_all(view, node, *own)) return hold_for_own_agent(view, draft, node);
       draft.use(own->index);
-      return draft.act("release_place", release_intended(view, node, *own, draft.next_seq()));
+      event::Event event = release_intended(view, node, *own, draft.next_seq());
+      *event.mutable_warrant() = is_given_up(node) ? gate::as_decided(node.release_seq()) : warrant;
+      return draft.act("release_place", std::move(event));
     }
     default: {
       hold_for_refusal(view, draft, node);
@@ -111,7 +136,12 @@ void release_place(const View& view, Draft& draft, const Node& node) {
 void reconcile_release(const View& view, Draft& draft) {
   for (const Node& node : view.cluster().nodes()) {
     if (!node.removing() || !is_stopped(node)) continue;
-    if (!has_place(node) || may_give_up(view, draft, node)) release_place(view, draft, node);
+    if (!has_place(node)) {
+      // After an undelete it starts once more, to be drained.
+      if (!node.has_kept_volume() || !node.ever_joined()) release_place(view, draft, node, {});
+    } else if (may_give_up(view, draft, node)) {
+      release_or_keep(view, draft, node);
+    }
   }
 }
 

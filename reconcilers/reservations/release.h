@@ -13,6 +13,6 @@ namespace esaas::reconcile {
 void reconcile_release(const View& view, Draft& draft);
 
 /// The next step of giving a stopped node's place back, without asking any rule.
-void release_place(const View& view, Draft& draft, const state::Node& node);
+void release_place(const View& view, Draft& draft, const state::Node& node, const model::Warrant& warrant);
 
 }  // namespace esaas::reconcile

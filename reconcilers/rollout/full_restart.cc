@@ -5,6 +5,7 @@
 #include "core/events/event.pb.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/facts/allocation_setting.h"
+#include "reconcilers/facts/certificates.h"
 #include "reconcilers/plan/held.h"
 #include "reconcilers/rollout/allocation.h"
 #include "reconcilers/rollout/recovery_guard.h"
@@ -30,9 +31,15 @@ bool is_stopped_in_part(const View& view) {
   });
 }
 
+/// Its silence has a known cause, which only the restart ends.
+bool is_locked_out(const View& view) {
+  return view.fresh() == nullptr && (has_expired_certificate(view) || (has_lost_keys(view) && may_replace_keys(view)));
+}
+
 /// Of the cluster as a whole: rules about one node are asked for each, and the first refusal is told.
 std::optional<NamedRefusal> refusal_of(const View& view) {
-  if (!view.has_formed() || is_stopped_in_part(view)) return std::nullopt;
+  if (!view.has_formed() || is_stopped_in_part(view) || is_locked_out(view) || has_expired_certificate(view))
+    return std::nullopt;
   for (const Node& node : view.cluster().nodes()) {
     if (view.is_companion(node) || !may_run(node)) continue;
     if (auto refusal = first_refusal(kFullRestartRules, view, node)) return refusal;
@@ -66,8 +73,10 @@ void prepare(const View& view, Draft& draft) {
   if (auto refusal = refusal_of(view)) return draft.hold(refusal->rule, "", std::move(refusal->refusal));
   // Another version may not know what was set for restarts of single nodes.
   const bool is_ready = holds_allocation(view) && is_guard_gone(view);
-  if (!is_ready && !is_over(view, view.cluster().full_restart().since_at_us())) return draft.check_soon();
-  if (!is_flushed(view, draft)) return;
+  if (!is_locked_out(view)) {
+    if (!is_ready && !is_over(view, view.cluster().full_restart().since_at_us())) return draft.check_soon();
+    if (!is_flushed(view, draft)) return;
+  }
   event::Event event;
   event.mutable_full_restart_prepared();
   draft.act("prepare_full_restart", std::move(event));

@@ -1,9 +1,13 @@
 #include "reconcilers/rollout/renewal.h"
 
 #include <algorithm>
+#include <string>
+#include <utility>
 
 #include "core/events/event.pb.h"
 #include "core/state/launch_inputs.h"
+#include "reconcilers/facts/certificates.h"
+#include "reconcilers/rollout/full_restart.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -17,6 +21,32 @@ Time due_of(const View& view, const state::Task& task) {
   return std::min(from_us(task.inputs().renew_at_us()), launched + 2 * third);
 }
 
+event::Event restart_of_all(const state::Cluster& cluster, std::string why) {
+  event::Event event;
+  event.mutable_restart_requested()->set_why(std::move(why));
+  for (const model::NodeGroup& group : cluster.spec().node_groups()) {
+    if (!state::is_companion(group)) event.mutable_restart_requested()->add_groups(group.name());
+  }
+  return event;
+}
+
+/// A node with a new certificate cannot join one whose certificate has expired, so all restart at once.
+void renew_expired(const View& view, Draft& draft) {
+  const state::Cluster& cluster = view.cluster();
+  const std::string why = "The certificates of the nodes have expired.";
+  // A full restart would stop the others, and start none until that one is back.
+  const auto away = std::ranges::find_if(
+      cluster.nodes(), [&](const state::Node& node) { return !view.is_companion(node) && is_out_of_sight(node); });
+  if (away != cluster.nodes().end()) {
+    return draft.hold(kCertificatesHaveExpired, "",
+                      {why + " All nodes restart with new ones when " + away->name() + " is back or given up.", {}});
+  }
+  if (cluster.has_full_restart() && !cluster.full_restart().stopped())
+    return draft.hold(kCertificatesHaveExpired, "", {why + " All nodes restart with new ones.", {}});
+  if (draft.has_action("begin_full_restart")) return;
+  draft.act("renew_expired_certificates", {restart_of_all(cluster, why), full_restart_began(view, why)});
+}
+
 }  // namespace
 
 Time renewal_due(const View& view) { return view.now() + view.settings().certificate_lifetime / 3 * 2; }
@@ -24,6 +54,9 @@ Time renewal_due(const View& view) { return view.now() + view.settings().certifi
 void reconcile_renewal(const View& view, Draft& draft) {
   const state::Cluster& cluster = view.cluster();
   if (!cluster.spec().security()) return;
+  if (auto refusal = refuse_lost_keys(view)) return draft.hold(kKeysAreMissing, "", std::move(*refusal));
+  if (has_expired_certificate(view)) return renew_expired(view, draft);
+  if (const auto expiry = first_expiry(view)) draft.check_at(*expiry);
   bool is_due = false;
   for (const state::Node& node : cluster.nodes()) {
     // An outdated node is restarted anyway.
@@ -32,13 +65,7 @@ void reconcile_renewal(const View& view, Draft& draft) {
     if (due > view.now()) draft.check_at(due);
     is_due = is_due || due <= view.now();
   }
-  if (!is_due) return;
-  event::Event event;
-  event.mutable_restart_requested()->set_why("Their certificates are due for renewal.");
-  for (const model::NodeGroup& group : cluster.spec().node_groups()) {
-    if (!state::is_companion(group)) event.mutable_restart_requested()->add_groups(group.name());
-  }
-  draft.act("renew_certificates", std::move(event));
+  if (is_due) draft.act("renew_certificates", restart_of_all(cluster, "Their certificates are due for renewal."));
 }
 
 }  // namespace esaas::reconcile

@@ -76,7 +76,7 @@ std::string index_without_version(const Observation& seen) {
   }
   // Every shard belongs to an index, so an answer that lists shards of others is incomplete.
   for (const ShardCopy& copy : seen.shards) {
-    if (std::ranges::find(seen.indices, copy.index, &IndexInfo::name) == seen.indices.end()) return copy.index;
+    if (!std::ranges::binary_search(seen.indices, copy.index, {}, &IndexInfo::name)) return copy.index;
   }
   return {};
 }

@@ -10,6 +10,7 @@
 #include "core/model/engine.h"
 #include "core/model/task_state.h"
 #include "core/state/launch_inputs.h"
+#include "reconcilers/facts/certificates.h"
 #include "reconcilers/facts/drained.h"
 #include "reconcilers/facts/master_count.h"
 #include "reconcilers/facts/votes.h"
@@ -165,8 +166,15 @@ std::optional<Refusal> newer_copies_are_back(const View& view, const LaunchSubje
                  {}};
 }
 
+std::optional<Refusal> keys_are_there(const View& view, const LaunchSubject& subject) {
+  if (view.is_companion(subject.node) || may_replace_keys(view)) return std::nullopt;
+  return refuse_lost_keys(view);
+}
+
 constexpr std::array kRules{
     LaunchRule{"version_in_the_catalogue", "Only versions in the catalogue can be fetched.", version_is_known},
+    LaunchRule{kKeysAreMissing, "A node with a certificate of a new authority could not join the others.",
+               keys_are_there},
     LaunchRule{kWaitsAfterFailure, "Relaunching a failing node without delay would overload the agent.",
                backoff_is_over},
     LaunchRule{"all_nodes_stop_first", "Nodes of the old version and of the new one do not work together.",

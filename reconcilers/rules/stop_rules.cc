@@ -100,12 +100,12 @@ std::optional<Refusal> no_copy_left(const View& view, const Node& node) {
 std::optional<Refusal> not_the_last_copy(const View& view, const Node& node) {
   if (view.fresh() == nullptr) return std::nullopt;
   const auto& shards = view.fresh()->shards;
+  std::set<ShardKey> elsewhere;
   for (const ShardCopy& copy : shards) {
-    if (copy.node != node.name() || !is_in_sync(copy)) continue;
-    const bool elsewhere = std::ranges::any_of(shards, [&](const ShardCopy& other) {
-      return key_of(other) == key_of(copy) && other.node != node.name() && is_in_sync(other);
-    });
-    if (elsewhere) continue;
+    if (copy.node != node.name() && is_in_sync(copy)) elsewhere.insert(key_of(copy));
+  }
+  for (const ShardCopy& copy : shards) {
+    if (copy.node != node.name() || !is_in_sync(copy) || elsewhere.contains(key_of(copy))) continue;
     Refusal refusal{"The node holds the last started copy of shard " + name_of(key_of(copy)) + ".", health_basis(view)};
     refusal.basis.push_back(shard_figure(key_of(copy)));
     return refusal;

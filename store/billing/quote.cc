@@ -29,7 +29,7 @@ Quote::Quote(const state::Cluster& cluster, const model::PriceList* prices) : pr
     amounts[std::to_underlying(kind)] += more;
   };
   const bool runs = cluster.phase() == state::CLUSTER_PHASE_RUNNING;
-  add(own_, kCluster, 1);
+  if (!cluster.has_deleted()) add(own_, kCluster, 1);
   std::uint32_t masters = 0;
   for (const model::NodeGroup& group : cluster.spec().node_groups()) {
     const std::uint64_t count = group.count();

@@ -31,7 +31,16 @@ Result<SignedDigest> sign_digest(const EventLog& log, SecretStore& secrets, even
   ESAAS_CHECK(for_each_record_hash(log, asked.first_seq(), asked.through_seq(), take));
   asked.set_root(to_bytes(tree.root()));
   asked.set_chain_hash(to_bytes(last));
+  const auto is_lost = [&] {
+    return fail(ErrorCode::kConflict, "the secret store no longer has signing key " + asked.key_id() +
+                                          ": restore it, or run `esaas digest sign` to go on with another one");
+  };
+  if (!asked.key_id().empty()) {
+    const auto kept = secrets.get(kSigningKeySecret, kSigningKeyVersion);
+    if (!kept && kept.error().code == ErrorCode::kNotFound) return is_lost();
+  }
   ESAAS_TRY(const SigningKey key, ensure_signing_key(secrets));
+  if (!asked.key_id().empty() && asked.key_id() != key_id_of(key.public_key)) return is_lost();
   sign(asked, key);
   return SignedDigest{std::move(asked), key.public_key};
 }

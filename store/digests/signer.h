@@ -30,7 +30,7 @@ struct SignedDigest {
 
 /// Completes `asked`, which says first_seq, through_seq (both in the log), previous_digest_seq and signed_at_us, with
 /// the root, the hash of the last record, the key's id and the signature. Nothing is signed of a log that does not
-/// hold together.
+/// hold together. If `asked` names a key, no other one signs.
 Result<SignedDigest> sign_digest(const EventLog& log, SecretStore& secrets, event::DigestSigned asked);
 
 }  // namespace esaas::store

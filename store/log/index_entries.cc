@@ -13,7 +13,9 @@ constexpr std::array kMeteringPayloads{
     event::Event::kPlaceReserved,      event::Event::kPlaceFailed,    event::Event::kPlaceReleased,
     event::Event::kPlaceMoved,         event::Event::kPlaceGrown,     event::Event::kPlaceAdopted,
     event::Event::kTaskLaunchIntended, event::Event::kTaskAdopted,    event::Event::kTaskStatusChanged,
-    event::Event::kClusterDeleted,     event::Event::kClusterCreated, event::Event::kNodeGroupAdded};
+    event::Event::kClusterDeleted,     event::Event::kClusterCreated, event::Event::kNodeGroupAdded,
+    event::Event::kKeptBegan,          event::Event::kKeptPurged,     event::Event::kClusterDeletionDeferred,
+    event::Event::kClusterUndeleted};
 
 }  // namespace
 

@@ -17,6 +17,7 @@ bool is_user_action(const event::Event& event) {
     case event::Event::kTenantCreated:
     case event::Event::kTenantQuotaIntended:
     case event::Event::kTenantPoliciesSet:
+    case event::Event::kTenantRetentionSet:
     case event::Event::kRuleOverridden:
     case event::Event::kTokenIssued:
     case event::Event::kTokenRevoked:
@@ -48,6 +49,7 @@ bool is_user_action(const event::Event& event) {
     case event::Event::kBackupIntended:
     case event::Event::kBackupTaken:
     case event::Event::kDigestSigned:
+    case event::Event::kHoldEnded:
     // Mesos plans maintenance, too.
     case event::Event::kEvacuationBegan:
     case event::Event::kEvacuationEnded: return event.actor().kind() == event::ACTOR_KIND_USER;
@@ -64,6 +66,8 @@ std::string_view action_of(const event::Event& event) {
     case event::Event::kTenantCreated: return "create_tenant";
     case event::Event::kTenantQuotaIntended: return "set_quota";
     case event::Event::kTenantPoliciesSet: return "set_policies";
+    case event::Event::kTenantRetentionSet: return "set_retention";
+    case event::Event::kHoldEnded: return event.actor().kind() == event::ACTOR_KIND_USER ? "reinstate" : "";
     case event::Event::kRuleOverridden: return "override";
     case event::Event::kTokenIssued: return "issue_token";
     case event::Event::kTokenRevoked: return "revoke_token";

@@ -71,6 +71,7 @@ void fill_request(const event::Event& event, AuditEntry& entry) {
     case event::Event::kTenantCreated: entry.request = to_json(event.tenant_created()); break;
     case event::Event::kTenantQuotaIntended: fill_asked(event.tenant_quota_intended(), entry); break;
     case event::Event::kTenantPoliciesSet: fill_asked(event.tenant_policies_set(), entry); break;
+    case event::Event::kTenantRetentionSet: fill_asked(event.tenant_retention_set(), entry); break;
     case event::Event::kRuleOverridden:
       entry.reason = event.rule_overridden().why();
       entry.request = to_json(event.rule_overridden());

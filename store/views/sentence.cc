@@ -248,6 +248,7 @@ std::string say(const event::MesosOperationChanged& e) {
          lower_name(model::MesosOperationState_Name(e.state()), "MESOS_OPERATION_STATE_") + because(e.message());
 }
 std::string say(const event::OrphanReleaseIntended& e) {
+  if (e.keeps_volume()) return "All but the disk of kept volume " + e.volume_id() + " is to be released.";
   return "A reservation without an owner (" + e.volume_id() + ") is to be released.";
 }
 std::string say(const event::UnknownTaskObserved& e) {
@@ -456,6 +457,36 @@ std::string say(const event::ClusterUserChanged& e) {
   return "User " + e.after().name() + (e.has_before() ? " of the cluster was changed." : " was added to the cluster.");
 }
 std::string say(const event::FollowingChanged& e) { return e.why().empty() ? "The copy changed its stage." : e.why(); }
+std::string say(const event::IndexDropIntended& e) { return "Index " + e.index() + " is to be deleted."; }
+std::string say(const event::WriteBlocksLeft&) { return "A switch left write blocks, which the cluster lifts itself."; }
+std::string say(const event::ClusterKeysReplaced&) { return "The cluster gets a new certificate authority."; }
+std::string say(const event::NodeResized& e) {
+  return "Node " + e.node() + " is to have " + size_of(e.resources()) + ".";
+}
+std::string say(const event::KeptBegan& e) {
+  return (e.kept().has_volume() ? "Volume " : "Index ") + e.kept().name() + " is kept until " +
+         to_rfc3339(from_us(e.kept().until_at_us())) + because(e.kept().why());
+}
+std::string say(const event::KeptVolumeAssigned& e) {
+  return "Node " + e.node() +
+         (e.name().empty() ? " no longer waits for a kept volume." : " is to start on " + e.name() + ".");
+}
+std::string say(const event::KeptPurged& e) { return e.name() + " is kept no longer, and is to be destroyed."; }
+std::string say(const event::KeptEnded& e) {
+  return e.name() + " is no longer on the list of kept data" + because(e.why());
+}
+std::string say(const event::ClusterDeletionDeferred& e) {
+  return "The cluster was deleted. Its volumes are kept for " + to_text(std::chrono::seconds{e.keep_s()}) + ".";
+}
+std::string say(const event::ClusterUndeleted&) { return "The cluster was undeleted."; }
+std::string say(const event::ProtectionChanged& e) {
+  return e.enabled() ? "The cluster is protected from deletion." : "The cluster is no longer protected from deletion.";
+}
+std::string say(const event::TenantRetentionSet& e) {
+  const std::string time = to_text(std::chrono::seconds{e.keep_s_after()});
+  return "Deleted clusters of tenant " + e.name() +
+         (e.keep_s_after() == 0 ? " are not kept" : " are kept for " + time) + because(e.reason());
+}
 std::string say(const event::FollowerAdded& e) { return "Cluster " + e.follower() + " became a follower."; }
 std::string say(const event::ProxyAccessChanged&) { return "Access to the cluster through its proxies was changed."; }
 std::string say(const event::ServersIntended& e) {
@@ -500,6 +531,7 @@ std::string say(const event::ScalingDecided& e) {
 std::string sentence(const event::Event& event) {
   std::string text;
   event::visit(event, [&](const auto& payload) { text = say(payload); });
+  if (event.has_warrant()) text += " Warrant: " + event.warrant().why();
   return text;
 }
 

@@ -407,6 +407,8 @@ Result<std::vector<Request>> inverse_of(const state::Operation& operation, const
     }
     case Kind::kCreate:
     case Kind::kDelete:
+    case Kind::kUndelete:
+    case Kind::kRestoreVolume:
     case Kind::kSecurity:
     case Kind::kRestart: break;
   }

@@ -25,6 +25,8 @@ const std::string& node_of(const event::Event& event) {
     case event::Event::kTaskLaunchIntended: return event.task_launch_intended().node();
     case event::Event::kTaskAdopted: return event.task_adopted().node();
     case event::Event::kTaskStatusChanged: return event.task_status_changed().node();
+    case event::Event::kKeptBegan: return event.kept_began().node();
+    case event::Event::kKeptPurged: return event.kept_purged().node();
     default: return none;
   }
 }
@@ -88,6 +90,12 @@ bool UsageFold::apply_to_cluster(const event::Event& event, std::vector<UsageInt
     for (const auto& group : event.cluster_created().spec().node_groups()) {
       cluster.groups[group.name()] = facts_of(group);
     }
+  } else if (event.has_cluster_deletion_deferred() || event.has_cluster_undeleted()) {
+    ClusterMeter& cluster = clusters_[event.cluster()];
+    if (cluster.exists) append_cluster(event.cluster(), cluster, now, closed);
+    cluster.exists = event.has_cluster_undeleted();
+    cluster.since_us = now.at_us;
+    cluster.seq = now.seq;
   } else if (event.has_node_group_added()) {
     const auto cluster = clusters_.find(event.cluster());
     if (cluster == clusters_.end()) return true;
@@ -136,6 +144,13 @@ void UsageFold::apply_to_node(const Key& key, Meter& meter, const event::Event& 
       break;
     case event::Event::kPlaceReleased:
       if (holds(event.place_released().volume_id())) close_reserved(key, meter, now, closed);
+      break;
+    case event::Event::kKeptBegan:
+      if (holds(event.kept_began().kept().name()) && !event.kept_began().returns())
+        close_reserved(key, meter, now, closed);
+      break;
+    case event::Event::kKeptPurged:
+      if (holds(event.kept_purged().name())) close_reserved(key, meter, now, closed);
       break;
     case event::Event::kPlaceGrown: {
       const auto& grown = event.place_grown();

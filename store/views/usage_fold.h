@@ -9,11 +9,11 @@
 //
 // and of a cluster, whether or not it is suspended:
 //
-//   cluster             from ClusterCreated to ClusterDeleted
+//   cluster             from ClusterCreated to ClusterDeleted, but not while it is deleted and kept
 //
-// A lost place, a removed node and a deleted cluster end whatever is open. Intervals of one node and kind therefore
-// never overlap. Amounts are integers: thousandths of a core, MiB, MiB, 1. Holds the live nodes only. Pure; not
-// thread-safe.
+// A kept volume is metered only if its cluster was deleted and kept. A lost place, a removed node and a deleted cluster
+// end whatever is open. Intervals of one node and kind therefore never overlap. Amounts are integers: thousandths of a
+// core, MiB, MiB, 1. Holds the live nodes only. Pure; not thread-safe.
 
 #include <cstdint>
 #include <map>

@@ -396,6 +396,34 @@ tests:
 
   - interval: 1m
     input_series:
+      - *bad
+      - *good
+      - {series: 'esaas_cluster_follower_lag_seconds{cluster="bad",tenant="t"}', values: 600x90}
+      - {series: 'esaas_cluster_follower_lag_seconds{cluster="good",tenant="t"}', values: 20x90}
+    alert_rule_test:
+      - alertname: EsaasFollowerBehind
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: bad, tenant: t}
+            exp_annotations: {summary: 'The follower is 10m 0s behind its source.'}
+      - {alertname: EsaasFollowerBehind, eval_time: 4m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - *bad
+      - *good
+      - {series: 'esaas_cluster_holds{cluster="bad",tenant="t",rule="planning_hung"}', values: 1x90}
+      - {series: 'esaas_cluster_holds{cluster="good",tenant="t",rule="drain_waits_for_shards"}', values: 1x90}
+    alert_rule_test:
+      - alertname: EsaasClusterSetAside
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: bad, tenant: t, rule: planning_hung}
+            exp_annotations: {summary: 'The controller has set the cluster aside (planning_hung): nothing heals it.'}
+      - {alertname: EsaasClusterSetAside, eval_time: 30s, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
       - {series: 'up{job="esaas"}', values: 0x90}
     alert_rule_test:
       - alertname: EsaasControllerDown

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/commands/set_aside.h"
 #include "core/model/ids.h"
 #include "reconcilers/loop/mesos_outcomes.h"
 #include "tests/simulation/voting_configuration.h"
@@ -67,6 +68,9 @@ void EffectChecks::check(const Call& call) {
 void EffectChecks::check(const event::Event& event) {
   if (event.has_cluster_version_changed()) check_upgrade(event);
   if (event.has_elasticsearch_request_intended()) check_writer(event);
+  // Outside a simulation that would be a cluster that nothing heals.
+  if (event.hold_began().rule() == command::kPlanningFailed)
+    journal_.violate("cluster " + event.cluster() + " is set aside: " + event.hold_began().why());
 }
 
 /// Of clusters that could write to one place only the first does.

@@ -77,6 +77,7 @@ loop::ControllerOptions controller_options() {
     options.settings.catalogue.artifacts[version] = artifact;
   }
   options.settings.haproxy.controller_certificate = "-----BEGIN CERTIFICATE-----\n-----END CERTIFICATE-----\n";
+  options.settings.keep_for = seconds{90};  // so that what is kept also expires
   options.ledger_period = seconds{20};  // often enough to be in the way of everything
   return options;
 }

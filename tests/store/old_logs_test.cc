@@ -135,6 +135,18 @@ TEST(OldLogs, KeepEveryKindOfEventOfTheFirstFormat) {
                                             "booking_made",
                                             "budget_alerted",
                                             "budget_set",
+                                            "cluster_deletion_deferred",
+                                            "cluster_keys_replaced",
+                                            "cluster_undeleted",
+                                            "index_drop_intended",
+                                            "kept_began",
+                                            "kept_ended",
+                                            "kept_purged",
+                                            "kept_volume_assigned",
+                                            "node_resized",
+                                            "protection_changed",
+                                            "tenant_retention_set",
+                                            "write_blocks_left",
                                             "cluster_version_changed",
                                             "companion_changed",
                                             "digest_signed",
@@ -218,6 +230,14 @@ TEST(OldLogs, KeepEveryKindOfEventOfTheFirstFormat) {
                                             "volume_growth_intended",
                                             "voting_exclusions_applied",
                                             "voting_exclusions_intended"}));
+}
+
+TEST(OldLogs, KeepTheEventsOfASecondChance) {
+  const std::set<std::string> kinds = kinds_below("format-1-kept/");
+  for (const char* kind : {"cluster_deletion_deferred", "cluster_undeleted", "kept_began", "kept_ended",
+                           "protection_changed", "tenant_retention_set"}) {
+    EXPECT_TRUE(kinds.contains(kind)) << kind;
+  }
 }
 
 /// A server's, and what was restored of it.

@@ -22,7 +22,7 @@ BANNED_CALLS = [
     (r"\bsleep_(for|until)\b", "a wait is a timer with a deadline", ["reconcilers/effects/copy/rest.cc", "reconcilers/embedded/runner/", "api/cli/", "api/serve/embedded_process.cc",
       "api/serve/replica.cc", "api/ha/patience.h"]),
     (r"\bgetenv\b", "configuration comes from the config file; only the edge reads the environment",
-     ["api/cli/", "api/config/", "api/main.cc", "api/serve/failed_commit.cc"]),
+     ["api/cli/", "api/config/", "api/main.cc", "api/serve/begin_anew.cc"]),
     (r"\bstd::j?thread\b", "threads are named in the design: controller, log writer, HTTP shards",
      ["store/digests/log_verifier.cc",
       "store/log/log_writer.h", "store/log/log_writer.cc", "store/log/index_rebuild.h", "store/log/index_rebuild.cc", "store/log/index_tail.h", "store/digests/work_pool.h", "reconcilers/loop/controller_host.cc", "reconcilers/loop/sinks/", "api/http/",
@@ -48,7 +48,7 @@ ARROWS = [
     ("reconcilers/advice/", ["core/", "reconcilers/"]),
     ("reconcilers/scaling/", ["core/", "reconcilers/scaling/"]),
     ("reconcilers/preview/", ["core/", "reconcilers/"]),
-    ("reconcilers/", ["core/", "reconcilers/reconcile.h", *("reconcilers/" + name + "/" for name in QUESTIONS)]),
+    ("reconcilers/", ["core/", "reconcilers/reconcile.h", "reconcilers/guarded.h", *("reconcilers/" + name + "/" for name in QUESTIONS)]),
     ("api/", ["core/", "store/", "reconcilers/", "api/"]),
 ]
 PURE = ["core/", "reconcilers/"]

@@ -192,6 +192,22 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: 'The group {{ $labels.group }} has 0 of {{ $value | printf "%.0f" }} nodes or companions.'
+      - alert: EsaasFollowerBehind
+        expr: |
+          esaas_cluster_follower_lag_seconds > 300
+          and on (cluster) esaas_cluster_serving == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The follower is {{ $value | humanizeDuration }} behind its source.'
+      - alert: EsaasClusterSetAside
+        expr: |
+          esaas_cluster_holds{rule=~"planning_failed|planning_hung"} > 0
+          and on (cluster) esaas_cluster_serving == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: 'The controller has set the cluster aside ({{ $labels.rule }}): nothing heals it.'
       - alert: EsaasHeldTooLong
         expr: |
           esaas_cluster_holds > 0

@@ -45,6 +45,18 @@ Result<void> await_running_writes(const Side& side) {
   return {};
 }
 
+/// The engine has blocked writes itself, for a full disk, and lifts that when there is room again.
+bool is_flooded(const Index& index) { return is_true(index.settings, {"blocks.read_only_allow_delete"}); }
+
+/// Under that block the engines refuse a change of settings unless it names the block.
+Result<void> set_write_block(const Side& side, const std::vector<std::string>& indices, bool blocked,
+                             bool are_flooded) {
+  Object settings{{"index.blocks.write", blocked}};
+  if (are_flooded) settings["index.blocks.read_only_allow_delete"] = true;
+  for (const std::string& path : paths_for(indices)) ESAAS_CHECK(ask(side, "PUT", path + "/_settings", settings));
+  return {};
+}
+
 }  // namespace
 
 Result<void> block_writes(const Side& side, const std::vector<std::string>& indices) {
@@ -52,13 +64,15 @@ Result<void> block_writes(const Side& side, const std::vector<std::string>& indi
   ESAAS_CHECK(update_inventory(side, inventory));
   ESAAS_TRY(auto marked, read_marker(side, kBlockedMarker));
   std::vector<std::string> present;
+  std::vector<std::string> flooded;
   for (const std::string& name : indices) {
     const auto index = inventory.indices.find(name);
     if (index == inventory.indices.end() || is_true(index->second.settings, {"blocks.read_only"})) continue;
     if (!is_true(index->second.settings, {"blocks.write"})) marked.insert(digest_of(name));
-    present.push_back(name);
+    (is_flooded(index->second) ? flooded : present).push_back(name);
   }
   ESAAS_CHECK(write_marker(side, kBlockedMarker, marked));
+  ESAAS_CHECK(set_write_block(side, flooded, true, true));
   for (const std::string& path : paths_for(present)) {
     if (can::kAddIndexBlock.contains(side.version)) {
       ESAAS_CHECK(ask(side, "PUT", path + "/_block/write"));
@@ -75,13 +89,16 @@ Result<void> unblock_writes(const Side& side, const std::vector<std::string>& in
   ESAAS_CHECK(update_inventory(side, inventory));
   ESAAS_TRY(auto marked, read_marker(side, kBlockedMarker));
   std::vector<std::string> present;
+  std::vector<std::string> flooded;
   for (const std::string& name : indices) {
-    if (marked.erase(digest_of(name)) > 0 && (inventory.indices.contains(name) || inventory.closed.contains(name)))
-      present.push_back(name);
+    if (marked.erase(digest_of(name)) == 0) continue;
+    const auto index = inventory.indices.find(name);
+    if (inventory.closed.contains(name)) present.push_back(name);
+    if (index != inventory.indices.end() && is_true(index->second.settings, {"blocks.write"}))
+      (is_flooded(index->second) ? flooded : present).push_back(name);
   }
-  for (const std::string& path : paths_for(present)) {
-    ESAAS_CHECK(ask(side, "PUT", path + "/_settings", Object{{"index.blocks.write", false}}));
-  }
+  ESAAS_CHECK(set_write_block(side, present, false, false));
+  ESAAS_CHECK(set_write_block(side, flooded, false, true));
   return write_marker(side, kBlockedMarker, marked);
 }
 

@@ -5,10 +5,13 @@
 
 #include "core/model/capabilities.h"
 #include "reconcilers/effects/copy/definitions.h"
+#include "reconcilers/effects/copy/leftovers.h"
 #include "reconcilers/effects/copy/markers.h"
 #include "reconcilers/effects/copy/mirror.h"
+#include "reconcilers/effects/copy/parity.h"
 #include "reconcilers/effects/copy/receipts.h"
 #include "reconcilers/effects/copy/templates.h"
+#include "reconcilers/effects/copy/users.h"
 
 namespace esaas::copy {
 
@@ -31,12 +34,26 @@ struct Knowledge {
   std::string receipts_uuid;
   std::string receipts_type;
   std::map<std::string, Followed> indices;
+  std::optional<Time> written_down;   ///< the newest Terms::began_at in the target
+  std::optional<Time> users_checked;  ///< at that Terms::began_at
+  Notes user_obstacles;
+  Probed probed;
 };
 
 namespace {
 
 constexpr std::size_t kProgressBytesMax = 128 << 20;
 constexpr std::size_t kNotesMax = 20;
+constexpr Duration kWrittenDownEvery = std::chrono::seconds{5};
+/// A password can be changed through the engine's API, and the cluster state does not show it.
+constexpr Duration kUsersCheckedEvery = std::chrono::seconds{10};
+
+bool is_due(const std::optional<Time>& last, const std::optional<Time>& now, Duration every) {
+  return now && (!last || *now >= *last + every);
+}
+
+/// An index was created, deleted or given a type meanwhile.
+bool is_race(const Error& error) { return error.code == ErrorCode::kConflict || error.code == ErrorCode::kNotFound; }
 
 Result<void> check_primaries(const Index& index, const IndexActivity& activity) {
   if (std::to_string(activity.shards.size()) == text_at(index.settings, {"number_of_shards"})) return {};
@@ -64,30 +81,34 @@ Side watched(const Side& side, bool& unanswered) {
 struct PassRun {
   const Side& from;
   const Side& to;
-  const bool& unanswered;
+  const Terms& terms;
+  bool& unanswered;
   Knowledge& known;
   Pass& pass;
   Notes notes = {};
 
   [[nodiscard]] Place receipts() const { return {to, kReceipts, known.receipts_type}; }
-  [[nodiscard]] Definitions definitions(Notes& into) const { return {to, {from.version, to.version, into}}; }
+  [[nodiscard]] Definitions definitions(Notes& into) const {
+    return {to, {from.version, to.version, into, terms.tiers}};
+  }
+  [[nodiscard]] Leftovers leftovers() const { return {from, receipts(), terms, pass}; }
 
-  Result<void> check_source() {
-    if (!known.source.closed.empty())
-      return refuse_index(*known.source.closed.begin(), "it is closed; open or delete it");
-    if (!known.target.closed.empty())
-      return refuse_index(*known.target.closed.begin(), "it is closed on the target; open or delete it there");
-    for (const auto& [name, index] : known.source.indices) {
-      if (!index.data_stream.empty() && !is_system_name(index.data_stream)) {
-        return refuse_index(index.data_stream, "it is a data stream; reindex it into an index, or use a snapshot");
-      }
-      if (!is_system_name(name)) {
-        ESAAS_CHECK(check_copyable(index, to.version));
-      } else if (name != kReceipts) {
-        notes.insert("The system index " + name + " is left out.");
-      }
-    }
+  /// Fails only when a cluster is silent as a whole: the other indices would wait in vain too.
+  Result<void> note(const Result<void>& outcome, bool takes_writes = true) {
+    if (outcome) return {};
+    const auto same = std::ranges::find(pass.troubles, outcome.error().detail, &Error::detail);
+    if (pass.troubles.size() >= kNotesMax || same == pass.troubles.end()) pass.troubles.push_back(outcome.error());
+    pass.is_complete = pass.is_complete && !takes_writes;
+    if (!std::exchange(unanswered, false)) return {};
+    ESAAS_CHECK(ask(from, "GET", "/"));
+    ESAAS_CHECK(ask(to, "GET", "/"));
     return {};
+  }
+
+  /// What it took before it was closed is at most one pass older than its copy, if it has one.
+  Result<void> note_closed(const std::string& name) {
+    ESAAS_TRY(const Checkpoint checkpoint, read_checkpoint(receipts(), name));
+    return note(refuse_index(name, "it is closed; open or delete it"), checkpoint.operations < 0);
   }
 
   Result<void> prepare_target() {
@@ -100,10 +121,18 @@ struct PassRun {
       known.receipts_uuid = index.uuid;
     }
     std::erase_if(known.indices, [&](const auto& entry) { return !known.source.indices.contains(entry.first); });
+    ESAAS_TRY(const bool has_purged, leftovers().purge(known.target));
+    if (has_purged) ESAAS_CHECK(update_inventory(to, known.target));
+    const auto is_on_source = [&](const std::string& name) {
+      return known.source.indices.contains(name) || known.source.closed.contains(name);
+    };
+    for (const std::string& name : known.target.closed) {
+      if (!is_on_source(name)) ESAAS_CHECK(note(leftovers().drop_or_keep(name), false));
+    }
     for (const auto& [name, index] : known.target.indices) {
-      if (is_system_name(name)) continue;
-      if (!known.source.indices.contains(name)) {
-        ESAAS_CHECK(drop_if_gone(index));
+      if (is_system_name(name) || leftovers().is_kept(index)) continue;
+      if (!is_on_source(name)) {
+        ESAAS_CHECK(note(leftovers().drop_or_keep(name), false));
         continue;
       }
       for (const auto& alias : object_at(index.aliases)) {
@@ -115,14 +144,6 @@ struct PassRun {
     return {};
   }
 
-  /// An index that was closed a moment ago is missing from the list too.
-  Result<void> drop_if_gone(const Index& index) const {
-    const auto original = read_index(from, index.name);
-    if (failed_with(original, ErrorCode::kNotFound)) return drop_index(receipts(), index);
-    ESAAS_CHECK(original);
-    return fail(ErrorCode::kConflict, "index " + index.name + " changed during the pass");
-  }
-
   /// Adopts, creates or replaces the target's index, and leaves it without blocks.
   Result<void> define(const Index& source, const Index* existing, Followed& followed) const {
     followed.notes.clear();
@@ -132,7 +153,7 @@ struct PassRun {
     if (existing != nullptr) {
       const bool recreated = checkpoint.target_uuid == existing->uuid && checkpoint.source_uuid != source.uuid;
       if (recreated || !define.fits(source, *existing)) {
-        ESAAS_CHECK(drop_index(receipts(), *existing));
+        ESAAS_CHECK(leftovers().make_way(*existing, checkpoint));
       } else {
         ESAAS_CHECK(change_blocks(to, source.name, Blocks::of(*existing), {}));
         target = *existing;
@@ -192,10 +213,16 @@ struct PassRun {
   }
 
   Result<void> copy_index(const Index& source, const IndexActivity& activity, const IndexActivity& on_target) {
+    if (!source.data_stream.empty())
+      return refuse_index(source.data_stream, "it is a data stream; reindex it into an index, or use a snapshot");
+    ESAAS_CHECK(check_copyable(source, to.version));
+    if (known.target.closed.contains(source.name))
+      return refuse_index(source.name, "it is closed on the target; open or delete it there");
     ESAAS_CHECK(check_primaries(source, activity));
     Followed& followed = known.indices[source.name];
     const auto found = known.target.indices.find(source.name);
     const Index* existing = found == known.target.indices.end() ? nullptr : &found->second;
+    if (existing != nullptr) ESAAS_CHECK(leftovers().check_not_kept(*existing));
     if (existing != nullptr) ESAAS_CHECK(check_primaries(*existing, on_target));
     // Somebody else wrote to the target, or a failed pass did.
     if (on_target.operations() != followed.target_activity.operations()) followed.progress = {};
@@ -228,10 +255,21 @@ struct PassRun {
     return one.mappings == other.mappings && settings(one) == settings(other);
   }
 
+  Result<void> follow_users() {
+    if (!terms.has_users) return {};
+    if (terms.checks_users || is_due(known.users_checked, terms.began_at, kUsersCheckedEvery)) {
+      auto carried = carry_users(from, to);
+      if (!carried) return note(std::unexpected(carried.error()), false);
+      known.user_obstacles = std::move(*carried);
+      known.users_checked = terms.began_at;
+    }
+    pass.obstacles.insert(pass.obstacles.end(), known.user_obstacles.begin(), known.user_obstacles.end());
+    return {};
+  }
+
   Result<void> run() {
     ESAAS_CHECK(update_inventory(from, known.source));
     ESAAS_CHECK(update_inventory(to, known.target));
-    ESAAS_CHECK(check_source());
     ESAAS_CHECK(prepare_target());
     const bool is_changed = known.defined_state != known.source.state;
     if (is_changed) {
@@ -239,15 +277,31 @@ struct PassRun {
     }
     ESAAS_TRY(auto on_source, read_activity(from, ""));
     ESAAS_TRY(auto on_target, read_activity(to, ""));
+    std::set<std::string> copied;
+    for (const std::string& name : known.source.closed) ESAAS_CHECK(note_closed(name));
     for (const auto& [name, index] : known.source.indices) {
-      if (!is_system_name(name)) ESAAS_CHECK(copy_index(index, on_source[name], on_target[name]));
+      if (is_system_name(index.data_stream.empty() ? name : index.data_stream)) {
+        if (name != kReceipts) notes.insert("The system index " + name + " is left out.");
+        continue;
+      }
+      const Result<void> outcome = copy_index(index, on_source[name], on_target[name]);
+      if (outcome) copied.insert(name);
+      ESAAS_CHECK(note(outcome));
     }
     // After the indices, so that a template does not shape indices that are older than it.
-    if (is_changed) ESAAS_CHECK(copy_templates(from, to, known.templates));
+    if (is_changed) ESAAS_CHECK(copy_templates(from, to, terms.tiers, known.templates));
     known.defined_state = known.source.state;
-    for (const auto& [path, each] : known.templates) notes.insert(each.notes.begin(), each.notes.end());
+    for (const auto& [path, each] : known.templates) {
+      notes.insert(each.notes.begin(), each.notes.end());
+      if (!each.left_out.empty()) pass.obstacles.push_back(each.left_out);
+    }
     ESAAS_CHECK(update_inventory(to, known.target));
-    ESAAS_CHECK(definitions(notes).update_aliases(known.source, known.target));
+    ESAAS_CHECK(note(definitions(notes).update_aliases(known.source, known.target, copied), false));
+    ESAAS_CHECK(follow_users());
+    if (pass.is_complete && is_due(known.written_down, terms.began_at, kWrittenDownEvery)) {
+      ESAAS_CHECK(write_complete_at(receipts(), *terms.began_at));
+      known.written_down = terms.began_at;
+    }
     pass.notes.assign(notes.begin(), notes.end());
     if (notes.size() > kNotesMax) {
       pass.notes.resize(kNotesMax);
@@ -266,7 +320,16 @@ struct Copier::Memory {
 Copier::Copier() : memory_(std::make_unique<Memory>()) {}
 Copier::~Copier() = default;
 
-Result<Pass> Copier::pass(const Side& from, const Side& to) {
+void Copier::forget() { memory_->known = {}; }
+
+void Copier::forget_comparisons() { memory_->known.probed.clear(); }
+
+Result<Parity> Copier::compare_contents(const Side& from, const Side& to) {
+  Knowledge& known = memory_->known;
+  return find_parity({from, known.source}, {to, known.target}, known.probed);
+}
+
+Result<Pass> Copier::pass(const Side& from, const Side& to, const Terms& terms) {
   Knowledge& known = memory_->known;
   if (const std::string versions = from.version + " to " + to.version; versions != known.versions) {
     known = {};
@@ -278,11 +341,11 @@ Result<Pass> Copier::pass(const Side& from, const Side& to) {
   Pass pass;
   for (int attempt = 1;; ++attempt) {
     pass = {.written = pass.written, .deleted = pass.deleted};
-    const auto done = PassRun{source, target, unanswered, known, pass}.run();
-    if (done) return pass;
-    // An index was created, deleted or given a type meanwhile.
-    const bool raced = failed_with(done, ErrorCode::kConflict) || failed_with(done, ErrorCode::kNotFound);
-    if (unanswered || !raced || attempt == 3) return std::unexpected(done.error());
+    const auto done = PassRun{source, target, terms, unanswered, known, pass}.run();
+    const bool raced = done ? std::ranges::any_of(pass.troubles, is_race) : !unanswered && is_race(done.error());
+    if (raced && attempt < 3) continue;
+    if (!done) return std::unexpected(done.error());
+    return pass;
   }
 }
 

@@ -5,10 +5,14 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "core/base/result.h"
+#include "core/base/time.h"
+#include "core/gate/gate.h"
 #include "reconcilers/effects/copy/index_names.h"
 #include "reconcilers/effects/elasticsearch/request_answer.h"
 
@@ -25,8 +29,36 @@ struct Pass {
   std::uint64_t documents = 0;  ///< in the source
   std::uint64_t written = 0;
   std::uint64_t deleted = 0;
-  std::vector<std::string> writable = {};  ///< copied indices of the source that have no write block, sorted
-  std::vector<std::string> notes = {};     ///< what was left out or translated, as sentences; at most 20
+  std::vector<std::string> writable = {};   ///< copied indices of the source that have no write block, sorted
+  std::vector<std::string> notes = {};      ///< what was left out or translated, as sentences; at most 20
+  std::vector<std::string> obstacles = {};  ///< what was left out and would change answers or break writes
+  std::vector<Error> troubles = {};         ///< one for each index that was not copied
+  bool is_complete = true;                  ///< no trouble is of an index that takes writes
+  std::vector<model::Kept> to_keep = {};    ///< indices of the target that are in the way, and never were copies
+  std::vector<std::string> kept_gone = {};  ///< uuids of `Terms::kept` that the target no longer has
+};
+
+struct Drop {
+  std::string index;
+  std::string uuid;
+  std::string why;
+};
+
+/// What a pass goes by besides the two clusters.
+struct Terms {
+  /// Asked before each index of the target is deleted.
+  std::function<Result<gate::Permit>(const Drop&)> permit_drop;
+  std::vector<model::Kept> kept = {};   ///< left alone, or deleted if they are purged
+  std::vector<std::string> tiers = {};  ///< that the target has nodes of
+  std::optional<Time> began_at = {};    ///< written down in the target now and then, when the pass is complete
+  bool has_users = false;               ///< both clusters have security on
+  bool checks_users = false;            ///< in this pass, and not only every few seconds
+};
+
+/// How the target differs from the source after a pass, as sentences.
+struct Parity {
+  std::set<std::string> obstacles = {};  ///< these lose documents, change answers or break writes
+  std::set<std::string> notes = {};
 };
 
 /// A search that a client sent.
@@ -41,13 +73,26 @@ class Copier {
   Copier();
   ~Copier();
 
-  /// Afterwards `to` has every write that `from` acknowledged before the call, and nothing else.
-  Result<Pass> pass(const Side& from, const Side& to);
+  /// Afterwards `to` has every write that `from` acknowledged before the call, and nothing else but what is kept.
+  /// Trouble with one index does not stop the others.
+  Result<Pass> pass(const Side& from, const Side& to, const Terms& terms);
+  /// After a pass: carries over cluster settings, and compares definitions and the answers to generated queries. Those
+  /// run once for each distinct mapping, until `forget_comparisons`.
+  Result<Parity> compare_contents(const Side& from, const Side& to);
+  void forget_comparisons();
+  /// Costs time, never correctness.
+  void forget();
 
  private:
   struct Memory;
   std::unique_ptr<Memory> memory_;
 };
+
+/// The newest `Terms::began_at` that the follower has written down.
+Result<std::optional<Time>> read_complete_at(const Side& follower);
+
+/// Copies the documents of a follower's kept index that the leader lacks. From then on it counts as a copy.
+Result<void> restore_index(const Side& follower, const Side& leader, const std::string& name);
 
 /// Returns when no write to these indices is in flight any more. Indices that are gone are skipped.
 Result<void> block_writes(const Side& side, const std::vector<std::string>& indices);

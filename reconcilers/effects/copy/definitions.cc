@@ -179,12 +179,13 @@ Result<Index> Definitions::update(const Index& source, const Index& target) cons
   return read_index(to, target.name);
 }
 
-Result<void> Definitions::update_aliases(const Inventory& source, const Inventory& target) const {
+Result<void> Definitions::update_aliases(const Inventory& source, const Inventory& target,
+                                         const std::set<std::string>& copied) const {
   Array actions;
   std::vector<const Index*> read_only;
   for (const auto& [name, index] : target.indices) {
     const auto original = source.indices.find(name);
-    if (is_system_name(name) || original == source.indices.end()) continue;
+    if (!copied.contains(name) || original == source.indices.end()) continue;
     const Object wanted = translation.aliases(original->second.aliases);
     if (wanted == object_at(index.aliases)) continue;
     if (Blocks::of(index).read_only) read_only.push_back(&index);

@@ -33,7 +33,8 @@ struct Definitions {
   /// Returns the target as it is afterwards.
   Result<Index> update(const Index& source, const Index& target) const;
   /// All in one request, so that an alias moves between indices at once.
-  Result<void> update_aliases(const Inventory& source, const Inventory& target) const;
+  Result<void> update_aliases(const Inventory& source, const Inventory& target,
+                              const std::set<std::string>& copied) const;
   /// The target's name for a type of the source.
   [[nodiscard]] std::string type_for(const std::string& type, const Index& source, const Index& target) const;
 };

@@ -28,9 +28,13 @@ Result<Document> document_from(const Place& place, const Json& hit, WithSources&
   return document;
 }
 
-Result<WithSources> ask_for_documents(const Side& side, const std::string& path, const Object& body) {
-  ESAAS_TRY(const auto text, ask_text(side, "POST", path, serialize(body)));
-  return parse_keeping_sources(text);
+Result<WithSources> ask_for_documents(const Place& place, const std::string& path, const Object& body) {
+  ESAAS_TRY(const auto text, ask_text(place.side, "POST", path, serialize(body)));
+  auto answer = parse_keeping_sources(text);
+  if (answer) return answer;
+  const std::string id = id_of_unreadable_source(text);
+  if (id.empty()) return fail(ErrorCode::kUnavailable, "index " + place.index + ": " + answer.error().detail);
+  return refuse_index(place.index, "the _source of document " + id + " is not JSON; index it again, or delete it");
 }
 
 Result<void> scan_pages(const Place& place, const Scan& what, const std::function<Result<void>(Documents&)>& visit,
@@ -40,7 +44,7 @@ Result<void> scan_pages(const Place& place, const Scan& what, const std::functio
   if (can::kSequenceNumbers.contains(place.side.version)) body["seq_no_primary_term"] = true;
   std::string path = search_path(place, "/_search?scroll=5m");
   for (std::int64_t left = -1; left != 0;) {
-    ESAAS_TRY(auto answer, ask_for_documents(place.side, path, body));
+    ESAAS_TRY(auto answer, ask_for_documents(place, path, body));
     scroll = text_at(answer.json, {"_scroll_id"});
     ESAAS_CHECK(check_whole(answer.json, place.index));
     const Json& hits = at(answer.json, {"hits"});
@@ -233,7 +237,7 @@ Result<std::vector<std::optional<Document>>> look_up(const Place& place, const D
     path += can::kStoredFields.contains(place.side.version) ? "&stored_fields=_routing" : "&fields=_routing";
   // With sequence numbers, whatever a replica still lacks is above the checkpoint and is read again.
   if (!can::kSequenceNumbers.contains(place.side.version)) path += "&preference=_primary";
-  ESAAS_TRY(auto answer, ask_for_documents(place.side, path, Object{{"docs", std::move(addresses)}}));
+  ESAAS_TRY(auto answer, ask_for_documents(place, path, Object{{"docs", std::move(addresses)}}));
   const Array& items = array_at(answer.json, {"docs"});
   for (std::size_t i = 0; i < documents.size(); ++i) {
     if (items.size() != documents.size() || !at(items[i], {"found"}).is_bool()) {

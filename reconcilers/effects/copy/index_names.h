@@ -14,4 +14,15 @@ inline bool is_system_name(std::string_view name) {
          name.starts_with("ilm-history-");
 }
 
+/// Of those, the ones in which an engine or a plugin keeps its own records: a new cluster has its own.
+inline bool is_housekeeping(std::string_view name) {
+  for (const std::string_view prefix :
+       {+kReceipts, ".security", ".opendistro_security", ".geoip_databases", ".tasks", ".monitoring-", ".async-search",
+        ".ds-.", ".ds-ilm-history", ".slm-history", ".watcher-history", ".triggered_watches", ".plugins-ml-config",
+        ".opensearch-observability", ".opensearch-sap-log-types", ".opendistro-job-scheduler", ".ql-datasources"}) {
+    if (name.starts_with(prefix)) return true;
+  }
+  return !name.starts_with('.');
+}
+
 }  // namespace esaas::copy

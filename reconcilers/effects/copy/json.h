@@ -35,4 +35,7 @@ struct WithSources {
 };
 Result<WithSources> parse_keeping_sources(std::string_view text);
 
+/// For an answer that cannot be parsed: the id of the first hit whose _source is not one JSON object, or "".
+std::string id_of_unreadable_source(std::string_view text);
+
 }  // namespace esaas::copy

@@ -1,8 +1,8 @@
 // Finds what a former leader took after the last pass, by the receipts that the new leader kept as a follower.
 
 #include <algorithm>
+#include <set>
 
-#include "core/base/contains.h"
 #include "core/base/text.h"
 #include "reconcilers/effects/copy/copier.h"
 #include "reconcilers/effects/copy/definitions.h"
@@ -88,23 +88,46 @@ struct Rescue {
   }
 };
 
+/// From now on these indices of the former leader are copies, which a pass may delete. If that cannot be written down,
+/// as on a full disk, they are kept instead.
+void note_copies(const Side& former, const std::map<std::string, Checkpoint>& copies) {
+  const auto receipts = open_receipts(former);
+  for (const auto& [name, checkpoint] : copies) {
+    if (!receipts || !write_checkpoint(*receipts, name, checkpoint)) return;
+  }
+}
+
 Result<void> rescue_all(const Side& former, const Side& leader, const std::vector<std::string>& complete,
                         const std::string& switch_id) {
   Inventory old;
   Inventory current;
   ESAAS_CHECK(update_inventory(former, old));
   ESAAS_CHECK(update_inventory(leader, current));
-  if (!old.closed.empty())
-    return refuse_index(*old.closed.begin(), "it is closed on the former leader; open or delete it there");
+  // It is about to follow the leader's, which is open, and may have writes that the leader lacks.
+  for (const std::string& name : old.closed) {
+    if (!current.indices.contains(name)) continue;
+    ESAAS_CHECK(ask(former, "POST", path_of(name, "/_open")));
+    ESAAS_CHECK(ask(former, "GET", "/_cluster/health" + path_of(name, "?wait_for_status=yellow&timeout=20s")));
+  }
+  ESAAS_CHECK(update_inventory(former, old));
   ESAAS_TRY(const Place receipts, open_receipts(leader));
   std::map<std::string, std::pair<const Index*, const Index*>> indices;
   for (const auto& [name, index] : old.indices) indices[name].first = &index;
   for (const auto& [name, index] : current.indices) indices[name].second = &index;
+  std::map<std::string, Checkpoint> copies;
+  const std::set<std::string> blocked(complete.begin(), complete.end());
   for (const auto& [name, both] : indices) {
-    if (is_system_name(name) || contains(complete, name)) continue;
-    const Rescue rescue{former, receipts, switch_id, name, both.first, both.second};
-    ESAAS_CHECK(rescue.run());
+    // Documents that cannot be read whole stay in their index, which the former leader then keeps.
+    if (is_system_name(name) || (both.first != nullptr && !check_copyable(*both.first, former.version))) continue;
+    if (!blocked.contains(name)) {
+      const Rescue rescue{former, receipts, switch_id, name, both.first, both.second};
+      ESAAS_CHECK(rescue.run());
+    }
+    ESAAS_TRY(const Checkpoint copied, read_checkpoint(receipts, name));
+    if (both.first != nullptr && copied.source_uuid == both.first->uuid && copied.operations >= 0)
+      copies[name] = {copied.target_uuid, copied.source_uuid};
   }
+  note_copies(former, copies);
   return {};
 }
 

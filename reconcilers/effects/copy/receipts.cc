@@ -5,6 +5,8 @@
 namespace esaas::copy {
 namespace {
 
+constexpr char kCompleteAt[] = "complete";
+
 Documents receipts_for(const std::string& index, const Documents& documents) {
   Documents receipts;
   for (const Document& document : documents) receipts.push_back(receipt_for(index, document));
@@ -54,7 +56,7 @@ Result<void> scan_receipts(const Place& receipts, const std::string& index,
               });
 }
 
-Result<void> drop_index(const Place& receipts, const Index& index) {
+Result<void> drop_index(const gate::Permit&, const Place& receipts, const Index& index) {
   ESAAS_CHECK(scan_receipts(receipts, index.name,
                             [&](Documents& page) { return delete_receipts(receipts, index.name, page); }));
   ESAAS_CHECK(change_blocks(receipts.side, index.name, Blocks::of(index), {}));
@@ -76,6 +78,21 @@ Result<void> write_checkpoint(const Place& receipts, const std::string& index, c
                                      {"copy_target", checkpoint.target_uuid},
                                      {"copy_operations", checkpoint.operations}});
   return write_documents(receipts, {document});
+}
+
+Result<void> write_complete_at(const Place& receipts, Time moment) {
+  return write_documents(receipts,
+                         {{.id = kCompleteAt, .source = serialize(Object{{"copy_complete_at_us", to_us(moment)}})}});
+}
+
+Result<std::optional<Time>> read_complete_at(const Side& follower) {
+  const auto index = read_index(follower, kReceipts);
+  if (failed_with(index, ErrorCode::kNotFound)) return std::nullopt;
+  ESAAS_CHECK(index);
+  ESAAS_TRY(const auto found, look_up({follower, kReceipts, index->sole_type()}, {{.id = kCompleteAt}}, true));
+  if (!found[0]) return std::nullopt;
+  ESAAS_TRY(const Json json, parse_json(found[0]->source));
+  return from_us(number_at(json, {"copy_complete_at_us"}));
 }
 
 }  // namespace esaas::copy

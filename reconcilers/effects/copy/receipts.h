@@ -20,7 +20,7 @@ Result<void> delete_receipts(const Place& receipts, const std::string& index, co
 Result<void> scan_receipts(const Place& receipts, const std::string& index,
                            const std::function<Result<void>(Documents&)>& visit);
 /// Deletes an index of the follower with its receipts.
-Result<void> drop_index(const Place& receipts, const Index& index);
+Result<void> drop_index(const gate::Permit& permit, const Place& receipts, const Index& index);
 
 struct Checkpoint {
   std::string source_uuid;
@@ -29,5 +29,8 @@ struct Checkpoint {
 };
 Result<Checkpoint> read_checkpoint(const Place& receipts, const std::string& index);
 Result<void> write_checkpoint(const Place& receipts, const std::string& index, const Checkpoint& checkpoint);
+
+/// See read_complete_at.
+Result<void> write_complete_at(const Place& receipts, Time moment);
 
 }  // namespace esaas::copy

@@ -15,8 +15,10 @@ struct TemplateKind {
   std::string_view member = {};  ///< if the answer is a list: where each entry has its body
 };
 constexpr char kLegacyPath[] = "/_template";
+constexpr char kScriptsPath[] = "/_scripts";
 /// Later ones refer to earlier ones.
 constexpr TemplateKind kTemplateKinds[] = {
+    {kScriptsPath, can::kStoredScripts},
     {"/_ingest/pipeline", can::kPipelines},
     {kLegacyPath, {model::kAllVersions, model::kAllVersions}},
     {"/_component_template", can::kComposableTemplates, "component_template"},
@@ -38,6 +40,13 @@ bool is_built_in(std::string_view name, const Json& body) {
 
 Result<Json> read_templates(const Side& side, const TemplateKind& kind) {
   if (!kind.engines.contains(side.version)) return Json();
+  if (std::string_view(kind.path) == kScriptsPath) {
+    ESAAS_TRY(const Json state, ask(side, "GET", "/_cluster/state/metadata?filter_path=metadata.stored_scripts"));
+    Object scripts;
+    for (const auto& entry : object_at(state, {"metadata", "stored_scripts"}))
+      scripts[entry.key()] = Object{{"script", entry.value()}};
+    return scripts;
+  }
   ESAAS_TRY(Json json, ask_if_there(side, "GET", kind.path));
   if (kind.member.empty()) return json;
   Object by_name;
@@ -75,8 +84,8 @@ Json translate_legacy(const Translation& how, const Json& body) {
   return result;
 }
 
-Result<Notes> copy_template(const Side& from, const Side& to, const TemplateKind& kind, const std::string& name,
-                            const Json& original) {
+Result<CopiedTemplate> copy_template(const Side& from, const Side& to, std::span<const std::string> tiers,
+                                     const TemplateKind& kind, const std::string& name, const Json& original) {
   const std::string path = kind.path + path_of(name);
   Notes notes;
   Object fields = object_at(original);
@@ -87,23 +96,25 @@ Result<Notes> copy_template(const Side& from, const Side& to, const TemplateKind
     ESAAS_TRY(const Json existing, ask_if_there(to, "GET", path));
     Notes unused;
     const Json back = translate_legacy({to.version, from.version, unused}, at(existing, {name}));
-    body = translate_legacy({from.version, to.version, notes}, original);
+    body = translate_legacy({from.version, to.version, notes, tiers}, original);
     // The source's template is a translation of the target's, which is the better one.
-    if (!back.is_null() && back == translate_legacy({from.version, from.version, unused}, original)) return notes;
+    if (!back.is_null() && back == translate_legacy({from.version, from.version, unused}, original))
+      return CopiedTemplate{original, notes};
   }
   if (body.is_null() || !kind.engines.contains(to.version))
-    return Notes{path.substr(1) + " is left out: the target's engine cannot express it."};
+    return CopiedTemplate{original, {}, path.substr(1) + " is left out: the target's engine cannot express it."};
   ESAAS_TRY(const auto answer, to.request("PUT", path, serialize(body)));
   if (answer.status == 400 || answer.status == 500)
-    return Notes{path.substr(1) + " is left out: the target rejects it."};
+    return CopiedTemplate{original, {}, path.substr(1) + " is left out: the target rejects it."};
   if (answer.status != 200)
     return fail(ErrorCode::kUnavailable, "the target answered " + std::to_string(answer.status) + " to PUT " + path);
-  return notes;
+  return CopiedTemplate{original, notes};
 }
 
 }  // namespace
 
-Result<void> copy_templates(const Side& from, const Side& to, CopiedTemplates& copied) {
+Result<void> copy_templates(const Side& from, const Side& to, std::span<const std::string> tiers,
+                            CopiedTemplates& copied) {
   std::vector<std::pair<std::string, bool>> gone;
   for (const TemplateKind& kind : kTemplateKinds) {
     ESAAS_TRY(const Json all, read_templates(from, kind));
@@ -112,8 +123,7 @@ Result<void> copy_templates(const Side& from, const Side& to, CopiedTemplates& c
       if (is_built_in(entry.key(), entry.value())) continue;
       CopiedTemplate& known = copied[*present.insert(kind.path + path_of(entry.key())).first];
       if (known.original == entry.value()) continue;
-      ESAAS_TRY(known.notes, copy_template(from, to, kind, entry.key(), entry.value()));
-      known.original = entry.value();
+      ESAAS_TRY(known, copy_template(from, to, tiers, kind, entry.key(), entry.value()));
     }
     for (const auto& [path, known] : copied) {
       if (path.starts_with(kind.path) && !present.contains(path))

@@ -1,5 +1,5 @@
 #pragma once
-// Copies ingest pipelines and index templates. One that the target does not take becomes a note.
+// Copies stored scripts, ingest pipelines and index templates.
 
 #include <map>
 #include <string>
@@ -12,10 +12,12 @@ namespace esaas::copy {
 struct CopiedTemplate {
   Json original;
   Notes notes;
+  std::string left_out = {};  ///< a sentence, if the target lacks it
 };
 /// By path. Only these are ever deleted: others on the target may be ones that the source's engine could not take.
 using CopiedTemplates = std::map<std::string, CopiedTemplate>;
 
-Result<void> copy_templates(const Side& from, const Side& to, CopiedTemplates& copied);
+Result<void> copy_templates(const Side& from, const Side& to, std::span<const std::string> tiers,
+                            CopiedTemplates& copied);
 
 }  // namespace esaas::copy

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/contains.h"
 #include "core/model/capabilities.h"
 
 namespace esaas::copy {
@@ -41,6 +42,47 @@ bool is_bookkeeping(std::string_view name) {
   return name.ends_with("_tier_preference") ||
          is_one_of(name.substr(0, name.find('.')), {"uuid", "version", "creation_date", "provided_name", "blocks",
                                                     "history", "replication", "resize", "verified_read_only"});
+}
+
+constexpr char kRequiredTier[] = "routing.allocation.require.tier";
+constexpr char kPreferredTiers[] = "routing.allocation.include._tier_preference";
+
+/// "hot", "warm" or "cold" if the index asks for one.
+std::string tier_of(const Json& flat) {
+  const std::string preferred = text_at(flat, {kPreferredTiers});
+  if (const std::string required = text_at(flat, {kRequiredTier}); !required.empty()) return required;
+  return preferred.starts_with("data_") ? preferred.substr(5, preferred.find(',') - 5) : "";
+}
+
+/// One of a list that is joined by "||".
+std::string date_pattern_for(std::string_view pattern, bool to_java) {
+  const bool is_named = pattern.contains('_') || is_one_of(pattern, {"date", "time", "year", "hour", "weekyear"}) ||
+                        pattern.contains("ate") || pattern.contains("ime");
+  if (is_named && !pattern.contains('\'')) return std::string(pattern);
+  // Elasticsearch 6 marks a pattern of java.time with an 8.
+  if (pattern.starts_with('8')) return std::string(to_java ? pattern.substr(1) : pattern);
+  std::string result;
+  bool is_quoted = false;
+  for (std::size_t i = 0; i < pattern.size();) {
+    const char letter = pattern[i];
+    const std::size_t count = std::min(pattern.find_first_not_of(letter, i), pattern.size()) - i;
+    i += count;
+    if (letter == '\'' && count % 2 == 1) is_quoted = !is_quoted;
+    if (is_quoted) {
+      result.append(count, letter);
+    } else if (to_java && letter == 'Z' && count > 1) {
+      result += count == 2 ? std::string(3, 'X') : "VV";  // the offset with a colon, or the name of the zone
+    } else if (to_java && letter == 'Y') {
+      result.append(count, 'y');
+    } else if (to_java) {
+      result.append(count, letter == 'x' ? 'Y' : letter);
+    } else if (letter == 'X' || letter == 'V') {
+      result += letter == 'V' ? "ZZZ" : count >= 3 ? "ZZ" : "Z";
+    } else {
+      result.append(count, letter == 'u' ? 'y' : letter == 'Y' ? 'x' : letter);
+    }
+  }
+  return result;
 }
 
 void flatten(const Json& value, const std::string& prefix, Object& flat) {
@@ -105,6 +147,10 @@ Object translate_field(const Translation& how, const Json& original) {
   } else if (can::kTextAndKeyword.contains(how.from)) {
     to_string_fields(original, field, how.notes);
   }
+  const bool to_java = can::kJavaDateFormats.contains(how.to);
+  if (to_java != can::kJavaDateFormats.contains(how.from) && at(original, {"format"}).is_string() &&
+      text_at(original, {"type"}).starts_with("date"))
+    field["format"] = date_format_for(text_at(original, {"format"}), to_java);
   if (!can::kAllField.contains(how.to)) erase_keys(field, {"include_in_all", "_all"});
   if (!can::kBoostInMappings.contains(how.to) && field.erase("boost") > 0)
     how.notes.insert("Boosts in mappings are left out.");
@@ -148,6 +194,11 @@ Object Translation::mapping(const Json& of_one_type) const {
     }
   }
   if (!rules.empty()) result["dynamic_templates"] = rules;
+  const bool to_java = can::kJavaDateFormats.contains(to);
+  if (Json* formats = result.if_contains("dynamic_date_formats");
+      formats != nullptr && formats->is_array() && to_java != can::kJavaDateFormats.contains(from)) {
+    for (Json& format : formats->get_array()) format = date_format_for(text_at(format), to_java);
+  }
   return result;
 }
 
@@ -161,8 +212,18 @@ Object Translation::settings(const Json& flat) const {
     const bool is_common_codec = name == "codec" && text_at(entry.value()) == "best_compression";
     if (is_common_codec || std::ranges::any_of(kPortableSettings, covers)) {
       result[name] = entry.value();
-    } else if (!is_bookkeeping(name)) {
+    } else if (!is_bookkeeping(name) && name != kRequiredTier) {
       notes.insert("The setting index." + name + " is left out.");
+    }
+  }
+  // Only onto nodes that are there: the index would never be assigned.
+  const std::string tier = tier_of(flat);
+  if (contains(tiers, tier) && can::kTierAttribute.contains(to)) {
+    if (can::kDataTiers.contains(to) && !can::kSecurityPlugin.contains(to)) {
+      result[kPreferredTiers] =
+          "data_" + tier + (tier == "cold" ? ",data_warm" : "") + (tier == "hot" ? "" : ",data_hot");
+    } else {
+      result[kRequiredTier] = tier;
     }
   }
   return result;
@@ -185,6 +246,16 @@ std::string Translation::type(const std::string& name) const {
   if (!can::kMappingTypes.contains(to)) return "";
   if (!name.empty() && name != "_doc") return name;
   return can::kTypeNamedDoc.contains(to) ? "_doc" : "doc";
+}
+
+std::string date_format_for(std::string_view format, bool to_java) {
+  std::string result;
+  for (std::size_t begin = 0; begin <= format.size();) {
+    const std::size_t end = std::min(format.find("||", begin), format.size());
+    result += (begin == 0 ? "" : "||") + date_pattern_for(format.substr(begin, end - begin), to_java);
+    begin = end + 2;
+  }
+  return result;
 }
 
 bool is_static_setting(std::string_view name) {

@@ -2,6 +2,7 @@
 // Mappings, settings and aliases of one engine, as another takes them. Pure.
 
 #include <set>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -20,6 +21,7 @@ struct Translation {
   std::string from;
   std::string to;
   Notes& notes;
+  std::span<const std::string> tiers = {};  ///< that the target has nodes of
 
   [[nodiscard]] Object mapping(const Json& of_one_type) const;
   [[nodiscard]] Object settings(const Json& flat) const;
@@ -27,6 +29,8 @@ struct Translation {
   [[nodiscard]] std::string type(const std::string& name) const;
 };
 
+/// A pattern of Joda as one of java.time with the same meaning, or the other way.
+std::string date_format_for(std::string_view format, bool to_java);
 /// Whether an open index keeps this setting for life.
 bool is_static_setting(std::string_view name);
 /// Whether a field has different types in the two mappings.

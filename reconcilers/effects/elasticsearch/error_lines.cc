@@ -277,7 +277,7 @@ class Errors {
     const Kind kind = is_check ? Kind::kRefusal : kind_of(line);
     if (kind == Kind::kNone || (started_ && kind != Kind::kFatal)) return;
     Line found{.kind = kind, .text = shortened(line), .message = text_of(kind, line), .is_cause = is_cause(line)};
-    if (is_check) found.message = found.message.substr(found.message.find("]: ") + 3);
+    if (const auto at = found.message.find("]: "); is_check && at != std::string::npos) found.message.erase(0, at + 3);
     const bool is_told = std::ranges::any_of(
         lines_, [&](const Line& one) { return one.kind >= found.kind && contains(one.text, found.message); });
     if (is_told) return;
@@ -335,8 +335,8 @@ std::string without_credentials(std::string text) {
     for (std::size_t at = text.find(begin); at != std::string::npos; at = text.find(begin, at)) {
       at += begin.size();
       const std::size_t end = text.find_first_of("/\\ \"'<>?#", at);
-      const std::size_t host = text.rfind('@', end);
-      if (host != std::string::npos && host > at) text.replace(at, host - at, "***");
+      const std::size_t host = std::string_view(text).substr(at, end - at).rfind('@');
+      if (host != std::string::npos && host > 0) text.replace(at, host, "***");
     }
   }
   return text;

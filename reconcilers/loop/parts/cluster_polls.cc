@@ -4,9 +4,12 @@
 
 #include <algorithm>
 #include <chrono>
+#include <exception>
 #include <utility>
 #include <variant>
 
+#include "core/base/assert.h"
+#include "core/commands/set_aside.h"
 #include "core/events/event.pb.h"
 #include "core/model/address.h"
 #include "core/model/capabilities.h"
@@ -16,6 +19,8 @@
 #include "core/state/launch_inputs.h"
 #include "core/state/security.h"
 #include "reconcilers/facts/shard_limits.h"
+#include "reconcilers/loop/admission.h"
+#include "reconcilers/loop/working_on.h"
 #include "reconcilers/policies/policies.h"
 #include "reconcilers/reconcile.h"
 #include "reconcilers/requests/owners_settings.h"
@@ -118,7 +123,7 @@ Duration ClusterPolls::idle_interval() const {
 
 void ClusterPolls::plan(const std::string& name, Time now) {
   const state::Cluster* cluster = journal_.state().find_cluster(name);
-  if (cluster == nullptr || under_way_.contains(name)) return;
+  if (cluster == nullptr || under_way_.contains(name) || command::hang_of(*cluster) != nullptr) return;
   if (address_of(*cluster).nodes.empty() && !has_health_to_forget(*cluster)) {
     due_.clear(name);
     return;
@@ -170,18 +175,40 @@ void ClusterPolls::ask_due(Time now) {
   }
 }
 
+/// An answer that cannot be read, or that the log cannot take, counts as silence (law 10).
+std::pair<std::vector<event::Event>, bool> ClusterPolls::read(const state::Cluster& cluster,
+                                                              reconcile::Observation& observation, Time now) {
+  const WorkingOn working(ports_, cluster.name());
+  std::string why;
+  try {
+    const AssertionsThrow contained;
+    auto facts = reconcile::observe(cluster, observation, now);
+    const auto admitted = admit_events(journal_.state(), cluster.name(), facts);
+    if (admitted)
+      return {std::move(facts), reconcile::shows_guard(observation) || reconcile::shows_remains(cluster, observation)};
+    why = admitted.error().detail;
+  } catch (const std::exception& thrown) {
+    why = thrown.what();
+  }
+  ports_.note("elasticsearch_answer_not_taken", {{"cluster", cluster.name()}, {"why", std::move(why)}});
+  reconcile::Observation silence;
+  silence.observed_at = observation.observed_at;
+  silence.health.set_status(model::HEALTH_STATUS_UNKNOWN);
+  observation = std::move(silence);
+  return {reconcile::observe(cluster, observation, now), false};
+}
+
 void ClusterPolls::answered(const std::string& cluster_name, reconcile::Observation observation, Time now) {
   const auto asked = under_way_.extract(cluster_name);
   const state::Cluster* cluster = journal_.state().find_cluster(cluster_name);
-  if (cluster == nullptr) return;
+  if (cluster == nullptr || command::hang_of(*cluster) != nullptr) return;
   if (!asked.empty() && asked.mapped() == kOfADeletedCluster) return plan(cluster_name, now);
   if (!asked.empty()) took_.insert_or_assign(cluster_name, now - asked.mapped());
   std::uint32_t& silent = silent_[cluster_name];
   silent = observation.health.status() == model::HEALTH_STATUS_UNKNOWN ? silent + 1 : 0;
   ++unchanged_[cluster_name];  // until something is appended, below or in a turn
   if (is_overtaken(cluster_name, observation)) forget_settings(observation);
-  const bool shows_ours = reconcile::shows_guard(observation) || reconcile::shows_remains(*cluster, observation);
-  auto facts = reconcile::observe(*cluster, observation, now);
+  auto [facts, shows_ours] = read(*cluster, observation, now);
   observations_.insert_or_assign(cluster_name, std::move(observation));
   journal_.append(cluster_name, std::move(facts), event::ACTOR_KIND_ELASTICSEARCH, journal_.cause_of(cluster_name),
                   now);

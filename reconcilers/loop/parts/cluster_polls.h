@@ -50,6 +50,9 @@ class ClusterPolls {
   Result<void> check(const command::Command& command, Time now);
 
  private:
+  /// The new facts, and whether the answer shows settings of ours.
+  std::pair<std::vector<event::Event>, bool> read(const state::Cluster& cluster, reconcile::Observation& observation,
+                                                  Time now);
   [[nodiscard]] bool is_overtaken(const std::string& cluster, const reconcile::Observation& observation) const;
   [[nodiscard]] Duration idle_interval() const;
   [[nodiscard]] Duration interval_of(const state::Cluster& cluster) const;

@@ -35,6 +35,7 @@ CompanionAddress control_address(const state::FleetState& fleet, const state::Cl
   const state::Cluster* source = state::source_of(fleet, cluster);
   address.hostname = proxy.place().hostname();
   address.keys = state::keys_id(cluster);
+  address.may_make_keys = !state::has_used_keys(cluster);
   address.servers_keys = state::keys_id(source == nullptr ? cluster : *source);
   return address;
 }

@@ -2,6 +2,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/state/following.h"
+#include "core/state/kept.h"
 #include "core/state/node_facts.h"
 #include "reconcilers/loop/parts/cluster_polls.h"
 #include "reconcilers/loop/parts/companions.h"
@@ -29,6 +30,8 @@ void Copies::order(const std::string& follower, reconcile::CopyOrder order, Time
   const model::Following& following = journal_.state().find_cluster(follower)->following();
   // After a forced switch, the last job of the other direction may still be ending.
   if (under_way_.contains(follower) || under_way_.contains(following.source())) return;
+  // What a controller before this one knew, the follower has written down.
+  order.only_recalls = following.stage() == model::COPY_STAGE_FOLLOWING && !reports_.contains(follower);
   under_way_.emplace(follower, UnderWay{following, std::move(order), now});
   journal_.when_durable([this, follower] { start(follower); });
 }
@@ -41,7 +44,7 @@ void Copies::start(const std::string& follower) {
     under_way_.erase(follower);
     return;
   }
-  CopyJob job{ordered.following, ordered.order, address_of(*source), address_of(*cluster), {}};
+  CopyJob job{ordered.following, ordered.order, address_of(*source), address_of(*cluster), {}, ordered.began_at};
   if (job.following.stage() == model::COPY_STAGE_COMPARING || job.following.stage() == model::COPY_STAGE_LAST_PASS)
     job.proxies = proxies_before(journal_.state(), *source);
   ports_.copy_start(std::move(job));
@@ -51,16 +54,52 @@ void Copies::answered(const std::string& follower, Result<reconcile::CopyResult>
   const UnderWay ordered = std::move(under_way_.extract(follower).mapped());
   const state::Cluster* cluster = journal_.state().find_cluster(follower);
   if (cluster == nullptr || !cluster->has_following()) return;
+  complete_times_ = nullptr;
+  if (ordered.order.only_recalls) {
+    // Without an answer it is asked again, when the plan next looks.
+    if (result) reports_[follower].complete_at = result->recalled;
+    if (result) schedule_.mark_dirty(follower);
+    return;
+  }
   schedule_.mark_dirty(follower);
+  if (result) result->restored_for = ordered.order.restore_for;
   reconcile::CopyReport& report = reports_[follower];
   report = {ordered.following.seq(), now, std::move(result), report.complete_at};
   const model::CopyStage stage = ordered.following.stage();
   if (!report.result || stage == model::COPY_STAGE_UNBLOCKING || stage == model::COPY_STAGE_RESCUING) return;
-  report.complete_at = ordered.began_at;
+  if (report.result->is_complete) report.complete_at = ordered.began_at;
   std::vector<event::Event> events;
   for (const event::ClusterUserChanged& change : ordered.order.users)
     *events.emplace_back().mutable_cluster_user_changed() = change;
   journal_.append(follower, std::move(events), event::ACTOR_KIND_CONTROLLER, ordered.following.seq(), now);
+}
+
+void Copies::permit_drop(const std::string& follower, const IndexDrop& drop,
+                         std::function<void(Result<gate::Permit>)> answer, Time now) {
+  const state::Cluster* cluster = journal_.state().find_cluster(follower);
+  const auto job = under_way_.find(follower);
+  if (cluster == nullptr || job == under_way_.end() || cluster->following().seq() != job->second.following.seq())
+    return answer(fail(ErrorCode::kUnavailable, "the copy has gone on to another stage"));
+  const model::Kept* kept = state::find_kept(*cluster, drop.index);
+  if (kept != nullptr && kept->index_uuid() != drop.uuid) kept = nullptr;
+  event::Event event;
+  event.mutable_index_drop_intended()->set_index(drop.index);
+  event.mutable_index_drop_intended()->set_uuid(drop.uuid);
+  *event.mutable_warrant() =
+      kept != nullptr ? gate::as_decided(kept->purge_seq()) : gate::by_evidence(job->second.began_at, now, drop.why);
+  auto permit = gate::pass(gate::Act::kDeleteIndex, event.warrant());
+  if (permit)
+    journal_.append(follower, {std::move(event)}, event::ACTOR_KIND_CONTROLLER, cluster->following().seq(), now);
+  journal_.when_durable([answer = std::move(answer), permit = std::move(permit)] { answer(permit); });
+}
+
+std::shared_ptr<const std::map<std::string, Time>> Copies::complete_times() const {
+  if (complete_times_ != nullptr) return complete_times_;
+  std::map<std::string, Time> times;
+  for (const auto& [follower, report] : reports_) {
+    if (report.complete_at) times.emplace_hint(times.end(), follower, *report.complete_at);
+  }
+  return complete_times_ = std::make_shared<const std::map<std::string, Time>>(std::move(times));
 }
 
 void Copies::changed(const std::string& name) {
@@ -71,7 +110,9 @@ void Copies::changed(const std::string& name) {
   const bool is_given_up =
       job != under_way_.end() && (!copies || (job->second.following.stage() == model::COPY_STAGE_LAST_PASS &&
                                               job->second.following.seq() != cluster->following().seq()));
-  if ((!copies && reports_.erase(name) != 0) || is_given_up) ports_.copy_stop(name);
+  const bool has_ended = !copies && reports_.erase(name) != 0;
+  if (has_ended) complete_times_ = nullptr;
+  if (has_ended || is_given_up) ports_.copy_stop(name);
   if (cluster == nullptr) return;
   if (cluster->has_following()) schedule_.mark_dirty(cluster->following().source());
   for (const state::Cluster* follower : state::followers_of(journal_.state(), *cluster))

@@ -31,6 +31,8 @@ class Digests {
   void answered(const Result<store::SignedDigest>& outcome, Time now);
 
  private:
+  [[nodiscard]] bool may_replace_key(bool is_asked_for) const;
+
   const Conditions& conditions_;
   Journal& journal_;
   Ports& ports_;

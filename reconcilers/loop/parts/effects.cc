@@ -45,6 +45,8 @@ std::vector<event::Event> with_credentials(Ports& ports, const state::Cluster* c
       event::TaskLaunchIntended& task = *intent.mutable_task_launch_intended();
       ports.add_companion_secrets(task.inputs(), *task.mutable_launch());
     } else if (intent.rehearsal_intended().launch().inputs().secure()) {
+      // Lost keys are not replaced for a trial.
+      if (state::has_used_keys(*cluster) && !ports.has_keys(state::keys_id(*cluster))) continue;
       event::RehearsalIntended& rehearsal = *intent.mutable_rehearsal_intended();
       ports.add_credentials(state::keys_id(*cluster), rehearsal.place(), *rehearsal.mutable_launch()->mutable_launch());
     }

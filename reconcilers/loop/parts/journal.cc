@@ -61,6 +61,12 @@ bool Journal::made(const std::string& id) const {
   return (*event)->task_launch_intended().task_id() == id || (*event)->place_intended().place().volume_id() == id;
 }
 
+std::uint64_t Journal::restored_seq() const {
+  const auto found =
+      log_.read_index({.kind = store::IndexKind::kBook, .value = "restore", .newest_first = true, .limit = 1});
+  return found && !found->empty() ? found->front() : 0;
+}
+
 const event::Event& Journal::sequence(event::Event event, Time now) {
   return sequencer_.sequence(std::move(event), now);
 }

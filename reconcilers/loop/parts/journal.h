@@ -53,6 +53,8 @@ class Journal {
   /// older copy, or is a new one beside a framework that was taken over: then it says nothing about what it did not
   /// make.
   [[nodiscard]] bool made(const std::string& id) const;
+  /// Of the newest LogRestored; 0: there is none.
+  [[nodiscard]] std::uint64_t restored_seq() const;
 
  private:
   const store::EventLog& log_;

@@ -5,9 +5,12 @@
 #include <utility>
 
 #include "core/events/event.pb.h"
+#include "core/gate/warrants.h"
 #include "core/model/mesos_operation_state.h"
+#include "core/state/kept.h"
 #include "reconcilers/effects/mesos/calls.h"
 #include "reconcilers/loop/mesos_outcomes.h"
+#include "reconcilers/reservations/kept.h"
 
 namespace esaas::loop {
 namespace {
@@ -98,7 +101,13 @@ void OperationReports::take_of_place(const std::string& cluster_name, const stat
   const state::Cluster* cluster = journal_.state().find_cluster(cluster_name);
   const state::Node* after = cluster == nullptr ? nullptr : state::find_node(*cluster, node_name);
   if (after == nullptr) return;
-  journal_.append(cluster_name, place_outcome(*after, change), event::ACTOR_KIND_MESOS, journal_.state().seq(), now);
+  std::vector<event::Event> outcome = place_outcome(*after, change);
+  for (event::Event& one : outcome) {
+    if (!one.place_failed().data_lost()) continue;
+    *one.mutable_warrant() = gate::by_evidence(from_us(after->task().launched_at_us()), now,
+                                               "Mesos reports that the reservation under the volume failed.");
+  }
+  journal_.append(cluster_name, std::move(outcome), event::ACTOR_KIND_MESOS, journal_.state().seq(), now);
 }
 
 void OperationReports::take_of_orphan(const model::ParsedId& id, const wire::OperationStatus& status, Time now) {
@@ -107,14 +116,22 @@ void OperationReports::take_of_orphan(const model::ParsedId& id, const wire::Ope
     event::Event event = operation_event(id.node, status);
     const model::MesosOperationState said = event.mesos_operation_changed().state();
     if (!model::is_last_word(said)) return;
-    if (said == model::MESOS_OPERATION_STATE_FINISHED) {
-      places_.note_released(release.volume_id());
+    const std::string volume_id = release.volume_id();  // the fold erases `release`
+    const bool is_released = said == model::MESOS_OPERATION_STATE_FINISHED;
+    const bool is_destroyed = is_released && !release.destroy_operation().empty();
+    if (is_released) {
+      places_.note_released(volume_id);
     } else {
-      places_.note_refused(release.volume_id(), event.mesos_operation_changed().message(), now);
+      places_.note_refused(volume_id, event.mesos_operation_changed().message(), now);
     }
     event.set_cluster(id.cluster);
     event.set_cause_seq(release.seq());
     journal_.append_fleet(std::move(event), event::ACTOR_KIND_MESOS, now);
+    const state::Cluster* cluster = journal_.state().find_cluster(id.cluster);
+    if (is_destroyed && cluster != nullptr && state::find_kept(*cluster, volume_id) != nullptr) {
+      journal_.append(id.cluster, {reconcile::kept_ended(volume_id, "It is destroyed.")}, event::ACTOR_KIND_MESOS,
+                      journal_.state().seq(), now);
+    }
     return;
   }
 }

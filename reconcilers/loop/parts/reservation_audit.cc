@@ -5,12 +5,14 @@
 
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
+#include "reconcilers/reservations/kept_room.h"
 
 namespace esaas::loop {
 namespace {
 
 /// Who may wait for one answer of the master.
 constexpr std::size_t kAnswersMax = 1'000;
+constexpr Duration kWhileHealingWaits = std::chrono::minutes{1};
 
 reconcile::AgentRoom room_of(const reconcile::Offer& agent) {
   reconcile::AgentRoom room{.agent_id = agent.agent_id, .free = agent.unreserved, .whole = agent.unreserved};
@@ -24,6 +26,9 @@ std::set<std::string> known_places(const state::FleetState& state) {
   for (const auto& [name, cluster] : state.clusters) {
     for (const state::Node& node : cluster.nodes()) {
       if (node.has_place()) places.insert(node.place().volume_id());
+    }
+    for (const model::Kept& kept : cluster.kept().items()) {
+      if (kept.purge_seq() != 0) places.insert(kept.name());
     }
   }
   for (const state::OrphanRelease& release : state.head.orphan_releases()) places.insert(release.volume_id());
@@ -61,6 +66,15 @@ void ReservationAudit::settle(Time now) {
   ask_agents(now);
 }
 
+void ReservationAudit::note_holds(const std::string& name, Time now) {
+  const state::Cluster* cluster = journal_.state().find_cluster(name);
+  if (cluster == nullptr || !conditions_.books_due || *conditions_.books_due <= now + kWhileHealingWaits) return;
+  const auto waits = [&](const state::Hold& hold) { return reconcile::waits_to_heal(*cluster, hold); };
+  if (std::ranges::none_of(cluster->holds(), waits)) return;
+  const auto keeps = [](const auto& one) { return one.second.has_kept(); };
+  if (std::ranges::any_of(journal_.state().clusters, keeps)) conditions_.books_due = now + kWhileHealingWaits;
+}
+
 std::optional<Time> ReservationAudit::next() const {
   return conditions_.connected && !check_ ? conditions_.books_due : std::nullopt;
 }
@@ -74,13 +88,16 @@ reconcile::MasterBooks ReservationAudit::take_in(AgentBooks listed, Check& check
                                .hidden_roles = hidden_roles()};
   for (const std::string& role : listed.static_roles) offers_.note_static_role(role, now);
   for (const reconcile::Offer& agent : books.agents) {
-    if (listed.is_drained.at(agent.agent_id)) continue;  // a node that has left it would be taken back
+    const bool is_drained = listed.is_drained.at(agent.agent_id);  // a node that has left it would be taken back
     for (const auto& part : agent.reserved) {
       if (books.known.contains(part.place)) continue;
       const auto source = listed.sources.find(part.place);
-      // Then whose task runs there is asked for once more: it may be the node's.
-      if (places_.adopt(agent, part, source == listed.sources.end() ? nullptr : &source->second, now))
-        conditions_.asks_for_tasks = conditions_.connected;
+      const model::DiskSource* disk = source == listed.sources.end() ? nullptr : &source->second;
+      if (!is_drained && places_.adopt(agent, part, disk, now)) {
+        conditions_.asks_for_tasks = conditions_.connected;  // whose task runs there may be the node's
+      } else {
+        places_.keep(agent, part, disk, now);
+      }
     }
   }
   evacuations_.compare(listed.is_drained, now);
@@ -103,11 +120,15 @@ void ReservationAudit::answered(Result<AgentBooks> agents, Time now) {
   const std::size_t imbalances_before = ledger_.imbalances;
   const auto books = take_in(std::move(*agents), *check, now);
   ledger_ = reconcile::balance(journal_.state(), books, check->asked_about, options_.orphans);
+  reconcile::mark_kept_in_the_way(journal_.state(), books, ledger_);
   for (reconcile::LedgerLine& line : ledger_.lines) {
-    if (line.status != reconcile::LedgerStatus::kWithoutOwner) continue;
+    if (line.wants_offer) offers_.seek(model::role_of_tenant(line.tenant));
+    const bool is_without_owner = line.status == reconcile::LedgerStatus::kWithoutOwner;
+    if (!is_without_owner && !line.wants_offer) continue;
     if (const std::string_view refusal = places_.refusal_of(line.place); !refusal.empty()) {
       line.why.append(" Mesos did not release it: ").append(refusal);
     }
+    if (!is_without_owner) continue;
     if (!journal_.made(line.place)) {
       line.why = "It has no owner and was not created by this log, so it is kept.";
     } else if (options_.orphans != reconcile::OrphanPolicy::kKeep) {
@@ -118,7 +139,7 @@ void ReservationAudit::answered(Result<AgentBooks> agents, Time now) {
     ports_.note("ledger", {{"imbalances", std::to_string(ledger_.imbalances)}});
   }
   for (const reconcile::LedgerLine& line : ledger_.lines) {
-    if (is_imbalance(line.status)) schedule_.mark_dirty(line.cluster);
+    if (is_imbalance(line.status) || !line.in_the_way_of.empty()) schedule_.mark_dirty(line.cluster);
   }
   if (check->answers.empty()) return;
   // It tells of places that may not be on disk yet.

@@ -47,6 +47,8 @@ class ReservationAudit {
   /// Asks without being asked, every ControllerOptions::ledger_period.
   void settle(Time now);
   [[nodiscard]] std::optional<Time> next() const;
+  /// Asks sooner while a node of the cluster finds no new place: a kept volume may be in its way.
+  void note_holds(const std::string& name, Time now);
   /// The roles that the master shows to our principal: what is reserved for others it leaves out of its books. Told
   /// before what came of Ports::mesos_ask_agents.
   void roles_shown(const std::set<std::string, std::less<>>& roles);

@@ -7,8 +7,10 @@
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "core/model/task_state.h"
+#include "core/state/kept.h"
 #include "reconcilers/loop/disk_source.h"
 #include "reconcilers/reservations/adoption.h"
+#include "reconcilers/reservations/kept.h"
 #include "reconcilers/reservations/ledger.h"
 #include "store/backup/restore.h"
 
@@ -59,8 +61,12 @@ std::string why_adopted(const state::Node& node) {
 
 const state::Node* ReservedPlaces::owner_of(const ReservedPart& part) const {
   const state::Cluster* cluster = journal_.state().find_cluster(part.cluster);
-  const state::Node* node = cluster == nullptr ? nullptr : state::find_node(*cluster, part.node);
-  return node != nullptr && node->place().volume_id() == part.place ? node : nullptr;
+  if (cluster == nullptr) return nullptr;
+  // Not by the label: a volume that was restored is another node's.
+  const auto found = std::ranges::find_if(cluster->nodes(), [&](const state::Node& node) {
+    return node.has_place() && node.place().volume_id() == part.place;
+  });
+  return found == cluster->nodes().end() ? nullptr : &*found;
 }
 
 bool ReservedPlaces::owns(const ReservedPart& part) const {
@@ -91,8 +97,32 @@ void ReservedPlaces::follow(const PooledOffer& offer, Time now) {
 void ReservedPlaces::adopt_all(const PooledOffer& offer, Time now) {
   for (const ReservedPart& part : offer.view.reserved) {
     const auto source = source_of(offer.wire.resources(), part.place);
-    adopt(offer.view, part, source ? &*source : nullptr, now);
+    if (!adopt(offer.view, part, source ? &*source : nullptr, now))
+      keep(offer.view, part, source ? &*source : nullptr, now);
   }
+}
+
+reconcile::OrphanFate ReservedPlaces::fate_of(const ReservedPart& part) const {
+  if (owns(part)) return {};
+  const state::Cluster* cluster = journal_.state().find_cluster(part.cluster);
+  const bool is_kept = cluster != nullptr && state::find_kept(*cluster, part.place) != nullptr;
+  // What this log did not make may be all that is left of something: only a person can tell.
+  if (!is_kept && (options_.orphans == reconcile::OrphanPolicy::kKeep || !journal_.made(part.place))) return {};
+  return reconcile::fate_of(journal_.state(), part, options_.orphans, options_.settings.keep_for);
+}
+
+void ReservedPlaces::keep(const reconcile::Offer& agent, const ReservedPart& part, const model::DiskSource* source,
+                          Time now) {
+  if (fate_of(part).kind != reconcile::OrphanFate::kKeep) return;
+  model::Place place = reconcile::place_of(agent, part, source).value_or(model::Place());
+  place.set_volume_id(part.place);
+  place.set_agent_id(agent.agent_id);
+  place.set_hostname(agent.hostname);
+  place.mutable_resources()->set_disk_mib(static_cast<std::uint32_t>(part.volume_mib));
+  if (source != nullptr) *place.mutable_disk_source() = *source;
+  const std::string why = "It has no owner: " + reconcile::why_without_owner(journal_.state(), part) + ".";
+  journal_.append(part.cluster, {reconcile::volume_kept(std::move(place), now + options_.settings.keep_for, why)},
+                  event::ACTOR_KIND_CONTROLLER, journal_.cause_of(part.cluster), now);
 }
 
 bool ReservedPlaces::adopt(const reconcile::Offer& agent, const ReservedPart& part, const model::DiskSource* source,
@@ -114,12 +144,11 @@ bool ReservedPlaces::adopt(const reconcile::Offer& agent, const ReservedPart& pa
 }
 
 bool ReservedPlaces::release_orphans(const PooledOffer& offer, Time now) {
-  if (options_.orphans == reconcile::OrphanPolicy::kKeep) return false;
   std::vector<event::Event> intents;
   std::string cluster;
   for (const ReservedPart& part : offer.view.reserved) {
-    // What this log did not make may be all that is left of something: only a person can tell.
-    if (owns(part) || !journal_.made(part.place)) continue;
+    const reconcile::OrphanFate fate = fate_of(part);
+    if (fate.kind != reconcile::OrphanFate::kRelease && fate.kind != reconcile::OrphanFate::kTrim) continue;
     const auto pause = pauses_.find(part.place);
     if (pause != pauses_.end() && now < pause->second.until) continue;
     const std::uint64_t seq = journal_.next_seq();
@@ -129,7 +158,10 @@ bool ReservedPlaces::release_orphans(const PooledOffer& offer, Time now) {
     payload.set_volume_id(part.place);
     payload.set_agent_id(offer.view.agent_id);
     payload.set_why(reconcile::why_without_owner(journal_.state(), part));
-    if (part.has_volume) {
+    if (fate.kind == reconcile::OrphanFate::kTrim) {
+      payload.set_keeps_volume(true);
+    } else if (part.has_volume) {
+      *event.mutable_warrant() = fate.warrant;
       payload.set_destroy_operation(
           model::mesos_operation_id(part.cluster, part.node, "destroy", seq, conditions_.incarnation));
     }

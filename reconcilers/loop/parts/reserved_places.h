@@ -14,6 +14,7 @@
 #include "reconcilers/loop/parts/conditions.h"
 #include "reconcilers/loop/parts/effects.h"
 #include "reconcilers/loop/parts/journal.h"
+#include "reconcilers/reservations/orphans.h"
 #include "store/log/event_log.h"
 
 namespace esaas::loop {
@@ -31,8 +32,12 @@ class ReservedPlaces {
   /// other. `source`: of its volume; null for the agent's root disk.
   bool adopt(const reconcile::Offer& agent, const reconcile::ReservedPart& part, const model::DiskSource* source,
              Time now);
+  /// Puts a volume that nothing owns on its cluster's list of kept data, if that is its fate.
+  void keep(const reconcile::Offer& agent, const reconcile::ReservedPart& part, const model::DiskSource* source,
+            Time now);
+  /// Adopts or keeps what the offer shows.
   void adopt_all(const PooledOffer& offer, Time now);
-  /// True when the offer shows a reservation of ours that no node owns, and was used to give it back.
+  /// True when the offer shows a reservation of ours that no node owns, and was used to give back all or part of it.
   bool release_orphans(const PooledOffer& offer, Time now);
 
   /// Mesos gave back what had no owner, or refused to: then it is not tried again for a while.
@@ -47,6 +52,7 @@ class ReservedPlaces {
     Time until;
     std::string why;
   };
+  [[nodiscard]] reconcile::OrphanFate fate_of(const reconcile::ReservedPart& part) const;
   [[nodiscard]] bool owns(const reconcile::ReservedPart& part) const;
   [[nodiscard]] const state::Node* owner_of(const reconcile::ReservedPart& part) const;
 

@@ -10,8 +10,8 @@
 namespace esaas::loop {
 
 Standby::Standby(state::FleetState state, const store::EventLog& log, const reconcile::Settings& settings,
-                 RelayUse relay)
-    : state_(std::move(state)), log_(log), relay_(std::move(relay)), plans_(settings) {
+                 RelayUse relay, reconcile::PlanWatch::Planning planning)
+    : state_(std::move(state)), log_(log), relay_(std::move(relay)), plans_(settings, std::move(planning)) {
   published_.reset(state_);
 }
 

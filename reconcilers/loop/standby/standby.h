@@ -20,7 +20,8 @@ class Standby final : public PublishedFront {
   using RelayUse = std::function<void(const command::Caller&)>;
 
   /// `state` is a fold of the beginning of `log`. The references outlive the standby.
-  Standby(state::FleetState state, const store::EventLog& log, const reconcile::Settings& settings, RelayUse relay);
+  Standby(state::FleetState state, const store::EventLog& log, const reconcile::Settings& settings, RelayUse relay,
+          reconcile::PlanWatch::Planning planning = nullptr);
 
   /// Folds and publishes what the log has gained. Plans are compared only while `leader_acts`, which means that this
   /// copy is current and the leader is subscribed to Mesos. `now` is of a steady clock. Errors: the log's.

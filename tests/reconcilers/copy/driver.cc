@@ -30,6 +30,21 @@ Side side_of(const Json& call, const char* name) {
       }};
 }
 
+/// `kept` and `purged` have uuids by name.
+Terms terms_of(const Json& call) {
+  Terms terms{
+      .permit_drop = [](const Drop& drop) { return gate::pass(gate::Act::kDeleteIndex, gate::by_policy(drop.why)); }};
+  for (const std::string_view list : {"kept", "purged"}) {
+    for (const auto& entry : object_at(call, {list})) {
+      model::Kept& kept = terms.kept.emplace_back();
+      kept.set_name(std::string(entry.key()));
+      kept.set_index_uuid(text_at(entry.value()));
+      kept.set_purge_seq(list == "purged" ? 1 : 0);
+    }
+  }
+  return terms;
+}
+
 Result<Object> run(Copier& copier, const Json& call) {
   const Side from = side_of(call, "from");
   const Side to = side_of(call, "to");
@@ -37,12 +52,32 @@ Result<Object> run(Copier& copier, const Json& call) {
   std::vector<std::string> indices;
   for (const Json& index : array_at(call, {"indices"})) indices.push_back(text_at(index));
   if (name == "pass") {
-    ESAAS_TRY(const Pass pass, copier.pass(from, to));
-    return Object{{"documents", pass.documents},
+    ESAAS_TRY(const Pass pass, copier.pass(from, to, terms_of(call)));
+    if (!pass.troubles.empty() && !is_true(call, {"goes_on"})) return std::unexpected(pass.troubles.front());
+    Array troubles;
+    for (const Error& trouble : pass.troubles) troubles.emplace_back(trouble.detail);
+    Object to_keep;
+    for (const model::Kept& kept : pass.to_keep) to_keep[kept.name()] = kept.index_uuid();
+    return Object{{"troubles", troubles},
+                  {"complete", pass.is_complete},
+                  {"to_keep", to_keep},
+                  {"kept_gone", boost::json::value_from(pass.kept_gone)},
+                  {"obstacles", boost::json::value_from(pass.obstacles)},
+                  {"documents", pass.documents},
                   {"written", pass.written},
                   {"deleted", pass.deleted},
                   {"writable", boost::json::value_from(pass.writable)},
                   {"notes", boost::json::value_from(pass.notes)}};
+  }
+  if (name == "parity") {
+    copier.forget_comparisons();
+    ESAAS_TRY(const Parity parity, copier.compare_contents(from, to));
+    return Object{{"obstacles", boost::json::value_from(parity.obstacles)},
+                  {"notes", boost::json::value_from(parity.notes)}};
+  }
+  if (name == "restore") {
+    ESAAS_CHECK(restore_index(to, from, indices.at(0)));
+    return Object();
   }
   if (name == "compare") {
     std::vector<Query> queries;

@@ -78,13 +78,15 @@ TEST_F(OrphansTest, APlaceThatWasGivenUpAndIsBackIsItsNodesAgain) {
   EXPECT_EQ(adopted[0].place_adopted().why(), "Node data-0 has no other reservation.");
 }
 
-TEST_F(OrphansTest, WhatIsNotOfTheNodesSizeIsGivenBack) {
+TEST_F(OrphansTest, WhatIsNotOfTheNodesSizeIsGivenBackButForItsVolume) {
   model::Place place = lose_place();
   place.set_transport_port(place.http_port() + 2);  // a third port
   offer_reserved("o2", "agent-2", place);
   EXPECT_TRUE(logged(Kind::kPlaceAdopted).empty());
   ASSERT_EQ(logged(Kind::kOrphanReleaseIntended).size(), 1U);
-  EXPECT_EQ(accepted(), (std::vector{wire::Offer::Operation::DESTROY, wire::Offer::Operation::UNRESERVE}));
+  ASSERT_EQ(logged(Kind::kKeptBegan).size(), 1U);
+  EXPECT_EQ(logged(Kind::kKeptBegan).front().kept_began().kept().name(), place.volume_id());
+  EXPECT_EQ(accepted(), (std::vector{wire::Offer::Operation::UNRESERVE}));
 }
 
 /// Both installations are older than names, and have the same principal, tenant and cluster.

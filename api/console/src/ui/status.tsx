@@ -12,10 +12,12 @@ export const HEALTH = { green: "Green", yellow: "Yellow", red: "Red", unknown: "
   string,
   Label
 >;
-export const PHASES = { running: "Open", suspended: "Closed", deleting: "Deleting" } as const satisfies Record<
-  string,
-  Label
->;
+export const PHASES = {
+  running: "Open",
+  suspended: "Closed",
+  deleted: "Deleted",
+  deleting: "Deleting",
+} as const satisfies Record<string, Label>;
 export const STATUSES = {
   queued: "Queued",
   running: "In progress",
@@ -42,6 +44,7 @@ const TONES: Record<string, Tone> = {
   refused: "bad",
   rejected: "bad",
   running: "busy",
+  deleted: "idle",
   deleting: "busy",
 };
 

@@ -21,8 +21,15 @@ const STATES = {
   without_owner: "Without owner",
   foreign: "Of another installation",
   hidden: "Hidden by Mesos",
+  kept: "Kept",
 } as const satisfies Record<string, Label>;
-const TONES: Record<string, Tone> = { balanced: "good", under_way: "busy", foreign: "idle", hidden: "idle" };
+const TONES: Record<string, Tone> = {
+  balanced: "good",
+  under_way: "busy",
+  foreign: "idle",
+  hidden: "idle",
+  kept: "idle",
+};
 
 const columns = (): Column<Item<"get_ledger">>[] => [
   {

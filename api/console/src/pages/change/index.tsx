@@ -14,7 +14,7 @@ import {
 import { Companions } from "./companions";
 import { Copy, Release, Switch } from "./copies";
 import { Policies, Replicas } from "./data_safety";
-import { Delete, Restart } from "./life_cycle";
+import { Delete, Restart, Undelete } from "./life_cycle";
 import { Kibana, Proxies } from "./proxies";
 import { Scale } from "./scale";
 import { Settings } from "./settings";
@@ -43,11 +43,13 @@ const FORMS: (Tab & { Form: FunctionComponent<ClusterProps>; fits?: (cluster: Cl
   { id: "switch", label: "Switch", Form: Switch, fits: isFollower },
   { id: "release", label: "Release", Form: Release, fits: isFollower },
   { id: "restart", label: "Restart", Form: Restart },
+  { id: "undelete", label: "Undelete", Form: Undelete, fits: ({ deleted }) => deleted !== undefined },
   { id: "delete", label: "Delete", Form: Delete, fits: () => true },
 ];
 
 export default function Changes({ cluster, part }: ClusterProps & { part?: string }) {
-  const forms = FORMS.filter(({ fits }) => fits?.(cluster) ?? !isReleased(cluster));
+  const possible = cluster.deleted ? FORMS.filter(({ id }) => id === "undelete" || id === "delete") : FORMS;
+  const forms = possible.filter(({ fits }) => fits?.(cluster) ?? !isReleased(cluster));
   const current = currentTab(forms, part);
   return (
     <div class="with-menu">

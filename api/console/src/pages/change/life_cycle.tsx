@@ -1,7 +1,9 @@
-// Opening, closing, restarting and deleting a cluster.
+// Opening, closing, restarting, deleting and undeleting a cluster.
 import { useState } from "preact/hooks";
 import { may } from "../../api/access";
+import { useQuery } from "../../api/query";
 import { t } from "../../i18n";
+import { duration } from "../../i18n/format";
 import { Dialog } from "../../ui/dialog";
 import { Notice } from "../../ui/feedback";
 import { Checkbox, Select, useFields } from "../../ui/fields";
@@ -11,7 +13,7 @@ import { ChangeForm } from "./change_form";
 export function OpenSwitch({ cluster }: ClusterProps) {
   // Fixed by the click: the dialog must not turn into its opposite when a colleague is faster.
   const [route, setRoute] = useState<"suspend_cluster" | "resume_cluster">();
-  if (!may("suspend_cluster") || cluster.phase === "deleting" || isReleased(cluster)) return null;
+  if (!may("suspend_cluster") || cluster.phase === "deleting" || cluster.deleted || isReleased(cluster)) return null;
   const open = cluster.phase === "running";
   const closing = route === "suspend_cluster";
   const action = closing ? t("Close cluster") : t("Open cluster");
@@ -65,20 +67,40 @@ export function Restart({ cluster }: ClusterProps) {
   );
 }
 
+export function Undelete({ cluster }: ClusterProps) {
+  return (
+    <ChangeForm
+      route="undelete_cluster"
+      params={{ cluster: cluster.name }}
+      cluster={cluster}
+      body={{}}
+      action={t("Undelete cluster")}
+    >
+      <p>{t("All nodes start again with their data.")}</p>
+    </ChangeForm>
+  );
+}
+
 export function Delete({ cluster }: ClusterProps) {
+  const retention = useQuery("get_retention", { tenant: cluster.tenant });
+  const keptFor = cluster.deleted ? 0 : (retention.data?.keep_s ?? 0);
   return (
     <ChangeForm
       route="delete_cluster"
       params={{ cluster: cluster.name }}
       cluster={cluster}
-      body={{}}
+      body={cluster.deleted ? { keep_s: 0 } : {}}
       confirm
       action={t("Delete cluster")}
     >
       <Notice tone="warn">
         {isReleased(cluster)
           ? t("This deletes the proxies. Clients that still use their addresses lose access.")
-          : t("This deletes the cluster with all its data. It cannot be undone.")}
+          : keptFor > 0
+            ? t("This deletes the cluster. It can be undeleted for {time}, and its disk is billed meanwhile.", {
+                time: duration(keptFor * 1000),
+              })
+            : t("This deletes the cluster with all its data. It cannot be undone.")}
       </Notice>
     </ChangeForm>
   );

@@ -35,7 +35,7 @@ function lostWrites({ following }: Cluster): string | undefined {
 
 export function Following({ cluster, today }: ClusterProps) {
   if (!cluster.following) return null;
-  const { source, stage, since_at, lost_writes, findings } = cluster.following;
+  const { source, stage, since_at, lost_writes, findings, left_behind } = cluster.following;
   const follows = isFollower(cluster);
   const facts: Column<Cluster>[] = [
     {
@@ -57,6 +57,12 @@ export function Following({ cluster, today }: ClusterProps) {
       label: t("Findings"),
       text: (one) => list(one.following?.findings),
       view: () => <Findings findings={findings} />,
+    });
+  if (left_behind)
+    facts.push({
+      label: t("Differences at the switch"),
+      text: (one) => list(one.following?.left_behind?.items),
+      view: () => <Findings findings={left_behind.items} />,
     });
   const actions = follows && may("switch_cluster") && (
     <>

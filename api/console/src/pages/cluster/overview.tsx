@@ -3,7 +3,7 @@ import { engineTitle } from "../../api/engines";
 import { useObservation, useQuery } from "../../api/query";
 import type { Cluster, Schema } from "../../api/types";
 import { t } from "../../i18n";
-import { bytes, duration, list } from "../../i18n/format";
+import { bytes, duration, list, time } from "../../i18n/format";
 import { href } from "../../router";
 import { Section, Time } from "../../ui/layout";
 import { Facts, type Column } from "../../ui/table";
@@ -18,8 +18,9 @@ import { Following } from "./following";
 import { elasticsearchGroups, elasticsearchNodes, groupsOf, isReleased, type ClusterProps } from "./model";
 import { Nodes } from "./nodes";
 
-function healthSentence({ phase, health, bootstrapped, following }: Cluster): string {
+function healthSentence({ phase, health, bootstrapped, following, deleted }: Cluster): string {
   if (phase === "suspended") return t("The cluster is closed. Its data and resources are kept.");
+  if (deleted) return t("The cluster is deleted. It can be undeleted until {time}.", { time: time(deleted.until_at) });
   if (phase === "deleting") return t("The cluster is being deleted.");
   if (following?.stage === "released")
     return t("The cluster is released: it has no data and is only an address of {source}.", following);

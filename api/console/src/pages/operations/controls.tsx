@@ -64,7 +64,7 @@ export function Controls({ operation }: { operation: Operation }) {
           {t("Correct")}
         </a>
       )}
-      {isOpen(operation) && action !== "delete" && action !== "create" && (
+      {isOpen(operation) && action !== "delete" && action !== "create" && action !== "undelete" && (
         <ConfirmButton
           label={t("Cancel operation")}
           subject={id}

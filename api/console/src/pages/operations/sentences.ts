@@ -41,6 +41,11 @@ export const ACTIONS: Record<Action, Label> = {
   copy: "Copy cluster",
   switch_over: "Switch to this cluster",
   release: "Release cluster",
+  undelete: "Undelete cluster",
+  protect: "Set protection from deletion",
+  restore_kept: "Restore kept data",
+  purge_kept: "Purge kept data",
+  reinstate: "Reinstate cluster",
   pause: "Pause operation",
   continue: "Continue operation",
   cancel: "Cancel operation",
@@ -49,6 +54,7 @@ export const ACTIONS: Record<Action, Label> = {
   delete_tenant: "Delete tenant",
   set_quota: "Set quota",
   set_policies: "Set tenant policies",
+  set_retention: "Set retention of deleted clusters",
   issue_token: "Issue token",
   revoke_token: "Revoke token",
   use_token: "Use token",
@@ -109,6 +115,7 @@ function specificSentence(request: Request): string | undefined {
   if (copy) return copy.standby ? t("Become a standby of {source}", copy) : t("Copy {source} and switch", copy);
   if (switch_over?.force) return t("Force the switch");
   if (release?.detach) return t("Detach cluster");
+  if (request.protect) return request.protect.enabled ? t("Protect from deletion") : t("End protection from deletion");
   if (replicas) {
     const indices = replicas.indices.length > 0 ? list(replicas.indices) : t("all indices");
     return t("Keep {count} {replica|replicas} of {indices}", { count: replicas.replicas, indices });

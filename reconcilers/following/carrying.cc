@@ -1,0 +1,131 @@
+#include "reconcilers/following/carrying.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "core/commands/repositories.h"
+#include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/requests/repository_writers.h"
+#include "reconcilers/requests/requests.h"
+
+namespace esaas::reconcile {
+namespace {
+
+constexpr std::string_view kCarryRepository = "policy_carry_repository";
+
+const model::Repository* repository_named(const state::Cluster& cluster, const std::string& name) {
+  const auto found = std::ranges::find(cluster.repositories(), name, &model::Repository::name);
+  return found == cluster.repositories().end() ? nullptr : &*found;
+}
+
+/// Others need credentials or plugins, which the log does not have.
+bool can_carry(const View& view, const model::Repository& repository) {
+  return repository.type() == "fs" && !command::repositories_folder(view.cluster(), roots_of(view)).empty();
+}
+
+/// A location has one writer, and the source stays one, as the way back.
+std::string location_for(const View& view, const model::Repository& repository) {
+  if (repository.read_only()) return repository.location();
+  model::RegisterRepository own;
+  own.set_repository(repository.name());
+  return command::wanted_location(view.cluster(), own, roots_of(view));
+}
+
+model::Policies with_policies_of(const model::Policies& source, model::Policies own) {
+  const bool has_limits = own.has_replicas_min() || own.has_shards_per_node_max();
+  if (!has_limits && (source.has_replicas_min() || source.has_shards_per_node_max())) own.set_correct(source.correct());
+  if (!own.has_replicas_min() && source.has_replicas_min()) own.set_replicas_min(source.replicas_min());
+  if (!own.has_shards_per_node_max() && source.has_shards_per_node_max())
+    own.set_shards_per_node_max(source.shards_per_node_max());
+  if (!own.has_snapshots() && source.has_snapshots()) *own.mutable_snapshots() = source.snapshots();
+  return own;
+}
+
+void add_repositories(const View& view, std::vector<std::string>& sentences) {
+  const std::string& name = view.cluster().name();
+  for (const model::Repository& theirs : view.source()->repositories()) {
+    const model::Repository* own = repository_named(view.cluster(), theirs.name());
+    if (own == nullptr) {
+      const auto* refused = find_request(view.cluster(), {}, kCarryRepository, {}, theirs.name());
+      sentences.push_back(fmt::format("Repository {} is not registered in {}, so no snapshots go there{}",
+                                      theirs.name(), name, refused == nullptr ? "." : ": " + refused->why()));
+    } else if (own->location() != theirs.location()) {
+      sentences.push_back(fmt::format("Earlier snapshots of repository {} stay in {}; {} writes its own to {}.",
+                                      theirs.name(), theirs.location(), name, own->location()));
+    }
+  }
+}
+
+void add_groups(const View& view, std::vector<std::string>& sentences) {
+  const state::Cluster& own = view.cluster();
+  const auto has_like = [&](const auto& is_like) {
+    return std::ranges::any_of(own.spec().node_groups(),
+                               [&](const model::NodeGroup& group) { return group.count() > 0 && is_like(group); });
+  };
+  for (const model::NodeGroup& theirs : view.source()->spec().node_groups()) {
+    if (theirs.count() == 0) continue;
+    const std::string_view tier = state::tier_of(theirs);
+    if (!tier.empty() && !has_like([&](const auto& group) { return state::tier_of(group) == tier; }))
+      sentences.push_back(fmt::format("{} has no {} tier: those indices may be on any data node.", own.name(), tier));
+    if (state::is_kibana(theirs) && !has_like(state::is_kibana))
+      sentences.push_back(own.name() + " has no Kibana: install one after the switch.");
+    if (theirs.has_companion()) {
+      sentences.push_back(
+          fmt::format("Companion {} stays with {}, works on {} from then on, and ends if {} is deleted.", theirs.name(),
+                      view.source()->name(), own.name(), view.source()->name()));
+    }
+  }
+  for (const model::Plugin& plugin : view.source()->spec().plugins()) {
+    if (std::ranges::count(own.spec().plugins(), plugin.name(), &model::Plugin::name) == 0)
+      sentences.push_back(fmt::format("Plugin {} is not installed in {}.", plugin.name(), own.name()));
+  }
+  if (!view.source()->monitoring().scalers().empty() && own.monitoring().scalers().empty())
+    sentences.push_back("Autoscaling is not set for " + own.name() + ".");
+}
+
+}  // namespace
+
+bool carry_repositories(const View& view, Draft& draft) {
+  bool is_done = true;
+  for (const model::Repository& theirs : view.source()->repositories()) {
+    if (repository_named(view.cluster(), theirs.name()) != nullptr || !can_carry(view, theirs)) continue;
+    // An accepted request is forgotten, and only the next observation lists the repository.
+    if (find_request(view.cluster(), {}, kCarryRepository, {}, theirs.name()) == nullptr && !sees_all_answers(view)) {
+      draft.check_soon();
+      return false;
+    }
+    const RequestAnswered answer =
+        ask(view, draft,
+            {.purpose = std::string(kCarryRepository),
+             .subject = theirs.name(),
+             .method = "PUT",
+             .path = "/_snapshot/" + path_escaped(theirs.name()) + "?master_timeout=10s&timeout=20s",
+             .body = es::repository_body(location_for(view, theirs), theirs.read_only())});
+    is_done = is_done && answer.progress == RequestProgress::kRefused;
+  }
+  return is_done;
+}
+
+void carry_policies(const View& view, std::vector<event::Event>& events) {
+  if (!view.source()->spec().has_policies()) return;
+  const model::ClusterSpec& own = view.cluster().spec();
+  const model::Policies after = with_policies_of(view.source()->spec().policies(), own.policies());
+  if (own.has_policies() && after.SerializeAsString() == own.policies().SerializeAsString()) return;
+  event::PoliciesChanged& payload = *events.emplace_back().mutable_policies_changed();
+  if (own.has_policies()) *payload.mutable_before() = own.policies();
+  *payload.mutable_after() = after;
+}
+
+std::vector<std::string> differences_in_setup(const View& view) {
+  std::vector<std::string> sentences;
+  add_repositories(view, sentences);
+  add_groups(view, sentences);
+  const model::Policies& theirs = view.source()->spec().policies();
+  const model::Policies& own = view.cluster().spec().policies();
+  if (with_policies_of(theirs, own).SerializeAsString() != with_policies_of(own, theirs).SerializeAsString())
+    sentences.push_back(view.cluster().name() + " keeps the policies of its own, which differ from the source's.");
+  return sentences;
+}
+
+}  // namespace esaas::reconcile

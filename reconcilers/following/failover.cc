@@ -1,0 +1,73 @@
+#include "reconcilers/following/failover.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "core/gate/warrants.h"
+#include "reconcilers/plan/held.h"
+
+namespace esaas::reconcile {
+namespace {
+
+constexpr std::string_view kSourceIsDown = "source_is_down";
+constexpr std::string_view kStandbyIsBehind = "standby_is_behind";
+constexpr Duration kFailoverPatience = std::chrono::seconds{3};
+/// Mesos gives a silent agent up after 75 s by default.
+constexpr Duration kReportedWithin = std::chrono::minutes{2};
+
+/// No data node serves, and nothing that was planned explains it.
+bool is_down(const state::FleetState& fleet, const state::Cluster& cluster) {
+  const state::Operation* active = fleet.find_operation(cluster.active_operation());
+  if (cluster.phase() != state::CLUSTER_PHASE_RUNNING || cluster.has_full_restart()) return false;
+  if (active != nullptr && (active->request().has_resume() || active->request().has_restore_kept())) return false;
+  return std::ranges::none_of(cluster.nodes(), [&](const state::Node& node) {
+    const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
+    return group != nullptr && state::holds_data(*group) && !is_out_of_sight(node) &&
+           (is_joined(node) || node.has_restart() || node.has_growth());
+  });
+}
+
+/// Mesos reports a silent machine late. The source has taken no writes since it stopped answering. A longer silence was
+/// only the controller's: clients may have gone on writing.
+Time silent_since(const View& view) {
+  const Time noticed = view.now() - held_for(view, kSourceIsDown);
+  const state::Cluster& source = *view.source();
+  if (source.health().status() != model::HEALTH_STATUS_UNKNOWN) return noticed;
+  return std::clamp(from_us(source.health_since_at_us()), noticed - kReportedWithin, noticed);
+}
+
+}  // namespace
+
+Duration lag_max_of(const model::Following& following, const Settings& settings) {
+  return following.has_lag_max_s() ? std::chrono::seconds{following.lag_max_s()} : settings.failover_lag_max;
+}
+
+Failover judge_failover(const View& view, Draft& draft) {
+  const model::Following& following = view.cluster().following();
+  if (!following.failover() || !is_down(*view.input().fleet, *view.source()) || !view.is_known_and_not_red()) return {};
+  const std::string down = "No data node of " + following.source() + " serves";
+  draft.hold(kSourceIsDown, "", {down + ".", {}});
+  const CopyReport* report = view.input().copy;
+  const std::optional<Time> complete_at = report == nullptr ? std::nullopt : report->complete_at;
+  const Duration lag = complete_at ? std::max(silent_since(view) - *complete_at, Duration{0}) : Duration::max();
+  const Duration lag_max = lag_max_of(following, view.settings());
+  if (lag > lag_max) {
+    const std::string lacks = complete_at ? "may lack the writes since " + to_rfc3339(*complete_at) + ", more than " +
+                                                to_text(lag_max) + " before its source fell silent"
+                                          : "is not known to have been complete";
+    draft.hold(kStandbyIsBehind, "",
+               {fmt::format("The standby {1}, so it does not take over by itself. To accept that: esaas cluster switch "
+                            "{0} --force --confirm {0}",
+                            view.cluster().name(), lacks),
+                {}});
+    return {};
+  }
+  if (held_for(view, kSourceIsDown) < kFailoverPatience) return {.is_near = true};
+  model::Warrant warrant = gate::by_policy(down + ": its standby takes over.");
+  *warrant.add_basis() = figure("lag", to_text(lag));
+  *warrant.add_basis() = figure("lag_max", to_text(lag_max));
+  return {.is_near = true, .warrant = std::move(warrant)};
+}
+
+}  // namespace esaas::reconcile

@@ -1,0 +1,43 @@
+#include "reconcilers/following/write_blocks.h"
+
+#include <string>
+
+#include "core/state/following.h"
+#include "reconcilers/requests/requests.h"
+
+namespace esaas::reconcile {
+namespace {
+
+constexpr std::string_view kWritesAreBlocked = "writes_are_blocked";
+constexpr Duration kLiftAgainAfter = std::chrono::seconds{30};
+
+}  // namespace
+
+void leave_write_blocks(const state::Cluster& follower, std::vector<event::Event>& events) {
+  const model::Following& following = follower.following();
+  if (following.blocked().empty()) return;
+  event::Event& event = events.emplace_back();
+  event.set_cluster(following.stage() == model::COPY_STAGE_RESCUING ? follower.name() : following.source());
+  *event.mutable_write_blocks_left()->mutable_indices() = following.blocked();
+}
+
+void reconcile_write_blocks(const View& view, Draft& draft) {
+  const auto& indices = view.cluster().write_blocks().indices();
+  if (indices.empty() || view.fresh() == nullptr) return;
+  // Once the engine accepts it, the fold takes these off the list.
+  const std::string part = joined_in_parts({indices.begin(), indices.end()}).front();
+  const WantedRequest wanted{
+      .purpose = std::string(state::kLiftWriteBlocks),
+      .subject = part,
+      .method = "PUT",
+      .path = "/" + path_escaped(part) + "/_settings?ignore_unavailable=true&allow_no_indices=true",
+      .body = R"({"index.blocks.write":false})"};
+  const RequestAnswered answer = ask(view, draft, wanted);
+  if (answer.progress != RequestProgress::kRefused) return;
+  const Time again = from_us(answer.request->answered_at_us()) + kLiftAgainAfter;
+  if (view.now() >= again) return draft.act("ask_elasticsearch", intent_of(wanted));
+  draft.hold(kWritesAreBlocked, "",
+             {"A switch left write blocks, which cannot be lifted yet: " + std::string(answer.why), {}}, again);
+}
+
+}  // namespace esaas::reconcile

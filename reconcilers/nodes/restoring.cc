@@ -1,0 +1,109 @@
+#include "reconcilers/nodes/restoring.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "core/state/kept.h"
+#include "reconcilers/facts/growing.h"
+#include "reconcilers/offers/disks.h"
+#include "reconcilers/offers/offer_rules.h"
+#include "reconcilers/placement/own_offers.h"
+#include "reconcilers/placement/placement.h"
+#include "reconcilers/plan/kill_intent.h"
+#include "reconcilers/reservations/kept.h"
+#include "reconcilers/reservations/orphans.h"
+
+namespace esaas::reconcile {
+namespace {
+
+using state::Node;
+
+/// On any agent: the machine may have come back as another one.
+std::optional<OwnOffer> find_volume(const View& view, const Draft& draft, const model::Kept& kept) {
+  const OfferSet& offers = view.input().offers;
+  for (std::size_t i = 0; i < offers.size(); ++i) {
+    if (!draft.is_free(i)) continue;
+    for (const ReservedPart& part : offers[i].reserved) {
+      if (part.place == kept.name() && part.has_volume && !has_more_than_its_volume(part))
+        return OwnOffer{i, &offers[i], &part};
+    }
+  }
+  return std::nullopt;
+}
+
+void wait_for_volume(const View& view, Draft& draft, const Node& node, const model::Kept& kept) {
+  const std::string& cluster = view.cluster().name();
+  draft.hold(kWaitsForKeptVolume, node.name(),
+             {"The node starts on its kept volume when " + kept.volume().hostname() +
+                  " offers it with enough CPU and memory. To do without that data: esaas kept purge " + cluster + " " +
+                  kept.name() + " --confirm " + cluster,
+              {}},
+             view.now() + std::chrono::seconds{30});
+}
+
+void leave_own_volume(const View& view, Draft& draft, const Node& node, const model::Kept& kept) {
+  // It is not stopped for a volume that may never come.
+  if (!node.task().kill_intended() && !find_volume(view, draft, kept)) return wait_for_volume(view, draft, node, kept);
+  if (may_run(node) && !node.task().kill_intended() && !is_out_of_sight(node))
+    return draft.act("stop_node", kill_intent(node, "It is to start on volume " + kept.name() + "."));
+  if (!is_stopped(node) || !is_reserved(node) || awaits_growth_answer(node)) return draft.check_soon();
+  keep_place(draft, node, view.now() + view.settings().keep_for, false,
+             "Node " + node.name() + " left it for volume " + kept.name() + ".");
+}
+
+bool has_port(const Offer& offer, std::uint32_t port) {
+  return std::ranges::any_of(offer.ports, [&](const PortRange& one) { return one.begin <= port && port <= one.end; });
+}
+
+std::optional<PlannedPlace> place_on_volume(const View& view, Draft& draft, const Node& node, const model::Kept& kept) {
+  const auto own = find_volume(view, draft, kept);
+  const model::Resources& size = node.resources();
+  if (!own || own->offer->unreserved.cpus_milli < size.cpus_milli() ||
+      own->offer->unreserved.mem_mib < size.mem_mib() || !two_ports(*own->offer)) {
+    wait_for_volume(view, draft, node, kept);
+    return std::nullopt;
+  }
+  const model::Place& before = kept.volume();
+  const std::int64_t disk_mib = own->part->volume_mib;
+  // A disk that was taken whole may be larger than its node asked for. Any other difference ends by a resize, later.
+  if (before.disk_source().type() == kMountDisk ? disk_mib < size.disk_mib() : disk_mib != size.disk_mib()) {
+    event::Event event;
+    event.mutable_node_resized()->set_node(node.name());
+    *event.mutable_node_resized()->mutable_resources() = size;
+    event.mutable_node_resized()->mutable_resources()->set_disk_mib(static_cast<std::uint32_t>(disk_mib));
+    draft.act("resize_node", std::move(event));
+    return std::nullopt;
+  }
+  model::Place place = place_on(*own->offer, size, {.mib = disk_mib});
+  place.set_volume_id(kept.name());
+  if (before.has_disk_source()) *place.mutable_disk_source() = before.disk_source();
+  // Clients know a proxy by its port.
+  if (has_port(*own->offer, before.http_port()) && has_port(*own->offer, before.transport_port())) {
+    place.set_http_port(before.http_port());
+    place.set_transport_port(before.transport_port());
+  }
+  draft.use(own->index);
+  return PlannedPlace{&node, std::move(place), own->index, {figure("kept_volume", kept.name())}};
+}
+
+}  // namespace
+
+bool swaps_its_volume(const Node& node) {
+  return node.has_kept_volume() && has_place(node) && node.place().volume_id() != node.kept_volume();
+}
+
+std::vector<PlannedPlace> choose_kept_places(const View& view, Draft& draft) {
+  std::vector<PlannedPlace> planned;
+  if (!view.cluster().has_kept()) return planned;
+  for (const Node& node : view.cluster().nodes()) {
+    const model::Kept* kept = state::find_kept(view.cluster(), node.kept_volume());
+    if (kept == nullptr || (node.removing() && !node.ever_joined())) continue;
+    if (swaps_its_volume(node)) leave_own_volume(view, draft, node, *kept);
+    if (has_place(node) || !may_be_placed(view, draft, node)) continue;
+    if (auto place = place_on_volume(view, draft, node, *kept)) planned.push_back(std::move(*place));
+  }
+  return planned;
+}
+
+}  // namespace esaas::reconcile

@@ -1,0 +1,147 @@
+// Requests about a second chance: delete with and without one, undelete, protect, restore and purge.
+#include <gmock/gmock.h>
+
+#include "core/commands/admission.h"
+#include "core/commands/second_chance.h"
+#include "tests/core/requests.h"
+#include "tests/core/story.h"
+
+namespace esaas::test {
+namespace {
+
+using ::testing::HasSubstr;
+
+class DecideSecondChanceTest : public testing::Test {
+ protected:
+  static constexpr const char* kKeptVolume = "search.data-7.volume-9";
+
+  DecideSecondChanceTest() { story_.given_search(); }
+
+  static command::SubmitOperation delete_keeping(std::uint32_t keep_s) {
+    command::SubmitOperation command = submit_delete("search");
+    command.request.mutable_delete_()->set_keep_s(keep_s);
+    return command;
+  }
+  static command::SubmitOperation undelete() { return submit_json(R"({"undelete":{}})"); }
+  static command::SubmitOperation restore(const std::string& name) {
+    return submit_json(R"({"restore_kept":{"name":")" + name + R"("}})");
+  }
+  static command::SubmitOperation purge(const std::string& confirm) {
+    return submit_json(R"({"purge_kept":{"name":")" + std::string(kKeptVolume) + R"(","confirm":")" + confirm + "\"}}");
+  }
+
+  void retain(std::uint32_t keep_s) { story_.accept(command::SetTenantRetention{"shop", keep_s, ""}); }
+  void become_operator() { story_.caller = {"tok-shop", "shop", model::TOKEN_ROLE_OPERATOR, "127.0.0.1:5001"}; }
+
+  void keep_volume() {
+    event::Event event;
+    event.set_cluster("search");
+    event.mutable_kept_began()->mutable_kept()->set_name(kKeptVolume);
+    event.mutable_kept_began()->mutable_kept()->mutable_volume()->set_volume_id(kKeptVolume);
+    story_.fold(event);
+  }
+
+  [[nodiscard]] bool is_deleting() const { return story_.cluster().phase() == state::CLUSTER_PHASE_DELETING; }
+  [[nodiscard]] Duration kept_for() const { return from_us(story_.cluster().deleted().until_at_us()) - story_.now; }
+
+  Story story_;
+};
+
+TEST_F(DecideSecondChanceTest, ADeleteIsImmediateUntilTheTenantChooses) {
+  story_.accept(submit_delete("search"));
+  EXPECT_TRUE(is_deleting());
+  EXPECT_EQ(story_.refusal(undelete()).rule, "cluster_not_deleting");
+}
+
+TEST_F(DecideSecondChanceTest, APlainDeleteKeepsTheClusterAsLongAsItsTenantChose) {
+  retain(3600);
+  become_operator();
+  story_.accept(submit_delete("search"));
+  EXPECT_FALSE(is_deleting());
+  EXPECT_EQ(kept_for(), std::chrono::hours{1});
+}
+
+TEST_F(DecideSecondChanceTest, ATenantCanGoBackToImmediateDeletes) {
+  retain(3600);
+  retain(0);
+  story_.accept(submit_delete("search"));
+  EXPECT_TRUE(is_deleting());
+}
+
+TEST_F(DecideSecondChanceTest, OnlyAnAdministratorShortensWhatTheTenantChose) {
+  retain(3600);
+  EXPECT_TRUE(story_.when(delete_keeping(0)).has_value());
+  become_operator();
+  EXPECT_EQ(story_.refusal(delete_keeping(0)).rule, "tenant_retention");
+  EXPECT_EQ(story_.refusal(delete_keeping(3599)).code, ErrorCode::kPermissionDenied);
+  story_.accept(delete_keeping(7200));
+  EXPECT_EQ(kept_for(), std::chrono::hours{2});
+  EXPECT_EQ(story_.refusal(delete_keeping(0)).rule, "tenant_retention");
+}
+
+TEST_F(DecideSecondChanceTest, TheTimeIsBoundedAndOtherTenantsAreOutOfReach) {
+  EXPECT_EQ(story_.refusal(delete_keeping(command::kKeepSecondsMax + 1)).field, "keep_s");
+  EXPECT_EQ(story_.refusal(command::SetTenantRetention{"shop", command::kKeepSecondsMax + 1, ""}).field, "keep_s");
+  story_.caller.tenant = "bank";
+  EXPECT_EQ(story_.refusal(command::SetTenantRetention{"shop", 60, ""}).code, ErrorCode::kNotFound);
+}
+
+TEST_F(DecideSecondChanceTest, ADeletedClusterRefusesChangesAndKeepsItsName) {
+  story_.accept(delete_keeping(3600));
+  story_.finish_active("search");
+  for (const auto& command : {submit_scale("data", 5), submit_resume(), submit_delete("search")}) {
+    const Error error = story_.refusal(command);
+    EXPECT_EQ(error.rule, "cluster_not_deleted");
+    EXPECT_THAT(error.detail, HasSubstr("esaas cluster undelete search"));
+  }
+  EXPECT_THAT(story_.refusal(submit(create_search())).detail, HasSubstr("deleted but still kept"));
+  story_.accept(delete_keeping(0));
+  EXPECT_TRUE(is_deleting());
+}
+
+TEST_F(DecideSecondChanceTest, ADeletedClusterCountsOnlyWithItsDisk) {
+  const auto before = command::wanted_by_tenant(story_.state, "shop");
+  story_.accept(delete_keeping(3600));
+  const auto after = command::wanted_by_tenant(story_.state, "shop");
+  EXPECT_EQ(after.disk_mib, before.disk_mib);
+  EXPECT_EQ(after.cpus_milli, 0U);
+  EXPECT_EQ(after.mem_mib, 0U);
+}
+
+TEST_F(DecideSecondChanceTest, AnUndeleteDoesNotWaitForTheDeleteToEnd) {
+  EXPECT_EQ(story_.refusal(undelete()).rule, "changes_something");
+  story_.accept(delete_keeping(3600));
+  story_.accept(undelete());
+  EXPECT_EQ(story_.cluster().phase(), state::CLUSTER_PHASE_RUNNING);
+  EXPECT_FALSE(story_.cluster().has_deleted());
+  EXPECT_TRUE(story_.operation(story_.cluster().active_operation()).request().has_undelete());
+}
+
+TEST_F(DecideSecondChanceTest, AProtectedClusterIsNotDeletedUntilItIsUnprotected) {
+  story_.accept(submit_json(R"({"protect":{"enabled":true}})"));
+  story_.finish("search", story_.cluster().side_operations(0));
+  for (const auto& command : {submit_delete("search"), delete_keeping(0), delete_keeping(3600)})
+    EXPECT_EQ(story_.refusal(command).rule, "cluster_not_protected");
+  EXPECT_TRUE(story_.when(submit_scale("data", 5)).has_value());
+  EXPECT_EQ(story_.refusal(submit_json(R"({"protect":{}})")).rule, "required");
+  story_.accept(submit_json(R"({"protect":{"enabled":false}})"));
+  story_.accept(submit_delete("search"));
+  EXPECT_TRUE(is_deleting());
+}
+
+TEST_F(DecideSecondChanceTest, OnlyWhatIsKeptIsRestoredOrPurged) {
+  EXPECT_EQ(story_.refusal(restore(kKeptVolume)).code, ErrorCode::kNotFound);
+  EXPECT_EQ(story_.refusal(purge("search")).code, ErrorCode::kNotFound);
+  keep_volume();
+  EXPECT_TRUE(story_.when(restore(kKeptVolume)).has_value());
+  EXPECT_TRUE(story_.when(purge("search")).has_value());
+  EXPECT_EQ(story_.refusal(purge("other")).field, "confirm");
+  event::Event purged;
+  purged.set_cluster("search");
+  purged.mutable_kept_purged()->set_name(kKeptVolume);
+  story_.fold(purged);
+  EXPECT_THAT(story_.refusal(restore(kKeptVolume)).detail, HasSubstr("is being destroyed"));
+}
+
+}  // namespace
+}  // namespace esaas::test

@@ -1,0 +1,181 @@
+// When a standby takes over by itself. No node of its source serves, and the test answers for the copier.
+#include <gmock/gmock.h>
+
+#include "core/gate/gate.h"
+#include "reconcilers/following/following.h"
+#include "tests/core/requests.h"
+#include "tests/core/story.h"
+
+namespace esaas::reconcile {
+namespace {
+
+using ::testing::HasSubstr;
+
+class FailoverLagTest : public testing::Test {
+ protected:
+  FailoverLagTest() {
+    story_.given_search();
+    model::CreateCluster next = test::create_search();
+    next.set_name("next");
+    story_.accept(test::submit(next));
+    story_.finish_active("next");
+    seen_.health.set_status(model::HEALTH_STATUS_GREEN);
+    seen_.persistent_settings.emplace();
+    note_source_health(model::HEALTH_STATUS_GREEN);
+  }
+
+  void note_source_health(model::HealthStatus status) {
+    event::Event event;
+    event.set_cluster("search");
+    event.mutable_cluster_health_changed()->mutable_after()->set_status(status);
+    story_.fold(event);
+  }
+
+  void ask(const std::string& request) {
+    command::SubmitOperation operation = test::submit_json(request);
+    operation.cluster = "next";
+    story_.accept(operation);
+  }
+
+  /// Reconciles the standby until nothing more is appended.
+  Plan settle() {
+    for (int turn = 0; turn < 20; ++turn) {
+      seen_.observed_at = story_.now += std::chrono::milliseconds{1};
+      const OfferSet none{std::vector<Offer>{}};
+      const state::Cluster& cluster = story_.cluster("next");
+      const Input input{.cluster = cluster,
+                        .side_operations = state::side_operations_of(story_.state, cluster),
+                        .fleet = &story_.state,
+                        .observation = &seen_,
+                        .offers = none,
+                        .settings = settings_,
+                        .now = story_.now,
+                        .copy = &report_};
+      Draft draft(input);
+      reconcile_following(View(input), draft);
+      Plan plan = draft.take();
+      if (plan.actions.empty()) return plan;
+      for (Action& action : plan.actions) {
+        for (event::Event& event : action.events) {
+          if (event.cluster().empty()) event.set_cluster("next");
+          EXPECT_TRUE(gate::check(story_.state, event.cluster(), event).has_value()) << event.ShortDebugString();
+          story_.fold(event);
+        }
+      }
+    }
+    ADD_FAILURE() << "the standby does not come to rest";
+    return {};
+  }
+
+  /// `members` are further ones of the request, each after a comma.
+  void stand_by(const std::string& members = R"(,"failover":true)") {
+    ask(R"({"copy":{"source":"search","standby":true)" + members + "}}");
+    settle();
+    report_ = {story_.cluster("next").following().seq(), story_.now, CopyResult{}};
+    settle();
+    ASSERT_EQ(story_.cluster("next").following().stage(), model::COPY_STAGE_FOLLOWING);
+  }
+
+  /// The holds go into the log, as the controller would put them, and so much time passes.
+  void wait(Duration time = std::chrono::seconds{10}) {
+    for (const Hold& hold : settle().holds) {
+      event::Event event;
+      event.set_cluster("next");
+      event.mutable_hold_began()->set_rule(hold.rule);
+      event.mutable_hold_began()->set_why(hold.why);
+      story_.fold(event);
+    }
+    story_.now += time;
+    settle();
+  }
+
+  void lag_by(int seconds) { report_.complete_at = story_.now - std::chrono::seconds{seconds}; }
+
+  [[nodiscard]] bool has_taken_over() const {
+    return !story_.cluster("next").has_following() && story_.cluster().following().source() == "next";
+  }
+
+  /// Empty: there is no such hold.
+  std::string why_behind() {
+    const Plan plan = settle();
+    const auto hold = std::ranges::find(plan.holds, "standby_is_behind", &Hold::rule);
+    return hold == plan.holds.end() ? "" : hold->why;
+  }
+
+  test::Story story_;
+  Settings settings_;
+  Observation seen_;
+  CopyReport report_;
+};
+
+TEST_F(FailoverLagTest, AStandbyWithinTheLimitTakesOverAfterAMoment) {
+  stand_by();
+  lag_by(59);
+  wait(std::chrono::seconds{1});
+  EXPECT_FALSE(has_taken_over());
+  EXPECT_EQ(why_behind(), "");
+  wait();
+  EXPECT_TRUE(has_taken_over()) << "the time since the source fell silent is no lag";
+}
+
+TEST_F(FailoverLagTest, AStandbyBeyondTheLimitWaitsForAPerson) {
+  stand_by();
+  lag_by(61);
+  wait(std::chrono::hours{1});
+  EXPECT_FALSE(has_taken_over());
+  EXPECT_THAT(why_behind(), HasSubstr("esaas cluster switch next --force --confirm next"));
+  ask(R"({"switch_over":{"force":true,"confirm":"next"}})");
+  settle();
+  EXPECT_TRUE(has_taken_over());
+}
+
+TEST_F(FailoverLagTest, AStandbyThatIsNotKnownToHaveBeenCompleteDoesNotTakeOver) {
+  stand_by();
+  wait();
+  EXPECT_FALSE(has_taken_over());
+  EXPECT_THAT(why_behind(), HasSubstr("is not known to have been complete"));
+}
+
+TEST_F(FailoverLagTest, TheConfiguredLimitHoldsForAStandbyThatExistsAlready) {
+  stand_by();
+  settings_.failover_lag_max = std::chrono::seconds{5};
+  lag_by(10);
+  wait();
+  EXPECT_FALSE(has_taken_over());
+  EXPECT_NE(why_behind(), "");
+}
+
+TEST_F(FailoverLagTest, AStandbysOwnLimitComesFirstAndOutlastsTheSwitch) {
+  stand_by(R"(,"failover":true,"lag_max_s":600)");
+  lag_by(500);
+  wait();
+  EXPECT_TRUE(has_taken_over());
+  EXPECT_EQ(story_.cluster().following().lag_max_s(), 600U);
+}
+
+TEST_F(FailoverLagTest, TheTimeThatMesosTakesToNoticeIsNoLag) {
+  stand_by();
+  lag_by(2);
+  note_source_health(model::HEALTH_STATUS_UNKNOWN);
+  story_.now += std::chrono::seconds{75};
+  wait();
+  EXPECT_TRUE(has_taken_over());
+}
+
+TEST_F(FailoverLagTest, WithoutFailoverNoStandbyTakesOver) {
+  stand_by("");
+  lag_by(0);
+  wait();
+  EXPECT_FALSE(has_taken_over());
+}
+
+TEST_F(FailoverLagTest, ARedStandbyDoesNotTakeOver) {
+  stand_by();
+  lag_by(0);
+  seen_.health.set_status(model::HEALTH_STATUS_RED);
+  wait();
+  EXPECT_FALSE(has_taken_over());
+}
+
+}  // namespace
+}  // namespace esaas::reconcile

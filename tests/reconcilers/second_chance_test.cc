@@ -1,0 +1,301 @@
+// Whole stories of kept volumes: of a deleted cluster, and of an agent that came back.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+#include "core/gate/gate.h"
+#include "core/state/kept.h"
+#include "reconcilers/reservations/kept.h"
+#include "reconcilers/reservations/orphans.h"
+#include "tests/reconcilers/world.h"
+
+namespace esaas::test {
+namespace {
+
+using ::testing::IsEmpty;
+
+/// The world, and what the controller's loop does with reservations that are no node's place.
+class SecondChanceStory : public testing::Test {
+ protected:
+  using Volumes = std::map<std::string, std::string>;  // by node
+
+  void TearDown() override {
+    EXPECT_THAT(world_.violations, IsEmpty());
+    state::FleetState replayed;
+    for (const event::Event& event : world_.log) {
+      const Result<void> passed = gate::check(replayed, event.cluster(), event);
+      EXPECT_TRUE(passed.has_value()) << passed.error().detail << ": " << event.ShortDebugString();
+      state::evolve(replayed, event);
+    }
+  }
+
+  void begin(std::uint32_t nodes = 3) {
+    world_.create({World::group("data", nodes)});
+    ASSERT_TRUE(world_.settle()) << world_.show();
+    if (nodes > 1) world_.index("logs", 4, 1);
+  }
+
+  /// `settle` would not end: a cluster that keeps something always has a next check.
+  void run(Duration after = {}) {
+    world_.now += after;
+    for (int i = 0; i < 40; ++i) {
+      world_.round();
+      for (WorldAgent& agent : world_.agents) sweep(agent);
+    }
+  }
+
+  void delete_keeping(std::uint32_t keep_s) {
+    model::Request request;
+    request.mutable_delete_()->set_confirm(World::kName);
+    request.mutable_delete_()->set_keep_s(keep_s);
+    world_.submit(std::move(request));
+  }
+
+  void undelete() {
+    model::Request request;
+    request.mutable_undelete();
+    world_.submit(std::move(request));
+  }
+
+  void restore(const std::string& volume) {
+    model::Request request;
+    request.mutable_restore_kept()->set_name(volume);
+    world_.submit(std::move(request));
+  }
+
+  /// The node starts anew elsewhere, and then its former agent is back. Answers the volume there.
+  std::string lose_and_find(const std::string& node) {
+    const std::string volume = world_.node(node).place().volume_id();
+    world_.declare_gone(node);
+    if (world_.cluster().nodes_size() == 1) world_.declare_lost(node);
+    run();
+    EXPECT_NE(world_.node(node).place().volume_id(), volume) << world_.show();
+    world_.see_agents_again();
+    run();
+    return volume;
+  }
+
+  [[nodiscard]] Volumes volumes() const {
+    Volumes found;
+    for (const state::Node& node : world_.cluster().nodes()) found[node.name()] = node.place().volume_id();
+    return found;
+  }
+
+  [[nodiscard]] bool is_on_disk(const std::string& volume) const {
+    return std::ranges::any_of(world_.agents, [&](const WorldAgent& agent) { return agent.places.contains(volume); });
+  }
+
+  [[nodiscard]] bool is_kept(const std::string& volume) const {
+    return world_.exists() && state::find_kept(world_.cluster(), volume) != nullptr;
+  }
+
+  [[nodiscard]] reconcile::Quantities in_use() const {
+    const reconcile::Quantities whole = WorldAgent{}.free;
+    reconcile::Quantities sum;
+    for (const WorldAgent& agent : world_.agents) {
+      reconcile::add(sum, {whole.cpus_milli - agent.free.cpus_milli, whole.mem_mib - agent.free.mem_mib,
+                           whole.disk_mib - agent.free.disk_mib});
+    }
+    return sum;
+  }
+
+  World world_;
+
+ private:
+  void append(event::Event event) {
+    event.set_seq(world_.state.seq() + 1);
+    event.set_time_at_us(to_us(world_.now));
+    event.set_cluster(World::kName);
+    state::evolve(world_.state, event);
+    world_.log.push_back(std::move(event));
+  }
+
+  [[nodiscard]] bool is_a_place(const std::string& volume) const {
+    return world_.exists() && std::ranges::any_of(world_.cluster().nodes(), [&](const state::Node& node) {
+             return node.place().volume_id() == volume;
+           });
+  }
+
+  void sweep(WorldAgent& agent) {
+    if (!agent.is_up) return;
+    for (const auto& [volume, entry] : decltype(agent.places)(agent.places)) {
+      if (is_a_place(volume)) continue;
+      agent.places.at(volume).first.clear();  // or the world would hide it while its former node runs
+      meet_fate(agent, entry.second);
+    }
+  }
+
+  void meet_fate(WorldAgent& agent, const model::Place& place) {
+    const std::string& volume = place.volume_id();
+    const reconcile::Quantities has = reconcile::to_quantities(place.resources());
+    const reconcile::ReservedPart part{.cluster = World::kName,
+                                       .node = {},
+                                       .place = volume,
+                                       .quantities = has,
+                                       .ports = {},
+                                       .has_volume = true,
+                                       .volume_mib = has.disk_mib};
+    const Duration keep_for = world_.settings.keep_for;
+    const auto fate = reconcile::fate_of(world_.state, part, reconcile::OrphanPolicy::kAdopt, keep_for);
+    if (fate.kind == reconcile::OrphanFate::kKeep) {
+      append(reconcile::volume_kept(place, world_.now + keep_for, "It has no owner."));
+    } else if (fate.kind == reconcile::OrphanFate::kTrim) {
+      reconcile::add(agent.free, {has.cpus_milli, has.mem_mib, 0});
+      agent.places.at(volume).second.mutable_resources()->clear_cpus_milli();
+      agent.places.at(volume).second.mutable_resources()->clear_mem_mib();
+    } else if (fate.kind == reconcile::OrphanFate::kRelease) {
+      event::Event intent;
+      intent.mutable_orphan_release_intended()->set_volume_id(volume);
+      intent.mutable_orphan_release_intended()->set_destroy_operation("destroy");
+      *intent.mutable_warrant() = fate.warrant;
+      EXPECT_TRUE(gate::check(world_.state, World::kName, intent).has_value()) << volume;
+      reconcile::add(agent.free, has);
+      agent.places.erase(volume);
+      if (is_kept(volume)) append(reconcile::kept_ended(volume, "It is destroyed."));
+    }
+  }
+};
+
+TEST_F(SecondChanceStory, APlainDeleteLeavesNothing) {
+  begin();
+  world_.remove();
+  run();
+  EXPECT_FALSE(world_.exists()) << world_.show();
+  EXPECT_EQ(in_use().disk_mib, 0);
+  EXPECT_THAT(world_.events_of(event::Event::kKeptBegan), IsEmpty());
+}
+
+TEST_F(SecondChanceStory, ADeferredDeleteKeepsTheVolumesAndFreesProcessorsAndMemory) {
+  begin();
+  const Volumes before = volumes();
+  delete_keeping(3600);
+  run();
+  ASSERT_TRUE(world_.exists());
+  EXPECT_THAT(world_.outcomes, testing::ElementsAre("succeeded", "succeeded")) << world_.show();
+  EXPECT_THAT(world_.joined(), IsEmpty());
+  for (const auto& [node, volume] : before) EXPECT_TRUE(is_kept(volume) && is_on_disk(volume)) << node;
+  EXPECT_EQ(in_use().cpus_milli, 0);
+  EXPECT_EQ(in_use().mem_mib, 0);
+  EXPECT_EQ(in_use().disk_mib, 3 * 2048);
+}
+
+TEST_F(SecondChanceStory, AnUndeleteBringsEveryNodeBackOnItsVolumeForGood) {
+  begin();
+  const Volumes before = volumes();
+  delete_keeping(3600);
+  run();
+  undelete();
+  run();
+  EXPECT_THAT(world_.outcomes, testing::ElementsAre("succeeded", "succeeded", "succeeded")) << world_.show();
+  run(std::chrono::hours{2});
+  ASSERT_TRUE(world_.exists());
+  EXPECT_EQ(volumes(), before);
+  EXPECT_EQ(world_.joined().size(), 3U) << world_.show();
+  EXPECT_FALSE(world_.cluster().has_kept());
+  EXPECT_EQ(in_use().cpus_milli, 3000);
+}
+
+TEST_F(SecondChanceStory, AnUndeletedNodeWaitsForItsVolumeAndDoesNotStartEmptyElsewhere) {
+  begin();
+  const Volumes before = volumes();
+  WorldAgent& agent = *std::ranges::find(world_.agents, world_.node("data-1").place().agent_id(), &WorldAgent::id);
+  delete_keeping(3600);
+  run();
+  const std::int64_t free_mib = std::exchange(agent.free.mem_mib, 0);
+  undelete();
+  run();
+  run(std::chrono::hours{2});
+  EXPECT_TRUE(world_.has_hold("waits_for_kept_volume")) << world_.show();
+  EXPECT_FALSE(world_.node("data-1").has_place());
+  agent.free.mem_mib = free_mib;
+  run();
+  EXPECT_EQ(volumes(), before) << world_.show();
+  EXPECT_EQ(world_.joined().size(), 3U);
+}
+
+TEST_F(SecondChanceStory, ADeletedClusterIsDestroyedWhenItsTimeIsOver) {
+  begin();
+  delete_keeping(3600);
+  run();
+  run(std::chrono::minutes{58});
+  ASSERT_TRUE(world_.exists());
+  EXPECT_EQ(in_use().disk_mib, 3 * 2048);
+  run(std::chrono::minutes{2});
+  EXPECT_FALSE(world_.exists()) << world_.show();
+  EXPECT_EQ(in_use().disk_mib, 0);
+}
+
+TEST_F(SecondChanceStory, ADeletedClusterCanBeDestroyedEarly) {
+  begin();
+  delete_keeping(3600);
+  run();
+  delete_keeping(0);
+  run();
+  EXPECT_FALSE(world_.exists()) << world_.show();
+  EXPECT_EQ(in_use().disk_mib, 0);
+}
+
+TEST_F(SecondChanceStory, ALostVolumeThatIsBackHoldsOnlyDiskForThreeDays) {
+  begin();
+  const std::string volume = lose_and_find("data-1");
+  EXPECT_EQ(world_.joined().size(), 3U);
+  EXPECT_EQ(in_use().cpus_milli, 3000);
+  run(std::chrono::hours{71});
+  EXPECT_TRUE(is_kept(volume) && is_on_disk(volume)) << world_.show();
+  run(std::chrono::hours{1});
+  EXPECT_FALSE(is_kept(volume) || is_on_disk(volume)) << world_.show();
+}
+
+TEST_F(SecondChanceStory, AKeptVolumeOutlastsItsTimeWhileTheClusterMayNeedIt) {
+  begin();
+  const std::string volume = lose_and_find("data-1");
+  world_.elasticsearch_is_silent = true;
+  run(std::chrono::days{4});
+  EXPECT_TRUE(is_on_disk(volume)) << "the cluster is silent";
+  world_.elasticsearch_is_silent = false;
+  world_.closed_indices = {"old"};
+  run();
+  EXPECT_TRUE(is_on_disk(volume)) << "a closed index hides its shards";
+  world_.closed_indices.clear();
+  run();
+  EXPECT_FALSE(is_on_disk(volume)) << world_.show();
+}
+
+TEST_F(SecondChanceStory, ARestoredVolumeJoinsAsOneMoreNode) {
+  begin();
+  const std::string volume = lose_and_find("data-1");
+  Volumes expected = volumes();
+  expected["data-3"] = volume;
+  restore(volume);
+  run();
+  EXPECT_THAT(world_.outcomes, testing::ElementsAre("succeeded", "succeeded")) << world_.show();
+  run(std::chrono::days{4});
+  EXPECT_EQ(volumes(), expected);
+  EXPECT_EQ(world_.joined().size(), 4U);
+  EXPECT_FALSE(is_kept(volume));
+}
+
+TEST_F(SecondChanceStory, TheOnlyMasterSwapsItsVolumeForTheRestoredOneAndTheOtherIsKept) {
+  begin(1);
+  const std::string first = lose_and_find("data-0");
+  const std::string second = world_.node("data-0").place().volume_id();
+  restore(first);
+  run();
+  EXPECT_EQ(volumes(), (Volumes{{"data-0", first}})) << world_.show();
+  EXPECT_EQ(world_.joined().size(), 1U);
+  EXPECT_FALSE(is_kept(first));
+  EXPECT_TRUE(is_kept(second) && is_on_disk(second));
+}
+
+TEST_F(SecondChanceStory, WhatAClusterKeepsGoesWithIt) {
+  begin();
+  ASSERT_TRUE(is_kept(lose_and_find("data-1")));
+  world_.remove();
+  run();
+  EXPECT_FALSE(world_.exists()) << world_.show();
+  EXPECT_EQ(in_use().disk_mib, 0);
+}
+
+}  // namespace
+}  // namespace esaas::test
