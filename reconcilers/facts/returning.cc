@@ -8,6 +8,13 @@ namespace {
 
 using state::Node;
 
+/// A task of it has ended by itself, and no second one is known to have. A count of no failures does not deny that: a
+/// preemption is not counted, and a change of the specification begins the count anew.
+bool has_ended_once(const Node& node) {
+  if (node.failures() != 0) return node.failures() == 1;
+  return is_stopped(node) ? node.attempt() > 0 && !node.task().kill_intended() : node.attempt() > 1;
+}
+
 }  // namespace
 
 std::optional<Refusal> refuse_unseen(const View& view) {
@@ -15,7 +22,7 @@ std::optional<Refusal> refuse_unseen(const View& view) {
 }
 
 bool may_have_joined_unseen(const View& view, const Node& node) {
-  if (node.ever_joined() || node.failures() != 1 || !view.holds_data(node)) return false;
+  if (node.ever_joined() || !has_ended_once(node) || !view.holds_data(node)) return false;
   if (view.fresh() == nullptr) return refuse_unseen(view).has_value();
   return view.fresh()->health.status() == model::HEALTH_STATUS_RED || (is_stopped(node) && !view.answers_without(node));
 }

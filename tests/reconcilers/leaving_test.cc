@@ -157,6 +157,25 @@ TEST(Leaving, ANodeThatWasAMemberBetweenTwoLooksHandsOverWhatItTook) {
   EXPECT_THAT(world.violations, IsEmpty());
 }
 
+TEST(Leaving, ANodeThatWasAMemberBetweenTwoLooksHandsOverAlsoWhenItsFailuresAreCountedAnew) {
+  World world(14);
+  world.create({World::group("data", 2)});
+  ASSERT_TRUE(world.settle());
+  world.scale("data", 3);
+  world.round();
+  ASSERT_FALSE(world.node("data-2").ever_joined());
+  world.index("taken", 3, 0);
+  world.give_up_operation();
+  world.scale("data", 2);
+  world.end_task("data-2", model::TASK_STATE_FAILED);
+  state::Node& node = *state::find_node(world.state.clusters.at(World::kName), "data-2");
+  node.set_removing(true);  // before it could be launched again as one that stays
+  node.set_failures(0);     // as `configure` does
+  ASSERT_TRUE(world.settle()) << world.show();
+  EXPECT_FALSE(world.has_node("data-2"));
+  EXPECT_THAT(world.violations, IsEmpty());
+}
+
 TEST(Leaving, TheOnlyNodeIsReplacedThoughItsReplicasNeverHadRoom) {
   World world(4);
   world.create({World::group("data", 1)});
