@@ -245,6 +245,27 @@ TEST(Leaving, AStopThatWaitedLongForASettingWaitsForANewAnswerToo) {
   EXPECT_TRUE(scene.plans("stop_node"));
 }
 
+TEST(Leaving, AStopThatWaitedForProxiesNeedsARecentAnswerAndInTheEndTakesASlowOne) {
+  using std::chrono::seconds;
+  Scene scene = Scene::at_rest(5);
+  state::Node& node = scene.node("data-2");
+  node.set_removing(true);
+  node.set_drain(state::DRAIN_STATUS_FINISHED);
+  node.set_shielded_at_us(to_us(scene.now));
+  scene.cluster.add_exclusions_intended("data-2");
+  scene.cluster.add_exclusions_applied("data-2");
+  scene.observation.excluded_nodes = {"data-2"};
+  const auto is_stopped = [&](Duration waited, Duration age) {
+    scene.now = from_us(node.shielded_at_us()) + waited;
+    scene.observation.observed_at = scene.now - age;
+    return scene.plans("stop_node");
+  };
+  EXPECT_TRUE(is_stopped(seconds{5}, seconds{0}));
+  EXPECT_FALSE(is_stopped(seconds{5}, seconds{4}));
+  EXPECT_FALSE(is_stopped(seconds{30}, seconds{4}));
+  EXPECT_TRUE(is_stopped(seconds{60}, seconds{4}));
+}
+
 TEST(Leaving, SeveralNodesDrainAtOnceAndStopOneAfterAnother) {
   World world(8);
   world.create({World::group("data", 6)});
