@@ -6,19 +6,29 @@
 #include "core/base/text.h"
 #include "core/events/event.pb.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/facts/allocation_setting.h"
 
 namespace esaas::loop {
 namespace {
 
+/// 2.x takes no setting away, so a value is left in the place of ours. If another one is to be left by now, the answer
+/// does not confirm that: it tells which value is in force until then.
+std::string allocation_in_force(const state::Cluster& cluster, const event::AllocationIntended& answered) {
+  const bool is_given_back = answered.enable().empty() && cluster.allocation_intended().empty();
+  if (!is_given_back || answered.transient() || !cluster.has_allocation_left()) return answered.enable();
+  const std::string left = answered.owners().empty() ? std::string(reconcile::kAllocationOfAll) : answered.owners();
+  return left == cluster.allocation_left() ? std::string{} : left;
+}
+
 /// What is in force when the intent came through.
-event::Event applied(const event::Event& intent) {
+event::Event applied(const state::Cluster& cluster, const event::Event& intent) {
   event::Event event;
   switch (intent.payload_case()) {
     case event::Event::kExclusionsIntended:
       *event.mutable_exclusions_applied()->mutable_nodes() = intent.exclusions_intended().nodes();
       break;
     case event::Event::kAllocationIntended:
-      event.mutable_allocation_applied()->set_enable(intent.allocation_intended().enable());
+      event.mutable_allocation_applied()->set_enable(allocation_in_force(cluster, intent.allocation_intended()));
       break;
     case event::Event::kVotingExclusionsIntended:
       *event.mutable_voting_exclusions_applied()->mutable_nodes() = intent.voting_exclusions_intended().nodes();
@@ -78,9 +88,10 @@ void ElasticsearchRequests::setting_answered(const std::string& cluster_name, co
   }
   note(cluster_name, intent, {});
   polls_.forget_settings_of(cluster_name, now);
-  event::Event event = applied(intent);
   const state::Cluster* cluster = journal_.state().find_cluster(cluster_name);
-  if (cluster == nullptr || is_known(*cluster, event)) return;
+  if (cluster == nullptr) return;
+  event::Event event = applied(*cluster, intent);
+  if (is_known(*cluster, event)) return;
   journal_.append(cluster_name, {std::move(event)}, event::ACTOR_KIND_ELASTICSEARCH, journal_.cause_of(cluster_name),
                   now);
 }

@@ -317,6 +317,21 @@ TEST_F(RequestsTest, ARefusedSettingHoldsUntilItIsTaken) {
   EXPECT_THAT(search().holds(), IsEmpty());
 }
 
+/// On 2.x. Were the newer request lost, the older value would pass for the owner's own and stay for good.
+TEST_F(RequestsTest, TheAnswerToAnOlderValueOfTheOwnerDoesNotConfirmTheNewer) {
+  state::FleetState state = controller_->state();
+  state.clusters.at("search").set_allocation_left("all");
+  state.clusters.at("search").set_allocation_applied("none");
+  begin(std::move(state));
+  event::Event put;
+  put.mutable_allocation_intended()->set_owners("none");
+  controller_->requests().setting_answered("search", put, {}, now_);
+  EXPECT_EQ(search().allocation_applied(), "none");
+  put.mutable_allocation_intended()->clear_owners();
+  controller_->requests().setting_answered("search", put, {}, now_);
+  EXPECT_EQ(search().allocation_applied(), "");
+}
+
 /// The earlier one could come later, and its value would stay.
 TEST_F(RequestsTest, ASettingIsNotPutWhileAnotherValueIsOnItsWay) {
   const auto look_at = [this](const std::string& enable) {
