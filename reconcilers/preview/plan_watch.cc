@@ -7,6 +7,7 @@
 #include "reconcilers/effects/elasticsearch/launch.h"
 #include "reconcilers/guarded.h"
 #include "reconcilers/preview/standing_plan.h"
+#include "reconcilers/rollout/recovery_guard.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -41,6 +42,13 @@ bool heeds_elasticsearch(const event::Event& event) {
          event.has_full_restart_prepared();
 }
 
+/// The leader has said that the operation waits for a setting of indices, and the imagined answer has no indices.
+bool waits_for_indices(const state::Cluster& cluster, const Action& action) {
+  return std::ranges::any_of(action.events, &event::Event::has_operation_finished) &&
+         std::ranges::any_of(cluster.holds(),
+                             [](const auto& hold) { return hold.rule() == kWaitsForGuard && hold.node().empty(); });
+}
+
 /// What the leader has to do whatever Elasticsearch says. Reconcilers take a missing observation for silence, and in
 /// silence they go on with some things that an answer could put off. So of a cluster that answers, an action counts
 /// only if it is planned with an answer too, and depends on nothing that the imagined answer lacks.
@@ -54,7 +62,7 @@ std::string actions_from_the_log(const state::FleetState& state, const state::Cl
     const Plan answered = plan_with(&observation, state, cluster, settings);
     std::erase_if(plan.actions, [&](const Action& action) {
       return std::ranges::count(answered.actions, action.name, &Action::name) == 0 ||
-             std::ranges::any_of(action.events, heeds_elasticsearch);
+             std::ranges::any_of(action.events, heeds_elasticsearch) || waits_for_indices(cluster, action);
     });
   }
   std::set<std::string> names;

@@ -36,5 +36,21 @@ TEST(StandbysPlan, DiffersOnlyWhileTheLeaderGivesNoReasonToWait) {
   EXPECT_THAT(reported_of(world), testing::IsEmpty());
 }
 
+TEST(StandbysPlan, DoesNotFinishAnOperationThatWaitsForASettingOfIndices) {
+  World world;
+  world.create({World::group("data", 3)});
+  ASSERT_TRUE(world.settle()) << world.show();
+  world.scale("data", 4);
+  state::Cluster& cluster = world.state.clusters.at(World::kName);
+  cluster.mutable_spec()->mutable_node_groups(0)->set_count(3);
+  // One that has nothing left to do, and needs no answer of Elasticsearch to end.
+  world.state.operations.at(cluster.active_operation()).mutable_request()->mutable_proxies()->set_count(0);
+  const auto reported = reported_of(world);
+  ASSERT_EQ(reported.size(), 1U);
+  EXPECT_THAT(reported.front().what, testing::HasSubstr("finish_operation"));
+  cluster.add_holds()->set_rule("waits_for_recovery_guard");
+  EXPECT_THAT(reported_of(world), testing::IsEmpty());
+}
+
 }  // namespace
 }  // namespace esaas::test
