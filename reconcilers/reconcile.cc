@@ -5,6 +5,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/state/following.h"
+#include "reconcilers/facts/health.h"
 #include "reconcilers/following/following.h"
 #include "reconcilers/following/released.h"
 #include "reconcilers/following/write_blocks.h"
@@ -162,6 +163,15 @@ bool waits_to_move(const state::Cluster& cluster) {
                              [](const state::Hold& hold) { return hold.rule() == kWaitsForAnotherAgent; });
 }
 
+void hold_excess(const View& view, Draft& draft) {
+  const Observation* newest = view.input().observation;
+  if (newest == nullptr || newest->excess.empty()) return;
+  draft.hold(kAnswerIsTooLarge, "",
+             {"Elasticsearch reports " + newest->excess +
+                  ". Until that is reduced in the cluster itself, it counts as not answering.",
+              {}});
+}
+
 }  // namespace
 
 Plan reconcile(const Input& input) {
@@ -175,6 +185,7 @@ Plan reconcile(const Input& input) {
     default: reconcile_running(view, draft); break;
   }
   hold_refused_settings(view, draft);
+  if (input.cluster.phase() == state::CLUSTER_PHASE_RUNNING) hold_excess(view, draft);
   if (is_under_way(view) && !waits_for_offers_alone(view, draft)) draft.check_soon();
   return draft.take();
 }

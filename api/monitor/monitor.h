@@ -10,6 +10,7 @@
 #include "api/config/config.h"
 #include "core/base/result.h"
 #include "core/signals/meter.h"
+#include "reconcilers/loop/cluster_shares.h"
 #include "store/history/history.h"
 
 namespace esaas::api {
@@ -41,6 +42,12 @@ class Monitor {
   virtual void query_range(std::string form, std::function<void(Result<std::string>)> answer) = 0;
   /// Alertmanager has sent or repeated the alert.
   virtual void heard_of(std::string fingerprint) = 0;
+
+  /// To be held from `inspect` until its answers, which may have many megabytes, are read.
+  Result<loop::ClusterShares::Share> take_share(const std::string& cluster) { return examinations_.take(cluster); }
+
+ private:
+  loop::ClusterShares examinations_{8, "inspections_max"};
 };
 
 }  // namespace esaas::api

@@ -28,6 +28,8 @@ class AdviceReplay {
     ESAAS_CHECK(advance(at));
     ESAAS_TRY(advice::Inspection inspection, advice::decode_inspection(at, bytes));
     if (newest_ && at - newest_->at >= advice::kRateSpanMin) previous_ = std::move(newest_);
+    const std::int64_t steps = kIndexLooksMax / std::max<std::int64_t>(std::ssize(inspection.indices), 1);
+    step_ = std::max(step_, (range_.to - range_.from) / std::max<std::int64_t>(steps, 1));
     newest_ = std::move(inspection);
     due_ = std::max(at, range_.from);
     return {};
@@ -43,6 +45,8 @@ class AdviceReplay {
  private:
   static constexpr Duration kStepMin = std::chrono::minutes{5};
   static constexpr int kStepsMax = 500;
+  /// Steps times indices: an examination looks at each index.
+  static constexpr std::int64_t kIndexLooksMax = 1'000'000;
   static constexpr Duration kBurst = std::chrono::seconds{10};
 
   /// Folds the events up to `until`, and does the examinations that are due before it.

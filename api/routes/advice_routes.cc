@@ -69,15 +69,17 @@ Result<Examined> run_checks(const Foundation& foundation, const store::History* 
 
 asio::awaitable<Result<Examined>> examine_now(const Call& call, std::shared_ptr<const state::Cluster> cluster) {
   Inspected bodies = fail(ErrorCode::kUnavailable, "the cluster was not inspected");
+  loop::ClusterShares::Share share;
   if (Monitor* monitor = call.foundation.monitor) {
+    ESAAS_CO_TRY(share, monitor->take_share(cluster->name()));
     std::function<void(Monitor::Inspected)> start = [&](Monitor::Inspected answer) {
-      monitor->inspect(cluster, std::move(answer));
+      monitor->inspect(cluster, [share, answer = std::move(answer)](Inspected read) { answer(std::move(read)); });
     };
     auto answer = co_await call.exchange->ask<Inspected>(std::move(start), call.foundation.limits.answer_timeout);
     if (answer) bodies = std::move(*answer);
   }
   if (!bodies && bodies.error().code == ErrorCode::kResourceExhausted) co_return std::unexpected(bodies.error());
-  std::function<Result<Examined>()> run = [&foundation = call.foundation, history = history_of(call), cluster,
+  std::function<Result<Examined>()> run = [&foundation = call.foundation, history = history_of(call), cluster, share,
                                            bodies = std::move(bodies)] {
     return run_checks(foundation, history, *cluster, bodies);
   };

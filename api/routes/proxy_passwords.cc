@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "core/base/hash.h"
+#include "core/commands/checks.h"
+#include "core/commands/validate.h"
 #include "reconcilers/effects/haproxy/runtime.h"
 
 namespace esaas::api {
@@ -75,6 +77,11 @@ Result<void> keep_passwords(json::object& body, const std::string& cluster, cons
   json::value* users = access != nullptr && access->is_object() ? access->get_object().if_contains("users") : nullptr;
   if (users == nullptr || !users->is_array()) return {};
   if (secrets == nullptr) return fail(ErrorCode::kUnavailable, "no secret store is available");
+  // Before any is stored: each password is a synced write.
+  if (std::ssize(users->get_array()) > command::kProxyUsersMax) {
+    return command::refuse(
+        "access.users", "has too many entries; the maximum is " + std::to_string(command::kProxyUsersMax), "users_max");
+  }
   std::size_t index = 0;
   for (json::value& user : users->get_array()) {
     if (user.is_object()) {

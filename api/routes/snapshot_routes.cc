@@ -80,14 +80,11 @@ std::string location_in(const std::string& body) {
 }
 
 /// What Elasticsearch says of where it is, and who writes to one that the cluster only reads.
-void add_access(const Call& call, const state::Cluster& cluster, const model::Repository& repository,
+void add_access(const command::Clusters& clusters, const state::Cluster& cluster, const model::Repository& repository,
                 json::object& item) {
   if (!repository.location().empty()) item["location"] = repository.location();
   item["read_only"] = repository.read_only();
   if (!repository.read_only()) return;
-  const loop::FleetView fleet = call.foundation.front.fleet();
-  command::Clusters clusters;
-  for (const auto& one : fleet.clusters) clusters.push_back(one.get());
   const state::Cluster* writer = command::other_writer(clusters, cluster, repository, {});
   if (writer != nullptr) item["writer"] = command::name_of_writer(*writer, cluster);
 }
@@ -100,6 +97,11 @@ Answer list_repositories(Call& call) {
   ESAAS_CO_TRY(const auto seen, co_await look_at(call, name, std::move(none)));
   std::set<std::string> subjects(seen.repositories.begin(), seen.repositories.end());
   ESAAS_CO_TRY(const auto origins, co_await read_origins(call, std::move(name), std::move(subjects)));
+  const loop::FleetView fleet = call.foundation.front.fleet();
+  command::Clusters clusters;
+  for (const auto& one : fleet.clusters) {
+    if (!one->repositories().empty()) clusters.push_back(one.get());
+  }
   json::array items;
   for (const std::string& repository : seen.repositories) {
     json::object item{{"repository", repository}, {"registered_by", made_by(origins, repository)}};
@@ -107,7 +109,7 @@ Answer list_repositories(Call& call) {
       if (std::string location = location_in(found->second.body); !location.empty()) item["location"] = location;
     }
     const auto told = std::ranges::find(seen.repository_infos, repository, &model::Repository::name);
-    if (told != seen.repository_infos.end()) add_access(call, *cluster, *told, item);
+    if (told != seen.repository_infos.end()) add_access(clusters, *cluster, *told, item);
     items.push_back(std::move(item));
   }
   co_return http::json_response(json::object{{"items", std::move(items)}});

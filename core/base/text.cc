@@ -58,4 +58,12 @@ std::string to_valid_utf8(std::string_view text) {
   return valid;
 }
 
+std::string abridged(std::string text, std::size_t bytes_max) {
+  constexpr std::string_view kMore = "...";
+  if (text.size() <= bytes_max) return text;
+  std::size_t end = bytes_max - kMore.size();
+  while (end > 0 && is_between(text[end], 0x80, 0xBF)) --end;
+  return text.substr(0, end).append(kMore);
+}
+
 }  // namespace esaas

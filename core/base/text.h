@@ -1,6 +1,7 @@
 #pragma once
 // Text from outside, made safe to keep. Pure, thread-safe.
 
+#include <cstddef>
 #include <string>
 #include <string_view>
 
@@ -11,5 +12,9 @@ bool is_valid_utf8(std::string_view text);
 
 /// `text` with every byte that is not part of well-formed UTF-8 replaced by U+FFFD.
 std::string to_valid_utf8(std::string_view text);
+
+/// `text` if it has at most `bytes_max` bytes, else as many whole characters as fit there before "...".
+/// Precondition: `bytes_max` is at least 3.
+std::string abridged(std::string text, std::size_t bytes_max);
 
 }  // namespace esaas

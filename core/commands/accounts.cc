@@ -62,6 +62,13 @@ Result<void> check_room_for_account(const state::FleetState& state) {
   return fail(ErrorCode::kResourceExhausted, "the limit of 50,000 accounts is reached: remove some", "", "people_max");
 }
 
+/// The administrator of one tenant must not use up the accounts of all.
+Result<void> check_tenants_share(const state::FleetState& state, const std::string& tenant) {
+  const auto is_of_it = [&](const state::Person& person) { return state::home_tenant(person.account()) == tenant; };
+  if (tenant.empty() || std::ranges::count_if(state.head.people(), is_of_it) < kPeopleMax / 10) return {};
+  return fail(ErrorCode::kResourceExhausted, "tenant " + tenant + " has 5,000 accounts: remove some", "", "people_max");
+}
+
 /// The caller, or somebody whom the caller administers.
 Result<const state::Person*> find_managed(const state::FleetState& state, const std::string& name,
                                           const Caller& caller) {
@@ -174,6 +181,7 @@ Result<Events> decide(const state::FleetState& state, const CreateAccount& comma
     return fail(ErrorCode::kAlreadyExists, "name: " + account.name() + " is taken", "name", "unique");
   }
   ESAAS_CHECK(check_room_for_account(state));
+  ESAAS_CHECK(check_tenants_share(state, context.caller.tenant));
   Events events;
   set_account(state, nullptr, account, context, events);
   set_password(account, command.secret_version, context, events);

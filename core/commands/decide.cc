@@ -28,6 +28,8 @@ using Events = std::vector<event::Event>;
 
 constexpr int kTenantsMax = 10'000;
 constexpr int kTokensMax = 100'000;
+/// One tenant must not use up the tokens of all.
+constexpr int kTokensPerTenantMax = kTokensMax / 10;
 constexpr std::size_t kRefusalBytesMax = 500;
 
 void attribute(event::Event& event, const std::string& tenant, const Context& context) {
@@ -75,6 +77,12 @@ Result<void> check_issue(const state::FleetState& state, const IssueToken& comma
   }
   if (state.head.tokens_size() >= kTokensMax) {
     return fail(ErrorCode::kResourceExhausted, "there are " + std::to_string(kTokensMax) + " tokens: revoke some", "",
+                "tokens_max");
+  }
+  if (!command.tenant.empty() &&
+      std::ranges::count(state.head.tokens(), command.tenant, &state::Token::tenant) >= kTokensPerTenantMax) {
+    return fail(ErrorCode::kResourceExhausted,
+                "tenant " + command.tenant + " has " + std::to_string(kTokensPerTenantMax) + " tokens: revoke some", "",
                 "tokens_max");
   }
   return {};

@@ -29,6 +29,9 @@ Result<void> check_version(const std::string& version, const std::string& field,
 }
 
 Result<void> validate_request(const model::Request& request, const Context& context) {
+  // As much as the body of a single request; an item of a batch could have more.
+  constexpr std::size_t kRequestBytesMax = 1U << 20U;
+  if (request.ByteSizeLong() > kRequestBytesMax) return refuse("request", "has more than 1 MiB", "length");
   const auto kind = find_kind(request);
   if (!kind) return refuse("request", "must contain one of " + model::kind_names(), "required");
   if (kind->validate != nullptr) ESAAS_CHECK(kind->validate(request));

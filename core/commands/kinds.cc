@@ -42,6 +42,9 @@ Result<Events> created(const state::Cluster&, const std::string& id, const Reque
 
 // ---- Settings of indices ----
 
+/// Each is logged once for each index, for an undo.
+constexpr int kFiltersMax = 32;
+
 /// "30s", "500ms", or "-1" for never.
 bool is_interval(std::string_view text) {
   if (text == "-1") return true;
@@ -63,6 +66,9 @@ Result<void> valid_index_settings(const Request& request) {
   }
   if (!wanted.refresh_interval().empty() && !is_interval(wanted.refresh_interval())) {
     return refuse("refresh_interval", "must be a time such as 30s or 500ms, or -1 for never", "interval");
+  }
+  if (wanted.routing_size() > kFiltersMax) {
+    return refuse("routing", "has too many entries; the maximum is " + std::to_string(kFiltersMax), "settings_max");
   }
   std::set<std::string> seen;
   for (int i = 0; i < wanted.routing_size(); ++i) {

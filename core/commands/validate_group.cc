@@ -11,15 +11,25 @@
 #include "core/commands/checks.h"
 #include "core/commands/validate.h"
 #include "core/commands/validate_settings.h"
+#include "core/model/constraint_pattern.h"
 #include "core/state/fleet_state.h"
 
 namespace esaas::command {
 namespace {
 
-Result<void> validate_pattern(const std::string& value, const std::string& field) {
+/// `instructions` counts those of the group's patterns so far.
+Result<void> validate_pattern(const std::string& value, const std::string& field, int& instructions) {
   if (value.empty())
     return refuse(field, "is missing: give a regular expression that matches the whole value", "required");
-  const re2::RE2 pattern(value, re2::RE2::Quiet);
+  const re2::RE2 pattern(value, model::constraint_pattern_options());
+  if (pattern.ok()) instructions += pattern.ProgramSize();
+  if (pattern.error_code() == re2::RE2::ErrorPatternTooLarge || instructions > model::kConstraintInstructionsMax) {
+    return refuse(field,
+                  "is too complex: the patterns of a group may compile to " +
+                      std::to_string(model::kConstraintInstructionsMax) +
+                      " RE2 instructions; use * or + for long repetitions",
+                  "regular_expression");
+  }
   if (!pattern.ok())
     return refuse(field, "is not a valid regular expression: " + pattern.error(), "regular_expression");
   return {};
@@ -34,11 +44,11 @@ Result<void> validate_number(const std::string& value, const std::string& field)
 }
 
 /// What the operator wants for a value.
-Result<void> validate_operand(const model::Constraint& constraint, const std::string& field) {
+Result<void> validate_operand(const model::Constraint& constraint, const std::string& field, int& instructions) {
   const std::string& value = constraint.value();
   switch (constraint.operator_()) {
     case model::CONSTRAINT_OPERATOR_LIKE:
-    case model::CONSTRAINT_OPERATOR_UNLIKE: return validate_pattern(value, field + ".value");
+    case model::CONSTRAINT_OPERATOR_UNLIKE: return validate_pattern(value, field + ".value", instructions);
     case model::CONSTRAINT_OPERATOR_UNIQUE:
       if (value.empty()) return {};
       return refuse(field + ".value", "must be empty: unique takes no value", "no_value");
@@ -52,7 +62,7 @@ Result<void> validate_operand(const model::Constraint& constraint, const std::st
   }
 }
 
-Result<void> validate_constraint(const model::Constraint& constraint, const std::string& field) {
+Result<void> validate_constraint(const model::Constraint& constraint, const std::string& field, int& instructions) {
   const std::string& attribute = constraint.attribute();
   if (attribute.empty()) return refuse(field + ".attribute", "is missing", "required");
   if (attribute.size() > kConstraintLengthMax) return refuse(field + ".attribute", "is too long", "length");
@@ -61,7 +71,7 @@ Result<void> validate_constraint(const model::Constraint& constraint, const std:
   if (attribute.front() == '@' && std::ranges::find(kBuiltIn, attribute) == kBuiltIn.end()) {
     return refuse(field + ".attribute", "\"" + attribute + "\" must be @hostname, @zone or @region", "known_attribute");
   }
-  return validate_operand(constraint, field);
+  return validate_operand(constraint, field, instructions);
 }
 
 Result<void> validate_disk_type(const std::string& type, const std::string& field) {
@@ -149,10 +159,11 @@ Result<void> validate_constraints(const Constraints& constraints, const std::str
     return refuse(field, "has too many entries; the maximum is " + std::to_string(kConstraintsMax), "constraints_max");
   }
   std::set<std::pair<std::string, int>> seen;
+  int instructions = 0;
   for (int i = 0; i < constraints.size(); ++i) {
     const model::Constraint& constraint = constraints[i];
     const std::string one = field + "[" + std::to_string(i) + "]";
-    ESAAS_CHECK(validate_constraint(constraint, one));
+    ESAAS_CHECK(validate_constraint(constraint, one, instructions));
     const bool is_pattern = constraint.operator_() == model::CONSTRAINT_OPERATOR_LIKE ||
                             constraint.operator_() == model::CONSTRAINT_OPERATOR_UNLIKE;
     if (!is_pattern && !seen.emplace(constraint.attribute(), constraint.operator_()).second) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <map>
 #include <tuple>
 
 #include "core/state/fleet_state.h"
@@ -228,13 +229,16 @@ void apply(Cluster& cluster, const event::HoldEnded& payload, const event::Event
 
 void apply(Cluster& cluster, const event::RepositoriesFound& payload, const event::Event& event) {
   const auto before = cluster.repositories();
+  const auto identity = [](const model::Repository& one) {
+    return std::tuple<std::string_view, std::string_view, std::string_view, bool>(one.name(), one.type(),
+                                                                                  one.location(), one.read_only());
+  };
+  std::map<decltype(identity(model::Repository{})), std::uint64_t> since;
+  for (const model::Repository& one : before) since.emplace(identity(one), one.since_seq());
   *cluster.mutable_repositories() = payload.repositories();
   for (model::Repository& now : *cluster.mutable_repositories()) {
-    const auto known = std::ranges::find_if(before, [&](const model::Repository& one) {
-      return one.name() == now.name() && one.type() == now.type() && one.location() == now.location() &&
-             one.read_only() == now.read_only();
-    });
-    now.set_since_seq(known == before.end() ? event.seq() : known->since_seq());
+    const auto known = since.find(identity(now));
+    now.set_since_seq(known == since.end() ? event.seq() : known->second);
   }
 }
 

@@ -1,6 +1,7 @@
 // Allocation filters and limits that keep shards from moving, and so hold up upgrades, resizes and evacuations.
 
 #include <cmath>
+#include <set>
 
 #include "core/events/event.pb.h"
 #include "core/model/wildcard.h"
@@ -39,6 +40,16 @@ bool admits(const Texts& filters, const NodeFacts& node) {
     if (key.starts_with("include.")) is_included = is_included.value_or(false) || fitting > 0;
   }
   return is_included.value_or(true);
+}
+
+/// Each byte of different filters is tried on each node.
+bool are_too_long(const Exam& exam, const std::set<Texts>& different) {
+  constexpr std::size_t kWorkMax = 20'000'000;
+  std::size_t bytes = 0;
+  for (const Texts& filters : different) {
+    for (const auto& [key, list] : filters) bytes += key.size() + list.size();
+  }
+  return bytes * exam.seen.nodes.size() > kWorkMax;
 }
 
 /// Counts the data nodes that filters admit, once for each set of filters.
@@ -102,6 +113,9 @@ void filter_unsatisfiable(Exam& exam) {
                       "The allocation filters of index {0} admit too few nodes for its copies ({1} missing). A rolling "
                       "upgrade would wait for green for ever.",
                   .remedy = "Remove the filter, or give more nodes the attribute."};
+  std::set<Texts> different;
+  for (const IndexFacts& index : exam.seen.indices) different.insert(filters_in(index.settings, kOfIndex));
+  if (are_too_long(exam, different)) return exam.cannot_judge();
   Admitted admitted(exam);
   const auto culprit = [&](const IndexFacts& index) {
     return admitted.narrowest(filters_in(index.settings, kOfIndex));
@@ -128,6 +142,7 @@ void cluster_filter(Exam& exam) {
   settings.insert(exam.seen.persistent.begin(), exam.seen.persistent.end());
   const Texts filters = filters_in(settings, kOfCluster);
   if (filters.empty()) return;
+  if (are_too_long(exam, {filters})) return exam.cannot_judge();
   Admitted admitted(exam);
   const std::string key = std::string(kOfCluster) + admitted.narrowest(filters);
   exam.judge_cluster(rule, exam.data_nodes - admitted.by(filters), put_setting(exam, key, ""), key);

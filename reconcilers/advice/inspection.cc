@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
 
 #include "core/base/contains.h"
 #include "core/model/capabilities.h"
@@ -12,10 +13,15 @@
 namespace esaas::advice {
 namespace {
 
+/// Flat keys of real answers are shorter than the answer.
+constexpr std::size_t kKeyBytesPerByte = 8;
+
 struct Reading {
   Inspection inspection;
   std::map<std::string, NodeFacts, std::less<>> nodes = {};
   std::map<std::string, IndexFacts, std::less<>> indices = {};
+  /// What the flat keys of one answer may still have. Each repeats the names of all objects around its value.
+  std::size_t key_bytes_left = 0;
 
   /// Null for one that was created between two answers.
   IndexFacts* index(std::string_view name) {
@@ -24,16 +30,19 @@ struct Reading {
   }
 };
 
-/// Lists become texts with commas.
-void flatten(const Json& value, const std::string& key, Texts& flat) {
+/// Lists become texts with commas. False: the keys are too long, and `flat` is incomplete.
+[[nodiscard]] bool flatten(const Json& value, const std::string& key, Texts& flat, Reading& reading) {
+  if (key.size() > reading.key_bytes_left) return false;
+  reading.key_bytes_left -= key.size();
   for (const auto& member : members_at(value)) {
-    flatten(member.value(), (key.empty() ? key : key + ".") + std::string(member.key()), flat);
+    const std::string inner = (key.empty() ? key : key + ".") + std::string(member.key());
+    if (!flatten(member.value(), inner, flat, reading)) return false;
   }
   if (value.is_string()) flat[key] = text_at(value);
-  for (const Json& item : items_at(value)) {
-    std::string& list = flat[key];
-    list.append(list.empty() ? "" : ",").append(text_at(item));
-  }
+  if (items_at(value).empty()) return true;
+  std::string& list = flat[key];
+  for (const Json& item : items_at(value)) list.append(list.empty() ? "" : ",").append(text_at(item));
+  return true;
 }
 
 bool read_nodes(const Json& answer, Reading& reading) {
@@ -44,7 +53,10 @@ bool read_nodes(const Json& answer, Reading& reading) {
     node.name = name;
     const std::string host = text_at(from, "/host");
     node.attributes = {{"_name", name}, {"_id", std::string(member.key())}, {"_ip", host}, {"_host", host}};
-    flatten(value_at(from, "/attributes"), "", node.attributes);
+    if (!flatten(value_at(from, "/attributes"), "", node.attributes, reading)) {
+      reading.nodes.clear();
+      return false;
+    }
     node.uptime_ms = number_at(from, "/jvm/uptime_in_millis");
     node.cpu_ms = number_at(from, "/process/cpu/total_in_millis");
     node.old_gc_ms = number_at(from, "/jvm/gc/collectors/old/collection_time_in_millis");
@@ -99,7 +111,10 @@ bool read_indices(const Json& answer, Reading& reading) {
     index.name = member.key();
     if (text_at(member.value(), "/state") == "close") index.traits.emplace("closed", "");
     Texts flat;
-    flatten(value_at(member.value(), "/settings/index"), "", flat);
+    if (!flatten(value_at(member.value(), "/settings/index"), "", flat, reading)) {
+      reading.indices.clear();
+      return false;
+    }
     index.shards = number_in(flat["number_of_shards"]);
     index.replicas = number_in(flat["number_of_replicas"]);
     index.created_ms = number_in(flat["creation_date"]);
@@ -113,16 +128,21 @@ bool read_indices(const Json& answer, Reading& reading) {
 }
 
 /// Counts as index.mapping.total_fields.limit does: objects and multi-fields too.
-void read_fields(const Json& parent, const std::string& path, double depth, IndexFacts& index) {
+/// `path` is that of `parent` with a dot, and is the same afterwards.
+void read_fields(const Json& parent, std::string& path, double depth, IndexFacts& index) {
+  const std::size_t size = path.size();
   for (const std::string_view list : {"/properties", "/fields", "/runtime"}) {
     for (const auto& field : members_at(parent, list)) {
-      const std::string name = path + std::string(field.key());
+      path += field.key();
       ++index.fields;
       if (list == "/properties") index.depth = std::max(index.depth, depth);
       if (text_at(field.value(), "/type") == "nested") ++index.nested;
-      if (value_at(field.value(), "/fielddata") == true) index.traits.emplace("fielddata", name);
-      if (!value_at(field.value(), "/boost").is_null()) index.traits.emplace("removed_mapping", "boost on " + name);
-      read_fields(field.value(), name + ".", depth + 1, index);
+      if (value_at(field.value(), "/fielddata") == true) index.traits.try_emplace("fielddata", path);
+      if (!value_at(field.value(), "/boost").is_null() && !index.traits.contains("removed_mapping"))
+        index.traits.emplace("removed_mapping", "boost on " + path);
+      path += '.';
+      read_fields(field.value(), path, depth + 1, index);
+      path.resize(size);
     }
   }
 }
@@ -135,7 +155,8 @@ bool read_mappings(const Json& answer, Reading& reading) {
       if (type.key() == "_default_") continue;
       const Json& mapping = type.value();
       ++index->types;
-      read_fields(mapping, "", 1, *index);
+      std::string path;
+      read_fields(mapping, path, 1, *index);
       if (value_at(mapping, "/_source/enabled") == false) index->traits.emplace("no_source", "");
       if (value_at(mapping, "/_parent").is_object()) index->traits.emplace("removed_mapping", "_parent");
       for (const std::string name : {"_ttl", "_timestamp", "_all"}) {
@@ -191,9 +212,9 @@ bool read_stats(const Json& answer, Reading& reading) {
   return true;
 }
 
-Texts cluster_settings_in(const Json& scope) {
+std::optional<Texts> cluster_settings_in(const Json& scope, Reading& reading) {
   Texts flat;
-  flatten(scope, "", flat);
+  if (!flatten(scope, "", flat, reading)) return std::nullopt;
   for (auto& [key, value] : flat) {
     if (!key.starts_with("cluster.routing.") && !key.starts_with("cluster.max_") && !key.starts_with("indices.") &&
         !key.starts_with("search.max_"))
@@ -203,8 +224,11 @@ Texts cluster_settings_in(const Json& scope) {
 }
 
 bool read_settings(const Json& answer, Reading& reading) {
-  reading.inspection.persistent = cluster_settings_in(value_at(answer, "/persistent"));
-  reading.inspection.transient = cluster_settings_in(value_at(answer, "/transient"));
+  auto persistent = cluster_settings_in(value_at(answer, "/persistent"), reading);
+  auto transient = cluster_settings_in(value_at(answer, "/transient"), reading);
+  if (!persistent || !transient) return false;
+  reading.inspection.persistent = std::move(*persistent);
+  reading.inspection.transient = std::move(*transient);
   return value_at(answer, "/persistent").is_object();
 }
 
@@ -252,6 +276,7 @@ Result<Inspection> read_inspection(Time at, std::span<const std::string> answers
   for (std::size_t i = 0; i < answers.size(); ++i) {
     boost::json::error_code error;
     const Json answer = boost::json::parse(answers[i], error, {}, options);
+    reading.key_bytes_left = kKeyBytesPerByte * answers[i].size();
     if (!error && kReaders[i](answer, reading)) inspection.parts |= 1U << i;
   }
   if ((inspection.parts & kIndices) == 0) inspection.parts &= ~(kMappings | kShards | kStats);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <set>
 #include <string_view>
 #include <tuple>
 
@@ -15,13 +16,6 @@ namespace {
 
 using model::equal;
 using state::Node;
-
-const Node* replacement_of(const state::Cluster& cluster, const Node& old) {
-  const auto found = std::ranges::find_if(cluster.nodes(), [&](const Node& node) {
-    return !node.removing() && !node.replaces().empty() && node.replaces() == old.name();
-  });
-  return found == cluster.nodes().end() ? nullptr : &*found;
-}
 
 std::uint32_t ordinal_of(std::string_view name) {
   const std::string_view digits = name.substr(name.rfind('-') + 1);
@@ -50,12 +44,14 @@ bool counts(const state::Cluster& cluster, const model::NodeGroup& group, const 
 std::vector<const Node*> first_to_leave(const state::Cluster& cluster, const model::NodeGroup& group,
                                         std::uint32_t surplus) {
   std::vector<const Node*> nodes;
+  std::set<std::string_view> replaced;
   for (const Node& node : cluster.nodes()) {
+    if (!node.removing()) replaced.insert(node.replaces());
     if (counts(cluster, group, node)) nodes.push_back(&node);
   }
   std::ranges::sort(nodes, {}, [&](const Node* node) {
     return std::tuple(has_place(*node), node->ever_joined(), is_served_by(group, *node),
-                      replacement_of(cluster, *node) != nullptr, equal(node->resources(), group.resources()),
+                      replaced.contains(node->name()), equal(node->resources(), group.resources()),
                       UINT32_MAX - ordinal_of(node->name()));
   });
   nodes.resize(std::min<std::size_t>(nodes.size(), surplus));

@@ -11,6 +11,8 @@ namespace esaas::reconcile {
 
 /// The rule that refuses while it is not.
 inline constexpr std::string_view kHealthKnown = "health_unknown";
+/// Tells why the health is not known although Elasticsearch answers (Observation::excess).
+inline constexpr std::string_view kAnswerIsTooLarge = "answer_is_too_large";
 
 /// The cluster's health must be known: a fresh answer of Elasticsearch.
 std::optional<Refusal> refuse_unknown_health(const View& view);

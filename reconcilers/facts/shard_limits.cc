@@ -7,13 +7,25 @@
 #include <map>
 #include <ranges>
 
+#include "core/base/text.h"
 #include "core/model/capabilities.h"
 #include "reconcilers/facts/allocation_setting.h"
 #include "reconcilers/facts/group_members.h"
 #include "reconcilers/facts/shard_facts.h"
+#include "reconcilers/requests/index_patterns.h"
 #include "reconcilers/requests/index_replicas.h"
 
 namespace esaas::reconcile {
+
+/// Each of these reads all shards, and is asked for once or more for each node that leaves.
+struct ShardFindings {
+  std::optional<Departure> departure;
+  std::optional<std::optional<Refusal>> without_room;
+  std::optional<std::optional<Refusal>> full_cluster;
+  std::optional<std::map<std::string_view, std::uint32_t>> to_move;
+  std::optional<std::string> settings_in_the_way;
+};
+
 namespace {
 
 using state::Node;
@@ -22,6 +34,20 @@ constexpr std::string_view kTotalPerNode = "cluster.routing.allocation.total_sha
 constexpr std::string_view kOpenPerNode = "cluster.max_shards_per_node";
 constexpr std::uint64_t kOpenPerNodeDefault = 1000;
 constexpr std::size_t kIndicesShown = 10;
+constexpr std::size_t kFiltersBytesShown = 300;
+/// Bytes of different filters times the nodes that they are tried on.
+constexpr std::size_t kFilterWorkMax = 20'000'000;
+
+ShardFindings& findings_of(const View& view) {
+  if (!view.shard_findings()) view.shard_findings() = std::make_shared<ShardFindings>();
+  return *view.shard_findings();
+}
+
+template <typename T, typename Make>
+const T& once(std::optional<T>& known, const Make& make) {
+  if (!known) known.emplace(make());
+  return *known;
+}
 
 // ---- What is where ----
 
@@ -88,25 +114,30 @@ std::optional<std::uint64_t> count_of(const Observation& seen, std::string_view 
   return std::nullopt;
 }
 
-google::protobuf::RepeatedPtrField<std::string> patterns_in(std::string_view names) {
-  google::protobuf::RepeatedPtrField<std::string> patterns;
+IndexPatterns patterns_in(std::string_view names) {
+  NamesOrPatterns patterns;
   for (const auto part : names | std::views::split(',')) patterns.Add(std::string(part.begin(), part.end()));
-  return patterns;
+  return IndexPatterns(patterns);
 }
 
 /// By filters on names alone: what others say of a node is not known, and forbids nothing.
-bool is_allowed(const IndexInfo& index, std::string_view node) {
-  bool is_included = true;
-  for (const std::string_view filter : index.filters) {
+std::size_t count_allowed(const std::vector<std::string>& filters, const std::set<std::string_view>& nodes) {
+  std::vector<std::string_view> allowed(nodes.begin(), nodes.end());
+  const auto keep = [&](std::string_view names, bool is_named) {
+    const IndexPatterns patterns = patterns_in(names);
+    std::erase_if(allowed, [&](std::string_view node) { return patterns.match(node) != is_named; });
+  };
+  std::optional<std::string_view> included;
+  for (const std::string_view filter : filters) {
     const auto equals = filter.find('=');
     const std::string_view key = filter.substr(0, equals);
-    const bool names_it = key.ends_with("._name") && matches_any(patterns_in(filter.substr(equals + 1)), node);
-    if (key == "exclude._name" && names_it) return false;
-    if (key == "require._name" && !names_it) return false;
-    if (key == "include._name" && !names_it) is_included = false;
-    if (key.starts_with("include.") && key != "include._name") return true;
+    if (key == "exclude._name") keep(filter.substr(equals + 1), false);
+    if (key == "require._name") keep(filter.substr(equals + 1), true);
+    if (key == "include._name") included = filter.substr(equals + 1);
+    if (key.starts_with("include.") && key != "include._name") return allowed.size();
   }
-  return is_included;
+  if (included) keep(*included, true);
+  return allowed.size();
 }
 
 std::string filters_of(const IndexInfo& index) {
@@ -114,7 +145,7 @@ std::string filters_of(const IndexInfo& index) {
   for (const std::string& filter : index.filters) {
     text += (text.empty() ? "index.routing.allocation." : ", ") + filter;
   }
-  return text;
+  return abridged(std::move(text), kFiltersBytesShown);
 }
 
 // ---- What has no room ----
@@ -153,12 +184,21 @@ class Obstacles {
   }
 
  private:
+  /// Filters that are too much work forbid nothing here, like those on attributes. Elasticsearch keeps them all the
+  /// same, and a node with shards does not stop.
+  std::size_t allowed_by(const std::vector<std::string>& filters) {
+    if (filters.empty()) return nodes_.staying.size();
+    if (const auto known = allowed_.find(filters); known != allowed_.end()) return known->second;
+    std::size_t work = 0;
+    for (const std::string& filter : filters) work += filter.size() * nodes_.staying.size();
+    if (filter_work_ + work > kFilterWorkMax) return nodes_.staying.size();
+    filter_work_ += work;
+    return allowed_[filters] = count_allowed(filters, nodes_.staying);
+  }
+
   void look_at(std::string_view name, const IndexPlaces& places, const IndexInfo* index) {
     if (index != nullptr && expands_by_itself(*index)) return;
-    const auto allowed = index == nullptr || index->filters.empty()
-                             ? nodes_.staying.size()
-                             : static_cast<std::size_t>(std::ranges::count_if(
-                                   nodes_.staying, [&](std::string_view node) { return is_allowed(*index, node); }));
+    const std::size_t allowed = index == nullptr ? nodes_.staying.size() : allowed_by(index->filters);
     std::uint64_t crowded = 0;
     std::uint64_t filtered = 0;
     std::uint64_t leaving = 0;
@@ -218,6 +258,8 @@ class Obstacles {
 
   const Departure& nodes_;
   Places places_;
+  std::map<std::vector<std::string>, std::size_t> allowed_;
+  std::size_t filter_work_ = 0;
   std::uint64_t copies_ = 0;
   std::vector<Stuck> replicated_, limited_, filtered_;
   std::string in_all_;
@@ -243,9 +285,7 @@ Departure departure_at(const state::Cluster& cluster, const model::NodeGroup& gr
   return nodes;
 }
 
-}  // namespace
-
-Departure departure_of(const View& view, const Node& node) {
+Departure departure_with(const View& view, const Node& node) {
   Departure nodes;
   std::set<std::string_view> replaced;
   for (const Node& other : view.cluster().nodes()) {
@@ -261,12 +301,8 @@ Departure departure_of(const View& view, const Node& node) {
   return nodes;
 }
 
-std::optional<Refusal> refuse_shards_without_room(const Observation& seen, const Departure& nodes) {
-  return Obstacles(seen, nodes).refusal();
-}
-
-std::optional<Refusal> refuse_full_cluster(const state::Cluster& cluster, const Observation& seen,
-                                           const Departure& nodes) {
+std::optional<Refusal> refuse_open_shards(const state::Cluster& cluster, const Observation& seen,
+                                          const Departure& nodes) {
   if (!can::kLimitShardsPerNode.contains(cluster.spec().version()) || nodes.staying.empty()) return std::nullopt;
   const std::uint64_t limit = count_of(seen, kOpenPerNode).value_or(kOpenPerNodeDefault);
   std::uint64_t open = 0;
@@ -287,6 +323,81 @@ std::optional<Refusal> refuse_full_cluster(const state::Cluster& cluster, const 
       {figure("open_shards", open), figure("open_shards_max", most)}};
 }
 
+/// By node: the copies on it, or on their way to it, that may not stay.
+std::map<std::string_view, std::uint32_t> count_copies_to_move(const Observation& seen, const Departure& nodes) {
+  std::set<std::string_view> expanding;
+  for (const IndexInfo& index : seen.indices) {
+    if (expands_by_itself(index)) expanding.insert(index.name);
+  }
+  const auto may_go_with_its_node = [&](const ShardCopy& copy) {
+    return nodes.is_replaced || expanding.contains(copy.index);
+  };
+  std::map<ShardKey, std::set<std::string_view>> in_sync;  // on nodes that stay
+  for (const ShardCopy& copy : seen.shards) {
+    if (may_go_with_its_node(copy) && is_in_sync(copy) && nodes.staying.contains(copy.node))
+      in_sync[key_of(copy)].insert(copy.node);
+  }
+  const auto may_stay = [&](const ShardCopy& copy) {
+    if (!may_go_with_its_node(copy) || !copy.relocating_to.empty()) return false;
+    return !nodes.staying.empty() && in_sync[key_of(copy)].size() == nodes.staying.size();
+  };
+  std::map<std::string_view, std::uint32_t> copies;
+  for (const ShardCopy& copy : seen.shards) {
+    if (!may_stay(copy)) ++copies[copy.node];
+    if (!copy.relocating_to.empty() && copy.relocating_to != copy.node) ++copies[copy.relocating_to];
+  }
+  return copies;
+}
+
+std::string describe_settings_in_the_way(const View& view) {
+  std::string why;
+  if (const std::string_view enable = owners_allocation(view); !enable.empty()) {
+    why = fmt::format(" {} was set to {} outside esaas: until it is removed, Elasticsearch assigns {}.",
+                      kAllocationEnable, enable, enable == "none" ? "no copy" : "primaries only");
+  }
+  // While copies start or nodes are away, what is unassigned is so for other reasons, and changes all the time.
+  const auto& shards = view.fresh()->shards;
+  const bool moves =
+      std::ranges::any_of(shards, [](const ShardCopy& copy) { return copy.state == ShardState::kInitializing; });
+  const bool is_whole = std::ranges::all_of(
+      view.cluster().nodes(), [&](const Node& node) { return !view.holds_data(node) || view.is_listed(node); });
+  if (moves || !is_whole) return why;
+  auto indices = by_name(*view.fresh());
+  std::set<std::string> named;
+  for (const ShardCopy& copy : shards) {
+    const auto index = copy.state == ShardState::kUnassigned ? indices.find(copy.index) : indices.end();
+    if (index == indices.end() || index->second->filters.empty()) continue;
+    named.insert(fmt::format("{} ({})", copy.index, filters_of(*index->second)));
+    indices.erase(index);  // once for all its copies
+  }
+  if (named.empty()) return why;
+  return why + fmt::format(
+                   " Shards stay unassigned because of the allocation filters of their indices: {}. Change them, or "
+                   "delete these indices.",
+                   listed({named.begin(), named.end()}, kIndicesShown));
+}
+
+}  // namespace
+
+Departure departure_of(const View& view, const Node& node) {
+  if (!node.removing()) return departure_with(view, node);
+  ShardFindings& findings = findings_of(view);
+  Departure nodes = once(findings.departure, [&] { return departure_with(view, node); });
+  nodes.shared = &findings;
+  return nodes;
+}
+
+std::optional<Refusal> refuse_shards_without_room(const Observation& seen, const Departure& nodes) {
+  const auto make = [&] { return Obstacles(seen, nodes).refusal(); };
+  return nodes.shared == nullptr ? make() : once(nodes.shared->without_room, make);
+}
+
+std::optional<Refusal> refuse_full_cluster(const state::Cluster& cluster, const Observation& seen,
+                                           const Departure& nodes) {
+  const auto make = [&] { return refuse_open_shards(cluster, seen, nodes); };
+  return nodes.shared == nullptr ? make() : once(nodes.shared->full_cluster, make);
+}
+
 std::optional<Refusal> refuse_scale_in(const state::Cluster& cluster, const model::Request& request,
                                        const Observation& seen) {
   const std::string& name = request.has_resize() ? request.resize().group() : request.scale().group();
@@ -302,25 +413,11 @@ std::optional<Refusal> refuse_scale_in(const state::Cluster& cluster, const mode
 
 std::uint32_t copies_to_move(const View& view, const Node& node) {
   if (view.fresh() == nullptr) return 0;
-  const Observation& seen = *view.fresh();
-  const bool any_expands = std::ranges::any_of(seen.indices, expands_by_itself);
-  const std::uint32_t copies = view.copies_on(node);
-  const Departure nodes = departure_of(view, node);
-  if (copies == 0 || (!any_expands && !nodes.is_replaced)) return copies;
-  const auto indices = by_name(seen);
-  std::map<ShardKey, std::set<std::string_view>> in_sync;  // on nodes that stay
-  for (const ShardCopy& copy : seen.shards) {
-    if (is_in_sync(copy) && nodes.staying.contains(copy.node)) in_sync[key_of(copy)].insert(copy.node);
-  }
-  const auto may_stay = [&](const ShardCopy& copy) {
-    const auto index = indices.find(copy.index);
-    const bool expands = index != indices.end() && expands_by_itself(*index->second);
-    if ((!expands && !nodes.is_replaced) || !copy.relocating_to.empty()) return false;
-    return !nodes.staying.empty() && in_sync[key_of(copy)].size() == nodes.staying.size();
-  };
-  return static_cast<std::uint32_t>(std::ranges::count_if(seen.shards, [&](const ShardCopy& copy) {
-    return copy.relocating_to == node.name() || (copy.node == node.name() && !may_stay(copy));
-  }));
+  std::optional<std::map<std::string_view, std::uint32_t>> alone;
+  const auto& copies = once(node.removing() ? findings_of(view).to_move : alone,
+                            [&] { return count_copies_to_move(*view.fresh(), departure_of(view, node)); });
+  const auto found = copies.find(node.name());
+  return found == copies.end() ? 0 : found->second;
 }
 
 Refusal refuse_while_moving(const View& view, const Node& node) {
@@ -344,30 +441,7 @@ Refusal refuse_while_moving(const View& view, const Node& node) {
 
 std::string settings_in_the_way(const View& view) {
   if (view.fresh() == nullptr) return {};
-  std::string why;
-  if (const std::string_view enable = owners_allocation(view); !enable.empty()) {
-    why = fmt::format(" {} was set to {} outside esaas: until it is removed, Elasticsearch assigns {}.",
-                      kAllocationEnable, enable, enable == "none" ? "no copy" : "primaries only");
-  }
-  // While copies start or nodes are away, what is unassigned is so for other reasons, and changes all the time.
-  const auto& shards = view.fresh()->shards;
-  const bool moves =
-      std::ranges::any_of(shards, [](const ShardCopy& copy) { return copy.state == ShardState::kInitializing; });
-  const bool is_whole = std::ranges::all_of(
-      view.cluster().nodes(), [&](const Node& node) { return !view.holds_data(node) || view.is_listed(node); });
-  if (moves || !is_whole) return why;
-  const auto indices = by_name(*view.fresh());
-  std::set<std::string> named;
-  for (const ShardCopy& copy : shards) {
-    const auto index = copy.state == ShardState::kUnassigned ? indices.find(copy.index) : indices.end();
-    if (index == indices.end() || index->second->filters.empty()) continue;
-    named.insert(fmt::format("{} ({})", copy.index, filters_of(*index->second)));
-  }
-  if (named.empty()) return why;
-  return why + fmt::format(
-                   " Shards stay unassigned because of the allocation filters of their indices: {}. Change them, or "
-                   "delete these indices.",
-                   listed({named.begin(), named.end()}, kIndicesShown));
+  return once(findings_of(view).settings_in_the_way, [&] { return describe_settings_in_the_way(view); });
 }
 
 }  // namespace esaas::reconcile

@@ -23,6 +23,8 @@ struct Departure {
   std::set<std::string_view> leaving;
   std::set<std::string_view> staying;  ///< members that could take copies
   bool is_replaced = false;            ///< each that leaves, by one that stays
+  /// Of the View that it was made from, if it is the same for all nodes that leave: then so is what follows from it.
+  ShardFindings* shared = nullptr;
 };
 
 /// Of this node, and of all that leave already.

@@ -7,7 +7,7 @@
 #include "core/commands/repositories.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
 #include "reconcilers/requests/repository_writers.h"
-#include "reconcilers/requests/requests.h"
+#include "reconcilers/requests/request_series.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -87,21 +87,21 @@ void add_groups(const View& view, std::vector<std::string>& sentences) {
 }  // namespace
 
 bool carry_repositories(const View& view, Draft& draft) {
+  RequestSeries series(view, draft, {}, kCarryRepository);
   bool is_done = true;
   for (const model::Repository& theirs : view.source()->repositories()) {
     if (repository_named(view.cluster(), theirs.name()) != nullptr || !can_carry(view, theirs)) continue;
     // An accepted request is forgotten, and only the next observation lists the repository.
-    if (find_request(view.cluster(), {}, kCarryRepository, {}, theirs.name()) == nullptr && !sees_all_answers(view)) {
+    if (series.find(theirs.name()) == nullptr && !sees_all_answers(view)) {
       draft.check_soon();
       return false;
     }
     const RequestAnswered answer =
-        ask(view, draft,
-            {.purpose = std::string(kCarryRepository),
-             .subject = theirs.name(),
-             .method = "PUT",
-             .path = "/_snapshot/" + path_escaped(theirs.name()) + "?master_timeout=10s&timeout=20s",
-             .body = es::repository_body(location_for(view, theirs), theirs.read_only())});
+        series.ask({.purpose = std::string(kCarryRepository),
+                    .subject = theirs.name(),
+                    .method = "PUT",
+                    .path = "/_snapshot/" + path_escaped(theirs.name()) + "?master_timeout=10s&timeout=20s",
+                    .body = es::repository_body(location_for(view, theirs), theirs.read_only())});
     is_done = is_done && answer.progress == RequestProgress::kRefused;
   }
   return is_done;

@@ -24,12 +24,16 @@ void LiveReads::observe(const std::string& name, reconcile::Questions questions,
     return answer(
         fail(ErrorCode::kResourceExhausted, "too many pending requests to Elasticsearch", "", "observations_max"));
   }
+  auto share = observations_of_each_.take(name);
+  if (!share) return answer(std::unexpected(share.error()));
   ++observations_under_way_;
   elasticsearch_.observe(
       keys_.target_of(std::move(address)), std::move(questions), config_.elasticsearch_timeout,
-      [this, name, answer = std::move(answer)](reconcile::Observation observation) {
+      [this, name, share = std::move(*share), answer = std::move(answer)](reconcile::Observation observation) {
         --observations_under_way_;
         if (observation.health.status() != model::HEALTH_STATUS_UNKNOWN) return answer(std::move(observation));
+        if (!observation.excess.empty())
+          return answer(fail(ErrorCode::kUnavailable, "cluster " + name + " reports " + observation.excess));
         answer(fail(ErrorCode::kUnavailable, "no node of cluster " + name + " answered the request"));
       });
 }

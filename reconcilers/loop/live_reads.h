@@ -8,6 +8,7 @@
 #include "reconcilers/effects/elasticsearch/client.h"
 #include "reconcilers/effects/mesos/sandbox_reader.h"
 #include "reconcilers/loop/cluster_keys.h"
+#include "reconcilers/loop/cluster_shares.h"
 #include "reconcilers/loop/controller_host.h"
 
 namespace esaas::loop {
@@ -32,6 +33,7 @@ class LiveReads {
   mesos::SandboxReader& sandboxes_;
   std::size_t observations_under_way_ = 0;
   std::size_t logs_under_way_ = 0;
+  ClusterShares observations_of_each_{16, "observations_max"};
 };
 
 }  // namespace esaas::loop

@@ -2,71 +2,116 @@
 // indices behind it. Patterns are resolved here: version 8 refuses them, and old versions match them by backtracking.
 
 #include <algorithm>
+#include <map>
 #include <ranges>
+#include <set>
+#include <unordered_set>
 #include <vector>
 
 #include "core/model/capabilities.h"
 #include "core/model/index_changes.h"
 #include "core/model/request.h"
 #include "reconcilers/operations/side_operation.h"
-#include "reconcilers/requests/index_replicas.h"
+#include "reconcilers/requests/index_patterns.h"
 
 namespace esaas::reconcile {
 namespace {
 
-using Names = google::protobuf::RepeatedPtrField<std::string>;
+/// Half of what the changes of one request may have in the log. The other half is for those that aliases reach.
+constexpr std::size_t kChangesBytes = 384U << 10U;
+/// Of one change at most: the index's name, the key and both values.
+constexpr std::size_t kChangeBytes = 1024;
 
-bool is_pattern(const std::string& name) { return name.contains('*'); }
+using Indices = std::vector<const IndexInfo*>;
+/// What each name of a request stands for, if it is an alias, a data stream or kAllIndices.
+using Behind = std::map<std::string_view, Indices>;
 
-/// As Elasticsearch has it since it hides indices, only a pattern that begins with a dot reaches those.
-bool fits(const View& view, const IndexInfo& index, const std::string& pattern) {
-  const bool hides = !pattern.starts_with('.') && can::kHiddenIndices.contains(view.cluster().spec().version());
-  const auto fits_name = [&](const std::string& name) {
-    return !(hides && name.starts_with('.')) && matches(pattern, name);
-  };
-  return fits_name(index.name) || std::ranges::any_of(index.aliases, fits_name);
+const IndexInfo* find_index(const View& view, std::string_view name) {
+  const auto& all = view.fresh()->indices;
+  const auto found = std::ranges::lower_bound(all, name, std::less{}, &IndexInfo::name);
+  return found == all.end() || found->name != name ? nullptr : &*found;
 }
 
-std::vector<std::string> resolved(const View& view, const Names& names) {
-  std::vector<std::string> indices;
-  for (const std::string& name : names) {
-    const std::size_t before = indices.size();
-    const bool expands = is_pattern(name);
-    for (const IndexInfo& index : view.fresh()->indices) {
-      const bool is_behind = index.name.starts_with(".ds-") && index.name != name && goes_by(index, name);
-      if (is_behind || (expands && fits(view, index, name))) {
-        indices.push_back(index.name);
-      }
-    }
-    if (indices.size() == before && !expands) indices.push_back(name);
+/// As Elasticsearch has it since it hides indices, only a pattern that begins with a dot reaches those.
+Indices fitting(const View& view, std::string_view pattern) {
+  const bool hides = !pattern.starts_with('.') && can::kHiddenIndices.contains(view.cluster().spec().version());
+  const IndexPatterns patterns(pattern);
+  const auto fits = [&](const std::string& name) { return !(hides && name.starts_with('.')) && patterns.match(name); };
+  Indices indices;
+  for (const IndexInfo& index : view.fresh()->indices) {
+    if (fits(index.name) || std::ranges::any_of(index.aliases, fits)) indices.push_back(&index);
   }
   return indices;
+}
+
+Behind indices_behind(const View& view, const NamesOrPatterns& names) {
+  Behind behind;
+  for (const std::string& name : names) {
+    if (!has_wildcard(name)) behind.try_emplace(name);
+  }
+  for (const IndexInfo& index : view.fresh()->indices) {
+    for (const std::string& alias : index.aliases) {
+      if (const auto found = behind.find(alias); found != behind.end()) found->second.push_back(&index);
+    }
+  }
+  if (behind.contains(kAllIndices)) behind[kAllIndices] = fitting(view, kAllIndices);
+  return behind;
+}
+
+/// Each once. Aliases stay as they are, unless they reach more indices than one request may change.
+std::vector<std::string> resolved(const View& view, const NamesOrPatterns& names, const Behind& behind,
+                                  std::size_t names_max) {
+  std::size_t reached = 0;
+  for (const auto& [name, indices] : behind) reached += indices.size();
+  std::vector<std::string> result;
+  std::unordered_set<const IndexInfo*> taken;
+  std::set<std::string_view> seen;
+  for (const std::string& name : names) {
+    if (!seen.insert(name).second) continue;
+    Indices indices = has_wildcard(name) ? fitting(view, name) : behind.at(name);
+    if (!has_wildcard(name) && reached <= names_max) {
+      std::erase_if(indices,
+                    [&](const IndexInfo* one) { return name == kAllIndices || !one->name.starts_with(".ds-"); });
+    }
+    if (!has_wildcard(name) && indices.empty()) {
+      const IndexInfo* own = find_index(view, name);
+      if (own == nullptr || taken.insert(own).second) result.push_back(name);
+    }
+    for (const IndexInfo* index : indices) {
+      if (taken.insert(index).second) result.push_back(index->name);
+    }
+  }
+  return result;
 }
 
 std::string value_of(const IndexInfo& index, const std::string& key) {
   if (key == model::kIndexState) return index.open ? "open" : "closed";
   // 2.x cannot remove a setting, so an undo writes the default.
   if (key == model::kRefreshInterval) return index.refresh_interval.empty() ? "1s" : index.refresh_interval;
+  const std::string prefix = key + "=";
   for (const std::string& filter : index.filters) {
-    if (filter.starts_with(key + "=")) return filter.substr(key.size() + 1);
+    if (filter.starts_with(prefix)) return filter.substr(prefix.size());
   }
   return {};
 }
 
 /// What the request changes of the indices in `part`, for an undo.
-std::vector<event::SettingChange> changes_in(const SideOperation& operation, const std::string& part) {
-  std::vector<std::string> names;
-  for (const auto name : std::views::split(part, ',')) names.emplace_back(name.begin(), name.end());
-  const model::IndexValues wanted = model::index_values_of(operation.request());
+std::vector<event::SettingChange> changes_in(const View& view, std::string_view part, const Behind& behind,
+                                             const model::IndexValues& wanted) {
+  std::set<const IndexInfo*> reached;  // in the order of their names
+  for (const auto range : std::views::split(part, ',')) {
+    const std::string_view name(range.begin(), range.end());
+    if (const IndexInfo* index = find_index(view, name)) reached.insert(index);
+    if (const auto found = behind.find(name); found != behind.end())
+      reached.insert(found->second.begin(), found->second.end());
+  }
   std::vector<event::SettingChange> changes;
-  for (const IndexInfo& index : operation.view().fresh()->indices) {
-    if (std::ranges::none_of(names, [&](const std::string& name) { return fits(operation.view(), index, name); }))
-      continue;
+  for (const IndexInfo* index : reached) {
     for (const auto& [key, after] : wanted) {
-      const std::string before = value_of(index, key);
+      const std::string before = value_of(*index, key);
       if (before == after) continue;
       event::SettingChange& change = changes.emplace_back();
-      change.set_scope(index.name);
+      change.set_scope(index->name);
       change.set_key(key);
       change.set_before(before);
       change.set_unset_before(before.empty());
@@ -77,29 +122,52 @@ std::vector<event::SettingChange> changes_in(const SideOperation& operation, con
   return changes;
 }
 
+/// The values before are the engine's, and may be of any length.
+bool fit_the_log(const std::vector<event::SettingChange>& changes) {
+  std::size_t bytes = 0;
+  for (const event::SettingChange& change : changes) bytes += change.ByteSizeLong();
+  return bytes <= 4 * kChangesBytes;
+}
+
 }  // namespace
 
 /// One request for as many names as fit into a path, one after the other.
 void ask_about_indices(SideOperation& operation, const command::IndexRequest& asked) {
+  const View& view = operation.view();
+  const std::string purpose(model::kind_of(operation.request()));
+  // Before the patterns are resolved once more: most passes only wait.
+  for (const state::ElasticsearchRequest& request : view.cluster().requests()) {
+    if (request.operation() != operation.record().id() || request.accepted()) continue;
+    const RequestAnswered answer = operation.ask({.purpose = request.purpose(), .subject = request.subject()});
+    if (answer.progress == RequestProgress::kRefused) operation.fail(std::string(answer.why));
+    return;
+  }
   // Patterns are resolved from an answer that is newer than the operation.
-  if (operation.seen() == nullptr && std::ranges::any_of(*asked.indices, is_pattern)) return;
-  if (auto why = refuse_costly_patterns(*asked.indices, *operation.view().fresh())) return operation.fail(*why);
-  const auto parts = joined_in_parts(resolved(operation.view(), *asked.indices));
+  if (operation.seen() == nullptr && std::ranges::any_of(*asked.indices, has_wildcard)) return;
+  if (auto why = refuse_costly_patterns(*asked.indices, view, operation.record())) return operation.fail(*why);
+  const model::IndexValues values = model::index_values_of(operation.request());
+  const std::size_t names_max =
+      std::max<std::size_t>(kChangesBytes / kChangeBytes / std::max<std::size_t>(values.size(), 1), 1);
+  const Behind behind = indices_behind(view, *asked.indices);
+  const auto parts = joined_in_parts(resolved(view, *asked.indices, behind, names_max), names_max);
   if (parts.empty()) return operation.succeed("No index matches, so nothing was changed.");
-  for (const std::string& part : parts) {
-    WantedRequest wanted{
-        .purpose = std::string(model::kind_of(operation.request())),
-        .subject = part,
-        .method = std::string(asked.method),
-        .path = "/" + path_escaped(part) + "/" + std::string(asked.action) + "?master_timeout=10s&timeout=10s",
-        .body = asked.body};
-    if (operation.find(wanted.purpose, part) == nullptr) {
-      if (operation.seen() == nullptr) return;
-      wanted.changes = changes_in(operation, part);
+  const RequestSeries series = operation.series(purpose);
+  const auto is_new = [&](const std::string& part) { return series.find(part) == nullptr; };
+  if (const auto part = std::ranges::find_if(parts, is_new); part != parts.end()) {
+    if (operation.seen() == nullptr) return;
+    if (auto why = refuse_many_requests(std::max(parts.size(), series.size() + 1))) return operation.fail(*why);
+    auto changes = changes_in(view, *part, behind, values);
+    if (!fit_the_log(changes)) {
+      return operation.fail("The present settings of " + *part + " are too long to be recorded for an undo.");
     }
-    const RequestAnswered answer = operation.ask(std::move(wanted));
-    if (answer.progress == RequestProgress::kWaits) return;
-    if (answer.progress == RequestProgress::kRefused) return operation.fail(std::string(answer.why));
+    operation.ask(
+        {.purpose = purpose,
+         .subject = *part,
+         .method = std::string(asked.method),
+         .path = "/" + path_escaped(*part) + "/" + std::string(asked.action) + "?master_timeout=10s&timeout=10s",
+         .body = asked.body,
+         .changes = std::move(changes)});
+    return;
   }
   operation.succeed(std::string(asked.done));
 }

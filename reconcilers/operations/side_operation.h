@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/commands/kinds.h"
+#include "reconcilers/requests/request_series.h"
 #include "reconcilers/requests/requests.h"
 
 namespace esaas::reconcile {
@@ -41,6 +42,8 @@ class SideOperation {
   [[nodiscard]] const state::ElasticsearchRequest* find(std::string_view purpose, std::string_view subject) const;
   /// `ask` for this operation.
   RequestAnswered ask(WantedRequest wanted);
+  /// For many of one purpose. What it is asked must name the operation.
+  [[nodiscard]] RequestSeries series(std::string_view purpose) { return {view_, draft_, operation_.id(), purpose}; }
 
   /// Says how far it is, if that is news.
   void step(std::string_view name, std::size_t done, std::size_t total);

@@ -5,9 +5,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "reconcilers/effects/elasticsearch/requests.h"
 #include "reconcilers/operations/side_operation.h"
+#include "reconcilers/requests/index_patterns.h"
 #include "reconcilers/requests/index_replicas.h"
 
 namespace esaas::reconcile {
@@ -22,8 +24,12 @@ struct Selection {
 
 Selection select(const model::SetReplicas& wanted, const Observation& seen) {
   Selection selection;
+  const IndexPatterns patterns(wanted.indices());
+  std::set<std::string_view> unseen(wanted.indices().begin(), wanted.indices().end());
   for (const IndexInfo& index : seen.indices) {
-    if (!is_named(wanted.indices(), index)) continue;
+    if (!patterns.select(index)) continue;
+    unseen.erase(index.name);
+    for (const std::string& alias : index.aliases) unseen.erase(alias);
     if (!index.open || expands_by_itself(index)) {
       selection.left_alone.push_back(index.name + (index.open ? " (auto-expands)" : " (closed)"));
       continue;
@@ -32,10 +38,7 @@ Selection select(const model::SetReplicas& wanted, const Observation& seen) {
     if (index.replicas != wanted.replicas()) selection.differ.push_back(&index);
   }
   for (const std::string& name : wanted.indices()) {
-    const bool is_there =
-        name.find('*') != std::string::npos || name == "_all" ||
-        std::ranges::any_of(seen.indices, [&](const IndexInfo& index) { return goes_by(index, name); });
-    if (!is_there) selection.missing.push_back(name);
+    if (unseen.contains(name) && !has_wildcard(name) && name != kAllIndices) selection.missing.push_back(name);
   }
   return selection;
 }
@@ -78,11 +81,13 @@ void reconcile_replicas(SideOperation& operation) {
   const Observation* seen = operation.seen_after(answered_at_us);
   if (seen == nullptr) return;
   const model::SetReplicas& wanted = operation.request().replicas();
-  if (auto why = refuse_costly_patterns(wanted.indices(), *seen)) return operation.fail(*why);
+  if (auto why = refuse_costly_patterns(wanted.indices(), operation.view(), operation.record()))
+    return operation.fail(*why);
   const Selection selection = select(wanted, *seen);
   operation.step("replicas", selection.matching - selection.differ.size(), selection.matching);
+  RequestSeries series = operation.series(kSetReplicas);
   for (const std::string& name : selection.missing) {
-    if (operation.find(kSetReplicas, name) != nullptr) continue;  // it was taken
+    if (series.find(name) != nullptr) continue;  // it was taken
     // Elasticsearch says best what is wrong with it.
     operation.ask({.purpose = std::string(kSetReplicas),
                    .subject = name,
@@ -92,12 +97,15 @@ void reconcile_replicas(SideOperation& operation) {
     return;
   }
   if (selection.differ.empty()) return operation.succeed(detail_of(operation, selection, *seen));
-  for (WantedRequest& request : replicas_requests(kSetReplicas, selection.differ, wanted.replicas())) {
-    if (operation.find(kSetReplicas, request.subject) != nullptr) {
+  auto requests = replicas_requests(kSetReplicas, selection.differ, wanted.replicas());
+  if (auto why = refuse_many_requests(series.size() + requests.size())) return operation.fail(*why);
+  for (WantedRequest& request : requests) {
+    if (series.find(request.subject) != nullptr) {
       return operation.fail("Elasticsearch accepted the change, but something else has changed the replicas of " +
                             request.subject + " since.");
     }
-    operation.ask(std::move(request));
+    request.operation = operation.record().id();
+    series.ask(request);
   }
 }
 

@@ -6,9 +6,11 @@
 
 #include <algorithm>
 #include <chrono>
+#include <map>
 
 #include "reconcilers/effects/elasticsearch/requests.h"
 #include "reconcilers/operations/side_operation.h"
+#include "reconcilers/requests/index_patterns.h"
 #include "reconcilers/requests/index_replicas.h"
 #include "reconcilers/requests/questions.h"
 #include "reconcilers/requests/repository_writers.h"
@@ -120,6 +122,8 @@ std::string joined(const std::vector<std::string>& names) { return fmt::format("
 constexpr std::string_view kRestore = "restore_snapshot";
 /// Between a restored snapshot and what is left out of it, as the request's subject.
 constexpr std::string_view kWithout = " without ";
+/// The subject and the body both name what is left out, and are logged.
+constexpr std::size_t kSubjectBytesMax = 256U << 10U;
 
 /// The restore that was asked for already, or the one to ask for.
 WantedRequest restore_request(const SideOperation& operation, const model::RestoreSnapshot& wanted) {
@@ -160,8 +164,13 @@ struct Primaries {
 
 Primaries primaries_of(const Observation& seen, const model::RestoreSnapshot& wanted) {
   Primaries primaries;
+  const IndexPatterns patterns(wanted.indices());
+  std::map<std::string_view, bool> is_restored;
   for (const ShardCopy& copy : seen.shards) {
-    if (!copy.primary || !matches_any(wanted.indices(), copy.index)) continue;
+    if (!copy.primary) continue;
+    const auto [index, is_new] = is_restored.try_emplace(copy.index);
+    if (is_new) index->second = patterns.match(copy.index);
+    if (!index->second) continue;
     ++primaries.total;
     if (copy.state == ShardState::kStarted || copy.state == ShardState::kRelocating) ++primaries.started;
   }
@@ -266,7 +275,16 @@ void reconcile_restore(SideOperation& operation) {
   const model::RestoreSnapshot& wanted = operation.request().restore_snapshot();
   const std::string name = subject_of(wanted.repository(), wanted.snapshot());
   // The cluster's settings are its own: they are not restored.
-  const RequestAnswered answer = operation.ask(restore_request(operation, wanted));
+  WantedRequest request = restore_request(operation, wanted);
+  const auto costly = refuse_costly_patterns(wanted.indices(), operation.view(), operation.record());
+  if (operation.find(kRestore, request.subject) == nullptr) {
+    if (costly) return operation.fail(*costly);
+    if (request.subject.size() > kSubjectBytesMax) {
+      return operation.fail(
+          "Too many open indices begin with a dot to leave them all out: name the indices to restore.");
+    }
+  }
+  const RequestAnswered answer = operation.ask(std::move(request));
   if (answer.progress == RequestProgress::kWaits) return;
   if (answer.progress == RequestProgress::kRefused) {
     const bool is_doubtful = may_have_been_sent_twice(operation.view(), *answer.request);
@@ -276,6 +294,7 @@ void reconcile_restore(SideOperation& operation) {
   }
   const Observation* seen = operation.seen_after(answer.request->answered_at_us());
   if (seen == nullptr) return;
+  if (costly) return operation.fail("Elasticsearch is restoring " + name + ", which cannot be followed. " + *costly);
   const Primaries primaries = primaries_of(*seen, wanted);
   operation.step("restore", primaries.started, primaries.total);
   if (primaries.total == 0 && !wanted.indices().empty()) {

@@ -4,6 +4,7 @@
 #include <charconv>
 #include <limits>
 
+#include "core/model/constraint_pattern.h"
 #include "core/state/node_facts.h"
 
 namespace esaas::reconcile {
@@ -45,7 +46,7 @@ GroupConstraints::GroupConstraints(const model::NodeGroup* group, const state::C
     one.constraint = &constraint;
     one.rule = rule_of(constraint.operator_());
     if (is_pattern(constraint.operator_())) {
-      one.pattern = std::make_unique<re2::RE2>(constraint.value(), re2::RE2::Quiet);
+      one.pattern = std::make_unique<re2::RE2>(constraint.value(), model::constraint_pattern_options());
     }
     one.number = number_in(constraint.value());
   }

@@ -3,9 +3,35 @@
 #include <algorithm>
 
 #include "core/base/assert.h"
+#include "core/base/text.h"
 #include "core/events/event.pb.h"
 
 namespace esaas::reconcile {
+namespace {
+
+// Holds and outcomes quote the engine, and are logged.
+constexpr std::size_t kHoldBytesMax = 8'000;
+constexpr std::size_t kFigureBytesMax = 2'000;
+constexpr std::size_t kFiguresMax = 256;
+constexpr std::size_t kOutcomeBytesMax = 64'000;
+
+void abridge(std::string& text, std::size_t bytes_max) { text = abridged(std::move(text), bytes_max); }
+
+void abridge(Refusal& refusal) {
+  abridge(refusal.why, kHoldBytesMax);
+  for (model::Figure& one : refusal.basis) {
+    if (one.value().size() > kFigureBytesMax) abridge(*one.mutable_value(), kFigureBytesMax);
+  }
+}
+
+void abridge(event::Event& event) {
+  if (event.operation_finished().detail().size() > kOutcomeBytesMax)
+    abridge(*event.mutable_operation_finished()->mutable_detail(), kOutcomeBytesMax);
+  if (event.policy_run_finished().failure().size() > kHoldBytesMax)
+    abridge(*event.mutable_policy_run_finished()->mutable_failure(), kHoldBytesMax);
+}
+
+}  // namespace
 
 Draft::Draft(const Input& input) : input_(input), next_seq_(input.next_seq) {}
 
@@ -13,6 +39,7 @@ Plan Draft::take() { return std::move(plan_); }
 
 void Draft::act(std::string name, std::vector<event::Event> events) {
   ESAAS_ASSERT(!events.empty(), name);
+  for (event::Event& event : events) abridge(event);
   next_seq_ += events.size();
   plan_.actions.push_back({std::move(name), std::move(events)});
 }
@@ -37,6 +64,7 @@ void Draft::hold(std::string_view rule, std::string_view node, Refusal refusal) 
 
 void Draft::hold(std::string_view rule, std::string_view node, Refusal refusal, Time next_check) {
   if (!holds_.emplace(key_of(rule, node), plan_.holds.size()).second) return;
+  abridge(refusal);
   plan_.holds.push_back(
       {std::string(rule), std::string(node), std::move(refusal.why), std::move(refusal.basis), next_check});
   check_at(next_check);
@@ -46,7 +74,9 @@ void Draft::hold_also(std::string_view rule, std::string_view node, Refusal refu
   const auto known = holds_.find(key_of(rule, node));
   if (known == holds_.end()) return hold(rule, node, std::move(refusal));
   Hold& found = plan_.holds[known->second];
-  found.why += " " + refusal.why;
+  abridge(refusal);
+  found.why = abridged(found.why + " " + refusal.why, kHoldBytesMax);
+  if (found.basis.size() >= kFiguresMax) return;
   for (model::Figure& one : refusal.basis) found.basis.push_back(std::move(one));
 }
 

@@ -122,6 +122,8 @@ struct Observation {
   std::vector<NodeStore> stores;                    ///< sorted by name
   std::vector<SnapshotInfo> snapshots;
   std::string allocation_explanation;  ///< one sentence; empty when all is assigned, or it was not asked
+  /// Which limit the answer exceeded, as "more than 1000 repositories". No part of it is used: the health is UNKNOWN.
+  std::string excess = {};
 };
 
 }  // namespace esaas::reconcile

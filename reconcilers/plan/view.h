@@ -4,6 +4,7 @@
 // worked out when it is asked for.
 
 #include <cstdint>
+#include <memory>
 #include <vector>
 
 #include "core/model/resources.h"
@@ -24,6 +25,8 @@ using state::is_stopped;
 using state::is_transient;
 using state::lost_its_agent;
 using state::may_run;
+
+struct ShardFindings;
 
 class View {
  public:
@@ -79,9 +82,13 @@ class View {
   /// elsewhere is not from before a node crashed.
   [[nodiscard]] bool knows_of_last_change() const;
 
+  /// Where facts/shard_limits.cc keeps what it has worked out in this pass; null at first.
+  [[nodiscard]] std::shared_ptr<ShardFindings>& shard_findings() const { return shard_findings_; }
+
  private:
   const Input& input_;
   const Observation* fresh_ = nullptr;
+  mutable std::shared_ptr<ShardFindings> shard_findings_;
 };
 
 }  // namespace esaas::reconcile

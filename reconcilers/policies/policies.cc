@@ -3,16 +3,20 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <chrono>
 
 #include "reconcilers/policies/policy_shards.h"
 #include "reconcilers/policies/policy_snapshots.h"
 #include "reconcilers/requests/index_replicas.h"
-#include "reconcilers/requests/policy_requests.h"
+#include "reconcilers/requests/request_series.h"
 
 namespace esaas::reconcile {
 namespace {
 
 constexpr std::string_view kReplicasPurpose = "policy_set_replicas";
+/// Each new index changes the subjects of the requests, and the state keeps refused ones for this long.
+constexpr Duration kRefusalsKeptFor = std::chrono::hours{1};
+constexpr std::size_t kRefusalsMax = 1'000;
 
 /// A running operation sets replicas: what it does is on purpose, and no policy works against it meanwhile.
 const state::Operation* sets_replicas(const View& view) {
@@ -43,8 +47,10 @@ void keep_replicas(const View& view, Draft& draft, const model::Policies& polici
     why += fmt::format(" This cannot be corrected: {} data nodes cannot hold {} copies of a shard.", data_nodes,
                        minimum + 1);
   } else {
+    RequestSeries series(view, draft, {}, kReplicasPurpose);
+    const bool takes_more = series.refused_after(view.now() - kRefusalsKeptFor) < kRefusalsMax;
     for (const WantedRequest& wanted : replicas_requests(kReplicasPurpose, breaches, minimum)) {
-      put_right(view, draft, wanted, why);
+      if (takes_more || series.find(wanted.subject) != nullptr) series.put_right(wanted, why);
     }
   }
   draft.hold(kPolicyReplicasMin, "",

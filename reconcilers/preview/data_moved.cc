@@ -12,6 +12,7 @@
 #include "core/state/node_facts.h"
 #include "reconcilers/facts/group_members.h"
 #include "reconcilers/facts/growing.h"
+#include "reconcilers/requests/index_patterns.h"
 #include "reconcilers/requests/index_replicas.h"
 
 namespace esaas::reconcile {
@@ -167,6 +168,14 @@ std::map<std::string_view, std::uint64_t> placed_copies(const Observation& seen)
   return placed;
 }
 
+std::map<std::string_view, std::uint64_t> bytes_by_index(const Observation& seen) {
+  std::map<std::string_view, std::uint64_t> kept;
+  for (const NodeStore& store : seen.stores) {
+    for (const auto& [index, bytes] : store.indices) kept[index] += bytes;
+  }
+  return kept;
+}
+
 DataMoved of(const model::SetReplicas& request, const Observation& seen) {
   if (auto why = refuse_costly_patterns(request.indices(), seen)) return nothing(std::move(*why));
   DataMoved moved;
@@ -175,14 +184,13 @@ DataMoved of(const model::SetReplicas& request, const Observation& seen) {
       "Each added or dropped copy is estimated at the average shard size of its index; copies that cannot be assigned "
       "are not counted.";
   auto placed = placed_copies(seen);
+  auto kept = bytes_by_index(seen);
+  const IndexPatterns patterns(request.indices());
   const std::uint64_t copies_max = std::max(seen.health.data_nodes(), 1U);
   for (const IndexInfo& index : seen.indices) {
     if (!index.open || expands_by_itself(index) || index.replicas == request.replicas()) continue;
-    if (!is_named(request.indices(), index)) continue;
-    std::uint64_t bytes = 0;
-    for (const NodeStore& store : seen.stores) {
-      if (const auto kept = store.indices.find(index.name); kept != store.indices.end()) bytes += kept->second;
-    }
+    if (!patterns.select(index)) continue;
+    const std::uint64_t bytes = kept[index.name];
     const std::uint64_t before = placed[index.name];
     const std::uint64_t after = index.shards * std::min(std::uint64_t{request.replicas()} + 1, copies_max);
     if (after > before) moved.most += share(bytes, after - before, before);

@@ -13,6 +13,7 @@
 #include "core/state/fleet_state.h"
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
+#include "reconcilers/facts/health.h"
 #include "reconcilers/facts/votes.h"
 #include "reconcilers/plan/mesos_answer.h"
 #include "reconcilers/requests/refused_settings.h"
@@ -203,9 +204,10 @@ bool tells_of_failure(const state::Hold& hold) {
 
 bool is_of_a_policy(const state::Hold& hold) { return hold.rule().starts_with("policy_"); }
 
-/// A node that does not start is the reason for much else, and nothing waits for a policy.
+/// A node that does not start or an answer that is not used is the reason for much else, and nothing waits for a
+/// policy.
 int rank_of(const state::Hold& hold) {
-  if (hold.rule() == kWaitsAfterFailure) return 0;
+  if (hold.rule() == kWaitsAfterFailure || hold.rule() == kAnswerIsTooLarge) return 0;
   return is_of_a_policy(hold) ? 2 : 1;
 }
 

@@ -4,46 +4,10 @@
 
 #include <algorithm>
 #include <map>
-#include <utility>
 
-#include "core/model/wildcard.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
 
 namespace esaas::reconcile {
-
-bool matches(std::string_view pattern, std::string_view name) {
-  return pattern == "_all" || model::matches_wildcard(pattern, name);
-}
-
-bool matches_any(const google::protobuf::RepeatedPtrField<std::string>& patterns, std::string_view name) {
-  if (patterns.empty()) return true;
-  return std::ranges::any_of(patterns, [&](const std::string& pattern) { return matches(pattern, name); });
-}
-
-bool is_named(const google::protobuf::RepeatedPtrField<std::string>& patterns, const IndexInfo& index) {
-  return matches_any(patterns, index.name) ||
-         std::ranges::any_of(index.aliases, [&](const std::string& alias) { return matches_any(patterns, alias); });
-}
-
-std::optional<std::string> refuse_costly_patterns(const google::protobuf::RepeatedPtrField<std::string>& patterns,
-                                                  const Observation& seen) {
-  constexpr std::size_t kBytesSearchedMax = 50'000'000;
-  std::size_t bytes = 1;
-  for (const IndexInfo& index : seen.indices) {
-    bytes += index.name.size();
-    for (const std::string& alias : index.aliases) bytes += alias.size();
-  }
-  const auto count = std::ranges::count_if(patterns, [](const std::string& one) { return one.contains('*'); });
-  const std::size_t allowed = std::max<std::size_t>(kBytesSearchedMax / bytes, 1);
-  if (std::cmp_less_equal(count, allowed)) return std::nullopt;
-  return fmt::format(
-      "The cluster has too many indices and aliases for {} patterns at once: give at most {} in one request.", count,
-      allowed);
-}
-
-bool goes_by(const IndexInfo& index, std::string_view name) {
-  return index.name == name || std::ranges::find(index.aliases, name) != index.aliases.end();
-}
 
 bool expands_by_itself(const IndexInfo& index) {
   return !index.auto_expand_replicas.empty() && index.auto_expand_replicas != "false";

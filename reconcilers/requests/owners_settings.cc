@@ -40,8 +40,8 @@ std::vector<std::string> names_in(std::string_view text) {
 }
 
 template <typename Names>
-bool contains(const Names& names, std::string_view name) {
-  return std::ranges::any_of(names, [&](const std::string& one) { return trimmed(one) == trimmed(name); });
+void add_trimmed(std::set<std::string_view>& to, const Names& names) {
+  for (const std::string& name : names) to.insert(trimmed(name));
 }
 
 /// The transient exclude._name; empty when it is not set.
@@ -81,10 +81,13 @@ std::vector<std::string> wanted_names(const state::Cluster& cluster, const Obser
     return {before.nodes().begin(), before.nodes().end()};
   }
   if (!borrows_exclusions(cluster)) return names;
-  std::erase_if(names, [&](const std::string& name) {
-    const bool is_ours = contains(cluster.exclusions_intended(), name) || contains(cluster.exclusions_applied(), name);
-    return is_ours && !(before.transient() && contains(before.nodes(), name));
-  });
+  std::set<std::string_view> ours;
+  add_trimmed(ours, cluster.exclusions_intended());
+  add_trimmed(ours, cluster.exclusions_applied());
+  if (before.transient()) {
+    for (const std::string& name : before.nodes()) ours.erase(trimmed(name));
+  }
+  std::erase_if(names, [&](const std::string& name) { return ours.contains(trimmed(name)); });
   return names;
 }
 

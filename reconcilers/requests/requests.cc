@@ -84,13 +84,17 @@ RequestAnswered ask(const View& view, Draft& draft, const WantedRequest& wanted)
     draft.check_soon();
     return {};
   }
-  if (!request->answered()) {
-    repeat_request(view, draft, *request);
-    return {.progress = RequestProgress::kWaits, .request = request};
+  return follow_request(view, draft, *request);
+}
+
+RequestAnswered follow_request(const View& view, Draft& draft, const state::ElasticsearchRequest& request) {
+  if (!request.answered()) {
+    repeat_request(view, draft, request);
+    return {.progress = RequestProgress::kWaits, .request = &request};
   }
-  return {.progress = request->accepted() ? RequestProgress::kAccepted : RequestProgress::kRefused,
-          .why = request->why(),
-          .request = request};
+  return {.progress = request.accepted() ? RequestProgress::kAccepted : RequestProgress::kRefused,
+          .why = request.why(),
+          .request = &request};
 }
 
 bool sees_all_answers(const View& view) {
@@ -98,12 +102,14 @@ bool sees_all_answers(const View& view) {
   return view.fresh() != nullptr && view.fresh()->persistent_settings.has_value();
 }
 
-std::vector<std::string> joined_in_parts(const std::vector<std::string>& names) {
+std::vector<std::string> joined_in_parts(const std::vector<std::string>& names, std::size_t names_max) {
   std::vector<std::string> parts;
+  std::size_t in_last = 0;
   for (const std::string& name : names) {
-    const bool fits = !parts.empty() && parts.back().size() + name.size() < kPartBytesMax;
+    const bool fits = !parts.empty() && in_last < names_max && parts.back().size() + name.size() < kPartBytesMax;
     if (!fits) parts.emplace_back(name);
     if (fits) parts.back() += "," + name;
+    in_last = fits ? in_last + 1 : 1;
   }
   return parts;
 }

@@ -3,6 +3,7 @@
 // and then looked at. What is known of one is in state::Cluster.requests, so that all of this survives a restart. A
 // request is told by (operation, purpose, node, subject). Pure.
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -57,6 +58,9 @@ event::Event intent_of(const WantedRequest& wanted);
 /// the controller itself is forgotten at once: it would be asked anew.
 RequestAnswered ask(const View& view, Draft& draft, const WantedRequest& wanted);
 
+/// `ask` for one that is in the state.
+RequestAnswered follow_request(const View& view, Draft& draft, const state::ElasticsearchRequest& request);
+
 /// Repeats one that is in the state and unanswered; holds as `ask` does.
 void repeat_request(const View& view, Draft& draft, const state::ElasticsearchRequest& request);
 
@@ -65,7 +69,7 @@ void repeat_request(const View& view, Draft& draft, const state::ElasticsearchRe
 bool sees_all_answers(const View& view);
 
 /// Joins names with commas into parts that each fit into a request's path. Never empty parts.
-std::vector<std::string> joined_in_parts(const std::vector<std::string>& names);
+std::vector<std::string> joined_in_parts(const std::vector<std::string>& names, std::size_t names_max = SIZE_MAX);
 
 /// `text` as a part of a path: everything but letters, digits and "-_.~*," is written as %XX.
 std::string path_escaped(std::string_view text);

@@ -7,7 +7,9 @@
 #include <map>
 #include <optional>
 #include <ranges>
+#include <set>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "core/state/launch_inputs.h"
@@ -16,7 +18,7 @@
 #include "reconcilers/facts/shard_facts.h"
 #include "reconcilers/plan/held.h"
 #include "reconcilers/requests/index_replicas.h"
-#include "reconcilers/requests/policy_requests.h"
+#include "reconcilers/requests/request_series.h"
 #include "reconcilers/rollout/allocation.h"
 
 namespace esaas::reconcile {
@@ -162,21 +164,20 @@ bool may_be_guarded(const View& view, const IndexInfo& index, const CopiesByInde
 
 // ---- What is asked ----
 
-bool is_named_in(std::string_view subject, std::string_view name) {
-  for (const auto part : subject | std::views::split(',')) {
-    if (std::string_view(part.begin(), part.end()) == name) return true;
-  }
-  return false;
+using IndexNames = std::set<std::string_view>;
+
+void add_indices_of(const state::ElasticsearchRequest& request, IndexNames& names) {
+  for (const auto part : request.subject() | std::views::split(',')) names.emplace(part.begin(), part.end());
 }
 
-/// The request that Elasticsearch refused of late, with this index or of it `alone`; null: there is none.
-const state::ElasticsearchRequest* refusal_of(const View& view, std::string_view purpose, const std::string& name,
-                                              bool alone) {
+/// The indices of the requests that Elasticsearch refused of late; with `alone`, of those that were about only one.
+IndexNames refused_indices(const View& view, std::string_view purpose, bool alone) {
+  IndexNames names;
   for (const state::ElasticsearchRequest& request : view.cluster().requests()) {
     if (request.purpose() != purpose || !request.answered() || request.accepted()) continue;
-    if (alone ? request.subject() == name : is_named_in(request.subject(), name)) return &request;
+    if (!alone || !request.subject().contains(',')) add_indices_of(request, names);
   }
-  return nullptr;
+  return names;
 }
 
 WantedRequest request_for(std::string_view purpose, std::string_view value, const std::string& names) {
@@ -192,17 +193,17 @@ WantedRequest request_for(std::string_view purpose, std::string_view value, cons
 /// What was refused together is asked for one by one: one of them may have been the reason.
 void ask_for(const View& view, Draft& draft, std::string_view purpose, std::string_view value,
              const std::vector<std::string>& names, std::string& why) {
+  const IndexNames refused = refused_indices(view, purpose, false);
   std::vector<std::string> together;
+  RequestSeries series(view, draft, {}, purpose);
   for (const std::string& name : names) {
-    if (refusal_of(view, purpose, name, false) == nullptr) {
-      together.push_back(name);
+    if (refused.contains(name)) {
+      series.put_right(request_for(purpose, value, name), why);
     } else {
-      put_right(view, draft, request_for(purpose, value, name), why);
+      together.push_back(name);
     }
   }
-  for (const std::string& part : joined_in_parts(together)) {
-    put_right(view, draft, request_for(purpose, value, part), why);
-  }
+  for (const std::string& part : joined_in_parts(together)) series.put_right(request_for(purpose, value, part), why);
 }
 
 bool is_purpose(const std::string& purpose) { return purpose == kSetGuard || purpose == kTakeGuardAway; }
@@ -293,23 +294,29 @@ std::vector<std::string> no_longer_guarded(const View& view, const Draft& draft,
   return names;
 }
 
+bool is_removal_overdue(const View& view, const state::ElasticsearchRequest& request) {
+  return request.purpose() == kTakeGuardAway && !request.answered() &&
+         view.now() >= from_us(request.intended_at_us()) + kPreparationPatience;
+}
+
 /// Elasticsearch refused, or has not answered for too long: it is asked again, and nobody waits for it.
-bool is_asked_in_vain(const View& view, const std::string& name) {
-  if (refusal_of(view, kTakeGuardAway, name, true) != nullptr) return true;
-  return std::ranges::any_of(view.cluster().requests(), [&](const state::ElasticsearchRequest& request) {
-    return request.purpose() == kTakeGuardAway && !request.answered() && is_named_in(request.subject(), name) &&
-           view.now() >= from_us(request.intended_at_us()) + kPreparationPatience;
-  });
+IndexNames asked_in_vain(const View& view) {
+  IndexNames names = refused_indices(view, kTakeGuardAway, true);
+  for (const state::ElasticsearchRequest& request : view.cluster().requests()) {
+    if (is_removal_overdue(view, request)) add_indices_of(request, names);
+  }
+  return names;
 }
 
 /// Names of the indices on the node that are to be guarded before it stops; nothing while that is not known.
 std::optional<std::vector<std::string>> unguarded_on(const View& view, const Node& node) {
   if (!sees_all_answers(view) || !knows_of_every_node(view)) return std::nullopt;
   const CopiesByIndex indices = copies_by_index(view, std::array{std::string_view(node.name())});
+  const IndexNames refused = refused_indices(view, kSetGuard, true);
   std::vector<std::string> names;
   for (const IndexInfo& index : view.fresh()->indices) {
     if (!may_be_guarded(view, index, indices)) continue;
-    if (refusal_of(view, kSetGuard, index.name, true) == nullptr) names.push_back(index.name);
+    if (!refused.contains(index.name)) names.push_back(index.name);
   }
   return names;
 }
@@ -365,9 +372,14 @@ bool is_guard_gone(const View& view) {
     return request.purpose() == kSetGuard && !request.answered();
   };
   if (std::ranges::any_of(view.cluster().requests(), is_being_set)) return false;
-  return std::ranges::all_of(view.fresh()->indices, [&](const IndexInfo& index) {
-    return !is_ours(index) || is_asked_in_vain(view, index.name);
-  });
+  // While all turns are taken by requests that stay unanswered, the other indices are not asked for.
+  if (std::cmp_greater_equal(std::ranges::count_if(view.cluster().requests(),
+                                                   [&](const auto& one) { return is_removal_overdue(view, one); }),
+                             kRequestsAtOnce))
+    return true;
+  const IndexNames in_vain = asked_in_vain(view);
+  return std::ranges::all_of(view.fresh()->indices,
+                             [&](const IndexInfo& index) { return !is_ours(index) || in_vain.contains(index.name); });
 }
 
 bool wait_for_guard_to_go(const View& view, Draft& draft, std::string_view what) {

@@ -9,6 +9,7 @@
 #include "core/model/capabilities.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
 #include "reconcilers/requests/policy_requests.h"
+#include "reconcilers/requests/request_series.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -140,14 +141,14 @@ WantedRequest index_request(const state::Operation& operation, std::string_view 
 /// Indices that nobody may change (read-only ones) make Elasticsearch refuse the request for all. Then each is asked
 /// for alone, a few at a time, and those are left as they are.
 bool remove_from_indices(const View& view, Draft& draft, const state::Operation& operation, std::string_view target) {
-  constexpr int kAtOnce = 20;
   if (view.fresh()->indices.empty()) return true;
   const RequestAnswered all = ask(view, draft, index_request(operation, target, "_all"));
   if (all.progress != RequestProgress::kRefused) return all.progress == RequestProgress::kAccepted;
-  int waiting = 0;
+  RequestSeries series(view, draft, operation.id(), kRemoveOld);
+  std::size_t waiting = 0;
   for (const IndexInfo& index : view.fresh()->indices) {
-    const RequestAnswered one = ask(view, draft, index_request(operation, target, index.name));
-    if (one.progress == RequestProgress::kWaits && ++waiting == kAtOnce) return false;
+    const RequestAnswered one = series.ask(index_request(operation, target, index.name));
+    if (one.progress == RequestProgress::kWaits && ++waiting == kRequestsAtOnce) return false;
   }
   return waiting == 0;
 }

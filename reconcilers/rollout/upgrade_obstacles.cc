@@ -1,7 +1,6 @@
 #include "reconcilers/rollout/upgrade_obstacles.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>
@@ -10,6 +9,7 @@
 #include "core/model/capabilities.h"
 #include "core/model/upgrade_path.h"
 #include "core/state/fleet_state.h"
+#include "reconcilers/requests/index_replicas.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -17,6 +17,7 @@ namespace {
 /// From 7.0 on a cluster takes no more shards a node, unless cluster.max_shards_per_node says otherwise.
 constexpr std::uint64_t kShardsPerNode = 1000;
 constexpr std::string_view kShardsPerNodeSetting = "cluster.max_shards_per_node";
+constexpr std::size_t kIndicesShown = 100;
 
 /// Named by the version that created them, the oldest first.
 void add_old_indices(const Observation& seen, const std::string& target, std::vector<std::string>& obstacles) {
@@ -30,10 +31,9 @@ void add_old_indices(const Observation& seen, const std::string& target, std::ve
   if (old.empty()) return;
   std::string text;
   for (const auto& [version, names] : old) {
-    text +=
-        fmt::format("{}{} {} created by {}", text.empty() ? "" : "; ",
-                    names.size() == 1 ? "Index " + names.front() : fmt::format("Indices {}", fmt::join(names, ", ")),
-                    names.size() == 1 ? "was" : "were", model::creator_of(version));
+    text += fmt::format("{}{} {} created by {}", text.empty() ? "" : "; ",
+                        names.size() == 1 ? "Index " + names.front() : "Indices " + listed(names, kIndicesShown),
+                        names.size() == 1 ? "was" : "were", model::creator_of(version));
   }
   obstacles.push_back(
       fmt::format("{}: {} cannot read {}. Reindex each into a new index, or delete it{}. `esaas cluster copy` "

@@ -1,8 +1,10 @@
 #include "store/views/undo.h"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <map>
+#include <set>
 
 #include "core/commands/companions.h"
 #include "core/commands/kinds.h"
@@ -44,15 +46,30 @@ Result<void> check_status(const state::Operation& operation) {
 }
 
 /// The first that was before and the last that came after, thing by thing; what came to nothing is left out.
-void merge(Changes& all, Change change) {
-  const auto known = std::ranges::find(all, change.thing, &Change::thing);
-  if (known == all.end()) {
-    if (change.before != change.after) all.push_back(std::move(change));
-    return;
+class Merged {
+ public:
+  void add(Change change) {
+    const auto known = positions_.find(change.thing);
+    if (known == positions_.end()) {
+      if (change.before == change.after) return;
+      positions_.emplace(change.thing, all_.size());
+      all_.push_back(std::move(change));
+      return;
+    }
+    Change& first = all_[known->second];
+    first.after = std::move(change.after);
+    if (first.before == first.after) positions_.erase(known);
   }
-  known->after = change.after;
-  if (known->before == known->after) all.erase(known);
-}
+
+  Changes take() {
+    std::erase_if(all_, [](const Change& change) { return change.before == change.after; });
+    return std::move(all_);
+  }
+
+ private:
+  Changes all_;
+  std::map<std::string, std::size_t> positions_;
+};
 
 /// 2.x answers 200 to settings of which it took only some: that is a refusal, and yet some are in force.
 bool may_have_taken_part(const event::ElasticsearchRequestAnswered& answered) {
@@ -63,7 +80,7 @@ bool may_have_taken_part(const event::ElasticsearchRequestAnswered& answered) {
 /// giving back what it did not take does no harm. One whose answer nobody waited for (the operation was cancelled) may
 /// have been taken.
 Result<Changes> changes_of_operation(const EventLog& log, std::string_view id) {
-  Changes all;
+  Merged all;
   std::map<std::uint64_t, Changes> asked;
   OperationWalk walk(log, id);
   for (;;) {
@@ -74,7 +91,7 @@ Result<Changes> changes_of_operation(const EventLog& log, std::string_view id) {
       const auto found = asked.find(answered.request_seq());
       if (found == asked.end()) continue;
       if (!answered.accepted() && !may_have_taken_part(answered)) found->second.clear();
-      for (Change& change : found->second) merge(all, std::move(change));
+      for (Change& change : found->second) all.add(std::move(change));
       asked.erase(found);
       continue;
     }
@@ -83,16 +100,29 @@ Result<Changes> changes_of_operation(const EventLog& log, std::string_view id) {
       asked.emplace(event->seq(), std::move(changes));
       continue;
     }
-    for (Change& change : changes) merge(all, std::move(change));
+    for (Change& change : changes) all.add(std::move(change));
   }
   for (auto& [seq, changes] : asked) {
-    for (Change& change : changes) merge(all, std::move(change));
+    for (Change& change : changes) all.add(std::move(change));
   }
-  return all;
+  return all.take();
 }
 
-bool concerns(const Changes& all, std::string_view thing) {
-  return std::ranges::any_of(all, [&](const Change& change) { return model::is_same_thing(change.thing, thing); });
+using Things = std::set<std::string_view>;
+
+Things things_in(const Changes& all) {
+  Things things;
+  for (const Change& change : all) things.insert(change.thing);
+  return things;
+}
+
+/// Only the replicas of a pattern are the same as something of another name: as those of any index.
+bool concerns(const Things& things, std::string_view thing) {
+  const auto is_same_as_first_from = [&](std::string_view from) {
+    const auto found = things.lower_bound(from);
+    return found != things.end() && model::is_same_thing(*found, thing);
+  };
+  return std::ranges::any_of(std::array{thing, model::kReplicasByPattern, model::kReplicasOf}, is_same_as_first_from);
 }
 
 /// Since when it may have changed something. What begins before it, while it waits, is what it finds.
@@ -116,6 +146,7 @@ std::unexpected<Error> touched(const state::Operation& operation, const std::str
 /// later change of one of them still stands.
 Result<std::map<std::string, std::string>> given_back_since(const EventLog& log, const state::Operation& operation,
                                                             const Changes& all) {
+  const Things changed = things_in(all);
   std::map<std::string, StandingChanges> things;
   std::map<std::string, std::string> undoes;  // by operation
   IndexWalk walk(log, {.kind = IndexKind::kCluster, .value = operation.cluster(), .from_seq = began_seq(operation)});
@@ -134,7 +165,7 @@ Result<std::map<std::string, std::string>> given_back_since(const EventLog& log,
       for (auto& [thing, standing] : things) standing.fail(id);
     }
     for (const Change& change : changes_of(*event)) {
-      if (!concerns(all, change.thing)) continue;
+      if (!concerns(changed, change.thing)) continue;
       things.try_emplace(change.thing, operation.id()).first->second.add(whose(*event), undoes[id]);
     }
   }
@@ -150,12 +181,13 @@ Result<std::map<std::string, std::string>> given_back_since(const EventLog& log,
 /// One that waits has changed nothing yet, and finds what is given back when its turn comes. Another undo of the same
 /// operation would give it back twice.
 Result<void> check_open(const state::Operation& operation, const Changes& all, const OpenOperations& open) {
+  const Things changed = things_in(all);
   for (const auto& other : open) {
     if (other->cluster() != operation.cluster() || other->id() == operation.id()) continue;
     const bool waits = other->status() == model::OPERATION_STATUS_QUEUED;
     if (waits ? other->undoes() != operation.id() : began_seq(*other) < began_seq(operation)) continue;
     for (const std::string& thing : model::things_of(other->request())) {
-      if (!concerns(all, thing)) continue;
+      if (!concerns(changed, thing)) continue;
       if (other->undoes() == operation.id()) {
         return refuse(operation.id() + " is already being undone by " + other->id(), "taken_back_once");
       }

@@ -127,5 +127,44 @@ TEST(Inspection, StoresNoValueThatMayBeASecret) {
   EXPECT_FALSE(encode(read_inspection({}, answers).value()).contains("hunter2"));
 }
 
+/// `inside` many times, in an object with a very long name.
+std::string below_a_long_name(const std::string& inside, const std::string& before, const std::string& after) {
+  std::string text = "{\"" + std::string(100'000, 'a') + "\":" + before + "{";
+  for (int i = 0; i < 20'000; ++i) text += (i == 0 ? "\"" : ",\"") + std::to_string(i) + "\":" + inside;
+  return text + "}" + after + "}";
+}
+
+TEST(Inspection, SettingsWhoseFlatKeysWouldFillTheMemoryAreNotRead) {
+  auto answers = fixture_lines("7.17.28.jsonl");
+  const std::string settings = below_a_long_name(R"("v")", "", "");
+  answers.at(5) = R"({"transient":{},"persistent":)" + settings + "}";
+  EXPECT_EQ(read_inspection({}, answers).value().parts, 2 * kTasks - 1 - kSettings);
+  answers.at(1) = R"({"cluster_name":"c","metadata":{"indices":{"a":{"settings":{"index":)" + settings + "}}}}}";
+  const Inspection seen = read_inspection({}, answers).value();
+  EXPECT_EQ(seen.parts, kNodes | kTasks);
+  EXPECT_TRUE(seen.indices.empty());
+}
+
+TEST(Inspection, CountsManyFieldsBelowALongName) {
+  auto answers = fixture_lines("7.17.28.jsonl");
+  answers.at(1) = R"({"cluster_name":"c","metadata":{"indices":{"a":{}}}})";
+  answers.at(2) = R"({"cluster_name":"c","metadata":{"indices":{"a":{"mappings":{"_doc":{"properties":)" +
+                  below_a_long_name(R"({"fielddata":true})", R"({"properties":)", "}") + "}}}}}}";
+  const IndexFacts index = read_inspection({}, answers).value().indices.at(0);
+  EXPECT_EQ(index.fields, 20'001);
+  EXPECT_TRUE(index.traits.at("fielddata") == std::string(100'000, 'a') + ".0");
+}
+
+TEST(Examine, FiltersThatAreTooMuchWorkAreNotJudged) {
+  Patient patient;
+  std::string names;
+  for (int i = 0; i < 70'000; ++i) names += std::string(99, 'x') + ",";
+  patient.index().settings["routing.allocation.exclude._name"] = names;
+  patient.seen.persistent["cluster.routing.allocation.exclude._name"] = names;
+  const Report report = patient.report();
+  EXPECT_TRUE(contains(report.not_judged, "filter_unsatisfiable"));
+  EXPECT_TRUE(contains(report.not_judged, "cluster_filter"));
+}
+
 }  // namespace
 }  // namespace esaas::advice

@@ -83,6 +83,27 @@ TEST(AdviceReplay, JudgesInspectionsByTheStateOfTheirTime) {
   std::filesystem::remove_all(directory);
 }
 
+TEST(AdviceReplay, TakesFewerStepsWhereThereAreManyIndices) {
+  store::MemoryEventLog log;
+  test::Story story;
+  log_command(log, story, command::CreateTenant{"shop"});
+  log_command(log, story, test::submit(test::create_search()));
+  const std::uint64_t id = story.cluster().created_seq();
+  const std::string directory = ::testing::TempDir() + "advice-steps-" + std::to_string(getpid());
+  auto history = store::History::open(directory, std::chrono::days{36'500}).value();
+  const auto examinations = [&] {
+    const api::AdviceRange range{"search", id, kNoon, kNoon + std::chrono::days{30}};
+    return api::replay_advice(log, history.get(), story.state.head, range).value().examinations;
+  };
+  EXPECT_GE(examinations(), 500U);
+  Inspection seen{.at = kNoon, .parts = kIndices};
+  for (int i = 10'000; i < 30'000; ++i) seen.indices.push_back({.name = std::to_string(i)});
+  ASSERT_TRUE(history->add_inspection(id, kNoon, encode(seen)));
+  EXPECT_EQ(examinations(), 51U);
+  history.reset();
+  std::filesystem::remove_all(directory);
+}
+
 TEST(AdviceReplay, PricesAreThoseInForce) {
   state::Fleet head;
   model::PriceList& list = *head.add_price_lists();

@@ -154,5 +154,13 @@ TEST_F(CompanionRoutesTest, WhatIsRefusedOrAnsweredOnceMoreLeavesNoSecretBehind)
   EXPECT_EQ(api_.secrets.size(), 1U);
 }
 
+TEST_F(CompanionRoutesTest, TooManyUsersAreRefusedBeforeAPasswordIsStored) {
+  std::string users = R"({"name":"anna","password":"first-one"})";
+  for (int i = 0; i < 256; ++i) users += R"(,{"name":"anna","password":"first-one"})";
+  EXPECT_EQ(client_->request("PUT", "/v1/clusters/search/proxies", with_users(users)).problem_rule(), "users_max");
+  change("PUT", "/proxies", with_users(R"({"name":"anna","password":"first-one"})"));
+  EXPECT_EQ(access().users(0).secret_version(), 1U) << "each write takes a version for ever";
+}
+
 }  // namespace
 }  // namespace esaas::api

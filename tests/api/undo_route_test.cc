@@ -427,5 +427,19 @@ TEST_F(Undo, AWriterBetweenIsNotLost) {
   EXPECT_EQ(client->request("POST", "/v1/operations/" + id + "/undo", "", old).problem_rule(), "revision_matches");
 }
 
+TEST_F(Undo, OfTensOfThousandsOfIndicesThoseThatStayedChangedComeBack) {
+  const auto id = begun("PUT", "/replicas", R"({"replicas":2})");
+  for (const bool back : {false, true}) {
+    std::vector<std::vector<std::string>> changes;
+    for (int i = back ? 1 : 0; i < 30'000; ++i)
+      changes.push_back({std::to_string(i), "index.number_of_replicas", back ? "2" : "1", back ? "1" : "2"});
+    ask(id, changes);
+  }
+  ask(id, {{"7", "index.number_of_replicas", "1", "2"}});
+  api.finish("search", id, model::OPERATION_STATUS_SUCCEEDED);
+  ask("", {{"8", "index.number_of_replicas", "1", "3"}});
+  EXPECT_EQ(inverse(id), R"({"replicas":{"replicas":1,"indices":["0","7"],"confirm":""}})");
+}
+
 }  // namespace
 }  // namespace esaas::api

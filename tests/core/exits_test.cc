@@ -148,6 +148,7 @@ std::set<std::string> all_rules() {
     add_names(rules, names);
   }
   for (const char* name : {"address_is_reachable",
+                           "answer_is_too_large",
                            "companion_can_be_launched",
                            "companion_does_not_answer",
                            "companion_waits_for_cluster",

@@ -33,5 +33,12 @@ INSTANTIATE_TEST_SUITE_P(
         Case{"BeyondUnicode", "\xF4\x90\x80\x80", kBad + kBad + kBad + kBad}, Case{"NeverAByte", "\xFF", kBad}),
     [](const auto& tested) { return std::string(tested.param.name); });
 
+TEST(Text, IsAbridgedBetweenCharactersAndOnlyOnce) {
+  EXPECT_EQ(abridged("abcdef", 6), "abcdef");
+  EXPECT_EQ(abridged("abcdefg", 6), "abc...");
+  EXPECT_EQ(abridged("abc...", 6), "abc...");
+  EXPECT_EQ(abridged("ab\u20ac\u20ac", 7), "ab...");
+}
+
 }  // namespace
 }  // namespace esaas

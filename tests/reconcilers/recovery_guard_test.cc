@@ -232,6 +232,20 @@ TEST(RecoveryGuard, IsNotWaitedForWhereElasticsearchRefuses) {
   EXPECT_EQ(told->basis.at(0).value(), "books");
 }
 
+TEST(RecoveryGuard, IsAskedForTwentyOfThousandsOfRefusedIndicesAtATime) {
+  Scene scene = in_step();
+  std::string together = "books";
+  for (int i = 10'000; i < 20'000; ++i) {
+    add_index(scene, "logs-" + std::to_string(i), {"data-0", "data-1"});
+    together += ",logs-" + std::to_string(i);
+    if (i < 15'000) refuse(scene, reconcile::kSetGuard, "logs-" + std::to_string(i));
+  }
+  refuse(scene, reconcile::kSetGuard, together);
+  const auto requests = asked(scene);
+  ASSERT_EQ(requests.size(), 20U);
+  EXPECT_EQ(requests.back(), "/logs-15018/_settings all");
+}
+
 // ---- Taken away ----
 
 TEST(RecoveryGuard, IsTakenAwayWhenNoNodeIsInStep) {

@@ -168,6 +168,20 @@ TEST(Upgrade, RemovesSettingsWhileTheVersionThatKnowsThemRuns) {
   EXPECT_EQ(planned(scene, event::Event::kClusterVersionChanged).size(), 1U);
 }
 
+TEST(Upgrade, RemovesSettingsFromThousandsOfIndicesTwentyAtATime) {
+  Scene scene = before_upgrade("6.8.23");
+  for (int i = 10'000; i < 20'000; ++i) scene.observation.indices.push_back(index(std::to_string(i), 5'061'699));
+  event::Event intent = planned(scene, event::Event::kElasticsearchRequestIntended).at(0);
+  answer(scene, intent, false);
+  for (int i = 10'000; i < 19'000; ++i) {
+    intent.mutable_elasticsearch_request_intended()->set_subject(std::to_string(i));
+    answer(scene, intent, true);
+  }
+  const auto asked = planned(scene, event::Event::kElasticsearchRequestIntended);
+  ASSERT_EQ(asked.size(), 20U);
+  EXPECT_EQ(asked.front().elasticsearch_request_intended().subject(), "19000");
+}
+
 TEST(Upgrade, LeavesOutPluginsThatAreAPartOfTheVersion) {
   Scene scene = before_upgrade("6.8.23");
   for (const char* name : {"analysis-icu", "x-pack"}) scene.cluster.mutable_spec()->add_plugins()->set_name(name);

@@ -195,10 +195,15 @@ asio::awaitable<void> observe_target(asio::io_context& context, Client::Clock cl
                                      std::function<void(Observation)> callback) {
   const Deadline end = std::chrono::steady_clock::now() + timeout;
   const Deadline deadline = end - timeout / 10;  // then there is time to ask why
-  for (std::size_t i = 0; i < target.endpoints.size(); ++i) {
+  std::string excess;
+  for (std::size_t i = 0; i < target.endpoints.size() && excess.empty(); ++i) {
     Node node(context, target, target.endpoints[i], share_of(deadline, target.endpoints.size() - i));
     auto observation = co_await observe_node(node, target.cluster, clock());
-    if (!observation) continue;
+    if (!observation) {
+      // The other nodes would send the same.
+      if (observation.error().code == ErrorCode::kResourceExhausted) excess = observation.error().detail;
+      continue;
+    }
     // A lagging node may not know that a shard has moved to the node which is about to be stopped.
     if (!target.names.empty() && target.names[i] != observation->master) {
       move_forward(target, observation->master, i + 1);
@@ -211,6 +216,7 @@ asio::awaitable<void> observe_target(asio::io_context& context, Client::Clock cl
   Observation unknown;
   unknown.observed_at = clock();
   unknown.health.set_status(model::HEALTH_STATUS_UNKNOWN);
+  unknown.excess = std::move(excess);
   unknown.has_no_master = co_await has_no_master(context, target, end);
   callback(std::move(unknown));
 }

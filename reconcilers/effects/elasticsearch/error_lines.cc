@@ -5,6 +5,7 @@
 #include <cctype>
 #include <cstddef>
 #include <optional>
+#include <span>
 #include <utility>
 
 #include "core/base/text.h"
@@ -14,6 +15,10 @@ namespace {
 
 constexpr std::size_t kLinesMax = 5;
 constexpr std::size_t kCharactersMax = 300;
+/// Exceptions that wrap each other on one line.
+constexpr int kNestedMax = 16;
+/// An error is not told again if it is among so many before it.
+constexpr std::size_t kLinesCompared = 64;
 
 /// How much a line tells of the end of its process. Of the highest kind that a log has, the last such line names the
 /// cause.
@@ -98,19 +103,19 @@ std::string_view within_brackets(std::string_view text) {
 
 /// "java.lang.IllegalArgumentException: unknown setting [a]" and "SettingsException[no]; nested: ..." without what the
 /// reader does not need.
-std::string message_of(std::string_view text) {
+std::string message_of(std::string_view text, int depth = 0) {
   while (skip(text, "Caused by: ") || skip(text, "Likely root cause: ") || skip(text, "Suppressed: ")) {
   }
   if (skip(text, "Exception in thread \"")) text.remove_prefix(std::min(text.size(), text.find('"') + 2));
   std::string_view name = class_name(text);
-  if (name.empty()) return std::string(trimmed(text));
+  if (name.empty() || depth == kNestedMax) return std::string(trimmed(text));
   std::string_view rest = text.substr(name.size());
   name.remove_prefix(name.rfind('.') == std::string_view::npos ? 0 : name.rfind('.') + 1);
   std::string message;
   if (rest.starts_with('[')) {
     message = within_brackets(rest);
   } else if (skip(rest, ": ")) {
-    message = message_of(rest);
+    message = message_of(rest, depth + 1);
   }
   if (message.empty()) return std::string(name);
   return says_nothing(name) ? message : std::string(name) + ": " + message;
@@ -279,7 +284,8 @@ class Errors {
     Line found{.kind = kind, .text = shortened(line), .message = text_of(kind, line), .is_cause = is_cause(line)};
     if (const auto at = found.message.find("]: "); is_check && at != std::string::npos) found.message.erase(0, at + 3);
     const bool is_told = std::ranges::any_of(
-        lines_, [&](const Line& one) { return one.kind >= found.kind && contains(one.text, found.message); });
+        std::span(lines_).last(std::min(lines_.size(), kLinesCompared)),
+        [&](const Line& one) { return one.kind >= found.kind && contains(one.text, found.message); });
     if (is_told) return;
     if (is_check) ++checks_;
     lines_.push_back(std::move(found));

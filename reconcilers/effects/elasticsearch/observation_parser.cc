@@ -21,6 +21,25 @@ using reconcile::ShardState;
 /// The id of Elasticsearch's global block "state not recovered / initialized".
 constexpr std::string_view kStateNotRecovered = "1";
 
+// Limits of what is logged, copied for each shard, or searched for each node. An answer beyond one is refused whole:
+// from a part of it the controller could conclude that a repository, a vote or a setting is not there.
+constexpr std::size_t kNameBytesMax = 512;
+constexpr std::size_t kMembersMax = 2'000;
+constexpr std::size_t kRepositoriesMax = 1'000;
+constexpr std::size_t kRepositoriesBytesMax = 512U << 10U;
+constexpr std::size_t kSettingsMax = 2'000;
+constexpr std::size_t kSettingsBytesMax = 512U << 10U;
+constexpr std::size_t kExcludedMax = 10'000;
+
+Result<void> at_most(std::size_t limit, std::size_t count, std::string_view what) {
+  if (count <= limit) return {};
+  return fail(ErrorCode::kResourceExhausted, fmt::format("more than {} {}", limit, what));
+}
+
+Result<void> check_length(std::string_view name) {
+  return at_most(kNameBytesMax, name.size(), "bytes in the name of a node, index, data stream or repository");
+}
+
 Result<model::HealthStatus> parse_status(std::string_view text) {
   if (text == "green") return model::HEALTH_STATUS_GREEN;
   if (text == "yellow") return model::HEALTH_STATUS_YELLOW;
@@ -70,6 +89,7 @@ Result<void> parse_routing(const json::object& routing, const NodeNames& names, 
   const json::object* indices = object_in(routing, "indices");
   if (indices == nullptr) return {};
   for (const auto& [index, table] : *indices) {
+    ESAAS_CHECK(check_length(index));
     const json::object* shards = table.is_object() ? object_in(table.get_object(), "shards") : nullptr;
     if (shards == nullptr) return bad("an index has no \"shards\"");
     for (const auto& [number, list] : *shards) {
@@ -86,10 +106,12 @@ Result<void> parse_routing(const json::object& routing, const NodeNames& names, 
 Result<NodeNames> parse_nodes(const json::object& answer) {
   const json::object* nodes = object_in(answer, "nodes");
   if (nodes == nullptr) return bad("\"nodes\" is missing");
+  ESAAS_CHECK(at_most(kMembersMax, nodes->size(), "nodes"));
   NodeNames names;
   for (const auto& [id, node] : *nodes) {
     const std::string_view name = node.is_object() ? string_in(node.get_object(), "name") : std::string_view{};
     if (name.empty()) return bad("a node has no name");
+    ESAAS_CHECK(check_length(name));
     names.emplace(std::string_view(id.data(), id.size()), name);
   }
   return names;
@@ -129,6 +151,7 @@ Result<void> parse_allocation(const json::object& settings, IndexInfo& index) {
 }
 
 Result<IndexInfo> parse_index(std::string_view name, const json::object& object) {
+  ESAAS_CHECK(check_length(name));
   IndexInfo index;
   index.name = name;
   const std::string_view state = string_in(object, "state");
@@ -157,11 +180,12 @@ Result<IndexInfo> parse_index(std::string_view name, const json::object& object)
 }
 
 /// A data stream is one more name of the indices behind it. They are sorted by name.
-void add_data_streams(const json::object& metadata, std::vector<IndexInfo>& indices) {
+Result<void> add_data_streams(const json::object& metadata, std::vector<IndexInfo>& indices) {
   const json::object* custom = object_in(metadata, "data_stream");
   const json::object* streams = custom == nullptr ? nullptr : object_in(*custom, "data_stream");
-  if (streams == nullptr) return;
+  if (streams == nullptr) return {};
   for (const auto& [name, stream] : *streams) {
+    ESAAS_CHECK(check_length(name));
     const json::array* behind = stream.is_object() ? array_in(stream.get_object(), "indices") : nullptr;
     if (behind == nullptr) continue;
     for (const json::value& one : *behind) {
@@ -170,6 +194,7 @@ void add_data_streams(const json::object& metadata, std::vector<IndexInfo>& indi
       if (found != indices.end() && found->name == index) found->aliases.emplace_back(name.data(), name.size());
     }
   }
+  return {};
 }
 
 /// Sorted by name. An open index must have a routing, or the shards that were read are not all there are.
@@ -184,7 +209,7 @@ Result<std::vector<IndexInfo>> parse_indices(const json::object& metadata, const
     indices.push_back(std::move(index));
   }
   std::ranges::sort(indices, {}, &IndexInfo::name);
-  add_data_streams(metadata, indices);
+  ESAAS_CHECK(add_data_streams(metadata, indices));
   return indices;
 }
 
@@ -236,6 +261,10 @@ Result<std::optional<Voting>> parse_voting(const json::object& metadata, const N
       voting.exclusions.push_back(name == kAbsent ? by_id(id) : std::string(name));
     }
   }
+  for (const auto* list : {&voting.configuration, &voting.exclusions}) {
+    ESAAS_CHECK(at_most(kMembersMax, list->size(), "votes or voting exclusions"));
+    for (const std::string& name : *list) ESAAS_CHECK(check_length(name));
+  }
   std::ranges::sort(voting.configuration);
   std::ranges::sort(voting.exclusions);
   return voting;
@@ -264,11 +293,13 @@ std::string location_of(const json::object& settings) {
 }
 
 /// Sorted by name.
-std::vector<model::Repository> parse_repositories(const json::object& metadata) {
+Result<std::vector<model::Repository>> parse_repositories(const json::object& metadata) {
   std::vector<model::Repository> repositories;
   const json::object* objects = object_in(metadata, "repositories");
   if (objects == nullptr) return repositories;
+  ESAAS_CHECK(at_most(kRepositoriesMax, objects->size(), "repositories"));
   for (const auto& [name, value] : *objects) {
+    ESAAS_CHECK(check_length(name));
     model::Repository& repository = repositories.emplace_back();
     repository.set_name(std::string(name.data(), name.size()));
     if (!value.is_object()) continue;
@@ -278,7 +309,10 @@ std::vector<model::Repository> parse_repositories(const json::object& metadata) 
     repository.set_location(location_of(*settings));
     repository.set_read_only(repository.type() == "url" || string_in(*settings, "readonly") == "true");
   }
-  std::ranges::sort(repositories, {}, [](const model::Repository& one) { return one.name(); });
+  std::size_t bytes = 0;
+  for (const model::Repository& one : repositories) bytes += one.ByteSizeLong();
+  ESAAS_CHECK(at_most(kRepositoriesBytesMax, bytes, "bytes in the names and locations of repositories"));
+  std::ranges::sort(repositories, {}, &model::Repository::name);
   return repositories;
 }
 
@@ -307,6 +341,7 @@ Result<std::string> value_text(const json::value& value) {
 }
 
 Result<std::vector<model::Setting>> flat_settings(const json::object& scope) {
+  ESAAS_CHECK(at_most(kSettingsMax, scope.size(), "persistent or transient settings"));
   std::vector<model::Setting> settings;
   for (const auto& [key, value] : scope) {
     if (value.is_null()) continue;
@@ -382,6 +417,7 @@ Result<void> parse_cluster_state(std::string_view body, std::string_view cluster
   if (routing != nullptr) ESAAS_CHECK(parse_routing(*routing, names, copies));
   ESAAS_TRY(auto indices, parse_indices(metadata, routed));
   ESAAS_TRY(auto voting, parse_voting(metadata, names));
+  ESAAS_TRY(auto repositories, parse_repositories(metadata));
   observation.master = master->second;
   observation.nodes.clear();
   for (const auto& [id, name] : names) observation.nodes.emplace_back(name);
@@ -389,7 +425,7 @@ Result<void> parse_cluster_state(std::string_view body, std::string_view cluster
   observation.shards = std::move(copies);
   observation.closed_indices = closed_without_routing(indices, routed);
   observation.indices = std::move(indices);
-  observation.repository_infos = parse_repositories(metadata);
+  observation.repository_infos = std::move(repositories);
   observation.repositories.clear();
   for (const model::Repository& one : observation.repository_infos) observation.repositories.push_back(one.name());
   observation.starts = parse_starts(*object_in(object, "nodes"));
@@ -403,6 +439,7 @@ Result<void> parse_cluster_state(std::string_view body, std::string_view cluster
 }
 
 Result<void> parse_settings(std::string_view body, reconcile::Observation& observation) {
+  ESAAS_CHECK(at_most(kSettingsBytesMax, body.size(), "bytes of cluster settings"));
   ESAAS_TRY(const json::value answer, parse_object(body));
   const json::object& object = answer.get_object();
   const json::object* transient = object_in(object, "transient");
@@ -414,6 +451,7 @@ Result<void> parse_settings(std::string_view body, reconcile::Observation& obser
   for (const auto part : setting(object, "cluster.routing.allocation.exclude._name") | std::views::split(',')) {
     if (!part.empty()) excluded.emplace_back(part.begin(), part.end());
   }
+  ESAAS_CHECK(at_most(kExcludedMax, excluded.size(), "names in cluster.routing.allocation.exclude._name"));
   std::ranges::sort(excluded);
   std::uint32_t quorum = 0;
   const std::string_view text = setting(object, "discovery.zen.minimum_master_nodes");

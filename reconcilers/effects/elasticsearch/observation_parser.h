@@ -40,7 +40,7 @@ inline constexpr std::string_view kPutSettingsPath = "/_cluster/settings?master_
 
 /// The body of kHealthPath. `cluster` is the name that must have answered.
 /// Errors of all: kDataLoss (no JSON, or a field is missing or of the wrong kind: the detail
-/// names it), kNotFound (another cluster answered).
+/// names it), kNotFound (another cluster answered), kResourceExhausted (the detail is an Observation::excess).
 Result<model::Health> parse_health(std::string_view body, std::string_view cluster);
 
 /// The body of kLocalMasterPath: whether the node knows of no master.

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/text.h"
 #include "reconcilers/effects/elasticsearch/json_reading.h"
 
 namespace esaas::es {
@@ -114,15 +115,6 @@ std::int64_t moment_in(const json::object& object, std::string_view key) {
 /// 0 when there is none.
 std::uint32_t count_in(const json::object& object, std::string_view key) { return number_in(object, key).value_or(0U); }
 
-/// No longer than it may be, and no character cut in the middle.
-std::string shortened(std::string text) {
-  if (text.size() <= kExplanationMax) return text;
-  std::size_t end = kExplanationMax - 3;
-  while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xc0U) == 0x80U) --end;
-  text.resize(end);
-  return text + "...";
-}
-
 }  // namespace
 
 std::string snapshots_path(std::string_view repository, std::string_view snapshot) {
@@ -224,7 +216,7 @@ Result<std::string> parse_explanation(std::string_view body) {
     if (const auto reason = string_in(*unassigned, "reason"); !reason.empty()) text += fmt::format(" ({})", reason);
   }
   if (const auto why = string_in(object, "allocate_explanation"); !why.empty()) text += fmt::format(": {}", why);
-  return shortened(text + reasons_of(object));
+  return abridged(text + reasons_of(object), kExplanationMax);
 }
 
 }  // namespace esaas::es

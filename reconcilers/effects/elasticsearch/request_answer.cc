@@ -53,6 +53,7 @@ std::string shortened(std::string words) {
 /// What Elasticsearch says was wrong, with the reason at the bottom of it: the one at the top is often only "failed".
 std::string words_of(std::string_view body) {
   std::string words = reason_of_error(body);
+  if (words.size() > kWordsBytesMax) return words;  // the rest would be cut off, and the search below is quadratic
   const auto answer = object_of(body);
   const json::object* deepest = answer ? child(*answer, "error") : nullptr;
   for (const json::object* next = deepest; next != nullptr; next = child(*next, "caused_by")) deepest = next;

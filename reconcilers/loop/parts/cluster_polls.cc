@@ -42,6 +42,8 @@ constexpr Duration kIdlePace = std::chrono::milliseconds{1};
 constexpr std::int64_t kAskedAtOnce = 128;
 /// To an answer that changed something: what is asked after it shows that, and a step waits to see it.
 constexpr Duration kMoment = std::chrono::milliseconds{1};
+/// A check of a scale-in reads all shards, and a refusal fills no queue. This is more than a cluster's queue takes.
+constexpr std::uint32_t kChecksAtOnceMax = 40;
 
 bool is_companion(const state::Cluster& cluster, const state::Node& node) {
   const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
@@ -226,6 +228,13 @@ Result<void> ClusterPolls::check(const command::Command& command, Time now) {
   const state::Cluster* cluster = journal_.state().find_cluster(asked->cluster);
   const auto seen = observations_.find(asked->cluster);
   if (cluster == nullptr || seen == observations_.end()) return {};
+  if (std::exchange(checked_at_, now) != now) checks_.clear();
+  if (++checks_[asked->cluster] > kChecksAtOnceMax) {
+    return fail(
+        ErrorCode::kResourceExhausted,
+        fmt::format("a batch may scale or resize cluster {} at most {} times", asked->cluster, kChecksAtOnceMax), "",
+        "scale_checks_max");
+  }
   auto refusal = reconcile::refuse_scale_in(*cluster, asked->request, seen->second);
   if (!refusal) return {};
   // An idle cluster is looked at now and then: whoever has mended it is not refused a second time.

@@ -68,6 +68,8 @@ class ClusterPolls {
   std::map<std::string, Duration> took_;            // the last one; a slow cluster is left alone for as long
   std::map<std::string, std::uint32_t> silent_;     // polls in a row that nobody answered
   std::map<std::string, std::uint32_t> unchanged_;  // polls since anything of the cluster was logged
+  Time checked_at_;                                 // all commands of a batch have the same time
+  std::map<std::string, std::uint32_t> checks_;     // at that time
 };
 
 }  // namespace esaas::loop

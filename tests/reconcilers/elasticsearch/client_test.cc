@@ -247,5 +247,17 @@ TEST_F(ElasticsearchClient, AsksBesidesOnlyWhatItIsAskedFor) {
   EXPECT_THAT(seen.asked.snapshots, ElementsAre(testing::Pair("backup", "s1")));
 }
 
+TEST_F(ElasticsearchClient, AnAnswerBeyondALimitIsUnknownAndNamesTheLimit) {
+  FakeNode large(context, [](const std::string& request, const std::string& body) {
+    if (!request.starts_with("GET /_cluster/settings")) return answer_like_2_3_3(request, body);
+    return FakeNode::http(200, R"({"transient":{},"persistent":{"a":")" + std::string(600'000, 'a') + R"("}})");
+  });
+  FakeNode next(context, answer_like_2_3_3);
+  const Observation seen = observe({large.endpoint(), next.endpoint()}, std::chrono::seconds{8});
+  EXPECT_EQ(seen.health.status(), model::HEALTH_STATUS_UNKNOWN);
+  EXPECT_EQ(seen.excess, "more than 524288 bytes of cluster settings");
+  EXPECT_TRUE(seen.shards.empty());
+}
+
 }  // namespace
 }  // namespace esaas::es

@@ -7,6 +7,7 @@
 
 #include "reconcilers/loop/attribution.h"
 #include "reconcilers/loop/repeats.h"
+#include "reconcilers/preview/explain.h"
 #include "tests/reconcilers/loop/controller_fixture.h"
 
 namespace esaas::loop {
@@ -416,6 +417,32 @@ TEST(Attribution, GoesByTheNamesOfPolicies) {
   EXPECT_FALSE(is_of_a_policy(event));
   event.mutable_hold_ended()->set_rule("policy_snapshots");
   EXPECT_TRUE(is_of_a_policy(event));
+}
+
+TEST_F(RequestsTest, AnAnswerThatIsTooLargeIsExplainedUntilOneIsUsedAgain) {
+  reconcile::Observation unused;
+  unused.observed_at = now_;
+  unused.health.set_status(model::HEALTH_STATUS_UNKNOWN);
+  unused.excess = "more than 1000 repositories";
+  controller_->polls().answered("search", unused, now_);
+  settle();
+  const auto why = [&] {
+    return reconcile::to_text(
+        reconcile::explain_cluster({.cluster = search(), .open = {}, .reasons = {}, .now = now_ + seconds{10}}));
+  };
+  EXPECT_THAT(why(), HasSubstr("Elasticsearch reports more than 1000 repositories."));
+  look();
+  EXPECT_THAT(why(), testing::Not(HasSubstr("repositories")));
+}
+
+TEST_F(RequestsTest, ABatchHasTheShardsOfAClusterCheckedFortyTimesAtMost) {
+  command::SubmitOperation operation;
+  operation.cluster = "search";
+  operation.request.mutable_scale()->set_group("data");
+  operation.request.mutable_scale()->set_count(1);
+  for (int i = 0; i < 40; ++i) ASSERT_TRUE(controller_->polls().check(operation, now_));
+  EXPECT_EQ(controller_->polls().check(operation, now_).error().rule, "scale_checks_max");
+  EXPECT_TRUE(controller_->polls().check(operation, now_ + milliseconds{1}));
 }
 
 }  // namespace

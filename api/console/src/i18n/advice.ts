@@ -23,6 +23,7 @@ const ADVICE: Record<string, string> = {
   leaving_node_has_not_joined: READ_LOG,
   waits_for_master: "Read the node's log.",
   health_unknown: "Read the nodes' logs.",
+  answer_is_too_large: "Remove the excess through Elasticsearch's own API.",
   restarted_node_lacks_a_plugin: "Check the plugin's address and version.",
   elasticsearch_refuses_setting: "Remove the setting that the message names.",
   cluster_is_red: "See under Shards what is missing, and restore it first.",
