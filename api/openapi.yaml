@@ -310,6 +310,23 @@ paths:
         '200': {$ref: '#/components/responses/preview'}
         '202': {$ref: '#/components/responses/accepted'}
         default: {$ref: '#/components/responses/problem'}
+  /v1/kept:
+    get:
+      operationId: list_fleet_kept
+      summary: List the kept volumes and indices of all clusters, by cluster and name
+      x-roles: VOA
+      parameters:
+        - $ref: '#/components/parameters/tenant'
+        - $ref: '#/components/parameters/phase'
+        - $ref: '#/components/parameters/health'
+        - $ref: '#/components/parameters/label'
+        - $ref: '#/components/parameters/text'
+        - $ref: '#/components/parameters/wide_limit'
+        - $ref: '#/components/parameters/cursor'
+        - $ref: '#/components/parameters/at'
+      responses:
+        '200': {description: Items, and next_cursor when there are more, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, properties: {items: {type: array, items: {allOf: [{$ref: '#/components/schemas/model.Kept'}, {type: object, required: [kind, status, cluster, tenant, phase], properties: {kind: {type: string, enum: [volume, index]}, status: {type: string, enum: [kept, purging]}, cluster: {type: string}, tenant: {type: string}, phase: {type: string, enum: [running, suspended, deleted, deleting]}}}]}}}}]}}}}
+        default: {$ref: '#/components/responses/problem'}
   /v1/clusters/{cluster}/kept:
     parameters:
       - $ref: '#/components/parameters/Cluster'
@@ -2659,7 +2676,7 @@ components:
       description: The cluster
       headers:
         ETag: {schema: {type: string}}
-      content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/state.Cluster'}, {type: object, required: [endpoints], properties: {endpoints: {type: array, items: {$ref: '#/components/schemas/endpoint'}}}}]}}}
+      content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/state.Cluster'}, {type: object, required: [endpoints], properties: {endpoints: {type: array, items: {$ref: '#/components/schemas/endpoint'}}, lag_s: {type: integer, description: 'Of a follower: seconds since the newest complete pass began; absent while unknown'}}}]}}}
     operation:
       description: The operation
       content: {application/json: {schema: {$ref: '#/components/schemas/operation'}}}
@@ -2711,6 +2728,7 @@ components:
         side_operations: {type: array, items: {type: string}}
         queued_operations: {type: integer}
         bootstrapped: {type: boolean, description: 'All nodes have joined at least once'}
+        is_protected: {type: boolean, description: Absent when false}
         version: {type: string}
         health: {type: string, enum: [unknown, red, yellow, green]}
         nodes_wanted: {type: integer}
@@ -2780,6 +2798,7 @@ components:
         hostname: {type: string}
         reserved: {$ref: '#/components/schemas/quantities'}
         nodes: {type: array, items: {type: object, properties: {cluster: {type: string}, node: {type: string}, task: {type: string}, leaves: {type: boolean}}}}
+        kept: {type: array, description: 'Kept volumes; absent when there are none', items: {type: object, properties: {cluster: {type: string}, name: {type: string}, until_at: {type: string, format: date-time}}}}
         evacuations:
           type: array
           description: Why it is to be left
@@ -4171,6 +4190,7 @@ components:
         health: {type: string, enum: [unknown, red, yellow, green]}
         nodes_wanted: {type: integer}
         nodes_joined: {type: integer}
+        is_protected: {type: boolean, description: Absent when false}
         shards: {type: integer, description: Active copies}
         unassigned_shards: {type: integer}
         data_bytes: {type: integer, description: 'Measured in the background, at most every 30 s and only while the cluster is listed; absent at first and for the past'}

@@ -11,8 +11,8 @@ set(task_clients effects/companion/probe.cc effects/elasticsearch/client.cc effe
 set(mesos_client effects/mesos/call_channel.cc effects/mesos/client.cc effects/mesos/http_transport.cc
     effects/mesos/operator_client.cc effects/mesos/sandbox_reader.cc effects/mesos/zookeeper_detector.cc)
 # What gives the controller a thread, a clock and sockets.
-set(host loop/cluster_keys.cc loop/companion_secrets.cc loop/controller_host.cc loop/copy_runner.cc loop/live_reads.cc
-    loop/proxy_calls.cc loop/proxy_orders.cc loop/sinks/*.cc loop/watchdog.cc)
+set(host loop/cluster_keys.cc loop/companion_secrets.cc loop/controller_host.cc loop/copy_runner.cc loop/copy_work.cc
+    loop/live_reads.cc loop/proxy_calls.cc loop/proxy_orders.cc loop/sinks/*.cc loop/watchdog.cc)
 set(clients effects/copy/*.cc effects/http/*.cc effects/kafka/*.cc effects/sinks/*.cc effects/tls/*.cc)
 
 esaas_library(esaas_reconcilers PRECOMPILED common

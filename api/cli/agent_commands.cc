@@ -40,6 +40,15 @@ std::string nodes_of(const json::object& agent) {
   return text.empty() ? "  no nodes\n" : text;
 }
 
+std::string kept_of(const json::object& agent) {
+  std::string text;
+  const json::value* kept = agent.if_contains("kept");
+  for (const json::value& each : kept == nullptr ? json::array() : kept->as_array())
+    text += fmt::format("  keeps volume {} until {}\n", text_of(each.as_object(), "name"),
+                        text_of(each.as_object(), "until_at"));
+  return text;
+}
+
 std::string evacuations_of(const json::object& agent) {
   std::string text;
   for (const json::value& each : agent.at("evacuations").as_array()) {
@@ -68,7 +77,7 @@ int print_agents(const Session& session, const std::string& only) {
     const std::string host = text_of(agent, "hostname");
     if (!only.empty() && only != id && only != host) continue;
     is_known = true;
-    std::cout << id << " (" << host << ")\n" << evacuations_of(agent) << nodes_of(agent);
+    std::cout << id << " (" << host << ")\n" << evacuations_of(agent) << nodes_of(agent) << kept_of(agent);
   }
   if (is_known) return kSuccess;
   return print_error(
@@ -105,7 +114,8 @@ int declare_lost(const Session& session, const AgentOptions& options) {
   const int shown = print_agents(session, options.agent);
   if (shown != kSuccess) return shown;
   std::cerr << "Nothing was changed. With --confirm these nodes are recreated on other agents with empty volumes. Data "
-               "without a copy on another node is lost, even if the machine comes back.\n";
+               "without a copy on another node is lost, unless the machine comes back: `esaas kept list` then has its "
+               "volumes.\n";
   return kSuccess;
 }
 

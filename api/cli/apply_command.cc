@@ -52,6 +52,12 @@ Result<json::array> planned(const Session& session, const json::value& cluster,
   if (name == "-") return fail(ErrorCode::kInvalidArgument, "a cluster needs a name", "name", "required");
   const auto now = session.get(cluster_path(name));
   if (!now && now.error().code != ErrorCode::kNotFound) return std::unexpected(now.error());
+  if (now && now->contains("deleted")) {
+    return fail(ErrorCode::kConflict,
+                "it is deleted and kept until " + cell(*now, "deleted.until_at") + ": `esaas cluster undelete " + name +
+                    "` brings it back",
+                "", "cluster_not_deleted");
+  }
   ESAAS_TRY(auto changes, desired_changes(*wanted, now ? &*now : nullptr));
   ChangeOptions look;
   look.dry_run = true;

@@ -73,7 +73,7 @@ int finish(const Session& session, const json::object& operation) {
   if (session.json) {
     std::cout << json::serialize(operation) << "\n";
   } else {
-    const auto detail = cell(operation, "detail");
+    const auto detail = paragraph(operation, "detail");
     std::cout << cell(operation, "id") << " " << status << (detail == "-" ? "" : ": " + detail) << "\n";
   }
   return status == "succeeded" ? kSuccess : kOperationFailed;

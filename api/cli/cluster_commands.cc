@@ -203,6 +203,8 @@ void add_reads(CLI::App& parent, Session& session, Action& action) {
                                                                  {"security", "spec.security"},
                                                                  {"follows", "following.source"},
                                                                  {"phase", "phase"},
+                                                                 {"deleted, and kept until", "deleted.until_at"},
+                                                                 {"protected", "is_protected"},
                                                                  {"health", "health.status"},
                                                                  {"nodes", "health.nodes"},
                                                                  {"active shards", "health.active_shards"},

@@ -63,7 +63,9 @@ int show_following(const Session& session, const CopyOptions& options) {
                                {"follows", "following.source"},
                                {"stage", "following.stage"},
                                {"since", "following.since_at"},
+                               {"lag (s)", "lag_s"},
                                {"automatic failover", "following.failover"},
+                               {"lag limit of a failover (s)", "following.lag_max_s"},
                                {"writes lost by the last switch", "following.lost_writes"},
                                {"findings", "following.findings"},
                                {"differences left by the switch", "following.left_behind.items"},
@@ -104,7 +106,7 @@ void add_copy_commands(CLI::App& cluster, Session& session, Action& action) {
         "--queries", options->queries,
         "YAML or JSON list of searches (path, body) to compare besides the recorded ones; kept in the audit log");
     command->add_flag("--accept-differences", options->accept_differences,
-                      "Switch although queries are answered differently");
+                      "Switch despite differences that would block it");
   }
   for (CLI::App* command : {copy, over, release}) add_change_options(*command, options->change);
 }

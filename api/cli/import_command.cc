@@ -94,6 +94,9 @@ class ClusterImport {
       return cell(label, "key") == marathon::kOriginLabel && cell(label, "value") == proposal_.origin;
     };
     exists_ = cell(cluster, "tenant") == proposal_.create.tenant() && has_item(cluster, "/labels", is_origin);
+    if (exists_ && cluster.contains("deleted"))
+      return refused("cluster",
+                     {ErrorCode::kConflict, "it is deleted and kept: `esaas cluster undelete` brings it back"});
     if (exists_) return note("cluster", "exists", "it was imported before, and its nodes are left as they are");
     refused("cluster", {ErrorCode::kAlreadyExists, "another cluster has this name: give --name"});
   }

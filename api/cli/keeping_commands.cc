@@ -42,11 +42,15 @@ std::string kept_path(const KeepingOptions& options, std::string_view verb) {
 }
 
 int list_kept(const Session& session, const KeepingOptions& options) {
+  std::vector<Column> columns{
+      {"NAME", "name"}, {"KIND", "kind"}, {"STATUS", "status"}, {"UNTIL", "until_at"}, {"WHY", "why"}};
+  if (options.cluster.empty()) {
+    columns.insert(columns.begin(), {"CLUSTER", "cluster"});
+    return session.print_list("/v1/kept", 0, columns);
+  }
   const auto answer = session.get(cluster_path(options.cluster, "/kept"));
   if (!answer) return print_error(answer.error());
-  return session.print_items(
-      answer->at("items").as_array(),
-      {{"NAME", "name"}, {"KIND", "kind"}, {"STATUS", "status"}, {"UNTIL", "until_at"}, {"WHY", "why"}});
+  return session.print_items(answer->at("items").as_array(), columns);
 }
 
 int restore_kept(const Session& session, const KeepingOptions& options) {
@@ -88,7 +92,8 @@ void add_kept_commands(CLI::App& app, Session& session, Action& action) {
   auto* kept = app.add_subcommand("kept", "List, restore and purge volumes and indices that the controller gave up");
   kept->require_subcommand(1);
   const KeepingCommands commands{*kept, session, action};
-  commands.add_for_cluster("list", "Show what is kept for a cluster, and until when", list_kept);
+  commands.add("list", "Show what is kept, and until when", list_kept)
+      ->add_option("cluster", commands.options->cluster, "Only of this cluster");
   auto* restore = commands.add_for_cluster(
       "restore", "Start a node on a kept volume, or copy a kept index back to the source", restore_kept);
   auto* purge = commands.add_for_cluster("purge", "Destroy a kept volume or index now", purge_kept);

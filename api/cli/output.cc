@@ -100,6 +100,22 @@ std::string_view colour_of(std::string_view cell) {
   return "";
 }
 
+/// The lines after the first as the items of a list.
+std::string with_list(std::string_view text, std::string_view bullet) {
+  std::string shown;
+  for (auto end = text.find('\n'); end != std::string_view::npos; end = text.find('\n')) {
+    shown += without_control(std::string(text.substr(0, end))) + "\n" + std::string(bullet);
+    text.remove_prefix(end + 1);
+  }
+  return shown + without_control(std::string(text));
+}
+
+/// An object, or a sentence.
+bool needs_own_line(const json::value& member) {
+  if (const auto* text = member.if_string()) return text->ends_with('.') && text->find(' ') != json::string::npos;
+  return member.is_object() && !is_label(member);
+}
+
 }  // namespace
 
 std::string cell(const json::object& item, std::string_view path) {
@@ -108,15 +124,21 @@ std::string cell(const json::object& item, std::string_view path) {
   return text.empty() ? "-" : text;
 }
 
+std::string paragraph(const json::object& item, std::string_view path) {
+  const auto* value = find(item, path);
+  return value != nullptr && value->is_string() && !value->get_string().empty() ? with_list(value->get_string(), "  - ")
+                                                                                : cell(item, path);
+}
+
 std::string field(const json::object& item, const Column& column) {
   const auto* value = find(item, column.path);
   const auto* list = value == nullptr ? nullptr : value->if_array();
-  if (list != nullptr && !list->empty() && list->front().is_object() && !is_label(list->front())) {
+  if (list != nullptr && !list->empty() && needs_own_line(list->front())) {
     std::string text = std::string(column.head) + ":\n";
-    for (const auto& member : *list) text += "  " + without_control(to_cell(member)) + "\n";
+    for (const auto& member : *list) text += "  " + with_list(to_cell(member), "    - ") + "\n";
     return text;
   }
-  const std::string text = cell(item, column.path);
+  const std::string text = paragraph(item, column.path);
   return text == "-" ? "" : std::string(column.head) + ": " + text + "\n";
 }
 

@@ -31,7 +31,10 @@ struct Column {
 /// The value as one cell of text: no quotes, no line breaks; lists with commas, objects as "name=data count=3".
 std::string cell(const boost::json::object& item, std::string_view path);
 
-/// "head: value" as a line; objects in a list have a line each below it. Empty when there is nothing.
+/// The same, but the lines of a text after its first stand below it as a list.
+std::string paragraph(const boost::json::object& item, std::string_view path);
+
+/// "head: value" as a line; objects and sentences in a list have a line each below it. Empty when there is nothing.
 std::string field(const boost::json::object& item, const Column& column);
 
 /// Gives each item the member `brief` with the text of `member`, as far as a line of a table has room for it.

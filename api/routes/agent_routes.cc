@@ -24,6 +24,7 @@ struct Agent {
   std::string hostname;
   json::array nodes;
   json::array evacuations;
+  json::array kept;
   model::Quantities reserved;
 };
 using Agents = std::map<std::string, Agent>;  // by id
@@ -62,6 +63,14 @@ Agents agents_of(const loop::Picture& fleet) {
                                          {"task", node.has_task() ? model::name_of(node.task().state()) : "none"},
                                          {"leaves", node.removing()}});
     }
+    for (const model::Kept& kept : cluster->kept().items()) {
+      if (!kept.has_volume() || kept.purge_seq() != 0) continue;
+      Agent& agent = agents[kept.volume().agent_id()];
+      agent.hostname = kept.volume().hostname();
+      const std::int64_t until_at_us = cluster->has_deleted() ? cluster->deleted().until_at_us() : kept.until_at_us();
+      agent.kept.push_back(json::object{
+          {"cluster", cluster->name()}, {"name", kept.name()}, {"until_at", to_rfc3339(from_us(until_at_us))}});
+    }
   }
   for (const state::Evacuation& one : fleet.head->evacuations()) {
     Agent& agent = agents[one.agent_id()];
@@ -83,6 +92,7 @@ Result<http::Response> list_agents(Call& call) {
                       {"reserved", esaas::to_json(agent.reserved)},
                       {"nodes", std::move(agent.nodes)},
                       {"evacuations", std::move(agent.evacuations)}};
+    if (!agent.kept.empty()) item["kept"] = std::move(agent.kept);
     if (!builder.add(id, std::move(item))) break;
   }
   return http::json_response(builder.finish());

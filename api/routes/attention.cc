@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "api/routes/alert_text.h"
+#include "core/commands/set_aside.h"
 #include "core/model/rule_names.h"
 #include "core/state/following.h"
 #include "core/state/monitoring.h"
@@ -23,6 +24,11 @@ std::optional<Attention> attention_of(const state::Cluster& cluster, Time now) {
   const bool serves = runs && cluster.bootstrapped() && !state::is_released(cluster);
   const model::HealthStatus health = cluster.health().status();
   const bool lasts = serves && from_us(cluster.health_since_at_us()) + kPatience <= now;
+  // What else is known of a cluster that is set aside may be old.
+  for (const state::Hold& hold : cluster.holds()) {
+    if (hold.rule() == command::kPlanningHung || hold.rule() == command::kPlanningFailed)
+      return Attention{.kind = kBlocked, .hold = &hold};
+  }
   if (serves && health == model::HEALTH_STATUS_RED) return Attention{kRed};
   const auto failing = std::ranges::find_if(cluster.nodes(), &state::Node::has_failure);
   if (runs && failing != cluster.nodes().end()) return Attention{.kind = kNodeFails, .node = &*failing};

@@ -7,6 +7,7 @@
 #include "api/routes/body.h"
 #include "api/routes/cluster_filter.h"
 #include "api/routes/page.h"
+#include "api/routes/past_call.h"
 #include "api/routes/present.h"
 #include "api/routes/query.h"
 #include "api/routes/submit.h"
@@ -38,12 +39,22 @@ Result<http::Response> list_clusters(Call& call) {
   return http::json_response(object);
 }
 
+/// Since the newest pass of a follower that copied everything began.
+std::optional<std::chrono::seconds> lag_of(const Call& call, const state::Cluster& cluster) {
+  if (!cluster.has_following() || is_of_the_past(call)) return std::nullopt;
+  const auto times = call.foundation.front.status().copies_complete_at;
+  if (times == nullptr || !times->contains(cluster.name())) return std::nullopt;
+  return std::chrono::floor<std::chrono::seconds>(
+      std::max(call.foundation.now() - times->at(cluster.name()), Duration{}));
+}
+
 Result<http::Response> get_cluster(Call& call) {
   ESAAS_CHECK(Query(call.target).done());
   ESAAS_TRY(const auto cluster, find_cluster(call, call.parameters[0]));
   const std::string etag = '"' + std::to_string(cluster->revision()) + '"';
   auto object = present(*cluster);
   object["holds"] = present_holds(*cluster, call.foundation.now());
+  if (const auto lag = lag_of(call, *cluster)) object["lag_s"] = lag->count();
   auto response = http::json_response(object);
   response.headers.emplace_back("ETag", etag);
   return response;

@@ -3,10 +3,14 @@
 #include <boost/json/array.hpp>
 
 #include <array>
+#include <map>
 
 #include "api/http/co_try.h"
 #include "api/routes/body.h"
+#include "api/routes/cluster_filter.h"
 #include "api/routes/cluster_routes.h"
+#include "api/routes/page.h"
+#include "api/routes/present.h"
 #include "api/routes/query.h"
 #include "api/routes/submit.h"
 #include "api/routes/visible.h"
@@ -19,16 +23,54 @@ namespace asio = boost::asio;
 namespace json = boost::json;
 using Answer = asio::awaitable<Result<http::Response>>;
 
+json::object present_kept(const model::Kept& kept) {
+  json::object item = esaas::to_json(kept);
+  item["kind"] = kept.has_volume() ? "volume" : "index";
+  item["status"] = kept.purge_seq() == 0 ? "kept" : "purging";
+  return item;
+}
+
 Result<http::Response> list_kept(Call& call) {
   ESAAS_CHECK(Query(call.target).done());
   ESAAS_TRY(const auto cluster, find_cluster(call, call.parameters[0]));
   json::array items;
-  for (const model::Kept& kept : cluster->kept().items()) {
-    json::object& item = items.emplace_back(esaas::to_json(kept)).as_object();
-    item["kind"] = kept.has_volume() ? "volume" : "index";
-    item["status"] = kept.purge_seq() == 0 ? "kept" : "purging";
-  }
+  for (const model::Kept& kept : cluster->kept().items()) items.push_back(present_kept(kept));
   return http::json_response(json::object{{"items", std::move(items)}});
+}
+
+/// False when the page is full. The blank in a key sorts before every character of a cluster's name.
+bool add_kept_of(const state::Cluster& cluster, PageBuilder& builder) {
+  std::map<std::string, const model::Kept*> by_key;
+  for (const model::Kept& kept : cluster.kept().items()) by_key.emplace(cluster.name() + " " + kept.name(), &kept);
+  for (const auto& [key, kept] : by_key) {
+    if (!builder.is_after_cursor(key)) continue;
+    json::object item = present_kept(*kept);
+    item["cluster"] = cluster.name();
+    item["tenant"] = cluster.tenant();
+    item["phase"] = phase_name(cluster);
+    if (!builder.add(key, std::move(item))) return false;
+  }
+  return true;
+}
+
+Result<http::Response> list_fleet_kept(Call& call) {
+  Query query(call.target);
+  const ClusterFilter filter(query);
+  const auto page = read_page(query);
+  ESAAS_CHECK(query.done());
+  const std::string_view first = std::string_view(page.cursor).substr(0, page.cursor.find(' '));
+  const auto is_wanted = [&](const state::Cluster& cluster) {
+    return cluster.has_kept() && cluster.name() >= first && auth::may_see(call.caller, cluster.tenant()) &&
+           filter.matches(cluster);
+  };
+  // The cursor's own cluster may have nothing more.
+  const auto view =
+      call.foundation.front.clusters_in({filter.tenant_or(call.caller.tenant), {}, page.limit + 2, is_wanted});
+  PageBuilder builder(page);
+  for (const auto& cluster : view.clusters) {
+    if (!add_kept_of(*cluster, builder)) break;
+  }
+  return http::json_response(builder.finish());
 }
 
 Result<http::Response> get_retention(Call& call) {
@@ -67,6 +109,7 @@ Answer reinstate_cluster(Call& call) {
 }
 
 constexpr std::array kRoutes{
+    Route{http::Verb::kGet, "/v1/kept", auth::kReaders, &list_fleet_kept, kTakesAt},
     Route{http::Verb::kGet, "/v1/clusters/{cluster}/kept", auth::kReaders, &list_kept, kTakesAt},
     Route{http::Verb::kPost, "/v1/clusters/{cluster}/reinstate", auth::kFleetAdmins, &reinstate_cluster},
     Route{http::Verb::kGet, "/v1/tenants/{tenant}/retention", auth::kReaders, &get_retention, kTakesAt},

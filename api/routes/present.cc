@@ -49,6 +49,7 @@ json::object present_briefly(const state::Cluster& cluster) {
   }
   summary["nodes_wanted"] = wanted;
   summary["nodes_joined"] = joined;
+  if (cluster.is_protected()) summary["is_protected"] = true;
   return summary;
 }
 

@@ -16,6 +16,7 @@
 #include "api/serve/recovered_state.h"
 #include "api/serve/sinks.h"
 #include "api/serve/stuck_thread.h"
+#include "api/serve/task_user.h"
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "store/backup/backup_room.h"
@@ -78,7 +79,7 @@ Result<void> ControllerLife::control(store::EventLog& log, state::FleetState fle
                                      const std::function<void(loop::HostConfig&)>& adjust) {
   begin_clock(fleet.head);
   ESAAS_CHECK(check_framework(fleet));
-  ESAAS_CHECK(check_task_user(fleet));
+  ESAAS_CHECK(check_task_user(config_, fleet.head));
   ESAAS_CHECK(forget_secrets(fleet));
   ESAAS_TRY(loop::HostConfig host, host_config());
   adjust(host);
@@ -118,18 +119,6 @@ Result<void> ControllerLife::check_framework(const state::FleetState& fleet) con
               "mesos.framework_id is " + named + ", but the log in " + config_.data_dir.string() +
                   " belongs to framework " + known + ": remove the setting, or use another data_dir",
               "mesos.framework_id");
-}
-
-/// Mesos changes neither a framework's user nor the owner of what is on volumes: nodes that start anew as somebody else
-/// could not read their data.
-Result<void> ControllerLife::check_task_user(const state::FleetState& fleet) const {
-  const std::string& wanted = config_.mesos.task_user;
-  if (fleet.head.framework_id().empty() || !fleet.head.has_task_user() || fleet.head.task_user() == wanted) return {};
-  return fail(ErrorCode::kInvalidArgument,
-              "mesos.task_user is \"" + wanted + "\", but the tasks and volumes of the log in " +
-                  config_.data_dir.string() + " belong to user \"" + fleet.head.task_user() +
-                  "\", which Mesos cannot change: restore the setting, or start over with another data_dir",
-              "mesos.task_user");
 }
 
 /// What nothing refers to any more: of users that are gone, of passwords that were changed. But a log that was

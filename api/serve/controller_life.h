@@ -64,7 +64,6 @@ class ControllerLife {
                        const std::function<void(loop::HostConfig&)>& adjust);
   void begin_clock(const state::Fleet& head);
   [[nodiscard]] Result<void> check_framework(const state::FleetState& fleet) const;
-  Result<void> check_task_user(const state::FleetState& fleet) const;
   Result<void> forget_secrets(const state::FleetState& fleet);
   Result<loop::HostConfig> host_config();
   Result<boost::asio::ssl::context*> trust(const std::filesystem::path& ca_file);

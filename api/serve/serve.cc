@@ -18,6 +18,7 @@
 #include "api/serve/reading_life.h"
 #include "api/serve/replica.h"
 #include "api/serve/stuck_thread.h"
+#include "api/serve/task_user.h"
 #include "api/serve/wiring.h"
 #include "reconcilers/effects/kafka/files.h"
 #include "store/log/free_space.h"
@@ -178,6 +179,10 @@ int serve(const std::string& config_file, bool check_only, const std::string& ve
     }
   }
   if (check_only) {
+    if (const auto fits = check_task_user(*config); !fits) {
+      std::cerr << config_file << ": " << fits.error().detail << "\n";
+      return kWrongConfig;
+    }
     std::cout << config_file << " is valid\n";
     return 0;
   }

@@ -141,9 +141,12 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
 bool is_stopping_all(const state::Cluster& cluster) {
   if (!cluster.has_full_restart()) return false;
   if (cluster.full_restart().stopped()) return true;
+  // An earlier kill is another operation's.
   return std::ranges::any_of(cluster.nodes(), [&](const state::Node& node) {
     return is_of_elasticsearch(cluster, node) && node.task().kill_intended() &&
-           node.task().launch_seq() < cluster.full_restart().seq();
+           node.task().launch_seq() < cluster.full_restart().seq() &&
+           (cluster.full_restart().prepared() ||
+            node.task().kill_intended_at_us() >= cluster.full_restart().since_at_us());
   });
 }
 

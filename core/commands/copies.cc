@@ -73,6 +73,10 @@ Result<void> check_follower(const state::Cluster& cluster, const model::Request&
   if (request.has_set_user() || request.has_remove_user() || request.has_restore_snapshot()) {
     return unfit(follows + " and takes its users and indices from there");
   }
+  if (request.has_restore_kept() && !request.restore_kept().index()) {
+    return unfit(fmt::format("{}, and the copy would overwrite the volume: first `esaas cluster release {} --detach`",
+                             follows, cluster.name()));
+  }
   if (request.has_install_kibana()) return unfit(follows + ", and its address shows the Kibana from there");
   const bool blocks_source = stage == model::COPY_STAGE_LAST_PASS || stage == model::COPY_STAGE_UNBLOCKING;
   if (blocks_source && request.has_delete_()) {

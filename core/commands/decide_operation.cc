@@ -95,8 +95,9 @@ Result<void> check_existing(const state::Cluster& cluster, const SubmitOperation
   ESAAS_CHECK(check_revision(cluster, command.if_match));
   if (cluster.phase() == state::CLUSTER_PHASE_DELETING) {
     return fail(ErrorCode::kConflict,
-                "cluster " + cluster.name() + " is being deleted by " + cluster.active_operation(), "",
-                "cluster_not_deleting");
+                "cluster " + cluster.name() + " is being deleted" +
+                    (cluster.active_operation().empty() ? "" : " by " + cluster.active_operation()),
+                "", "cluster_not_deleting");
   }
   if (command.request.has_delete_() && command.request.delete_().confirm() != cluster.name()) {
     return fail(ErrorCode::kInvalidArgument, "confirm: repeat the cluster's name to delete it with all its data",

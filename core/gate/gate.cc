@@ -1,9 +1,11 @@
 #include "core/gate/gate.h"
 
+#include <algorithm>
 #include <string>
 
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
+#include "core/state/following.h"
 #include "core/state/kept.h"
 #include "core/state/node_facts.h"
 
@@ -66,6 +68,25 @@ bool shows_request(const state::FleetState& state, const state::Cluster* cluster
   if (state::is_of_a_deleted_cluster(cluster, volume.id)) return true;
   const state::Node* node = state::find_node(*cluster, volume.node);
   return event.has_place_failed() && node != nullptr && node->declared_lost();
+}
+
+/// The warrant's number is that of a request about this cluster that is still being carried out.
+bool knows_request(const state::FleetState& state, const state::Cluster* cluster, const Event& event) {
+  const std::uint64_t seq = event.warrant().seq();
+  if (seq > state.seq()) return false;
+  // The state has nothing of a restore of the log.
+  if (event.has_signing_key_created()) return true;
+  if (cluster == nullptr) return false;
+  // A switch changes both clusters.
+  if (const state::Operation* operation = state.find_operation(model::operation_id(seq)))
+    return operation->cluster() == cluster->name() || event.has_following_changed();
+  if (cluster->phase() == state::CLUSTER_PHASE_DELETING || state::is_released(*cluster)) return true;
+  if (cluster->has_deleted()) return cluster->deleted().seq() == seq;
+  // A copy that was cancelled has no operation any more.
+  if (event.has_following_changed()) return !event.following_changed().has_after() && cluster->revision() == seq;
+  const state::Operation* active = state.find_operation(cluster->active_operation());
+  return active != nullptr &&
+         std::ranges::any_of(active->overrides(), [&](const auto& override) { return override.seq() == seq; });
 }
 
 bool shows_no_data(const state::Cluster* cluster, Act act, const Event& event) {
@@ -133,7 +154,7 @@ Result<void> check(const state::FleetState& state, std::string_view name, const 
   ESAAS_CHECK(pass(*act, warrant));
   switch (warrant.ground()) {
     case model::GROUND_REQUEST:
-      if (warrant.seq() == 0 ? shows_request(state, cluster, event) : warrant.seq() <= state.seq()) return {};
+      if (warrant.seq() == 0 ? shows_request(state, cluster, event) : knows_request(state, cluster, event)) return {};
       return refuse_act(*act, "the log has no such request");
     case model::GROUND_NO_DATA:
       if (shows_no_data(cluster, *act, event)) return {};

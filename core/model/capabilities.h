@@ -48,6 +48,8 @@ inline constexpr Engines kRefuseClusterNamedNodes{{{6}, {7}}};
 // ---- Documents ----
 /// Mappings and documents are addressed by a type.
 inline constexpr Engines kMappingTypes{before({7})};
+/// An index has one type, whose name requests may give or leave out (include_type_name).
+inline constexpr Engines kOptionalTypes{{.from = {7}, .until = {8}}, before({2})};
 inline constexpr Engines kSeveralTypes{before({6})};
 /// A type may be named _doc.
 inline constexpr Engines kTypeNamedDoc{since({6, 2}), kAllVersions};

@@ -1,5 +1,9 @@
 #include "reconcilers/facts/health.h"
 
+#include <fmt/ranges.h>
+
+#include <ranges>
+#include <set>
 #include <utility>
 
 namespace esaas::reconcile {
@@ -19,6 +23,17 @@ std::vector<model::Figure> health_basis(const View& view) {
           figure("active_shards", health.active_shards()),
           figure("relocating_shards", health.relocating_shards()),
           figure("unassigned_shards", health.unassigned_shards())};
+}
+
+std::string indices_without_primary(const Observation& seen) {
+  std::set<std::string> names;
+  for (const ShardCopy& copy : seen.shards) {
+    if (copy.primary && copy.state == ShardState::kUnassigned) names.insert(copy.index);
+  }
+  if (names.empty()) return {};
+  constexpr std::size_t kShown = 10;
+  return fmt::format(" Indices that lack a primary shard: {}{}.", fmt::join(names | std::views::take(kShown), ", "),
+                     names.size() > kShown ? " and more" : "");
 }
 
 }  // namespace esaas::reconcile

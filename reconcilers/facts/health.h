@@ -20,4 +20,7 @@ std::optional<Refusal> refuse_unknown_health(const View& view);
 /// The figures of a fresh observation on which a decision stood.
 std::vector<model::Figure> health_basis(const View& view);
 
+/// " Indices that lack a primary shard: a, b." Empty when the answer shows none.
+std::string indices_without_primary(const Observation& seen);
+
 }  // namespace esaas::reconcile

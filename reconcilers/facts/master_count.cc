@@ -38,10 +38,16 @@ MasterCount count_masters(const View& view) {
   return count;
 }
 
+bool needs_no_stored_quorum(const View& view) {
+  if (view.cluster().minimum_master_nodes_intended() != 0 || count_masters(view).possible != 1) return false;
+  return view.fresh() == nullptr || view.fresh()->minimum_master_nodes.value_or(0) == 0;
+}
+
 bool waits_for_quorum_of_two(const View& view, const Node& node) {
   if (node.ever_joined() && !contains(view.cluster().exclusions_intended(), node.name())) return false;
   if (node.removing() || !view.is_master_eligible(node) || !view.holds_data(node)) return false;
-  if (view.cluster().minimum_master_nodes_applied() == 0 || keeps_voting_configuration(view)) return false;
+  if (view.cluster().minimum_master_nodes_applied() == 0 && !view.cluster().bootstrapped()) return false;
+  if (keeps_voting_configuration(view)) return false;
   const MasterCount masters = count_masters(view);
   if (masters.in_force_min > 1) return false;
   return node.attempt() == 0 ? masters.next == &node && masters.possible == 1 : masters.possible > 1;

@@ -31,6 +31,9 @@ struct MasterCount {
 
 MasterCount count_masters(const View& view);
 
+/// It has only ever had one master, whose own configuration says one. A stored one would rule on a second master too.
+bool needs_no_stored_quorum(const View& view);
+
 /// The second master of a cluster whose quorum is still one, if it holds data: it gets no shard yet.
 bool waits_for_quorum_of_two(const View& view, const state::Node& node);
 

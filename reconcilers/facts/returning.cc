@@ -24,7 +24,7 @@ std::optional<Refusal> refuse_unseen(const View& view) {
 bool may_have_joined_unseen(const View& view, const Node& node) {
   if (node.ever_joined() || !has_ended_once(node) || !view.holds_data(node)) return false;
   if (view.fresh() == nullptr) return refuse_unseen(view).has_value();
-  return view.fresh()->health.status() == model::HEALTH_STATUS_RED || (is_stopped(node) && !view.answers_without(node));
+  return !view.is_known_and_not_red() || (is_stopped(node) && !view.answers_without(node));
 }
 
 bool must_start_again(const View& view, const Node& node) {

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
+#include <set>
 
 #include "core/commands/repositories.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
@@ -84,6 +86,37 @@ void add_groups(const View& view, std::vector<std::string>& sentences) {
     sentences.push_back("Autoscaling is not set for " + own.name() + ".");
 }
 
+/// Those of elasticsearch.yml, whichever group has them.
+void add_node_settings(const View& view, std::vector<std::string>& sentences) {
+  const auto settings_of = [](const state::Cluster& cluster) {
+    std::set<std::pair<std::string, std::string>> all;
+    for (const model::NodeGroup& group : cluster.spec().node_groups()) {
+      for (const model::Setting& setting : group.settings()) all.emplace(setting.key(), setting.value());
+    }
+    return all;
+  };
+  std::vector<std::pair<std::string, std::string>> different;
+  std::ranges::set_symmetric_difference(settings_of(*view.source()), settings_of(view.cluster()),
+                                        std::back_inserter(different));
+  std::set<std::string> keys;
+  for (const auto& [key, value] : different) {
+    if (keys.insert(key).second) sentences.push_back("The node setting " + key + " differs.");
+  }
+}
+
+/// A standby is of no use when it goes down with its source.
+void add_shared_machines(const View& view, std::vector<std::string>& sentences) {
+  std::set<std::string> theirs;
+  for (const state::Node& node : view.source()->nodes()) theirs.insert(node.place().agent_id());
+  const auto is_apart = [&](const state::Node& node) {
+    return view.holds_data(node) && !(has_place(node) && theirs.contains(node.place().agent_id()));
+  };
+  if (view.cluster().following().failover() && !view.cluster().nodes().empty() &&
+      std::ranges::none_of(view.cluster().nodes(), is_apart))
+    sentences.push_back("Every data node of " + view.cluster().name() + " shares its agent with " +
+                        view.source()->name() + ".");
+}
+
 }  // namespace
 
 bool carry_repositories(const View& view, Draft& draft) {
@@ -121,6 +154,12 @@ std::vector<std::string> differences_in_setup(const View& view) {
   std::vector<std::string> sentences;
   add_repositories(view, sentences);
   add_groups(view, sentences);
+  add_node_settings(view, sentences);
+  add_shared_machines(view, sentences);
+  for (const model::Label& label : view.source()->labels()) {
+    if (std::ranges::count(view.cluster().labels(), label.key(), &model::Label::key) == 0)
+      sentences.push_back(fmt::format("Label {} is not set for {}.", label.key(), view.cluster().name()));
+  }
   const model::Policies& theirs = view.source()->spec().policies();
   const model::Policies& own = view.cluster().spec().policies();
   if (with_policies_of(theirs, own).SerializeAsString() != with_policies_of(own, theirs).SerializeAsString())

@@ -13,18 +13,22 @@ namespace {
 constexpr std::string_view kSourceIsDown = "source_is_down";
 constexpr std::string_view kStandbyIsBehind = "standby_is_behind";
 constexpr Duration kFailoverPatience = std::chrono::seconds{3};
+constexpr std::uint32_t kFailedStarts = 2;
 /// Mesos gives a silent agent up after 75 s by default.
 constexpr Duration kReportedWithin = std::chrono::minutes{2};
 
-/// No data node serves, and nothing that was planned explains it.
+/// No data node serves, and nothing that was planned explains it. A plan explains no node that fails to start.
 bool is_down(const state::FleetState& fleet, const state::Cluster& cluster) {
+  if (cluster.phase() != state::CLUSTER_PHASE_RUNNING) return false;
   const state::Operation* active = fleet.find_operation(cluster.active_operation());
-  if (cluster.phase() != state::CLUSTER_PHASE_RUNNING || cluster.has_full_restart()) return false;
-  if (active != nullptr && (active->request().has_resume() || active->request().has_restore_kept())) return false;
+  const bool all_start =
+      cluster.has_full_restart() ||
+      (active != nullptr && (active->request().has_resume() || active->request().has_restore_kept()));
   return std::ranges::none_of(cluster.nodes(), [&](const state::Node& node) {
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
-    return group != nullptr && state::holds_data(*group) && !is_out_of_sight(node) &&
-           (is_joined(node) || node.has_restart() || node.has_growth());
+    if (group == nullptr || !state::holds_data(*group) || is_out_of_sight(node)) return false;
+    const bool is_planned = all_start || node.has_restart() || node.has_growth();
+    return is_joined(node) || (is_planned && node.failures() < kFailedStarts);
   });
 }
 

@@ -5,14 +5,18 @@
 
 #include <algorithm>
 #include <optional>
+#include <ranges>
 
+#include "core/base/contains.h"
 #include "core/commands/copies.h"
 #include "core/events/event.pb.h"
 #include "core/gate/warrants.h"
+#include "core/model/health.h"
 #include "core/model/request.h"
 #include "core/state/following.h"
 #include "core/state/security.h"
 #include "reconcilers/effects/copy/index_names.h"
+#include "reconcilers/facts/health.h"
 #include "reconcilers/following/carrying.h"
 #include "reconcilers/following/failover.h"
 #include "reconcilers/following/kept_indices.h"
@@ -28,7 +32,9 @@ namespace esaas::reconcile {
 namespace {
 
 constexpr std::string_view kCopyIsStalled = "copy_is_stalled";
+constexpr std::string_view kBlocks = "Blocks the switch: ";
 constexpr Duration kRetryPause = std::chrono::seconds{5};
+constexpr Duration kProxiesMoveWithin = std::chrono::minutes{1};
 constexpr std::size_t kFindingsMax = 20;
 
 /// Of several the newest comes first: a forced switch or a release does not wait for a copy.
@@ -45,18 +51,29 @@ bool has_step(const SideOperation& operation, std::string_view name) {
 }
 
 std::string summary_of(const CopyResult& result) {
-  std::string summary =
+  const std::size_t others = result.obstacles.size() + result.troubles.size();
+  const std::string queries =
       fmt::format("{} of {} queries are answered differently.", result.differences.size(), result.queries);
-  if (const std::size_t others = result.obstacles.size() + result.troubles.size(); others > 0)
-    summary += fmt::format(" Other differences that lose documents, change answers or break writes: {}.", others);
-  return summary;
+  if (others == 0) return queries;
+  return fmt::format("{} that lose documents, change answers or break writes: {}.",
+                     result.queries == 0 ? "Differences" : queries + " Other differences", others);
+}
+
+/// At most kFindingsMax of them, each of one line.
+std::vector<std::string> shown(const std::vector<std::string>& texts, std::string_view prefix = {}) {
+  std::vector<std::string> lines;
+  for (const std::string& text : texts | std::views::take(kFindingsMax))
+    std::ranges::replace(lines.emplace_back(std::string(prefix) + text), '\n', ' ');
+  if (texts.size() > kFindingsMax)
+    lines.push_back(fmt::format("{}{} more of this kind are not shown.", prefix, texts.size() - kFindingsMax));
+  return lines;
 }
 
 /// For the end of a switch's sentence.
 std::string left_behind(const View& view) {
   std::string text;
   for (const state::Cluster* former : view.followers()) {
-    for (const std::string& difference : former->following().left_behind().items()) text += " " + difference;
+    for (const std::string& difference : former->following().left_behind().items()) text += "\n" + difference;
   }
   return text.empty() ? text : " What differs:" + text;
 }
@@ -129,22 +146,47 @@ class Follower {
 
   void keep_findings(const CopyResult& result) {
     next_.clear_findings();
-    const std::vector<std::string> setup = differences_in_setup(view_);
-    for (const auto* texts : {&result.troubles, &result.obstacles, &result.differences, &setup, &result.notes}) {
-      for (std::size_t i = 0; i < std::min(texts->size(), kFindingsMax); ++i) next_.add_findings((*texts)[i]);
-      if (texts->size() > kFindingsMax)
-        next_.add_findings(fmt::format("{} more of this kind are not shown.", texts->size() - kFindingsMax));
+    for (const auto& lines :
+         {shown(result.troubles, kBlocks), shown(result.obstacles, kBlocks), shown(result.differences, kBlocks),
+          shown(differences_in_setup(view_)), shown(result.notes)})
+      next_.mutable_findings()->Add(lines.begin(), lines.end());
+  }
+
+  /// Nothing is compared for a forced switch: the newest pass and the last comparison are all that is known.
+  void keep_what_is_known() {
+    if (report_ != nullptr && report_->result) {
+      const std::vector<std::string> earlier(next_.findings().begin(), next_.findings().end());
+      keep_findings(*report_->result);
+      for (const std::string& finding : earlier) {
+        if (finding.starts_with(kBlocks) && !contains(next_.findings(), finding))
+          next_.add_findings("Found earlier: " + finding.substr(kBlocks.size()));
+      }
     }
+    next_.add_findings("The clusters were not compared for this switch.");
+  }
+
+  /// Whoever waits for the operation sees the holds that name it.
+  void hold_stalled(std::string why, std::vector<model::Figure> basis = {}) {
+    if (operation_) return operation_->hold(kCopyIsStalled, why, std::move(basis));
+    draft_.hold(kCopyIsStalled, "", {std::move(why), std::move(basis)});
+  }
+
+  /// A node that hangs still counts as serving, so no standby takes over from it.
+  [[nodiscard]] std::string way_without_source() const {
+    if (next_.stage() != model::COPY_STAGE_FOLLOWING || model::is_known(view_.source()->health())) return {};
+    return fmt::format("\nTo go on without the source: esaas cluster switch {0} --force --confirm {0}",
+                       view_.cluster().name());
   }
 
   /// Orders the stage's work once more, after a pause.
   void order() {
     const bool has_failed = report_ != nullptr && !report_->result;
-    if (has_failed) draft_.hold(kCopyIsStalled, "", {report_->result.error().detail, {}});
+    if (has_failed) hold_stalled(report_->result.error().detail + way_without_source());
     if (report_ != nullptr && !has_failed && !report_->result->troubles.empty()) {
       const auto& troubles = report_->result->troubles;
-      draft_.hold(kCopyIsStalled, "",
-                  {troubles.front() + " The other indices are copied.", {figure("indices", troubles.size())}});
+      hold_stalled(fmt::format("Some indices cannot be copied. The other indices are copied.\n{}",
+                               fmt::join(shown(troubles), "\n")),
+                   {figure("indices", troubles.size())});
     }
     const Time due = report_ == nullptr
                          ? view_.now()
@@ -247,8 +289,7 @@ class Follower {
   }
 
   void take_over(bool forced, const std::string& why, const model::Warrant& warrant) {
-    // Nothing is compared for a forced switch: what the newest pass found is all that is known.
-    if (forced && report_ != nullptr && report_->result) keep_findings(*report_->result);
+    if (forced) keep_what_is_known();
     act(switched(view_, forced, why, {next_.findings().begin(), next_.findings().end()}), warrant);
     if (operation_) operation_->step("switch", 1, 1);
   }
@@ -294,15 +335,17 @@ class Follower {
   }
 
   /// Otherwise the operation fails, and the follower goes to `fallback`.
-  bool answers_alike(const CopyResult& result, model::CopyStage fallback) {
+  bool answers_alike(CopyResult result, model::CopyStage fallback) {
+    if (view_.fresh() != nullptr && !view_.is_known_and_not_red())
+      result.obstacles.push_back("The target is red." + indices_without_primary(*view_.fresh()));
     keep_findings(result);
     operation_->step("same answers", result.queries - result.differences.size(), result.queries);
     if ((result.differences.empty() && result.obstacles.empty() && result.troubles.empty()) || accepts_differences())
       return true;
     enter(fallback, summary_of(result));
     operation_->fail(
-        fmt::format("{} {} The copy keeps following; `esaas cluster switch {} --accept-differences` switches anyway.",
-                    summary_of(result), fmt::join(next_.findings(), " "), view_.cluster().name()));
+        fmt::format("{} The copy keeps following; `esaas cluster switch {} --accept-differences` switches anyway.\n{}",
+                    summary_of(result), view_.cluster().name(), fmt::join(next_.findings(), "\n")));
     return false;
   }
 
@@ -331,7 +374,7 @@ class Follower {
     if (!answers_alike(result, model::COPY_STAGE_UNBLOCKING)) return;
     std::string why = fmt::format("The copy of {1} is complete and takes over (documents: {0}). {2}", result.documents,
                                   next_.source(), summary_of(result));
-    for (const std::string& finding : next_.findings()) why += " " + finding;
+    for (const std::string& finding : next_.findings()) why += "\n" + finding;
     take_over(false, why, operation_->warrant());
   }
 
@@ -339,20 +382,35 @@ class Follower {
     if (!fails_over() && work() != nullptr) enter(model::COPY_STAGE_FOLLOWING, next_.source() + " takes writes again.");
   }
 
+  void wait_for_proxies() {
+    if (view_.now() < from_us(next_.since_at_us()) + kProxiesMoveWithin) return draft_.check_soon();
+    draft_.hold(
+        kCopyIsStalled, "",
+        {fmt::format("A proxy may still lead to {0}, so its lost writes cannot be counted yet. Proxies move when {1} "
+                     "serves; one on an unreachable agent must come back or be given up (esaas agent lost).",
+                     view_.cluster().name(), next_.source()),
+         {}},
+        view_.now() + kRetryPause);
+  }
+
   void rescue() {
     // Until every proxy has moved, more writes may arrive here.
-    const auto has_moved = [](const state::Cluster* one) { return has_moved_its_address(*one); };
-    if (!has_moved(view_.source()) ||
-        !std::ranges::all_of(state::followers_of(*view_.input().fleet, *view_.source()), has_moved))
-      return draft_.check_soon();
+    if (!has_left_this_cluster(view_)) return wait_for_proxies();
     const CopyResult* result = work();
     if (result == nullptr) return;
+    std::string why = result->lost_writes == 0
+                          ? "The switch lost no write."
+                          : fmt::format("Writes lost by the switch: {}. They are kept in index {} of {}.",
+                                        result->lost_writes, copy::kLostWrites, next_.source());
+    if (!next_.source_uuid().empty() && result->source_uuid != next_.source_uuid()) {
+      why =
+          view_.cluster().name() + " came back without its data: the switch may have lost writes that are not counted.";
+      next_.mutable_left_behind()->add_items(why);
+    }
     next_.set_lost_writes(result->lost_writes);
     next_.clear_blocked();
-    enter(model::COPY_STAGE_COPYING,
-          result->lost_writes == 0 ? "The switch lost no write."
-                                   : fmt::format("Writes lost by the switch: {}. They are kept in index {} of {}.",
-                                                 result->lost_writes, copy::kLostWrites, next_.source()));
+    next_.clear_source_uuid();
+    enter(model::COPY_STAGE_COPYING, std::move(why));
   }
 
   const View& view_;

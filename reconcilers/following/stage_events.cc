@@ -73,8 +73,11 @@ std::vector<event::Event> switched(const View& view, bool forced, const std::str
     leave_write_blocks(leader, events);
   } else {
     *reversed.mutable_blocked() = leader.following().blocked();
+    reversed.set_source_uuid(leader.following().source_uuid());  // its own, until it is rescued
   }
   carry_policies(view, events);
+  if (view.source()->is_protected() && !leader.is_protected())
+    events.emplace_back().mutable_protection_changed()->set_enabled(true);
   events.push_back(follower_added(leader.name(), view.source()->name()));
   events.push_back(stage_changed(*view.source(), reversed, model::COPY_STAGE_RESCUING, moves(*view.source())));
   return events;

@@ -3,9 +3,12 @@
 #include "reconcilers/loop/controller.h"
 
 #include <algorithm>
+#include <exception>
 #include <limits>
+#include <map>
 #include <utility>
 
+#include "core/base/assert.h"
 #include "core/commands/repositories.h"
 #include "core/commands/set_aside.h"
 #include "core/events/event.pb.h"
@@ -16,6 +19,7 @@
 #include "reconcilers/loop/working_on.h"
 #include "reconcilers/placement/waiting.h"
 #include "reconcilers/reconcile.h"
+#include "reconcilers/reservations/kept.h"
 
 namespace esaas::loop {
 namespace {
@@ -124,6 +128,7 @@ void Controller::start(Time now) {
   conditions_.stopped_reason = state().head.framework_stopped();
   digests_.begin(now);
   set_aside_hung(now);
+  prolong_what_is_kept(now);
   look_at_all(state(), schedule_, now);
   polls_.begin(now);
   journal_.when_durable([this] {
@@ -147,6 +152,18 @@ void Controller::set_aside_hung(Time now) {
         name);
     journal_.append(name, {std::move(event)}, event::ACTOR_KIND_CONTROLLER, journal_.cause_of(name), now);
   }
+}
+
+void Controller::prolong_what_is_kept(Time now) {
+  const auto restore = journal_.restore();
+  if (!restore) return;
+  std::map<std::string, std::vector<event::Event>> changes;
+  for (const auto& [name, cluster] : state().clusters) {
+    auto events = reconcile::prolonged_after(*restore, cluster, now, options_.settings.keep_for);
+    if (!events.empty()) changes.emplace(name, std::move(events));
+  }
+  for (auto& [name, events] : changes)
+    journal_.append(name, std::move(events), event::ACTOR_KIND_CONTROLLER, restore->seq(), now);
 }
 
 std::optional<Time> Controller::turn(Time now) {
@@ -252,7 +269,7 @@ void Controller::changed(const std::string& cluster_name, Time now) {
   polls_.changed(cluster_name);
   copies_.changed(cluster_name);
   if (const state::Cluster* cluster = state().find_cluster(cluster_name)) {
-    start_queued(*cluster, now);
+    (void)start_queued(*cluster, now);  // a fault shows when the cluster is planned
     return;
   }
   schedule_.forget(cluster_name);
@@ -263,9 +280,17 @@ void Controller::changed(const std::string& cluster_name, Time now) {
   repeats_.forget_all(cluster_name + "/");
 }
 
-bool Controller::start_queued(const state::Cluster& cluster, Time now) {
-  if (cluster.queued_operations().empty()) return false;
-  auto events = command::start_next_operation(state(), cluster, context_of({}, now));
+Result<bool> Controller::start_queued(const state::Cluster& cluster, Time now) {
+  if (cluster.queued_operations().empty() || command::hang_of(cluster) != nullptr) return false;
+  std::vector<event::Event> events;
+  try {
+    const WorkingOn working(ports_, cluster.name());
+    const AssertionsThrow contained;
+    events = command::start_next_operation(state(), cluster, context_of({}, now));
+  } catch (const std::exception& thrown) {
+    return fail(ErrorCode::kInternal, thrown.what());
+  }
+  ESAAS_CHECK(admit_events(state(), cluster.name(), events));
   const bool has_begun = !events.empty();
   for (event::Event& event : events) journal_.sequence(std::move(event), now);
   return has_begun;
@@ -318,11 +343,13 @@ bool Controller::reconcile_once(const std::string& name, Time now) {
   const state::Cluster* cluster = journal_.state().find_cluster(name);
   if (cluster == nullptr || journal_.backlog() > kBacklogMax) return false;
   // A wait may have become too long since the last event.
-  if (start_queued(*cluster, now)) return true;
+  const Result<bool> has_begun = start_queued(*cluster, now);
+  if (has_begun.value_or(false)) return true;
   const std::string role = model::role_of_tenant(cluster->tenant());
   const bool wants = conditions_.connected && reconcile::wants_offers(*cluster, now);
   const reconcile::OfferSet& offers = wants ? offers_.pool().of_role(role) : offers_.pool().none();
-  const reconcile::Plan plan = plan_of(input_of(state(), *cluster, offers, now));
+  const reconcile::Plan plan = has_begun ? plan_of(input_of(state(), *cluster, offers, now))
+                                         : reconcile::set_aside(has_begun.error().detail, now);
   append_actions(name, plan, now);
   if (plan.next_check) {
     schedule_.checks.set(name, std::max(*plan.next_check, now + std::chrono::milliseconds{1}));

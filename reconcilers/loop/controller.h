@@ -121,8 +121,8 @@ class Controller {
   // controller.cc
   /// Something was appended about the cluster, which may be gone.
   void changed(const std::string& cluster_name, Time now);
-  /// Of the queued operations those that may begin now. True when one did.
-  bool start_queued(const state::Cluster& cluster, Time now);
+  /// Of the queued operations those that may begin now. True when one did. An error sets the cluster aside.
+  Result<bool> start_queued(const state::Cluster& cluster, Time now);
   void take_offers(const mesos::wire::scheduler::Event::Offers& offers, Time now);
   void reconcile_dirty(Time now);
   bool reconcile_once(const std::string& name, Time now);
@@ -132,6 +132,7 @@ class Controller {
   /// A plan that the log cannot take sets the cluster aside.
   [[nodiscard]] reconcile::Plan plan_of(const reconcile::Input& input) const;
   void set_aside_hung(Time now);
+  void prolong_what_is_kept(Time now);
   void append_actions(const std::string& name, const reconcile::Plan& plan, Time now);
   void append_holds(const std::string& name, const reconcile::Plan& plan, Time now);
 

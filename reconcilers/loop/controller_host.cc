@@ -1,6 +1,8 @@
 #include "reconcilers/loop/controller_host.h"
 
+#include <pthread.h>
 #include <atomic>
+
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
@@ -65,6 +67,7 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
       run_turn();
     });
     thread_ = std::thread([this] {
+      ::pthread_setname_np(::pthread_self(), "controller");
       if (!config_.may_act) io_.run();
       // A wait that a pause has outlasted returns without running anything, so the lease is asked first.
       while (may_act() && !io_.stopped()) io_.run_one_for(kLeaseLook);

@@ -25,6 +25,12 @@ bool is_next_to_stop(const View& view, const Node& node) {
   return !refusal || refusal->rule == kKeepsQuorum;
 }
 
+std::uint32_t masters_being_stopped(const View& view) {
+  return static_cast<std::uint32_t>(std::ranges::count_if(view.cluster().nodes(), [&](const Node& node) {
+    return view.is_master_eligible(node) && is_joined(node) && view.is_listed(node) && node.task().kill_intended();
+  }));
+}
+
 std::uint32_t wanted_value(const View& view, const MasterCount& masters) {
   const std::uint32_t value = quorum(masters.to_be_ready_for);
   const bool one_leaves =
@@ -40,7 +46,7 @@ std::uint32_t wanted_value(const View& view, const MasterCount& masters) {
 std::uint32_t minimum_master_nodes_at_launch(const View& view, const Node& node) {
   const MasterCount masters = count_masters(view);
   const bool is_the_only_one = node.ever_joined() && masters.possible == 2 && masters.never_joined == 1;
-  if (is_the_only_one && view.cluster().minimum_master_nodes_intended() == 1) return 1;
+  if (is_the_only_one && view.cluster().minimum_master_nodes_intended() <= 1) return 1;
   const bool is_new = node.attempt() == 0 && view.is_master_eligible(node);
   const std::uint32_t present = masters.possible + (is_new ? 1 : 0);
   return quorum(view.cluster().bootstrapped() ? present : std::max(present, masters.planned));
@@ -53,10 +59,12 @@ void reconcile_minimum_master_nodes(const View& view, Draft& draft) {
   const MasterCount masters = count_masters(view);
   if (masters.possible == 0) return;
   const std::uint32_t wanted = wanted_value(view, masters);
-  if (wanted > masters.joined) {
+  // The vote of one that is being stopped would be missing a moment later.
+  if (wanted > masters.joined - (wanted > masters.in_force_max ? masters_being_stopped(view) : 0)) {
     if (wanted != masters.in_force_min) draft.check_soon();
     return;
   }
+  if (wanted == 1 && needs_no_stored_quorum(view)) return;
   if (cluster.minimum_master_nodes_intended() != wanted) {
     draft.act("set_minimum_master_nodes", intended(wanted));
   } else if (masters.in_force_min != wanted || masters.in_force_max != wanted) {

@@ -15,9 +15,11 @@
 // m = 2 and a fourth could split two against two. Were one of the others not joined, it might not
 // have heard of the new value. The one exception is N = 2: a single master can not require two, so
 // the value follows the join. Until it joins, the new node's own configuration says two, and it can
-// not elect itself. Then it takes the cluster's one: cut off before it has heard the two, it can.
-// So it is excluded from allocation before its launch, until the two is in force. Every cluster state
-// that gives it a shard then carries the two, and as its own master it has nothing to write to.
+// not elect itself. That stays so unless the cluster has a stored value, so none is stored for a
+// cluster that has only ever had one master. Where a one is stored, the new node takes it: cut off
+// before it has heard the two, it can elect itself. So it is excluded from allocation before its
+// launch, until the two is in force. Every cluster state that gives it a shard then carries the two,
+// and as its own master it has nothing to write to.
 // The old one need not be joined: one that was cut off while the other of two left may have stored a
 // two, which no restart takes from it (a stored value rules), and is silent until there are two.
 //
@@ -42,9 +44,9 @@
 //
 // The first start. All masters are launched at once with quorum(N) in their configuration; as soon
 // as enough have joined the same value is put in force as a persistent setting, so that one setting
-// rules from then on.
+// rules from then on. A single master needs none.
 //
-// Bounds. A value above the number of masters that have joined is never put in force by us:
+// Bounds. A value above the number of masters that have joined, and stay, is never put in force by us:
 // Elasticsearch would step down at once. While masters are missing the old value stays, and no new
 // master is launched.
 

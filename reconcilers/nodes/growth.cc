@@ -278,6 +278,10 @@ void stop(const View& view, Draft& draft, const Node& node) {
     }
     return;
   }
+  // An idle cluster is asked seldom: its last answer may lack the indices that were created just before the request.
+  const state::Operation* operation = view.input().operation;
+  if (operation != nullptr && view.fresh() != nullptr && to_us(view.fresh()->observed_at) < operation->started_at_us())
+    return draft.check_soon();
   if (!wait_for_guard(view, draft, node)) return;
   const bool asks_cluster = !view.is_companion(node);
   if ((asks_cluster && !view.knows_of_last_change()) || draft.has_action("stop_node")) return draft.check_soon();

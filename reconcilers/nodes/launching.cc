@@ -65,9 +65,12 @@ es::LaunchInput launch_input(const View& view, const Node& node, const model::La
   for (const Node& other : view.cluster().nodes()) {
     const model::Place* place = place_of(other, planned);
     if (place != nullptr && place->zone().empty() && !view.keeps_nothing(other)) input.zone_aware = false;
+    if (view.holds_data(other) && other.ever_joined() && other.drain() != state::DRAIN_STATUS_FINISHED &&
+        (place != nullptr || other.has_kept_volume()))
+      ++input.nodes_with_shards;
     if (place == nullptr || !view.is_master_eligible(other)) continue;
-    // One that leaves may be the elected master still, or the only one.
-    if (other.removing() && !may_run(other) && !must_start_again(view, other)) continue;
+    // One that leaves may be the elected master still, or the only one. After an undelete it starts once more.
+    if (other.removing() && !may_run(other) && !must_start_again(view, other) && !other.has_kept_volume()) continue;
     input.seed_hosts.push_back(model::address_of(*place) + ":" + std::to_string(place->transport_port()));
   }
   input.minimum_master_nodes = minimum_master_nodes_at_launch(view, node);

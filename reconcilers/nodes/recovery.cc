@@ -295,6 +295,16 @@ bool is_answer_recent(const View& view, Time due) {
          view.now() - view.fresh()->observed_at <= std::min(age_max, view.settings().kill_repeat);
 }
 
+/// A node that leaves may still have replicas, which are the last copies as soon as another node dies. So its kill is
+/// repeated by the plan that follows an answer, and not by one between two answers.
+bool follows_an_answer(const View& view, Time due) {
+  constexpr Duration kNextPlan = std::chrono::milliseconds{100};
+  constexpr int kOverduePerDelay = 100;
+  if (view.fresh() == nullptr) return true;
+  const Time arrived = std::max(view.fresh()->observed_at, view.fresh()->arrived_at);
+  return view.now() - arrived <= kNextPlan + (view.now() - due) / kOverduePerDelay;
+}
+
 void repeat_kill(const View& view, Draft& draft, const Node& node) {
   const Time due = from_us(node.task().kill_intended_at_us()) + view.settings().kill_repeat;
   if (view.now() < due) return draft.check_at(due);
@@ -305,6 +315,7 @@ void repeat_kill(const View& view, Draft& draft, const Node& node) {
     return draft.hold(refusal->rule, node.name(), std::move(refusal->refusal));
   }
   if (!is_answer_recent(view, due)) return draft.check_soon();
+  if (node.removing() && view.copies_on(node) > 0 && !follows_an_answer(view, due)) return draft.check_soon();
   event::Event event;
   event.mutable_task_kill_intended()->set_node(node.name());
   event.mutable_task_kill_intended()->set_task_id(node.task().task_id());

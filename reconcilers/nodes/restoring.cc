@@ -10,6 +10,7 @@
 #include "reconcilers/offers/offer_rules.h"
 #include "reconcilers/placement/own_offers.h"
 #include "reconcilers/placement/placement.h"
+#include "reconcilers/plan/held.h"
 #include "reconcilers/plan/kill_intent.h"
 #include "reconcilers/reservations/kept.h"
 #include "reconcilers/reservations/orphans.h"
@@ -18,6 +19,8 @@ namespace esaas::reconcile {
 namespace {
 
 using state::Node;
+
+constexpr Duration kProxyWaits = std::chrono::minutes{1};
 
 /// On any agent: the machine may have come back as another one.
 std::optional<OwnOffer> find_volume(const View& view, const Draft& draft, const model::Kept& kept) {
@@ -33,6 +36,12 @@ std::optional<OwnOffer> find_volume(const View& view, const Draft& draft, const 
 }
 
 void wait_for_volume(const View& view, Draft& draft, const Node& node, const model::Kept& kept) {
+  // A node that stores nothing, such as a proxy, goes back only for its address.
+  if (!state::may_hold_data(view.cluster(), kept.name()) && held_for(view, kWaitsForKeptVolume, node) >= kProxyWaits) {
+    event::Event event;
+    event.mutable_kept_volume_assigned()->set_node(node.name());
+    return draft.act("leave_kept_volume", std::move(event));
+  }
   const std::string& cluster = view.cluster().name();
   draft.hold(kWaitsForKeptVolume, node.name(),
              {"The node starts on its kept volume when " + kept.volume().hostname() +

@@ -8,6 +8,7 @@
 #include "core/state/fleet_state.h"
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
+#include "reconcilers/facts/master_count.h"
 #include "reconcilers/facts/votes.h"
 #include "reconcilers/plan/held.h"
 #include "reconcilers/proxies/servers.h"
@@ -37,7 +38,7 @@ bool settings_are_in_force(const View& view) {
   if (!cluster.exclusions_intended().empty() || !cluster.exclusions_applied().empty()) return false;
   if (!cluster.allocation_intended().empty() || !cluster.allocation_applied().empty()) return false;
   if (!cluster.voting_exclusions_intended().empty() || !cluster.voting_exclusions_applied().empty()) return false;
-  if (keeps_voting_configuration(view)) return true;
+  if (keeps_voting_configuration(view) || needs_no_stored_quorum(view)) return true;
   return cluster.minimum_master_nodes_intended() > 0 &&
          cluster.minimum_master_nodes_intended() == cluster.minimum_master_nodes_applied();
 }

@@ -13,6 +13,7 @@
 #include "reconcilers/offers/revocable.h"
 #include "reconcilers/placement/own_offers.h"
 #include "reconcilers/placement/zone_spread.h"
+#include "reconcilers/plan/held.h"
 #include "reconcilers/plan/mesos_answer.h"
 #include "reconcilers/rules/operation_rules.h"
 
@@ -211,6 +212,10 @@ class Chooser {
 
   void hold(const Node& node, const RefusalTally& tally) {
     Time next_check = view_.now() + std::chrono::seconds{30};
+    // A queued correction takes over once the node has waited a few seconds (corrections.h).
+    if (!view_.cluster().queued_operations().empty() &&
+        held_for(view_, kWaitsForOffer, node) < std::chrono::seconds{10})
+      next_check = view_.now() + view_.settings().poll_interval;
     if (const auto until = spread_.patient_until()) next_check = std::min(next_check, *until);
     std::string why = why_nothing_is_offered(view_);
     if (why.empty()) {

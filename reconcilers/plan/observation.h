@@ -90,6 +90,7 @@ struct Observation {
   /// to see what came after a moment may compare with it. (The moment of the answer would not do:
   /// an answer can be on its way for long.)
   Time observed_at;
+  Time arrived_at{};           ///< when the controller took the answer
   model::Health health;        ///< UNKNOWN when it did not answer; then all below is empty
   bool has_no_master = false;  ///< it did not answer because its nodes, which do, have elected none
   std::string master;          ///< name of the elected master

@@ -14,6 +14,9 @@ View::View(const Input& input) : input_(input) {
   if (newest == nullptr || !is_known(newest->health)) return;
   if (newest->observed_at + input.settings.observation_age_max < input.now) return;
   fresh_ = newest;
+  // Health and shards are two answers, and a node may have been lost between them.
+  const auto is_missing = [](const ShardCopy& copy) { return copy.primary && copy.state == ShardState::kUnassigned; };
+  is_red_ = newest->health.status() == model::HEALTH_STATUS_RED || std::ranges::any_of(newest->shards, is_missing);
 }
 
 bool View::has_no_master() const {
@@ -25,9 +28,7 @@ bool View::has_no_master() const {
          now() >= from_us(cluster().health_since_at_us()) + settings().unanswered_max;
 }
 
-bool View::is_known_and_not_red() const {
-  return fresh_ != nullptr && fresh_->health.status() != model::HEALTH_STATUS_RED;
-}
+bool View::is_known_and_not_red() const { return fresh_ != nullptr && !is_red_; }
 
 bool View::is_master_eligible(const state::Node& node) const {
   const model::NodeGroup* group = state::find_group(cluster().spec(), node.group());

@@ -88,6 +88,7 @@ class View {
  private:
   const Input& input_;
   const Observation* fresh_ = nullptr;
+  bool is_red_ = false;
   mutable std::shared_ptr<ShardFindings> shard_findings_;
 };
 

@@ -41,6 +41,7 @@ void add_sentence(Sentences& sentences, std::string_view text) { sentences.empla
 constexpr std::string_view kNoWayBack = "This cannot be undone.";
 
 std::string nodes(std::uint64_t count) { return count == 1 ? "1 node" : fmt::format("{} nodes", count); }
+std::string all_stop(std::uint64_t count) { return count == 1 ? "The node stops" : "All " + nodes(count) + " stop"; }
 std::string restart(std::uint64_t count) { return nodes(count) + (count == 1 ? " restarts" : " restart"); }
 
 std::string names(std::span<const NodeRule> rules) {
@@ -269,18 +270,21 @@ void add_address(Sentences& sentences, const state::Cluster& cluster, bool stops
 void add_kept(Sentences& sentences, const state::Cluster& cluster) {
   std::vector<std::string> names;
   for (const model::Kept& kept : cluster.kept().items()) names.push_back(kept.name());
+  if (cluster.following().stage() == model::COPY_STAGE_RESCUING)
+    add_sentence(sentences,
+                 "The writes that it took just before the switch are not rescued yet, and are nowhere else.");
   if (!names.empty() && !cluster.has_deleted())
     add_sentence(sentences, "What it keeps for a second chance goes with it: " + listed(names) + ".");
 }
 
 Sentences of(const state::Cluster& cluster, const model::DeleteCluster& request) {
-  const std::string all = nodes(nodes_of(cluster));
-  Sentences sentences =
-      request.keep_s() == 0
-          ? told(fmt::format("All {} stop, and their volumes are destroyed with all data.", all), kNoWayBack)
-          : told(fmt::format("All {} stop. Their volumes are kept and billed for {}, and then destroyed.", all,
-                             to_text(std::chrono::seconds{request.keep_s()})),
-                 "Until then `esaas cluster undelete " + cluster.name() + "` brings the cluster back.");
+  const std::string all = all_stop(nodes_of(cluster));
+  Sentences sentences = request.keep_s() == 0
+                            ? told(fmt::format("{}, and the volumes are destroyed with all data.", all), kNoWayBack)
+                            : told(fmt::format("{}. The volumes are kept and billed for {}, and then destroyed.", all,
+                                               to_text(std::chrono::seconds{request.keep_s()})),
+                                   "Until then `esaas cluster undelete " + cluster.name() +
+                                       "` brings the cluster back, perhaps on other ports.");
   add_address(sentences, cluster, true);
   add_kept(sentences, cluster);
   return sentences;
@@ -304,7 +308,7 @@ Sentences of(const state::Cluster& cluster, const model::RestoreKept& request) {
 
 Sentences of(const state::Cluster& cluster, const model::SuspendCluster&) {
   Sentences sentences =
-      told(fmt::format("All {} stop; the cluster is unavailable until it is resumed.", nodes(nodes_of(cluster))),
+      told(fmt::format("{}; the cluster is unavailable until it is resumed.", all_stop(nodes_of(cluster))),
            "Reservations and data are kept, and are still billed.");
   add_address(sentences, cluster, !cluster.has_following());
   if (cluster.has_following()) add_sentence(sentences, "It copies nothing meanwhile, and cannot take over.");

@@ -226,6 +226,7 @@ std::optional<DataMoved> data_moved(const state::Cluster& cluster, const model::
   if (request.has_scale()) return of(cluster, request.scale(), *seen);
   if (request.has_resize()) return of(cluster, request.resize(), *seen);
   if (request.has_replicas()) return of(request.replicas(), *seen);
+  if (request.delete_().keep_s() > 0) return nothing("The volumes keep their data until the time to undelete is over.");
   return of_delete(cluster, *seen);
 }
 

@@ -419,6 +419,9 @@ Explanation explain_cluster(const WhyInput& input) {
     why.answer = "It is as requested, and nothing is blocked.";
   }
   if (cluster.phase() == state::CLUSTER_PHASE_RUNNING) why.answer += " " + health_of(cluster);
+  const auto may_be_restored = [](const model::Kept& kept) { return kept.purge_seq() == 0; };
+  if (cluster.phase() == state::CLUSTER_PHASE_RUNNING && std::ranges::any_of(cluster.kept().items(), may_be_restored))
+    why.answer += " It keeps data that can be restored: esaas kept list " + cluster.name();
   return why;
 }
 

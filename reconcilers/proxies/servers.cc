@@ -5,6 +5,8 @@
 #include "core/events/event.pb.h"
 #include "core/model/address.h"
 #include "core/state/fleet_state.h"
+#include "core/state/following.h"
+#include "reconcilers/plan/kill_intent.h"
 #include "reconcilers/proxies/shielding.h"
 
 namespace esaas::reconcile {
@@ -15,6 +17,7 @@ using state::Node;
 /// What a proxy has room for (effects/haproxy/launch.h).
 constexpr std::size_t kServersMax = 100;
 constexpr std::size_t kKibanasMax = 4;
+constexpr Duration kMovesWithin = std::chrono::minutes{1};
 
 bool serves(const Node& node) {
   return is_joined(node) && has_place(node) && node.task().state() == model::TASK_STATE_RUNNING &&
@@ -80,6 +83,33 @@ bool is_asked_for(const View& view) {
          operation->started_seq() > view.cluster().servers_seq();
 }
 
+bool has_earlier_list(const state::Cluster& cluster, const Node& node) {
+  const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
+  return group != nullptr && state::is_proxy(*group) && node.servers_applied_seq() < cluster.servers_seq();
+}
+
+/// Joined or not: a proxy that is silent to the controller may still serve clients.
+bool lags(const state::Cluster& cluster, const Node& node) {
+  return node.task().state() == model::TASK_STATE_RUNNING && has_earlier_list(cluster, node);
+}
+
+/// A switch waits until every proxy has moved, so one that stays silent is started anew.
+void restart_silent_proxies(const View& view, Draft& draft) {
+  const state::Cluster& cluster = view.cluster();
+  if (view.input().fleet == nullptr) return;
+  for (const state::Cluster* former :
+       state::followers_of(*view.input().fleet, view.source() == nullptr ? cluster : *view.source())) {
+    if (former->following().stage() != model::COPY_STAGE_RESCUING) continue;
+    for (const Node& node : cluster.nodes()) {
+      if (!lags(cluster, node) || is_joined(node) || node.task().kill_intended()) continue;
+      const std::int64_t since_us = std::max(former->following().since_at_us(), node.task().state_since_at_us());
+      if (view.now() >= from_us(since_us) + kMovesWithin)
+        draft.act("restart_companion",
+                  kill_intent(node, "It does not answer, and may still lead to the former source."));
+    }
+  }
+}
+
 }  // namespace
 
 std::vector<event::ProxyServer> wanted_servers(const View& view) {
@@ -115,6 +145,7 @@ void reconcile_servers(const View& view, Draft& draft) {
     for (const event::ProxyServer& server : wanted) *payload.add_servers() = server;
     draft.act("set_servers", std::move(event));
   } else if (!wanted.empty() && !all_follow(cluster)) {
+    restart_silent_proxies(view, draft);
     draft.repeat(intended(cluster));
     draft.check_soon();
   }
@@ -151,10 +182,18 @@ bool has_moved_its_address(const state::Cluster& cluster) {
   const auto is_new = [&](const event::ProxyServer& server) {
     return server.node().substr(0, server.node().find('/') + 1) == prefix;
   };
-  const auto lags = [&](const Node& node) {
-    return node.servers_applied_seq() != 0 && serves(node) && node.servers_applied_seq() < cluster.servers_seq();
+  return std::ranges::all_of(cluster.servers(), is_new) &&
+         std::ranges::none_of(cluster.nodes(), [&](const Node& node) { return lags(cluster, node); });
+}
+
+bool has_left_this_cluster(const View& view) {
+  const auto has_moved = [](const state::Cluster* one) {
+    return has_moved_its_address(*one) && std::ranges::none_of(one->nodes(), [&](const Node& node) {
+             return is_out_of_sight(node) && has_earlier_list(*one, node);
+           });
   };
-  return std::ranges::all_of(cluster.servers(), is_new) && std::ranges::none_of(cluster.nodes(), lags);
+  return has_moved(view.source()) &&
+         std::ranges::all_of(state::followers_of(*view.input().fleet, *view.source()), has_moved);
 }
 
 bool servers_are_followed(const View& view) {

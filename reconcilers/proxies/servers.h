@@ -23,6 +23,9 @@ bool servers_are_followed(const View& view);
 
 /// After a switch: every proxy that serves sends requests to the cluster's source, or to its own nodes if it has none.
 bool has_moved_its_address(const state::Cluster& cluster);
+/// Of a former source: no proxy may still lead to it, not even one on an unreachable agent.
+/// Precondition: the view has a source.
+bool has_left_this_cluster(const View& view);
 
 /// Every Kibana that is joined was found well by every proxy that is, and some proxy is; or there are no proxies.
 bool kibana_is_served(const View& view);

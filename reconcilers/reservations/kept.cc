@@ -99,6 +99,26 @@ event::Event kept_ended(const std::string& name, std::string why) {
   return event;
 }
 
+std::vector<event::Event> prolonged_after(const event::Event& restore, const state::Cluster& cluster, Time now,
+                                          Duration keep_for) {
+  std::vector<event::Event> events;
+  const std::int64_t until_at_us = to_us(now + keep_for);
+  if (cluster.phase() == state::CLUSTER_PHASE_DELETING) return events;
+  if (cluster.has_deleted()) {
+    if (cluster.deleted().seq() > restore.seq() || cluster.deleted().until_at_us() >= until_at_us) return events;
+    events.emplace_back().mutable_cluster_deletion_deferred()->set_keep_s(
+        static_cast<std::uint32_t>(std::chrono::ceil<std::chrono::seconds>(keep_for).count()));
+    return events;
+  }
+  for (const model::Kept& kept : cluster.kept().items()) {
+    if (kept.purge_seq() != 0 || kept.since_at_us() > restore.time_at_us() || kept.until_at_us() >= until_at_us)
+      continue;
+    model::Kept& prolonged = *events.emplace_back().mutable_kept_began()->mutable_kept() = kept;
+    prolonged.set_until_at_us(until_at_us);
+  }
+  return events;
+}
+
 void reconcile_kept(const View& view, Draft& draft) {
   for (const model::Kept& kept : view.cluster().kept().items()) {
     (kept.has_volume() ? reconcile_volume : reconcile_index)(view, draft, kept);

@@ -256,6 +256,8 @@ std::string why_without_owner(const state::FleetState& state, const ReservedPart
   if (cluster == nullptr) return "there is no cluster " + part.cluster + " any more";
   const Node* node = state::find_node(*cluster, part.node);
   if (node == nullptr) return "cluster " + part.cluster + " has no node " + part.node + " any more";
+  if (node->lost_volume_id() == part.place) return "a person declared node " + part.node + " lost";
+  if (!has_place(*node) && node->ever_joined()) return "node " + part.node + " has given it up";
   if (!has_place(*node)) return "the reservation of node " + part.node + " was abandoned before it was confirmed";
   return "node " + part.node + " has another reservation, " + node->place().volume_id();
 }

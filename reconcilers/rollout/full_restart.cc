@@ -23,11 +23,12 @@ using state::Node;
 constexpr std::string_view kWaitsForAll = "waits_for_all_nodes";
 
 /// A node that stopped by itself meanwhile can not be launched before all have stopped (a full restart has begun, or is
-/// needed): the way on is the way back, also for a cluster that is silent or red without it.
+/// needed): the way on is the way back, also for a cluster that is silent or red without it. A cluster without a master
+/// may also lack the vote of a node that is new, or that leaves.
 bool is_stopped_in_part(const View& view) {
   return std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
-    return !view.is_companion(node) && !view.keeps_nothing(node) && !node.removing() && node.attempt() > 0 &&
-           is_reserved(node) && is_stopped(node);
+    if (view.is_companion(node) || view.keeps_nothing(node) || !is_reserved(node) || !is_stopped(node)) return false;
+    return (!node.removing() && node.attempt() > 0) || (view.has_no_master() && view.is_master_eligible(node));
   });
 }
 

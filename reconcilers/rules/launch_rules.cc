@@ -37,7 +37,16 @@ std::optional<Refusal> version_is_known(const View& view, const LaunchSubject& s
 }
 
 std::optional<Refusal> all_masters_have_places(const View& view, const LaunchSubject& subject) {
-  if (view.has_formed() || view.is_companion(subject.node)) return std::nullopt;
+  if (view.is_companion(subject.node)) return std::nullopt;
+  if (view.has_formed()) {
+    // After an undelete the masters may still wait for their volumes.
+    const auto has_address = [&](const Node& node) {
+      return view.is_master_eligible(node) && place_of(node, subject.planned) != nullptr;
+    };
+    if (view.is_master_eligible(subject.node) || std::ranges::any_of(view.cluster().nodes(), has_address))
+      return std::nullopt;
+    return Refusal{"No master-eligible node is placed, and the node needs the address of one.", {}};
+  }
   std::uint32_t placed = 0;
   std::uint32_t masters = 0;
   for (const Node& node : view.cluster().nodes()) {

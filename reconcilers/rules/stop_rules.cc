@@ -27,8 +27,10 @@ std::optional<Refusal> health_known_without(const View& view, const Node& node) 
 
 std::optional<Refusal> not_red(const View& view, const Node&) {
   if (view.is_known_and_not_red()) return std::nullopt;
-  return Refusal{"The cluster is red: some primary is not active, so no node may leave." + settings_in_the_way(view),
-                 health_basis(view)};
+  const std::string missing = view.fresh() == nullptr ? "" : indices_without_primary(*view.fresh());
+  return Refusal{
+      "The cluster is red: some primary is not active, so no node may leave." + missing + settings_in_the_way(view),
+      health_basis(view)};
 }
 
 std::optional<Refusal> no_closed_indices(const View& view, const Node& node) {

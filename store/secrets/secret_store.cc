@@ -16,6 +16,7 @@
 #include <optional>
 
 #include "core/base/assert.h"
+#include "store/log/free_space.h"
 #include "store/log/rocksdb_store.h"
 #include "store/secrets/sealing.h"
 #include "store/secrets/secret_listing.h"
@@ -80,6 +81,7 @@ class RocksDbSecretStore final : public SecretStore {
 
   Result<std::uint32_t> put(std::string_view id, std::string_view value) override {
     const std::lock_guard lock(mutex_);
+    ESAAS_CHECK(check_room());
     ESAAS_TRY(const std::uint32_t newest, newest_version(id));
     const std::string record = secret_record_key(id, newest + 1);
     // The counter stays when a version is erased: no version is ever given twice.
@@ -122,6 +124,7 @@ class RocksDbSecretStore final : public SecretStore {
     }
     if (!each->status().ok()) return std::unexpected(to_error(each->status(), "cannot read the secrets"));
     if (erased == 0) return erased;
+    ESAAS_CHECK(check_room());
     rocksdb::WriteOptions options;
     options.sync = true;
     auto status = db_->Write(options, &batch);
@@ -192,6 +195,14 @@ class RocksDbSecretStore final : public SecretStore {
   }
 
  private:
+  /// RocksDB may abort the process when it writes to a file again after the disk has refused a write.
+  Result<void> check_room() const {
+    constexpr std::uint64_t kReserveBytes = 4U << 20U;
+    const auto room = check_reserve(probe_file_system(db_->GetName()), kReserveBytes);
+    if (room || room.error().code != ErrorCode::kResourceExhausted) return {};
+    return fail(ErrorCode::kUnavailable, "secrets cannot be changed for lack of free space", "", room.error().rule);
+  }
+
   /// No id begins with a zero byte.
   static std::string counter_key(std::string_view id) { return '\0' + std::string(id); }
 

@@ -72,6 +72,7 @@ TraceNode node_of(const event::Event& event) {
     add_facts(payload, node.facts);
     add_basis(payload, node.basis);
   });
+  if (node.basis.empty()) add_basis(event.warrant(), node.basis);
   return node;
 }
 

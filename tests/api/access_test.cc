@@ -31,6 +31,7 @@ const std::map<std::string, std::string> kExpected{
     {"POST /v1/clusters/{cluster}/suspend", "OA"},
     {"POST /v1/clusters/{cluster}/undelete", "OA"},
     {"PUT /v1/clusters/{cluster}/protection", "OA"},
+    {"GET /v1/kept", "VOA"},
     {"GET /v1/clusters/{cluster}/kept", "VOA"},
     {"POST /v1/clusters/{cluster}/kept/{name}/restore", "OA"},
     {"POST /v1/clusters/{cluster}/kept/{name}/purge", "OA"},

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "api/http/target.h"
 #include "tests/api/test_api.h"
 
 namespace esaas::api {
@@ -67,6 +68,7 @@ TEST_F(KeepingRoutes, AProtectedClusterIsNotDeleted) {
   const auto refused = client_->request("DELETE", "/v1/clusters/search?confirm=search");
   EXPECT_EQ(refused.status, 409U) << refused.body;
   EXPECT_EQ(phase(), "running");
+  EXPECT_EQ(client_->request("GET", "/v1/clusters").json().at("items").at(0).at("is_protected"), true);
   change("PUT", "/protection", R"({"enabled":false})");
   EXPECT_EQ(client_->request("DELETE", "/v1/clusters/search?confirm=search").status, 202U);
 }
@@ -84,10 +86,35 @@ TEST_F(KeepingRoutes, AKeptVolumeIsListedAndPurgedOnConfirmation) {
   EXPECT_EQ(listed().at("status"), "purging");
 }
 
+TEST_F(KeepingRoutes, AnAgentThatHasOnlyAKeptVolumeIsListedWithIt) {
+  keep_volume("volume-1");
+  const auto agent = client_->request("GET", "/v1/agents").json().at("items").at(0);
+  EXPECT_EQ(agent.at("agent_id"), "agent-1");
+  EXPECT_EQ(agent.at("kept").at(0).at("name"), "volume-1");
+}
+
+TEST_F(KeepingRoutes, WhatTheFleetKeepsIsListedInPages) {
+  for (const char* name : {"volume-2", "volume-3", "volume-1"}) keep_volume(name);
+  std::vector<std::string> names;
+  std::string target = "/v1/kept?limit=2";
+  for (int pages = 0; pages < 2; ++pages) {
+    const auto page = client_->request("GET", target).json();
+    for (const auto& item : page.at("items").as_array()) {
+      EXPECT_EQ(item.at("cluster"), "search");
+      names.emplace_back(item.at("name").as_string());
+    }
+    const auto* cursor = page.if_contains("next_cursor");
+    ASSERT_EQ(cursor != nullptr, pages == 0);
+    if (cursor != nullptr) target += "&cursor=" + http::percent_encode(cursor->as_string());
+  }
+  EXPECT_EQ(names, (std::vector<std::string>{"volume-1", "volume-2", "volume-3"}));
+}
+
 TEST_F(KeepingRoutes, AnotherTenantSeesNothingKept) {
   keep_volume("volume-1");
   const auto other = api_.connect(api_.make_token(model::TOKEN_ROLE_ADMIN, "other"));
   EXPECT_EQ(other->request("GET", "/v1/clusters/search/kept").status, 404U);
+  EXPECT_TRUE(other->request("GET", "/v1/kept").json().at("items").as_array().empty());
   EXPECT_EQ(other->request("POST", "/v1/clusters/search/kept/volume-1/purge", R"({"confirm":"search"})").status, 404U);
   EXPECT_EQ(other->request("PUT", "/v1/tenants/shop/retention", R"({"keep_s":60})").status, 404U);
 }

@@ -216,7 +216,7 @@ TEST(OpenApi, DocumentsTheLargestPageOfEachList) {
       EXPECT_EQ(client->request("GET", target + std::to_string(most->second + 1)).problem_rule(), "range") << key;
     }
   }
-  EXPECT_EQ(lists, 24);
+  EXPECT_EQ(lists, 25);
 }
 
 }  // namespace

@@ -128,6 +128,15 @@ TEST(Cancel, ARestartThatADeleteEndsIsNotWithdrawn) {
   EXPECT_FALSE(runs_as_wanted(story, "data-0")) << "old logs have such ends, and fold as they did";
 }
 
+TEST(Cancel, ARestartOfAllAtOnceAlsoWhileAnEarlierKillIsUnanswered) {
+  Story story = story_of_three_nodes();
+  kill(story, "data-1");
+  story.now += std::chrono::seconds{1};
+  story.accept(test::submit_json(R"({"restart":{"full":true,"confirm":"search"}})"));
+  EXPECT_EQ(story.accept(cancel_of(story.cluster().active_operation())),
+            (Kinds{"full_restart_ended", "operation_finished"}));
+}
+
 TEST(Cancel, ARestartOfAllAtOnceUntilTheFirstWasToldToStop) {
   Story story = story_of_three_nodes();
   story.accept(test::submit_json(R"({"restart":{"full":true,"confirm":"search"}})"));

@@ -162,6 +162,20 @@ TEST_F(FailoverLagTest, TheTimeThatMesosTakesToNoticeIsNoLag) {
   EXPECT_TRUE(has_taken_over());
 }
 
+TEST_F(FailoverLagTest, ARestartOfTheSourceExplainsItsSilenceUntilItsNodeFailsToStart) {
+  stand_by();
+  lag_by(1);
+  state::Cluster& source = story_.state.clusters.at("search");
+  state::Node& node = *source.add_nodes();
+  node.set_group("data");
+  node.mutable_restart();
+  wait();
+  EXPECT_FALSE(has_taken_over());
+  node.set_failures(2);
+  wait();
+  EXPECT_TRUE(has_taken_over());
+}
+
 TEST_F(FailoverLagTest, WithoutFailoverNoStandbyTakesOver) {
   stand_by("");
   lag_by(0);

@@ -168,6 +168,55 @@ TEST_F(FollowingTest, AnIncompleteCopyCannotBeForcedToTakeOver) {
   EXPECT_TRUE(story_.cluster().following().forced());
 }
 
+TEST_F(FollowingTest, AForcedSwitchRemembersWhatBlockedTheLastOne) {
+  story_.accept(on("next", R"({"copy":{"source":"search"}})"));
+  EXPECT_EQ(answer({}), model::COPY_STAGE_COMPARING);
+  EXPECT_EQ(answer(CopyResult{.obstacles = {"Field at differs."}}), model::COPY_STAGE_FOLLOWING);
+  EXPECT_TRUE(ended_.detail().ends_with("\nBlocks the switch: Field at differs.")) << ended_.detail();
+  report_ = {story_.cluster("next").following().seq(), story_.now, CopyResult{}};
+  story_.accept(on("next", R"({"switch_over":{"force":true,"confirm":"next"}})"));
+  settle();
+  EXPECT_NE(ended_.detail().find("\nFound earlier: Field at differs."), std::string::npos) << ended_.detail();
+}
+
+TEST_F(FollowingTest, AFormerSourceThatComesBackEmptyDoesNotClaimThatNothingWasLost) {
+  story_.accept(on("next", R"({"copy":{"source":"search","standby":true}})"));
+  EXPECT_EQ(answer(CopyResult{.source_uuid = "first"}), model::COPY_STAGE_FOLLOWING);
+  story_.accept(on("next", R"({"switch_over":{"force":true,"confirm":"next"}})"));
+  settle();
+  EXPECT_EQ(answer(CopyResult{.source_uuid = "formed-anew"}, "search"), model::COPY_STAGE_COPYING);
+  EXPECT_TRUE(story_.cluster().following().left_behind().items().rbegin()->contains("came back without its data"));
+  EXPECT_EQ(story_.cluster().following().source_uuid(), "");
+}
+
+TEST_F(FollowingTest, AFollowersVolumeIsNotRestoredForTheCopyToOverwriteIt) {
+  story_.accept(on("next", R"({"copy":{"source":"search","standby":true}})"));
+  EXPECT_EQ(answer({}), model::COPY_STAGE_FOLLOWING);
+  event::Event event;
+  event.set_cluster("next");
+  model::Kept& kept = *event.mutable_kept_began()->mutable_kept();
+  kept.set_name("next.data-0.volume-1");
+  kept.mutable_volume()->set_agent_id("agent-1");
+  story_.fold(event);
+  EXPECT_EQ(story_.refusal(on("next", R"({"restore_kept":{"name":"next.data-0.volume-1"}})")).rule, "fits_following");
+}
+
+TEST_F(FollowingTest, ARedTargetBlocksTheSwitchAndItsIndexIsNamed) {
+  story_.accept(on("next", R"({"copy":{"source":"search"}})"));
+  EXPECT_EQ(answer({}), model::COPY_STAGE_COMPARING);
+  seen_.shards.push_back({.index = "notes", .primary = true, .node = {}, .relocating_to = {}});
+  EXPECT_EQ(answer({}), model::COPY_STAGE_FOLLOWING);
+  EXPECT_TRUE(ended_.detail().ends_with("lack a primary shard: notes.")) << ended_.detail();
+}
+
+TEST_F(FollowingTest, ProtectionGoesWithTheAddress) {
+  story_.accept(on("search", R"({"protect":{"enabled":true}})"));
+  until_the_last_pass();
+  EXPECT_FALSE(story_.cluster("next").is_protected());
+  EXPECT_EQ(answer({}), model::COPY_STAGE_UNSPECIFIED);
+  EXPECT_TRUE(story_.cluster("next").is_protected());
+}
+
 TEST_F(FollowingTest, AnotherTenantsClusterIsNoSource) {
   story_.accept(command::CreateTenant{"bank"});
   create("vault", "bank");

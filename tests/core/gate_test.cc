@@ -40,6 +40,16 @@ class GateTest : public testing::Test {
     fold(R"(node_joined { node: "data-0" task_id: "task" })");
   }
 
+  /// Opens an operation, and returns the number of its request.
+  std::uint64_t ask(const std::string& cluster) {
+    const std::string id = model::operation_id(story_.state.seq() + 1);
+    event::Event event = event_of("operation_requested { request { restart {} } }");
+    event.set_cluster(cluster);
+    event.set_operation_id(id);
+    event.mutable_operation_requested()->set_id(id);
+    return story_.fold(event);
+  }
+
   /// kPasses, or the refusal.
   [[nodiscard]] std::string verdict(const std::string& text, const model::Warrant& warrant = {}) const {
     event::Event event = event_of(text);
@@ -92,8 +102,9 @@ TEST_F(GateTest, AClusterThatNeverAnsweredIsNoEvidence) {
 
 TEST_F(GateTest, LaterEvidenceAPolicyOrARequestInTheLogPasses) {
   join();
+  const std::uint64_t asked = ask("search");
   for (const model::Warrant& warrant : {by_evidence(story_.now, story_.now + Duration{1}, "It is green."),
-                                        by_policy("A policy says so."), by_request(story_.state.seq(), "Asked.")}) {
+                                        by_policy("A policy says so."), by_request(asked, "Asked.")}) {
     for (const auto& [text, effect] : irreversible()) EXPECT_EQ(verdict(text, warrant), kPasses) << text;
   }
 }
@@ -119,6 +130,20 @@ TEST_F(GateTest, ARequestThatTheLogDoesNotShowIsRefused) {
   EXPECT_THAT(verdict(kRelease, by_request(story_.state.seq() + 1, "Asked.")), HasSubstr("no such request"));
   for (const char* text : {kGiveUp, kRelease, kReleaseOrphan, "cluster_deletion_began {}"})
     EXPECT_THAT(verdict(text, by_request(0, "Asked.")), HasSubstr("no such request")) << text;
+}
+
+TEST_F(GateTest, AnEventThatIsNoRequestDoesNotCountAsOne) {
+  join();
+  for (const auto& [text, effect] : irreversible())
+    EXPECT_THAT(verdict(text, by_request(story_.state.seq(), "Asked.")), HasSubstr("no such request")) << text;
+}
+
+TEST_F(GateTest, ARequestThatHasEndedJustifiesNothingMore) {
+  join();
+  const std::uint64_t asked = ask("search");
+  ASSERT_EQ(verdict(kRelease, by_request(asked, "Asked.")), kPasses);
+  fold("operation_finished { id: '" + model::operation_id(asked) + "' status: OPERATION_STATUS_CANCELLED }");
+  EXPECT_THAT(verdict(kRelease, by_request(asked, "Asked.")), HasSubstr("no such request"));
 }
 
 TEST_F(GateTest, TheControllerMayBeginADeleteThatWasQueued) {

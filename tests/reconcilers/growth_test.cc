@@ -221,6 +221,16 @@ TEST(Growth, OnlyOneNodeOfTheClusterGrowsOrIsReplaced) {
   EXPECT_FALSE(reconcile::wants_offers(scene.cluster, scene.now));
 }
 
+TEST(Growth, NoNodeIsStoppedOnAnAnswerFromBeforeTheRequest) {
+  Scene scene = to_grow();
+  scene.operation.set_id("op-1");
+  begin(scene, "data-0", state::GROWTH_STATUS_RESERVED);
+  scene.operation.set_started_at_us(to_us(scene.observation.observed_at) + 1);
+  EXPECT_FALSE(scene.plans("stop_node"));
+  scene.operation.set_started_at_us(to_us(scene.observation.observed_at));
+  EXPECT_TRUE(scene.plans("stop_node"));
+}
+
 TEST(Growth, APauseHoldsTheBeginningAndTheStop) {
   Scene scene = to_grow();
   scene.operation.set_id("op-1");

@@ -231,6 +231,40 @@ TEST(Leaving, AKillIsRepeatedOnARecentAnswerAndInTheEndOnASlowOne) {
   EXPECT_TRUE(is_repeated(seconds{44}, seconds{5}));
 }
 
+TEST(Leaving, TheKillOfANodeThatKeepsReplicasIsRepeatedOnlyAsAnAnswerArrives) {
+  using std::chrono::milliseconds;
+  Scene scene = Scene::at_rest(2);
+  state::Node& node = scene.node("data-1");
+  node.set_removing(true);
+  node.set_drain(state::DRAIN_STATUS_FINISHED);
+  node.mutable_task()->set_kill_intended(true);
+  node.mutable_task()->set_kill_intended_at_us(to_us(scene.now));
+  scene.cluster.set_minimum_master_nodes_applied(1);
+  scene.observation.minimum_master_nodes = 1;
+  scene.observation.excluded_nodes = {"data-1"};
+  scene.observation.indices = {{.name = "books", .shards = 1, .replicas = 1, .auto_expand_replicas = "0-1"}};
+  scene.observation.shards = {{.index = "books",
+                               .shard = 0,
+                               .primary = true,
+                               .state = reconcile::ShardState::kStarted,
+                               .node = "data-0",
+                               .relocating_to = {}},
+                              {.index = "books",
+                               .shard = 0,
+                               .primary = false,
+                               .state = reconcile::ShardState::kStarted,
+                               .node = "data-1",
+                               .relocating_to = {}}};
+  scene.now += scene.settings.kill_repeat;
+  scene.observation.observed_at = scene.now - milliseconds{600};
+  const auto is_repeated = [&](Duration since_the_answer) {
+    scene.observation.arrived_at = scene.now - since_the_answer;
+    return std::ranges::any_of(scene.plan().repeats, &event::Event::has_task_kill_intended);
+  };
+  EXPECT_TRUE(is_repeated(milliseconds{0}));
+  EXPECT_FALSE(is_repeated(milliseconds{500}));
+}
+
 TEST(Leaving, AStopThatWaitedLongForASettingWaitsForANewAnswerToo) {
   Scene scene = Scene::at_rest(5);
   scene.node("data-2").set_removing(true);

@@ -69,6 +69,18 @@ TEST(MinimumMasterNodes, OfASingleMasterFollowsTheJoinOfTheSecond) {
   EXPECT_THAT(story_of_scaling(1, 2), ElementsAre("launch data-1", "joined data-1", "applied 2"));
 }
 
+TEST(MinimumMasterNodes, OfOneIsNotStoredSoThatASecondMasterKeepsItsOwnTwo) {
+  World world = settled(1);
+  EXPECT_THAT(story(world, 0), ElementsAre("launch data-0", "joined data-0"));
+  EXPECT_EQ(world.minimum_master_nodes, 0U);
+  world.scale("data", 2);
+  ASSERT_TRUE(world.settle()) << world.show();
+  const auto launches = world.events_of(event::Event::kTaskLaunchIntended);
+  EXPECT_THAT(launches.back().task_launch_intended().launch().command(),
+              testing::HasSubstr("minimum_master_nodes='2'"));
+  EXPECT_THAT(story(world, 0), testing::Not(testing::Contains("applied 1")));
+}
+
 /// The story with "excluded NODES" in it.
 std::vector<std::string> story_with_exclusions(const World& world, std::size_t first) {
   std::vector<std::string> told;
@@ -128,6 +140,21 @@ TEST(MinimumMasterNodes, OfTwoIsNotLoweredWhileTheOtherMayNotGoYet) {
   EXPECT_FALSE(scene.plans("set_minimum_master_nodes")) << "nobody is stopped while it is paused";
   scene.operation.set_paused(false);
   scene.observation.health.set_status(model::HEALTH_STATUS_RED);
+  EXPECT_FALSE(scene.plans("set_minimum_master_nodes"));
+}
+
+TEST(MinimumMasterNodes, IsNotRaisedOnTheVoteOfANodeThatIsBeingStopped) {
+  Scene scene = Scene::at_rest(3);
+  auto& waiting = *scene.cluster.add_nodes() = state::Node(scene.cluster.nodes(0));
+  waiting.set_name("data-3");
+  waiting.clear_task();
+  waiting.set_attempt(0);
+  waiting.set_ever_joined(false);
+  scene.cluster.mutable_spec()->mutable_node_groups(0)->set_count(4);
+  ASSERT_TRUE(scene.plans("set_minimum_master_nodes"));
+  scene.cluster.mutable_spec()->mutable_node_groups(0)->set_count(3);
+  scene.node("data-2").set_removing(true);
+  scene.node("data-2").mutable_task()->set_kill_intended(true);
   EXPECT_FALSE(scene.plans("set_minimum_master_nodes"));
 }
 

@@ -446,6 +446,14 @@ TEST(RemovedAgent, ADrainedNodeMayHaveTakenShardsBack) {
   EXPECT_FALSE(scene.plans("note_lost_task"));
 }
 
+TEST(RemovedAgent, AHealthFromBeforeTheLossDoesNotOutweighTheShardsFromAfterIt) {
+  Scene scene = on_a_removed_agent(minutes{2});
+  ASSERT_TRUE(scene.plans("note_lost_task"));
+  scene.observation.shards.push_back({.index = "books", .primary = true, .node = {}, .relocating_to = {}});
+  EXPECT_FALSE(scene.plans("note_lost_task"));
+  EXPECT_TRUE(scene.holds("cluster_is_not_red", "data-2"));
+}
+
 TEST(DeclaredLost, IsGivenUpWhateverTheClusterSays) {
   Scene scene = on_a_removed_agent(minutes{2});
   scene.observation.health.set_status(model::HEALTH_STATUS_RED);

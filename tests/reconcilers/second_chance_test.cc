@@ -5,9 +5,11 @@
 #include <algorithm>
 
 #include "core/gate/gate.h"
+#include "core/model/ids.h"
 #include "core/state/kept.h"
 #include "reconcilers/reservations/kept.h"
 #include "reconcilers/reservations/orphans.h"
+#include "tests/reconcilers/scene.h"
 #include "tests/reconcilers/world.h"
 
 namespace esaas::test {
@@ -50,6 +52,14 @@ class SecondChanceStory : public testing::Test {
     request.mutable_delete_()->set_confirm(World::kName);
     request.mutable_delete_()->set_keep_s(keep_s);
     world_.submit(std::move(request));
+  }
+
+  void append(event::Event event) {
+    event.set_seq(world_.state.seq() + 1);
+    event.set_time_at_us(to_us(world_.now));
+    event.set_cluster(World::kName);
+    state::evolve(world_.state, event);
+    world_.log.push_back(std::move(event));
   }
 
   void undelete() {
@@ -103,14 +113,6 @@ class SecondChanceStory : public testing::Test {
   World world_;
 
  private:
-  void append(event::Event event) {
-    event.set_seq(world_.state.seq() + 1);
-    event.set_time_at_us(to_us(world_.now));
-    event.set_cluster(World::kName);
-    state::evolve(world_.state, event);
-    world_.log.push_back(std::move(event));
-  }
-
   [[nodiscard]] bool is_a_place(const std::string& volume) const {
     return world_.exists() && std::ranges::any_of(world_.cluster().nodes(), [&](const state::Node& node) {
              return node.place().volume_id() == volume;
@@ -214,6 +216,40 @@ TEST_F(SecondChanceStory, AnUndeletedNodeWaitsForItsVolumeAndDoesNotStartEmptyEl
   EXPECT_EQ(world_.joined().size(), 3U);
 }
 
+TEST_F(SecondChanceStory, AnUndeletedCoordinatingNodeWaitsUntilAMasterHasAnAddress) {
+  world_.create({World::group("data", 1), World::group("front", 1, {model::NODE_ROLE_COORDINATING})});
+  ASSERT_TRUE(world_.settle()) << world_.show();
+  WorldAgent& agent = *std::ranges::find(world_.agents, world_.node("data-0").place().agent_id(), &WorldAgent::id);
+  delete_keeping(3600);
+  run();
+  const std::int64_t free_mib = std::exchange(agent.free.mem_mib, 0);
+  undelete();
+  run();
+  EXPECT_EQ(world_.node("front-0").attempt(), 1U) << world_.show();
+  agent.free.mem_mib = free_mib;
+  run();
+  EXPECT_EQ(world_.joined().size(), 2U) << world_.show();
+}
+
+TEST(KeptVolume, OfANodeThatStoresNothingIsWaitedForOnlyAMinute) {
+  Scene scene = Scene::at_rest(1);
+  *scene.cluster.mutable_spec()->add_node_groups() = World::group("front", 1, {model::NODE_ROLE_COORDINATING});
+  state::Node& node = *scene.cluster.add_nodes();
+  node.set_name("front-0");
+  node.set_group("front");
+  node.set_kept_volume(model::volume_id(World::kName, "front-0", 5));
+  model::Kept& kept = *scene.cluster.mutable_kept()->add_items();
+  kept.set_name(node.kept_volume());
+  kept.mutable_volume()->set_agent_id("away");
+  state::Hold& hold = *scene.cluster.add_holds();
+  hold.set_rule("waits_for_kept_volume");
+  hold.set_node("front-0");
+  hold.set_since_at_us(to_us(scene.now - std::chrono::seconds{59}));
+  EXPECT_FALSE(scene.plans("leave_kept_volume"));
+  scene.now += std::chrono::seconds{1};
+  EXPECT_TRUE(scene.plans("leave_kept_volume"));
+}
+
 TEST_F(SecondChanceStory, ADeletedClusterIsDestroyedWhenItsTimeIsOver) {
   begin();
   delete_keeping(3600);
@@ -224,6 +260,25 @@ TEST_F(SecondChanceStory, ADeletedClusterIsDestroyedWhenItsTimeIsOver) {
   run(std::chrono::minutes{2});
   EXPECT_FALSE(world_.exists()) << world_.show();
   EXPECT_EQ(in_use().disk_mib, 0);
+}
+
+TEST_F(SecondChanceStory, ARestoredLogKeepsADeletedClusterAnewAndOnlyOnce) {
+  begin();
+  delete_keeping(3600);
+  run();
+  world_.now += std::chrono::hours{2};
+  event::Event restore;
+  restore.set_seq(world_.state.seq());
+  restore.set_time_at_us(to_us(world_.now));
+  const auto prolonged = [&] {
+    return reconcile::prolonged_after(restore, world_.cluster(), world_.now, world_.settings.keep_for);
+  };
+  for (event::Event& event : prolonged()) append(std::move(event));
+  run(std::chrono::hours{71});
+  EXPECT_EQ(in_use().disk_mib, 3 * 2048);
+  EXPECT_TRUE(prolonged().empty());
+  run(std::chrono::hours{1});
+  EXPECT_FALSE(world_.exists()) << world_.show();
 }
 
 TEST_F(SecondChanceStory, ADeletedClusterCanBeDestroyedEarly) {

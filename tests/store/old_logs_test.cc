@@ -235,7 +235,7 @@ TEST(OldLogs, KeepEveryKindOfEventOfTheFirstFormat) {
 TEST(OldLogs, KeepTheEventsOfASecondChance) {
   const std::set<std::string> kinds = kinds_below("format-1-kept/");
   for (const char* kind : {"cluster_deletion_deferred", "cluster_undeleted", "kept_began", "kept_ended",
-                           "protection_changed", "tenant_retention_set"}) {
+                           "protection_changed", "tenant_retention_set", "kept_purged"}) {
     EXPECT_TRUE(kinds.contains(kind)) << kind;
   }
 }

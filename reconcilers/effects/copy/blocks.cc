@@ -32,19 +32,6 @@ Result<std::set<std::string>> running_writes(const Side& side) {
   return tasks;
 }
 
-/// Writes that start later meet the block.
-Result<void> await_running_writes(const Side& side) {
-  ESAAS_TRY(auto waiting, running_writes(side));
-  for (int attempt = 0; !waiting.empty(); ++attempt) {
-    if (attempt == 20)
-      return fail(ErrorCode::kDeadlineExceeded, "writes that began before the block are still running");
-    back_off(attempt);
-    ESAAS_TRY(const auto running, running_writes(side));
-    std::erase_if(waiting, [&](const std::string& task) { return !running.contains(task); });
-  }
-  return {};
-}
-
 /// The engine has blocked writes itself, for a full disk, and lifts that when there is room again.
 bool is_flooded(const Index& index) { return is_true(index.settings, {"blocks.read_only_allow_delete"}); }
 
@@ -58,6 +45,17 @@ Result<void> set_write_block(const Side& side, const std::vector<std::string>& i
 }
 
 }  // namespace
+
+Result<void> await_running_writes(const Side& side) {
+  ESAAS_TRY(auto waiting, running_writes(side));
+  for (int attempt = 0; !waiting.empty(); ++attempt) {
+    if (attempt == 20) return fail(ErrorCode::kDeadlineExceeded, "writes that began earlier are still running");
+    back_off(attempt);
+    ESAAS_TRY(const auto running, running_writes(side));
+    std::erase_if(waiting, [&](const std::string& task) { return !running.contains(task); });
+  }
+  return {};
+}
 
 Result<void> block_writes(const Side& side, const std::vector<std::string>& indices) {
   Inventory inventory;

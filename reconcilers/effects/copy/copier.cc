@@ -34,6 +34,7 @@ struct Knowledge {
   std::string receipts_uuid;
   std::string receipts_type;
   std::map<std::string, Followed> indices;
+  std::map<std::string, Time> copied_at;  ///< when the newest pass began that copied the index
   std::optional<Time> written_down;   ///< the newest Terms::began_at in the target
   std::optional<Time> users_checked;  ///< at that Terms::began_at
   Notes user_obstacles;
@@ -45,6 +46,7 @@ namespace {
 constexpr std::size_t kProgressBytesMax = 128 << 20;
 constexpr std::size_t kNotesMax = 20;
 constexpr Duration kWrittenDownEvery = std::chrono::seconds{5};
+constexpr Duration kClosedWithin = std::chrono::seconds{30};
 /// A password can be changed through the engine's API, and the cluster state does not show it.
 constexpr Duration kUsersCheckedEvery = std::chrono::seconds{10};
 
@@ -93,6 +95,10 @@ struct PassRun {
   }
   [[nodiscard]] Leftovers leftovers() const { return {from, receipts(), terms, pass}; }
 
+  [[nodiscard]] bool is_on_source(const std::string& name) const {
+    return known.source.indices.contains(name) || known.source.closed.contains(name);
+  }
+
   /// Fails only when a cluster is silent as a whole: the other indices would wait in vain too.
   Result<void> note(const Result<void>& outcome, bool takes_writes = true) {
     if (outcome) return {};
@@ -105,15 +111,35 @@ struct PassRun {
     return {};
   }
 
-  /// What it took before it was closed is at most one pass older than its copy, if it has one.
+  /// Its copy counts as complete if it was made shortly before the index was closed.
   Result<void> note_closed(const std::string& name) {
-    ESAAS_TRY(const Checkpoint checkpoint, read_checkpoint(receipts(), name));
-    return note(refuse_index(name, "it is closed; open or delete it"), checkpoint.operations < 0);
+    ESAAS_TRY(Checkpoint checkpoint, read_checkpoint(receipts(), name));
+    if (const auto copied = known.copied_at.find(name); copied != known.copied_at.end()) {
+      checkpoint.is_final = terms.began_at.value_or(Time{}) <= copied->second + kClosedWithin;
+      ESAAS_CHECK(write_checkpoint(receipts(), name, checkpoint));
+      known.copied_at.erase(copied);
+    }
+    return note(refuse_index(name, "it is closed; open or delete it"), !checkpoint.is_final);
+  }
+
+  /// A log that was restored from a backup does not know of a later switch or detach, but the target does.
+  Result<void> check_target_follows() const {
+    const auto is_shared = [&](const auto& entry) {
+      return !is_system_name(entry.first) && known.source.indices.contains(entry.first);
+    };
+    ESAAS_TRY(const auto leads, read_marker(to, kLeadsMarker));
+    if (std::ranges::none_of(known.target.indices, is_shared))
+      return leads.empty() ? Result<void>() : write_marker(to, kLeadsMarker, {});
+    if (leads.empty() && (!terms.has_receipts || known.target.indices.contains(kReceipts))) return {};
+    return fail(ErrorCode::kInvalidArgument,
+                "The follower has stood on its own since it was copied to, as when the log was restored from before a "
+                "switch, and a copy would erase its writes. Force a switch, or detach the copy.");
   }
 
   Result<void> prepare_target() {
     const auto found = known.target.indices.find(kReceipts);
     if (found == known.target.indices.end() || found->second.uuid != known.receipts_uuid) {
+      ESAAS_CHECK(check_target_follows());
       known.indices.clear();
       ESAAS_TRY(const Place place, open_receipts(to));
       ESAAS_TRY(const Index index, read_index(to, kReceipts));
@@ -121,11 +147,9 @@ struct PassRun {
       known.receipts_uuid = index.uuid;
     }
     std::erase_if(known.indices, [&](const auto& entry) { return !known.source.indices.contains(entry.first); });
+    std::erase_if(known.copied_at, [&](const auto& entry) { return !is_on_source(entry.first); });
     ESAAS_TRY(const bool has_purged, leftovers().purge(known.target));
     if (has_purged) ESAAS_CHECK(update_inventory(to, known.target));
-    const auto is_on_source = [&](const std::string& name) {
-      return known.source.indices.contains(name) || known.source.closed.contains(name);
-    };
     for (const std::string& name : known.target.closed) {
       if (!is_on_source(name)) ESAAS_CHECK(note(leftovers().drop_or_keep(name), false));
     }
@@ -281,11 +305,12 @@ struct PassRun {
     for (const std::string& name : known.source.closed) ESAAS_CHECK(note_closed(name));
     for (const auto& [name, index] : known.source.indices) {
       if (is_system_name(index.data_stream.empty() ? name : index.data_stream)) {
-        if (name != kReceipts) notes.insert("The system index " + name + " is left out.");
+        if (!is_housekeeping(name)) notes.insert("The system index " + name + " is left out.");
         continue;
       }
       const Result<void> outcome = copy_index(index, on_source[name], on_target[name]);
       if (outcome) copied.insert(name);
+      if (outcome) known.copied_at[name] = terms.began_at.value_or(Time{});
       ESAAS_CHECK(note(outcome));
     }
     // After the indices, so that a template does not shape indices that are older than it.
@@ -296,7 +321,7 @@ struct PassRun {
       if (!each.left_out.empty()) pass.obstacles.push_back(each.left_out);
     }
     ESAAS_CHECK(update_inventory(to, known.target));
-    ESAAS_CHECK(note(definitions(notes).update_aliases(known.source, known.target, copied), false));
+    ESAAS_CHECK(note(definitions(notes).update_aliases(known.source, known.target, copied)));
     ESAAS_CHECK(follow_users());
     if (pass.is_complete && is_due(known.written_down, terms.began_at, kWrittenDownEvery)) {
       ESAAS_CHECK(write_complete_at(receipts(), *terms.began_at));

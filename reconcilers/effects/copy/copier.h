@@ -53,6 +53,7 @@ struct Terms {
   std::optional<Time> began_at = {};    ///< written down in the target now and then, when the pass is complete
   bool has_users = false;               ///< both clusters have security on
   bool checks_users = false;            ///< in this pass, and not only every few seconds
+  bool has_receipts = false;            ///< whatever the target has of the source, a pass has put there
 };
 
 /// How the target differs from the source after a pass, as sentences.
@@ -94,6 +95,8 @@ Result<std::optional<Time>> read_complete_at(const Side& follower);
 /// Copies the documents of a follower's kept index that the leader lacks. From then on it counts as a copy.
 Result<void> restore_index(const Side& follower, const Side& leader, const std::string& name);
 
+/// Returns when the writes have ended that were under way at the call.
+Result<void> await_running_writes(const Side& side);
 /// Returns when no write to these indices is in flight any more. Indices that are gone are skipped.
 Result<void> block_writes(const Side& side, const std::vector<std::string>& indices);
 Result<void> unblock_writes(const Side& side, const std::vector<std::string>& indices);

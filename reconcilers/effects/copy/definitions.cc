@@ -5,8 +5,8 @@
 namespace esaas::copy {
 namespace {
 
-Result<Index> create_index(const Side& side, const std::string& name, const Object& body) {
-  ESAAS_CHECK(ask(side, "PUT", path_of(name), body));
+Result<Index> create_index(const Side& side, const std::string& name, const Object& body, const char* query = "") {
+  ESAAS_CHECK(ask(side, "PUT", path_of(name, query), body));
   ESAAS_CHECK(ask(side, "GET", "/_cluster/health" + path_of(name, "?wait_for_status=yellow&timeout=20s")));
   return read_index(side, name);
 }
@@ -17,10 +17,11 @@ Result<Json> put_mapping(const Side& side, const std::string& index, const std::
 }
 
 Result<void> update_mapping(const Definitions& definitions, const Index& target, const std::string& type,
-                            const Json& wanted) {
+                            const Json& translated) {
   const Translation& how = definitions.translation;
   const Json& existing = at(target.mappings, {type});
-  if (wanted == existing) return {};
+  if (translated == existing) return {};
+  const Json wanted = with_dynamic_of_source(translated, existing);
   // A mapping that was translated there and back must not replace the original.
   if (existing.is_null() || can::kTextAndKeyword.contains(how.to) || !can::kTextAndKeyword.contains(how.from)) {
     const auto whole = put_mapping(definitions.to, target.name, type, object_at(wanted));
@@ -59,6 +60,53 @@ Result<void> update_settings(const Definitions& definitions, const Index& source
     ESAAS_CHECK(ask(definitions.to, "PUT", path_of(target.name, "/_settings"), Object{{"index", changes}}));
   return {};
 }
+
+struct AliasChanges {
+  std::map<std::string, Array> actions;  ///< by alias
+  std::set<std::string> written;         ///< aliases that are given a write index
+  std::set<const Index*> read_only;
+
+  void act(const char* verb, const Index& index, const std::string& alias, Object action) {
+    if (is_true(action, {"is_write_index"})) written.insert(alias);
+    if (Blocks::of(index).read_only) read_only.insert(&index);
+    action["index"] = index.name;
+    action["alias"] = alias;
+    actions[alias].push_back(Object{{verb, action}});
+  }
+
+  void make_equal(const Index& index, const Object& wanted) {
+    if (wanted == object_at(index.aliases)) return;
+    for (const auto& alias : object_at(index.aliases)) {
+      if (!wanted.contains(alias.key())) act("remove", index, alias.key(), {});
+    }
+    for (const auto& alias : wanted) act("add", index, alias.key(), object_at(alias.value()));
+  }
+
+  /// Of an index that is not copied, such as one that was closed after a rollover: an alias has one write index.
+  void yield_writes(const Index& index) {
+    for (const auto& alias : object_at(index.aliases)) {
+      if (!written.contains(alias.key()) || !is_true(alias.value(), {"is_write_index"})) continue;
+      Object action = object_at(alias.value());
+      action["is_write_index"] = false;
+      act("add", index, alias.key(), std::move(action));
+    }
+  }
+
+  /// An alias that is refused does not stop the others.
+  [[nodiscard]] Result<void> send(const Side& to) const {
+    Array all;
+    for (const auto& [alias, own] : actions) all.insert(all.end(), own.begin(), own.end());
+    if (all.empty() || ask(to, "POST", "/_aliases", Object{{"actions", all}})) return {};
+    ESAAS_CHECK(ask(to, "GET", "/"));
+    Result<void> outcome;
+    for (const auto& [alias, own] : actions) {
+      const auto sent = ask(to, "POST", "/_aliases", Object{{"actions", own}});
+      if (!sent && outcome)
+        outcome = fail(sent.error().code, "alias " + alias + " is not copied: " + sent.error().detail);
+    }
+    return outcome;
+  }
+};
 
 }  // namespace
 
@@ -168,7 +216,11 @@ Result<Index> Definitions::create(const Index& source) const {
       mappings[type.key()] = translation.mapping(type.value());
     }
   }
-  return create_index(to, source.name, Object{{"settings", Object{{"index", settings}}}, {"mappings", mappings}});
+  // Clients may still have it in their paths.
+  const bool names_type = !source.type_name.empty() && can::kOptionalTypes.contains(to.version);
+  if (names_type) mappings = Object{{source.type_name, Object(mappings)}};
+  return create_index(to, source.name, Object{{"settings", Object{{"index", settings}}}, {"mappings", mappings}},
+                      names_type ? "?include_type_name=true" : "");
 }
 
 Result<Index> Definitions::update(const Index& source, const Index& target) const {
@@ -181,29 +233,19 @@ Result<Index> Definitions::update(const Index& source, const Index& target) cons
 
 Result<void> Definitions::update_aliases(const Inventory& source, const Inventory& target,
                                          const std::set<std::string>& copied) const {
-  Array actions;
-  std::vector<const Index*> read_only;
+  AliasChanges changes;
   for (const auto& [name, index] : target.indices) {
     const auto original = source.indices.find(name);
-    if (!copied.contains(name) || original == source.indices.end()) continue;
-    const Object wanted = translation.aliases(original->second.aliases);
-    if (wanted == object_at(index.aliases)) continue;
-    if (Blocks::of(index).read_only) read_only.push_back(&index);
-    for (const auto& alias : object_at(index.aliases)) {
-      if (!wanted.contains(alias.key()))
-        actions.push_back(Object{{"remove", Object{{"index", name}, {"alias", alias.key()}}}});
-    }
-    for (const auto& alias : wanted) {
-      Object added = object_at(alias.value());
-      added["index"] = name;
-      added["alias"] = alias.key();
-      actions.push_back(Object{{"add", added}});
-    }
+    if (copied.contains(name) && original != source.indices.end())
+      changes.make_equal(index, translation.aliases(original->second.aliases));
   }
-  for (const Index* index : read_only) ESAAS_CHECK(change_blocks(to, index->name, {.read_only = true}, {}));
-  if (!actions.empty()) ESAAS_CHECK(ask(to, "POST", "/_aliases", Object{{"actions", actions}}));
-  for (const Index* index : read_only) ESAAS_CHECK(change_blocks(to, index->name, {}, {.read_only = true}));
-  return {};
+  for (const auto& [name, index] : target.indices) {
+    if (!copied.contains(name)) changes.yield_writes(index);
+  }
+  for (const Index* index : changes.read_only) ESAAS_CHECK(change_blocks(to, index->name, {.read_only = true}, {}));
+  const Result<void> changed = changes.send(to);
+  for (const Index* index : changes.read_only) ESAAS_CHECK(change_blocks(to, index->name, {}, {.read_only = true}));
+  return changed;
 }
 
 }  // namespace esaas::copy

@@ -12,12 +12,24 @@ constexpr char kNotRecoveredBlock[] = "1";
 constexpr char kClosedBlock[] = "4";
 
 Index index_from(const Side& side, const std::string& name, const Json& json) {
-  return {.name = name,
-          .uuid = text_at(json, {"settings", "index", "uuid"}),
-          .settings = flat_settings(at(json, {"settings"})),
-          .mappings = mappings_by_type(at(json, {"mappings"}), side.version),
-          .aliases = object_at(json, {"aliases"}),
-          .data_stream = text_at(json, {"data_stream"})};
+  Object types = object_at(json, {"mappings"});
+  types.erase("_default_");
+  const bool is_optional = can::kOptionalTypes.contains(side.version);
+  const bool has_one = (is_optional || can::kMappingTypes.contains(side.version)) && types.size() == 1;
+  const std::string type = has_one ? std::string(types.begin()->key()) : "";
+  return {
+      .name = name,
+      .uuid = text_at(json, {"settings", "index", "uuid"}),
+      .settings = flat_settings(at(json, {"settings"})),
+      .mappings = mappings_by_type(is_optional ? at(json, {"mappings", type}) : at(json, {"mappings"}), side.version),
+      .aliases = object_at(json, {"aliases"}),
+      .data_stream = text_at(json, {"data_stream"}),
+      .type_name = type == "_doc" ? "" : type};
+}
+
+/// The parameter that has an answer name the type, after `separator`.
+std::string with_types(const Side& side, const std::string& separator) {
+  return can::kOptionalTypes.contains(side.version) ? separator + "include_type_name=true" : "";
 }
 
 std::string all_open(const Side& side) {
@@ -57,7 +69,7 @@ Result<void> update_inventory(const Side& side, Inventory& inventory) {
     if (object_at(entry.value()).contains(kClosedBlock) && !is_system_name(entry.key()))
       fresh.closed.emplace(entry.key());
   }
-  ESAAS_TRY(const Json indices, ask(side, "GET", "/*?" + all_open(side)));
+  ESAAS_TRY(const Json indices, ask(side, "GET", "/*?" + all_open(side) + with_types(side, "&")));
   for (const auto& entry : object_at(indices)) {
     const std::string name(entry.key());
     fresh.indices[name] = index_from(side, name, entry.value());
@@ -67,7 +79,7 @@ Result<void> update_inventory(const Side& side, Inventory& inventory) {
 }
 
 Result<Index> read_index(const Side& side, const std::string& name) {
-  ESAAS_TRY(const Json json, ask(side, "GET", path_of(name)));
+  ESAAS_TRY(const Json json, ask(side, "GET", path_of(name) + with_types(side, "?")));
   if (!object_at(json).contains(name)) return fail(ErrorCode::kNotFound, name + " is an alias, not an index");
   return index_from(side, name, at(json, {name}));
 }

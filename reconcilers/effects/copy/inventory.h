@@ -18,6 +18,7 @@ struct Index {
   Json mappings;  ///< by type
   Json aliases;
   std::string data_stream;
+  std::string type_name = {};  ///< of its only type, unless that is _doc
 
   /// Empty unless it has exactly one type.
   [[nodiscard]] std::string sole_type() const;

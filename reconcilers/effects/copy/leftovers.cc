@@ -4,6 +4,7 @@
 
 #include "core/model/capabilities.h"
 #include "reconcilers/effects/copy/definitions.h"
+#include "reconcilers/effects/copy/lost_writes.h"
 #include "reconcilers/effects/copy/rest.h"
 
 namespace esaas::copy {
@@ -12,6 +13,17 @@ namespace {
 std::unexpected<Error> refuse_kept(const Index& index) {
   return refuse_index(index.name,
                       "the follower keeps another index of this name; see `esaas kept list`, and restore or purge it");
+}
+
+/// A name that the leader uses already stays as it is: an alias of two indices takes no writes.
+Result<void> restore_aliases(const Definitions& leader, const Index& original) {
+  for (const auto& alias : leader.translation.aliases(original.aliases)) {
+    ESAAS_TRY(const Json taken, ask_if_there(leader.to, "GET", path_of(alias.key(), "/_settings")));
+    if (!object_at(taken).empty()) continue;
+    ESAAS_CHECK(
+        ask(leader.to, "PUT", path_of(original.name, "/_alias") + path_of(alias.key()), object_at(alias.value())));
+  }
+  return {};
 }
 
 }  // namespace
@@ -96,14 +108,18 @@ Result<void> restore_index(const Side& follower, const Side& leader, const std::
   ESAAS_CHECK(refresh({follower, name}));
   // What clients have written to the leader since is newer.
   ESAAS_CHECK(scan({follower, name}, {.page = 200}, [&](Documents& page) -> Result<void> {
-    ESAAS_TRY(const auto present, look_up(target, page, false));
+    ESAAS_TRY(const auto present, look_up(target, page, true));
     Documents lacking;
+    Documents older;
     for (std::size_t i = 0; i < page.size(); ++i) {
-      if (!present[i]) lacking.push_back(std::move(page[i]));
+      if (!present[i] || present[i]->content() != page[i].content())
+        (present[i] ? older : lacking).push_back(std::move(page[i]));
     }
+    ESAAS_CHECK(keep_lost(leader, original.uuid, name, older, "index"));
     return write_documents(target, lacking);
   }));
   ESAAS_CHECK(refresh(target));
+  ESAAS_CHECK(restore_aliases(definitions, original));
   ESAAS_TRY(const Place receipts, open_receipts(follower));
   return write_checkpoint(receipts, name, {there.uuid, original.uuid});
 }

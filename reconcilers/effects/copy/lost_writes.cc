@@ -1,5 +1,7 @@
 // Finds what a former leader took after the last pass, by the receipts that the new leader kept as a follower.
 
+#include "reconcilers/effects/copy/lost_writes.h"
+
 #include <algorithm>
 #include <set>
 
@@ -28,19 +30,8 @@ struct Rescue {
     return look_up({receipts.side, name, on_leader->sole_type()}, documents, with_source);
   }
 
-  /// The id makes a repeated rescue write the same records. The source is a string, so no mapping can reject it.
   Result<void> keep(const Documents& lost, std::string_view operation) const {
-    if (lost.empty()) return {};
-    Documents records;
-    for (const Document& document : lost) {
-      Object record{{"switch", switch_id}, {"operation", operation}, {"index", name}, {"id", document.id}};
-      if (!document.type.empty()) record["type"] = document.type;
-      if (!document.routing.empty()) record["routing"] = document.routing;
-      if (!document.source.empty()) record["source"] = to_valid_utf8(document.source);
-      records.push_back({.id = digest_of(switch_id + "/" + name + "/" + document.key()), .source = serialize(record)});
-    }
-    ESAAS_TRY(const Place place, own_index(receipts.side, kLostWrites, "switch"));
-    return write_documents(place, records);
+    return keep_lost(receipts.side, switch_id, name, lost, operation);
   }
 
   Result<void> keep_writes(const Documents& page) const {
@@ -55,10 +46,7 @@ struct Rescue {
   }
 
   Result<void> keep_deletes(const Documents& page) const {
-    std::vector<std::optional<Document>> kept(page.size());
-    if (on_former != nullptr) {
-      ESAAS_TRY(kept, look_up({former, name}, page, false));
-    }
+    ESAAS_TRY(const auto kept, look_up({former, name}, page, false));
     Documents gone;
     for (std::size_t i = 0; i < page.size(); ++i) {
       if (!kept[i]) gone.push_back(page[i]);
@@ -84,6 +72,9 @@ struct Rescue {
       }
       ESAAS_CHECK(scanned);
     }
+    // An index that was lost as a whole, with a disk, tells nothing of what clients deleted.
+    ESAAS_TRY(const Checkpoint copied, read_checkpoint(receipts, name));
+    if (on_former == nullptr || on_former->uuid != copied.source_uuid) return {};
     return scan_receipts(receipts, name, [&](Documents& page) { return keep_deletes(page); });
   }
 };
@@ -103,9 +94,11 @@ Result<void> rescue_all(const Side& former, const Side& leader, const std::vecto
   Inventory current;
   ESAAS_CHECK(update_inventory(former, old));
   ESAAS_CHECK(update_inventory(leader, current));
+  std::set<std::string> blocked(complete.begin(), complete.end());
   // It is about to follow the leader's, which is open, and may have writes that the leader lacks.
   for (const std::string& name : old.closed) {
     if (!current.indices.contains(name)) continue;
+    blocked.erase(name);
     ESAAS_CHECK(ask(former, "POST", path_of(name, "/_open")));
     ESAAS_CHECK(ask(former, "GET", "/_cluster/health" + path_of(name, "?wait_for_status=yellow&timeout=20s")));
   }
@@ -115,29 +108,51 @@ Result<void> rescue_all(const Side& former, const Side& leader, const std::vecto
   for (const auto& [name, index] : old.indices) indices[name].first = &index;
   for (const auto& [name, index] : current.indices) indices[name].second = &index;
   std::map<std::string, Checkpoint> copies;
-  const std::set<std::string> blocked(complete.begin(), complete.end());
   for (const auto& [name, both] : indices) {
     // Documents that cannot be read whole stay in their index, which the former leader then keeps.
     if (is_system_name(name) || (both.first != nullptr && !check_copyable(*both.first, former.version))) continue;
-    if (!blocked.contains(name)) {
+    ESAAS_TRY(const Checkpoint copied, read_checkpoint(receipts, name));
+    const bool was_copied = both.first != nullptr && copied.source_uuid == both.first->uuid && copied.operations >= 0;
+    // An index of this name may have been made anew since, or its block lifted.
+    if (!blocked.contains(name) || !was_copied || !Blocks::of(*both.first).write) {
       const Rescue rescue{former, receipts, switch_id, name, both.first, both.second};
       ESAAS_CHECK(rescue.run());
     }
-    ESAAS_TRY(const Checkpoint copied, read_checkpoint(receipts, name));
-    if (both.first != nullptr && copied.source_uuid == both.first->uuid && copied.operations >= 0)
-      copies[name] = {copied.target_uuid, copied.source_uuid};
+    if (was_copied) copies[name] = {copied.target_uuid, copied.source_uuid};
   }
+  // Checkpoints from an earlier time as a follower would pass its indices off as copies.
+  ESAAS_CHECK(ask_if_there(former, "DELETE", path_of(kReceipts)));
   note_copies(former, copies);
   return {};
 }
 
 }  // namespace
 
+/// The source is a string, so no mapping can reject it.
+Result<void> keep_lost(const Side& leader, const std::string& occasion, const std::string& index, const Documents& lost,
+                       std::string_view operation) {
+  if (lost.empty()) return {};
+  Documents records;
+  for (const Document& document : lost) {
+    Object record{{"switch", occasion}, {"operation", operation}, {"index", index}, {"id", document.id}};
+    if (!document.type.empty()) record["type"] = document.type;
+    if (!document.routing.empty()) record["routing"] = document.routing;
+    if (!document.source.empty()) record["source"] = to_valid_utf8(document.source);
+    records.push_back({.id = digest_of(occasion + "/" + index + "/" + document.key()), .source = serialize(record)});
+  }
+  ESAAS_TRY(const Place place, own_index(leader, kLostWrites, "switch"));
+  return write_documents(place, records);
+}
+
 Result<std::uint64_t> rescue_lost_writes(const Side& former, const Side& leader,
                                          const std::vector<std::string>& complete, const std::string& switch_id) {
   ESAAS_TRY(auto rescued, read_marker(leader, kRescuedMarker));
   if (rescued.insert(digest_of(switch_id)).second) {
+    ESAAS_CHECK(write_marker(leader, kLeadsMarker, {digest_of(switch_id)}));
+    // A request that a proxy sent before it moved may be waiting for the shard whose loss caused the switch.
+    ESAAS_CHECK(await_running_writes(former));
     ESAAS_CHECK(rescue_all(former, leader, complete, switch_id));
+    ESAAS_CHECK(write_marker(former, kLeadsMarker, {}));
     ESAAS_CHECK(write_marker(leader, kRescuedMarker, rescued));
   }
   // They are out of date from now on, and engines without hidden indices show them in searches.

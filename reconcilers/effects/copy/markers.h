@@ -12,6 +12,8 @@ namespace esaas::copy {
 inline constexpr char kMarkerPrefix[] = "esaas-copy-";
 /// Holds digests of the names of the indices that block_writes has blocked.
 inline constexpr char kBlockedMarker[] = "blocked";
+/// Holds the digest of the switch since which the cluster leads.
+inline constexpr char kLeadsMarker[] = "leads";
 
 Result<std::set<std::string>> read_marker(const Side& side, const std::string& name);
 /// An empty set removes the marker.

@@ -6,6 +6,7 @@
 #include "reconcilers/effects/copy/index_names.h"
 #include "reconcilers/effects/copy/probes.h"
 #include "reconcilers/effects/copy/rest.h"
+#include "reconcilers/effects/copy/templates.h"
 
 namespace esaas::copy {
 namespace {
@@ -44,6 +45,10 @@ Result<void> carry_cluster_settings(const Side& from, const Side& to, Parity& pa
     }
     (shapes_requests(key) ? parity.obstacles : parity.notes)
         .insert("The cluster setting " + key + " differs on the target.");
+  }
+  for (const auto& entry : actual) {
+    if (shapes_requests(entry.key()) && !wanted.contains(entry.key()))
+      parity.obstacles.insert("The cluster setting " + std::string(entry.key()) + " is set on the target only.");
   }
   return {};
 }
@@ -91,6 +96,8 @@ void compare_definitions(const Translation& how, const Index& source, const Inde
         object_at(target.mappings).contains(type.key()) ? std::string(type.key()) : target.sole_type();
     compare_fields(source.name, "", how.mapping(type.value()), at(target.mappings, {name}), parity);
   }
+  if (!source.type_name.empty() && source.type_name != target.type_name && object_at(target.mappings).size() == 1)
+    parity.notes.insert("The target has no type " + source.type_name + ": requests that name it stop working.");
   for (const char* key : {"default_pipeline", "final_pipeline"}) {
     const auto pipeline = [&](const Index& index) {
       const std::string name = text_at(index.settings, {key});
@@ -125,6 +132,7 @@ std::string shape_digest(const Index& source, const Index& target) {
 Result<Parity> find_parity(const Stock& source, const Stock& target, Probed& probed) {
   Parity parity;
   ESAAS_CHECK(carry_cluster_settings(source.side, target.side, parity));
+  ESAAS_CHECK(compare_templates(source.side, target.side, parity));
   ESAAS_CHECK(compare_left_out(source, parity));
   Notes unused;
   const Translation how{source.side.version, target.side.version, unused};

@@ -69,14 +69,15 @@ Result<Checkpoint> read_checkpoint(const Place& receipts, const std::string& ind
   if (!found[0]) return Checkpoint();
   ESAAS_TRY(const Json json, parse_json(found[0]->source));
   return Checkpoint{text_at(json, {"copy_source"}), text_at(json, {"copy_target"}),
-                    number_at(json, {"copy_operations"}, -1)};
+                    number_at(json, {"copy_operations"}, -1), is_true(json, {"copy_final"})};
 }
 
 Result<void> write_checkpoint(const Place& receipts, const std::string& index, const Checkpoint& checkpoint) {
   Document document = checkpoint_address(index);
   document.source = serialize(Object{{"copy_source", checkpoint.source_uuid},
                                      {"copy_target", checkpoint.target_uuid},
-                                     {"copy_operations", checkpoint.operations}});
+                                     {"copy_operations", checkpoint.operations},
+                                     {"copy_final", checkpoint.is_final}});
   return write_documents(receipts, {document});
 }
 

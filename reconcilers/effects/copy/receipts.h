@@ -26,6 +26,7 @@ struct Checkpoint {
   std::string source_uuid;
   std::string target_uuid;
   std::int64_t operations = -1;  ///< how many of the source's are surely copied; -1 before the first whole pass
+  bool is_final = false;         ///< the source's index was closed just after that
 };
 Result<Checkpoint> read_checkpoint(const Place& receipts, const std::string& index);
 Result<void> write_checkpoint(const Place& receipts, const std::string& index, const Checkpoint& checkpoint);

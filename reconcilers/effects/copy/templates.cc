@@ -142,4 +142,21 @@ Result<void> copy_templates(const Side& from, const Side& to, std::span<const st
   return {};
 }
 
+Result<void> compare_templates(const Side& from, const Side& to, Parity& parity) {
+  for (const TemplateKind& kind : kTemplateKinds) {
+    if (std::string_view(kind.path) != kLegacyPath && kind.member != "index_template") continue;
+    ESAAS_TRY(const Json wanted, read_templates(from, kind));
+    ESAAS_TRY(const Json actual, read_templates(to, kind));
+    for (const auto& entry : object_at(actual)) {
+      if (is_built_in(entry.key(), entry.value()) || object_at(wanted).contains(entry.key())) continue;
+      const std::string body = serialize(entry.value());
+      const bool refuses_writes = body.contains(R"("dynamic":"strict")") || body.contains(R"("required":true)");
+      (refuses_writes ? parity.obstacles : parity.notes)
+          .insert((kind.path + path_of(entry.key())).substr(1) + " is on the target only, and " +
+                  (refuses_writes ? "makes new indices refuse some writes." : "shapes new indices."));
+    }
+  }
+  return {};
+}
+
 }  // namespace esaas::copy

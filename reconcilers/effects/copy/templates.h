@@ -20,4 +20,7 @@ using CopiedTemplates = std::map<std::string, CopiedTemplate>;
 Result<void> copy_templates(const Side& from, const Side& to, std::span<const std::string> tiers,
                             CopiedTemplates& copied);
 
+/// Index templates that only the target has. They shape its new indices.
+Result<void> compare_templates(const Side& from, const Side& to, Parity& parity);
+
 }  // namespace esaas::copy

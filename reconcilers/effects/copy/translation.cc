@@ -278,6 +278,18 @@ bool mappings_conflict(const Json& wanted, const Json& existing) {
   return false;
 }
 
+Object with_dynamic_of_source(const Json& wanted, const Json& existing, const Json& inherited) {
+  Object result = object_at(wanted);
+  if (!result.contains("dynamic") && !at(existing, {"dynamic"}).is_null()) result["dynamic"] = inherited;
+  const Json in_force = result.contains("dynamic") ? result.at("dynamic") : inherited;
+  for (const auto& child : object_at(wanted, {"properties"})) {
+    const Json& there = at(existing, {"properties", child.key()});
+    if (there.is_object())
+      result["properties"].get_object()[child.key()] = with_dynamic_of_source(child.value(), there, in_force);
+  }
+  return result;
+}
+
 Object missing_fields(const Json& wanted, const Json& existing) {
   Object missing;
   for (const auto& child : object_at(wanted, {"properties"})) {

@@ -35,6 +35,8 @@ std::string date_format_for(std::string_view format, bool to_java);
 bool is_static_setting(std::string_view name);
 /// Whether a field has different types in the two mappings.
 bool mappings_conflict(const Json& wanted, const Json& existing);
+/// `wanted`, with a `dynamic` wherever only `existing` has one: leaving it out would change nothing.
+Object with_dynamic_of_source(const Json& wanted, const Json& existing, const Json& inherited = true);
 /// The `properties` of `wanted`, reduced to the fields that `existing` lacks in whole or in part.
 Object missing_fields(const Json& wanted, const Json& existing);
 

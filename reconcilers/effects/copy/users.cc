@@ -24,6 +24,7 @@ constexpr Dialect kElasticsearch{"/_security/user", "/_security/role", "password
 constexpr Dialect kOpenSearch{"/_plugins/_security/api/internalusers", "/_plugins/_security/api/roles", "hash",
                               "opendistro_security_roles"};
 constexpr char kRoleMappings[] = "/_plugins/_security/api/rolesmapping";
+constexpr char kElasticsearchRoleMappings[] = "/_security/role_mapping";
 
 const Dialect& dialect_of(const Side& side) {
   return can::kSecurityPlugin.contains(side.version) ? kOpenSearch : kElasticsearch;
@@ -138,6 +139,29 @@ struct Carrier {
   }
 };
 
+/// No API of Elasticsearch takes the secret of one.
+Result<void> note_api_keys(const Side& from, Notes& obstacles) {
+  const Object is_over{{"range", Object{{"expiration_time", Object{{"lt", "now"}}}}}};
+  const Object valid{{"filter", Object{{"terms", Object{{"doc_type", Array{"api_key", "service_account_token"}}}}}},
+                     {"must_not", Array{is_over, Object{{"term", Object{{"api_key_invalidated", true}}}}}}};
+  const auto count = count_documents({from, ".security"}, Object{{"bool", valid}});
+  if (failed_with(count, ErrorCode::kNotFound)) return {};
+  ESAAS_CHECK(count);
+  if (*count > 0)
+    obstacles.insert("API keys and service tokens cannot be carried, and stop working: " + std::to_string(*count) +
+                     ".");
+  return {};
+}
+
+/// Within one product.
+Result<void> carry_role_mappings(const Side& from, Carrier& carrier) {
+  const bool is_opensearch = &dialect_of(from) == &kOpenSearch;
+  const char* path = is_opensearch ? kRoleMappings : kElasticsearchRoleMappings;
+  ESAAS_TRY(const Object mappings, read_entries(from, path));
+  ESAAS_TRY(const Object there, read_entries(carrier.to, path));
+  return carrier.carry(path, is_opensearch ? "The mapping of role" : "Role mapping", mappings, there);
+}
+
 }  // namespace
 
 Result<Notes> carry_users(const Side& from, const Side& to) {
@@ -148,15 +172,12 @@ Result<Notes> carry_users(const Side& from, const Side& to) {
   if (&source == &target) {
     ESAAS_TRY(const Object there, read_entries(to, target.roles));
     ESAAS_CHECK(carrier.carry(target.roles, "Role", roles, there));
+    ESAAS_CHECK(carry_role_mappings(from, carrier));
   } else {
     for (const auto& role : roles)
       carrier.obstacles.insert("Role " + std::string(role.key()) + " cannot be carried to another product.");
   }
-  if (&source == &kOpenSearch && &target == &kOpenSearch) {
-    ESAAS_TRY(const Object mappings, read_entries(from, kRoleMappings));
-    ESAAS_TRY(const Object there, read_entries(to, kRoleMappings));
-    ESAAS_CHECK(carrier.carry(kRoleMappings, "The mapping of role", mappings, there));
-  }
+  if (&source == &kElasticsearch) ESAAS_CHECK(note_api_keys(from, carrier.obstacles));
   ESAAS_TRY(Object users, read_users(from));
   ESAAS_TRY(const Object there, read_users(to));
   if (&source != &target) {

@@ -27,6 +27,11 @@ class LaunchDialectV2 final : public LaunchDialect {
                      {"discovery.zen.ping.multicast.enabled", "false"},
                      {"discovery.zen.ping.unicast.hosts", fmt::format("{}", fmt::join(input.seed_hosts, ","))},
                      {"discovery.zen.minimum_master_nodes", std::to_string(input.minimum_master_nodes)}});
+    // A cluster that starts from nothing makes primaries of the copies that it finds first, however old they are.
+    if (input.master_eligible && input.nodes_with_shards > 1) {
+      settings.emplace_back("gateway.expected_data_nodes", std::to_string(input.nodes_with_shards));
+      settings.emplace_back("gateway.recover_after_time", "2m");
+    }
     // How long a node listens for others before an election. That no two masters are elected rests
     // on minimum_master_nodes and not on this, so a quick network may use a quick election.
     if (artifact.profile == Profile::kSmall) settings.emplace_back("discovery.zen.ping_timeout", "500ms");

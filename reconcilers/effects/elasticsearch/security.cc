@@ -30,9 +30,13 @@ SettingRequest user_request(const event::ClusterUserChanged& change, std::string
   const bool is_plugin = can::kSecurityPlugin.contains(version);
   const std::string users = is_plugin ? "/_plugins/_security/api/internalusers/" : "/_security/user/";
   if (!change.has_after()) return {"DELETE", users + change.before().name(), {}};
+  // The user may have changed its password through the engine since, and the stored one must not come back.
+  const bool keeps_password = change.has_before() && secret_subject(change.before()) == secret_subject(change.after());
+  const std::string hash =
+      keeps_password ? "" : fmt::format(R"("{}":"{}",)", is_plugin ? "hash" : "password_hash", kHashPlaceholder);
   return {"PUT", users + change.after().name(),
-          fmt::format(R"({{"{}":"{}","{}":["{}"]}})", is_plugin ? "hash" : "password_hash", kHashPlaceholder,
-                      is_plugin ? "opendistro_security_roles" : "roles", role_name(change.after().role()))};
+          fmt::format(R"({{{}"{}":["{}"]}})", hash, is_plugin ? "opendistro_security_roles" : "roles",
+                      role_name(change.after().role()))};
 }
 
 }  // namespace esaas::es

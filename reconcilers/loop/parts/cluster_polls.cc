@@ -211,6 +211,7 @@ void ClusterPolls::answered(const std::string& cluster_name, reconcile::Observat
   ++unchanged_[cluster_name];  // until something is appended, below or in a turn
   if (is_overtaken(cluster_name, observation)) forget_settings(observation);
   auto [facts, shows_ours] = read(*cluster, observation, now);
+  observation.arrived_at = now;
   observations_.insert_or_assign(cluster_name, std::move(observation));
   journal_.append(cluster_name, std::move(facts), event::ACTOR_KIND_ELASTICSEARCH, journal_.cause_of(cluster_name),
                   now);

@@ -1,5 +1,7 @@
 #include "reconcilers/loop/parts/copies.h"
 
+#include <algorithm>
+
 #include "core/events/event.pb.h"
 #include "core/state/following.h"
 #include "core/state/kept.h"
@@ -86,7 +88,8 @@ void Copies::permit_drop(const std::string& follower, const IndexDrop& drop,
   event.mutable_index_drop_intended()->set_index(drop.index);
   event.mutable_index_drop_intended()->set_uuid(drop.uuid);
   *event.mutable_warrant() =
-      kept != nullptr ? gate::as_decided(kept->purge_seq()) : gate::by_evidence(job->second.began_at, now, drop.why);
+      kept != nullptr ? gate::as_decided(kept->purge_seq())
+                      : gate::by_evidence(from_us(cluster->following().since_at_us()), job->second.began_at, drop.why);
   auto permit = gate::pass(gate::Act::kDeleteIndex, event.warrant());
   if (permit)
     journal_.append(follower, {std::move(event)}, event::ACTOR_KIND_CONTROLLER, cluster->following().seq(), now);
@@ -114,6 +117,12 @@ void Copies::changed(const std::string& name) {
   if (has_ended) complete_times_ = nullptr;
   if (has_ended || is_given_up) ports_.copy_stop(name);
   if (cluster == nullptr) return;
+  // Only a person gives up data that the cluster has nowhere else. It may then form anew, empty and green.
+  const auto report = reports_.find(name);
+  if (report != reports_.end() && std::ranges::any_of(cluster->nodes(), &state::Node::declared_lost)) {
+    report->second.complete_at.reset();
+    complete_times_ = nullptr;
+  }
   if (cluster->has_following()) schedule_.mark_dirty(cluster->following().source());
   for (const state::Cluster* follower : state::followers_of(journal_.state(), *cluster))
     schedule_.mark_dirty(follower->name());

@@ -67,6 +67,13 @@ std::uint64_t Journal::restored_seq() const {
   return found && !found->empty() ? found->front() : 0;
 }
 
+std::optional<event::Event> Journal::restore() const {
+  const std::uint64_t seq = restored_seq();
+  if (seq == 0) return std::nullopt;
+  auto event = log_.read_one(seq);
+  return event ? std::optional(std::move(*event)) : std::nullopt;
+}
+
 const event::Event& Journal::sequence(event::Event event, Time now) {
   return sequencer_.sequence(std::move(event), now);
 }

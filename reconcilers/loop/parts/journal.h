@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -55,6 +56,8 @@ class Journal {
   [[nodiscard]] bool made(const std::string& id) const;
   /// Of the newest LogRestored; 0: there is none.
   [[nodiscard]] std::uint64_t restored_seq() const;
+  /// That event; nothing when there is none.
+  [[nodiscard]] std::optional<event::Event> restore() const;
 
  private:
   const store::EventLog& log_;

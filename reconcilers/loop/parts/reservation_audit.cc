@@ -69,6 +69,11 @@ void ReservationAudit::settle(Time now) {
 void ReservationAudit::note_holds(const std::string& name, Time now) {
   const state::Cluster* cluster = journal_.state().find_cluster(name);
   if (cluster == nullptr || !conditions_.books_due || *conditions_.books_due <= now + kWhileHealingWaits) return;
+  // The agent of a volume that a red cluster misses may be back, and Mesos offers nothing to a role that wants nothing.
+  const auto has_lost_one = [](const state::Node& node) { return !node.lost_volume_id().empty(); };
+  if (cluster->health().status() == model::HEALTH_STATUS_RED && !cluster->has_kept() &&
+      std::ranges::any_of(cluster->nodes(), has_lost_one))
+    conditions_.books_due = now + kWhileHealingWaits;
   const auto waits = [&](const state::Hold& hold) { return reconcile::waits_to_heal(*cluster, hold); };
   if (std::ranges::none_of(cluster->holds(), waits)) return;
   const auto keeps = [](const auto& one) { return one.second.has_kept(); };

@@ -264,9 +264,47 @@ def failover(link: Link, first: int) -> None:
     same(kept, {deleted: None} | dict.fromkeys([changed, both, f"new{first}"], '{"n": -1}'))
 
 
+def no_pass_into_the_leader(old: Link) -> None:
+    """As a controller would try whose log is from before the switch."""
+    before = content(old.target)
+    for forgets in (False, True):  # after a detach only its missing receipts tell
+        if forgets:
+            old.target.ask("DELETE", "/_template/esaas-copy-leads")
+        refusal = Link(old.driver, old.source, old.target).attempt("pass", has_receipts=forgets)
+        assert "would erase its writes" in str(refusal), refusal
+    same(content(old.target) ^ before, set())
+
+
+def closed_indices(link: Link) -> None:
+    a = link.source
+    for name in ("soon", "late"):
+        create(a, name, {})
+        put(a, "1", {"n": 1}, name)
+    for name, at_s, is_complete in (("soon", 110, True), ("late", 200, False)):
+        link.call("pass", at_s=100, goes_on=True)
+        a.ask("POST", f"/{name}/_close")
+        for each in (link, Link(link.driver, a, link.target)):  # the second is a new controller's
+            same(each.call("pass", at_s=at_s, goes_on=True)["complete"], is_complete)
+    a.ask("DELETE", "/soon,late")
+    settle(link)
+
+
+def restored_mapping(link: Link) -> None:
+    """A snapshot restore takes a mapping back, and the index keeps its uuid."""
+    a, b = link.source, link.target
+    create(a, "loose", {})
+    put(a, "1", {"n": 1}, "loose")
+    settle(link)
+    b.ask("PUT", "/loose/_mapping" + (f"/{type_of(b, 'loose')}" if b.api < 7 else ""), {"dynamic": "strict"})
+    settle(link)
+    put(b, "2", {"other": 1}, "loose")
+    a.ask("DELETE", "/loose")
+    settle(link)
+
+
 def story(driver: str, a: Node, b: Node) -> None:
     link = Link(driver, a, b)
-    for step in (first_copy, changes, faults, refusals, switch):
+    for step in (first_copy, changes, faults, refusals, closed_indices, restored_mapping, switch):
         step(link)
     back = Link(driver, b, a)
     way_back(back)
@@ -274,6 +312,7 @@ def story(driver: str, a: Node, b: Node) -> None:
     link = Link(driver, a, b)
     settle(link)
     failover(link, 200)
+    no_pass_into_the_leader(link)
 
 
 def clear(node: Node) -> None:

@@ -42,6 +42,16 @@ TEST(Copy, TranslatesStringsThereAndBack) {
   EXPECT_TRUE(missing_fields(old, old).empty());
 }
 
+TEST(Copy, TakesBackADynamicThatOnlyTheTargetHas) {
+  const Json wanted = json(R"({"properties":{"a":{"dynamic":"false","properties":{"b":{"properties":{}}}}}})");
+  const Json existing =
+      json(R"({"dynamic":"strict","properties":{"a":{"properties":{"b":{"dynamic":"strict","properties":{}}}}}})");
+  const Json result = with_dynamic_of_source(wanted, existing);
+  EXPECT_EQ(at(result, {"dynamic"}), true);
+  EXPECT_EQ(at(result, {"properties", "a", "properties", "b", "dynamic"}), "false");
+  EXPECT_EQ(Json(with_dynamic_of_source(wanted, wanted)), wanted);
+}
+
 TEST(Copy, NotesSettingsThatItLeavesOut) {
   Notes notes;
   const Object flat = flat_settings(json(R"({"index":{"uuid":"u","lifecycle":{"name":"x"},"gc_deletes":"1s"}})"));

@@ -7,6 +7,7 @@
 
 #include "core/base/assert.h"
 #include "reconcilers/reconcile.h"
+#include "store/log/record_codec.h"
 #include "tests/reconcilers/loop/controller_fixture.h"
 
 namespace esaas::loop {
@@ -110,6 +111,25 @@ TEST_F(SetAsideTest, APlanThatTheGateRefusesStopsOnlyItsClusterAndIsNotLogged) {
   plan_by(deletes_search_unasked);
   expect_only_search_set_aside("destroying a volume is refused");
   EXPECT_TRUE(logged(event::Event::kClusterDeletionBegan).empty());
+}
+
+TEST_F(SetAsideTest, AQueuedOperationThatCannotBeginStopsOnlyItsCluster) {
+  state::FleetState state = controller_->state();
+  state::Operation& queued = state.operations["op-queued"];
+  queued.set_id("op-queued");
+  queued.set_cluster("search");
+  state::Cluster& search = state.clusters.at("search");
+  queued.mutable_request()->mutable_configure()->set_group(search.spec().node_groups(0).name());
+  model::Setting& setting = *queued.mutable_request()->mutable_configure()->add_settings();
+  setting.set_key("node.note");
+  setting.mutable_value()->resize(store::kRecordBytesMax, 'x');
+  search.clear_active_operation();
+  search.add_queued_operations(queued.id());
+  controller_.reset();
+  begin(std::move(state));
+  subscribe();
+  offer_twice();
+  expect_only_search_set_aside("which the log does not take");
 }
 
 TEST_F(SetAsideTest, AFaultThatLastsIsLoggedOnceAlsoOverARestart) {
