@@ -4,6 +4,9 @@
 #include <optional>
 #include <set>
 
+#include "core/base/contains.h"
+#include "reconcilers/effects/elasticsearch/security.h"
+
 namespace esaas::simulation {
 namespace {
 
@@ -139,6 +142,32 @@ Result<void> read_discovery(const Settings& settings, ElasticsearchLaunch& launc
   return must_be(settings, "node.max_local_storage_nodes", "1");
 }
 
+Result<void> read_roles(const Settings& settings, ElasticsearchLaunch& launch) {
+  if (launch.version.major < 8) {
+    ESAAS_TRY(launch.master_eligible, flag(settings, "node.master"));
+    ESAAS_TRY(launch.holds_data, flag(settings, "node.data"));
+    return {};
+  }
+  ESAAS_TRY(const std::string roles, required(settings, "node.roles"));
+  launch.master_eligible = contains(list_of(roles), "master");
+  launch.holds_data = contains(list_of(roles), "data");
+  return {};
+}
+
+Result<void> read_security(const Settings& settings, const std::map<std::string, std::string>& environment,
+                           ElasticsearchLaunch& launch) {
+  if (launch.version.major < 8) return {};
+  ESAAS_TRY(const bool is_on, flag(settings, "xpack.security.enabled"));
+  if (!is_on) return {};
+  ESAAS_CHECK(must_be(settings, "xpack.security.http.ssl.enabled", "true"));
+  ESAAS_CHECK(must_be(settings, "xpack.security.transport.ssl.enabled", "true"));
+  const Settings variables(environment.begin(), environment.end());
+  ESAAS_TRY(launch.authority, required(variables, es::kAuthorityVariable));
+  ESAAS_TRY(const std::string certificate, required(variables, es::kCertificateVariable));
+  launch.expires_at = from_us(std::stoll(certificate));
+  return {};
+}
+
 /// Reads one word from the front of `line`; nothing at its end.
 class WordReader {
  public:
@@ -205,8 +234,8 @@ Result<ElasticsearchLaunch> parse_launch(std::string_view command,
   ESAAS_TRY(launch.node, required(settings, "node.name"));
   ESAAS_TRY(launch.host, required(settings, "network.host"));
   ESAAS_TRY(launch.http_port, number(settings, "http.port"));
-  ESAAS_TRY(launch.master_eligible, flag(settings, "node.master"));
-  ESAAS_TRY(launch.holds_data, flag(settings, "node.data"));
+  ESAAS_CHECK(read_roles(settings, launch));
+  ESAAS_CHECK(read_security(settings, environment, launch));
   ESAAS_CHECK(read_discovery(settings, launch));
   ESAAS_TRY(launch.heap_mib, is_old ? heap_of_environment(environment) : heap_of_options(command));
   ESAAS_CHECK(must_be(settings, "path.data", "$volume"));

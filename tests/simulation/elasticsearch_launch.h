@@ -1,5 +1,5 @@
 #pragma once
-// What a node of Elasticsearch, 2.x to 7.x, understands of the command that starts it. The model reads the controller's
+// What a node of Elasticsearch, 2.x to 8.x, understands of the command that starts it. The model reads the controller's
 // own rendering, so that a wrong one is caught here as it would be on a machine. Pure.
 
 #include <cstdint>
@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/base/result.h"
+#include "core/base/time.h"
 #include "core/model/model.pb.h"
 #include "core/model/version.h"
 
@@ -19,6 +20,8 @@ namespace esaas::simulation {
 /// the second is a slip of the pen, which 2.x does not look at.
 inline constexpr char kCacheSetting[] = "indices.fielddata.cache.size";
 inline constexpr char kMisspeltSetting[] = "indices.fielddata.cache.sise";
+/// The one version of the simulation that has security.
+inline constexpr char kSecuredVersion[] = "8.19.0";
 
 struct ElasticsearchLaunch {
   model::Version version{2, 3, 3};
@@ -33,6 +36,10 @@ struct ElasticsearchLaunch {
   std::uint32_t minimum_master_nodes = 0;         ///< before 7
   std::vector<std::string> initial_master_nodes;  ///< from 7 on: names; none for a cluster that has had a master
   std::uint32_t heap_mib = 0;
+  /// In place of PEM, an authority is its id in the secret store, and a certificate the microsecond in which it
+  /// expires.
+  std::string authority;  ///< empty: no security
+  Time expires_at = Time::max();
   std::string refusal;  ///< why it does not start with its settings, in Elasticsearch's words; empty: it does
 
   [[nodiscard]] std::string transport_address() const { return host + ":" + std::to_string(transport_port); }

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "core/model/health.h"
 #include "reconcilers/effects/elasticsearch/observation_parser.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
 
@@ -56,7 +57,14 @@ ElasticsearchLink::ElasticsearchLink(test::SimulationClock& clock, test::Prng pr
       journal_(journal),
       to_controller_(std::move(to_controller)) {}
 
+void ElasticsearchLink::freeze(const ElasticsearchProcess& process, Duration duration) {
+  const ElasticsearchLaunch& launch = process.launch;
+  if (auto observation = elasticsearch_.observe(launch.host, launch.http_port, launch.cluster))
+    frozen_.insert_or_assign({launch.host, launch.http_port}, Frozen{std::move(*observation), clock_.now() + duration});
+}
+
 Duration ElasticsearchLink::latency() {
+  if (slow_ && prng_.chance(1, 5)) return prng_.between(milliseconds{100}, seconds{4});
   if (rough_ && prng_.chance(1, 10)) return prng_.between(milliseconds{500}, seconds{12});
   return prng_.between(milliseconds{1}, milliseconds{30});
 }
@@ -69,15 +77,21 @@ void ElasticsearchLink::answer(Input input, Duration delay) {
 
 void ElasticsearchLink::observe(loop::ClusterAddress address, reconcile::Questions questions) {
   const Time asked_at = clock_.now();
-  clock_.after(latency(),
-               [this, process = process_, address = std::move(address), questions = std::move(questions), asked_at] {
-                 if (process == process_) ask(address, questions, asked_at);
-               });
+  clock_.after(
+      latency(), [this, process = process_, address = std::move(address), questions = std::move(questions), asked_at] {
+        if (process != process_) return;
+        if (!slow_ || !prng_.chance(1, 3)) return ask(address, questions, asked_at, {});
+        clock_.after(prng_.between(milliseconds{1}, milliseconds{1500}), [=, this, health = ask_nodes(address).health] {
+          if (process == process_) ask(address, questions, asked_at, health);
+        });
+      });
 }
 
 /// Of what is asked besides, the model tells of its nodes and snapshots, and nothing of why shards are not assigned.
-void ElasticsearchLink::ask(const loop::ClusterAddress& address, const reconcile::Questions& questions, Time asked_at) {
+void ElasticsearchLink::ask(const loop::ClusterAddress& address, const reconcile::Questions& questions, Time asked_at,
+                            const std::optional<model::Health>& earlier_health) {
   Observation observation = ask_nodes(address);
+  if (earlier_health && is_known(*earlier_health) && is_known(observation.health)) observation.health = *earlier_health;
   if (observation.health.status() != model::HEALTH_STATUS_UNKNOWN) observation.asked = questions;
   if (!questions.nodes) observation.node_infos.clear();
   if (observation.health.status() != model::HEALTH_STATUS_UNKNOWN) {
@@ -99,14 +113,19 @@ Observation ElasticsearchLink::ask_nodes(const loop::ClusterAddress& address) {
   const bool lost = rough_ && prng_.chance(1, 20);
   for (const auto& [host, port] : address.nodes) {
     if (lost) break;
+    if (!elasticsearch_.shakes_hands(host, port, address.keys)) continue;
     auto direct = elasticsearch_.observe(host, port, address.cluster);
     if (prng_.chance(1, 8)) check_agreement(direct, ask_by_json(host, port, address.cluster), address.cluster);
-    if (direct) return std::move(*direct);
+    if (!direct) continue;
+    const auto frozen = frozen_.find({host, port});
+    if (frozen != frozen_.end() && clock_.now() < frozen->second.until) return frozen->second.observation;
+    return std::move(*direct);
   }
   Observation unknown;
   unknown.health.set_status(model::HEALTH_STATUS_UNKNOWN);
   for (const auto& [host, port] : address.nodes) {
     if (lost) break;
+    if (!elasticsearch_.shakes_hands(host, port, address.keys)) continue;
     const auto answered = elasticsearch_.request(host, port, {"GET", es::kHealthPath, {}});
     if (!answered) continue;
     unknown.has_no_master = answered->status == 503;
@@ -179,6 +198,7 @@ Result<es::RequestAnswer> ElasticsearchLink::send_to_nodes(const loop::ClusterAd
                                                            const es::SettingRequest& request) {
   Result<es::RequestAnswer> outcome = fail(ErrorCode::kUnavailable, "the cluster has no node to ask");
   for (const auto& [host, port] : address.nodes) {
+    if (!elasticsearch_.shakes_hands(host, port, address.keys)) continue;
     const auto root = elasticsearch_.request(host, port, {"GET", es::kRootPath, {}});
     if (!root || !es::check_cluster_name(root->body, address.cluster)) continue;
     const auto answered = elasticsearch_.request(host, port, {request.method, request.path, request.body});

@@ -5,6 +5,8 @@
 // must agree. One thread.
 
 #include <functional>
+#include <map>
+#include <optional>
 #include <string>
 
 #include "core/events/event.pb.h"
@@ -30,9 +32,14 @@ class ElasticsearchLink {
   /// Answers that are under way are nobody's any more.
   void process_ended() { ++process_; }
   void set_rough(bool rough) { rough_ = rough; }
+  /// Many answers are late, and some are torn: the client asks for the health first, and for the rest a moment later.
+  void set_slow(bool slow) { slow_ = slow; }
+  /// For so long the node answers with the state that it has now, as one does whose master was deposed unnoticed.
+  void freeze(const ElasticsearchProcess& process, Duration duration);
 
  private:
-  void ask(const loop::ClusterAddress& address, const reconcile::Questions& questions, Time asked_at);
+  void ask(const loop::ClusterAddress& address, const reconcile::Questions& questions, Time asked_at,
+           const std::optional<model::Health>& earlier_health);
   void send(loop::ClusterAddress address, es::SettingRequest request,
             std::function<void(loop::Controller&, const Result<es::RequestAnswer>&)> tell);
   reconcile::Observation ask_nodes(const loop::ClusterAddress& address);
@@ -51,6 +58,12 @@ class ElasticsearchLink {
   std::function<void(Input)> to_controller_;
   std::uint64_t process_ = 0;
   bool rough_ = false;
+  bool slow_ = false;
+  struct Frozen {
+    reconcile::Observation observation;
+    Time until;
+  };
+  std::map<std::pair<std::string, std::uint32_t>, Frozen> frozen_;  // by host and port
 };
 
 }  // namespace esaas::simulation

@@ -143,6 +143,13 @@ bool ElectedCluster::create_index(const std::string& index, IndexMetadata settin
   return true;
 }
 
+bool ElectedCluster::delete_index(const std::string& index) {
+  if (!can_publish() || !recovered_) return false;
+  std::erase_if(routing_, [&](const auto& shard) { return shard.first.index == index; });
+  update_metadata([&](Metadata& metadata) { metadata.indices.erase(index); });
+  return true;
+}
+
 bool ElectedCluster::moves_closed_indices() const {
   return oldest_version() >= model::Version{.major = 7, .minor = 2, .patch = 0};
 }

@@ -98,6 +98,7 @@ class ElectedCluster : public std::enable_shared_from_this<ElectedCluster> {
 
   // ---- What users do. All need a master; false (or nothing) when it is refused or there is none. ----
   bool create_index(const std::string& index, IndexMetadata settings);
+  bool delete_index(const std::string& index);
   bool close_index(const std::string& index);
   bool open_index(const std::string& index);
   bool set_replicas(const std::string& index, std::uint32_t replicas);

@@ -3,16 +3,35 @@
 #include <fmt/format.h>
 
 #include "core/state/fleet_codec.h"
+#include "reconcilers/effects/companion/values.h"
+#include "reconcilers/effects/elasticsearch/security.h"
+#include "tests/simulation/copies/copy_link.h"
 #include "tests/simulation/elasticsearch_link.h"
 #include "tests/simulation/mesos_link.h"
 #include "tests/simulation/proxy_link.h"
 
 namespace esaas::simulation {
+namespace {
+
+loop::ControllerOptions with_lifetime(loop::ControllerOptions options, Duration certificate_lifetime) {
+  options.settings.certificate_lifetime = certificate_lifetime;
+  return options;
+}
+
+void add_variable(model::LaunchSpec& launch, const char* name, const std::string& value) {
+  if (value.empty()) return;
+  model::EnvironmentVariable& variable = *launch.add_environment();
+  variable.set_name(name);
+  variable.set_value(value);
+}
+
+}  // namespace
 
 void Surroundings::hang_up() const {
   mesos->process_ended();
   elasticsearch->process_ended();
   proxies->process_ended();
+  if (copies != nullptr) copies->process_ended();
 }
 
 HostedController::HostedController(Surroundings& around, loop::ControllerOptions options, state::FleetState state,
@@ -21,8 +40,10 @@ HostedController::HostedController(Surroundings& around, loop::ControllerOptions
       clock_(around.clock),
       log_(log),
       hooks_(std::move(hooks)),
+      certificate_lifetime_(around.certificate_lifetime.value_or(options.settings.certificate_lifetime)),
       scope_(clock_, hooks_.thread),
-      controller_(std::move(options), std::move(state), log, writer, published_, *this) {}
+      controller_(with_lifetime(std::move(options), certificate_lifetime_), std::move(state), log, writer, published_,
+                  *this) {}
 
 HostedController::~HostedController() {
   if (alarm_) clock_.cancel(*alarm_);
@@ -139,9 +160,27 @@ void HostedController::proxy_follow(loop::CompanionAddress address, model::Proxy
 
 void HostedController::companion_probe(loop::CompanionAddress address, model::HealthCheck) {
   input_after(std::chrono::milliseconds{5}, [this, address = std::move(address)](loop::Controller& controller) {
-    controller.companions().probed(address.cluster, address.node, {}, clock_.now());
+    controller.companions().probed(address.cluster, address.node, around_.probe(address), clock_.now());
   });
 }  // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): it misses the destructor of std::function
+
+void HostedController::add_companion_secrets(const model::LaunchInputs& inputs, model::LaunchSpec& launch) {
+  add_variable(launch, companion::kCaVariable, inputs.upstream().keys());
+  add_variable(launch, companion::kPasswordVariable, inputs.upstream().user());
+}
+
+void HostedController::add_credentials(const std::string& keys, const model::Place&, model::LaunchSpec& launch) {
+  add_variable(launch, es::kAuthorityVariable, keys);
+  add_variable(launch, es::kCertificateVariable, std::to_string(to_us(clock_.now() + certificate_lifetime_)));
+}
+
+void HostedController::copy_start(loop::CopyJob job) {
+  if (around_.copies != nullptr && goes_out()) around_.copies->start(std::move(job));
+}
+
+void HostedController::copy_stop(const std::string& follower) {
+  if (around_.copies != nullptr && goes_out()) around_.copies->stop(follower);
+}
 
 void HostedController::digest_sign(event::DigestSigned asked) {
   input_after(std::chrono::milliseconds{20}, [this, asked = std::move(asked)](loop::Controller& controller) {

@@ -18,6 +18,7 @@
 
 namespace esaas::simulation {
 
+class CopyLink;
 class ElasticsearchLink;
 class MesosLink;
 class ProxyLink;
@@ -32,6 +33,10 @@ struct Surroundings {
   ProxyLink* proxies = nullptr;
   std::function<Result<std::string>(const std::string& task_id)> read_log;
   api::FakeSecrets secrets = {};
+  CopyLink* copies = nullptr;  ///< null: nobody asks for a copy
+  /// From a controller's next start on, in place of that of its options.
+  std::optional<Duration> certificate_lifetime = {};
+  std::function<Result<void>(const loop::CompanionAddress&)> probe = [](const auto&) { return Result<void>(); };
 
   /// The connections of the controller that had the links are no more.
   void hang_up() const;
@@ -69,12 +74,11 @@ class HostedController final : public loop::Ports {
   void elasticsearch_put(loop::ClusterAddress address, event::Event intent) override;
   void elasticsearch_request(loop::ClusterAddress address, event::Event intent) override;
   void proxy_follow(loop::CompanionAddress address, model::ProxyAccess access, event::Event intent) override;
-  void add_companion_secrets(const model::LaunchInputs&, model::LaunchSpec&) override {}
+  void add_companion_secrets(const model::LaunchInputs& inputs, model::LaunchSpec& launch) override;
   void companion_probe(loop::CompanionAddress address, model::HealthCheck check) override;
-  // The model has neither TLS nor documents.
-  void add_credentials(const std::string&, const model::Place&, model::LaunchSpec&) override {}
-  void copy_start(loop::CopyJob) override {}
-  void copy_stop(const std::string&) override {}
+  void add_credentials(const std::string& keys, const model::Place& place, model::LaunchSpec& launch) override;
+  void copy_start(loop::CopyJob job) override;
+  void copy_stop(const std::string& follower) override;
   void digest_sign(event::DigestSigned asked) override;
   void post(std::function<void()> function) override;
   void fatal(const Error& error) override;
@@ -93,6 +97,7 @@ class HostedController final : public loop::Ports {
   test::SimulationClock& clock_;
   const store::EventLog& log_;
   const Hooks hooks_;
+  const Duration certificate_lifetime_;
   const Scope scope_;
   bool is_over_ = false;
   bool turn_due_ = false;

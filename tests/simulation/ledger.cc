@@ -2,10 +2,13 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "core/events/event_kind.h"
 #include "core/model/task_state.h"
 #include "core/model/version.h"
 #include "tests/reconcilers/placement_oracle.h"
+#include "tests/simulation/lacks.h"
 
 namespace esaas::simulation {
 namespace {
@@ -67,7 +70,15 @@ void Ledger::check_version(const event::Event& event) {
 void Ledger::check_place(const event::Event& event) {
   const state::Cluster* cluster = state_.find_cluster(event.cluster());
   if (cluster == nullptr) return;
-  const std::string broken = test::broken_by(*cluster, event.place_intended());
+  // Exporters and indexers may share an agent with anything, and a restored volume is where it is.
+  const state::Node* node = state::find_node(*cluster, event.place_intended().node());
+  if (node != nullptr && (has_kind(*cluster, *node) || node->has_kept_volume())) return;
+  state::Cluster others = *cluster;
+  auto& nodes = *others.mutable_nodes();
+  nodes.erase(
+      std::remove_if(nodes.begin(), nodes.end(), [&](const state::Node& one) { return has_kind(*cluster, one); }),
+      nodes.end());
+  const std::string broken = test::broken_by(others, event.place_intended());
   if (!broken.empty()) {
     journal_.violate(
         fmt::format("{} of {} is placed wrongly: {}", event.place_intended().node(), event.cluster(), broken));

@@ -48,6 +48,14 @@ int main(int argc, char** argv) {
   app.add_flag("--evacuate", range.options.evacuates, "operators have agents left by what runs there");
   app.add_flag("--neighbours", range.options.has_neighbours,
                "another installation on the master, refused roles, agents taken down and forgotten");
+  app.add_flag("--drains", range.options.has_drains,
+               "Mesos drains agents, indices lack replicas, and Elasticsearch answers late or with an old state");
+  app.add_flag("--copies", range.options.has_copies, "copies and standbys under writes; 10 minutes unless told");
+  app.add_flag("--security", range.options.has_security,
+               "security is turned on, users change, certificates are renewed or expire; 10 minutes unless told");
+  app.add_flag("--companions", range.options.has_companions, "exporters and indexers, some of them broken");
+  app.add_flag("--second-chance", range.options.has_second_chance,
+               "retention, undelete, protection, and kept volumes that are restored or purged");
   app.add_flag("--replicated", range.options.is_replicated,
                "two controllers share a log in a model of Kafka; 3 minutes unless told");
   app.add_flag("--verbose", verbose, "prints every event, fault and request");
@@ -56,6 +64,7 @@ int main(int argc, char** argv) {
   range.count = one->count() > 0 ? 1 : count;
   range.jobs = jobs;
   if (range.options.is_replicated) range.options = esaas::simulation::replicated(range.options);
+  range.options = esaas::simulation::with_time_for_features(range.options);
   if (length->count() > 0) range.options.active = std::chrono::minutes{minutes};
   range.options.verbose = verbose;
   if (!save_log.empty()) return keep_log(range, save_log);

@@ -106,7 +106,7 @@ void MesosLink::operate(mesos::wire::master::Call call,
   clock_.after(latency(), [this, process = process_, call = std::move(call), answer = std::move(answer)] {
     Result<Response> response = fail(ErrorCode::kUnavailable, "no master answers");
     if (mesos_.master_up() && !broken_ && hooks_.is_reachable()) {
-      response = mesos_.model().operate(call, clock_.now());
+      response = mesos_.operate(call);
       mesos_.pump();
     }
     clock_.after(latency(), [this, process, answer, response = std::move(response)]() mutable {

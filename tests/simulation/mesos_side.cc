@@ -16,7 +16,7 @@ MesosSide::MesosSide(test::SimulationClock& clock, test::Prng prng, ModelElastic
       model_(options_),
       runner_(clock, prng_.fork(), elasticsearch, proxies, journal,
               [this](const embedded::TaskKey& key, const embedded::TaskReport& report) {
-                model_.task_update(key, report, clock_.now());
+                model_.task_update(key, with_reason(key, report), clock_.now());
                 pump();
               }) {
   for (const embedded::AgentSpec& spec : agents) {
@@ -45,6 +45,7 @@ void MesosSide::pump() {
       break;
     }
     for (auto& event : outputs.events) {
+      if (!withhold_offers(event)) continue;
       neighbours_event_(event);
       event_(std::move(event));
     }

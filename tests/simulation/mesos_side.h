@@ -64,7 +64,19 @@ class MesosSide {
   /// As above, with everything but the processes read back from what was persisted.
   void restart(Duration down);
 
+  // ---- DRAIN_AGENT and REACTIVATE_AGENT, which the model lacks (mesos_drains.cc) ----
+  /// Its tasks are killed and its offers rescinded, and it offers nothing until it is reactivated or gets another id.
+  void drain_agent(const std::string& name);
+  void reactivate_agent(const std::string& name);
+  [[nodiscard]] bool is_drained(const std::string& name) const;
+  /// The model's operator API, in whose answers drained agents are deactivated.
+  Result<mesos::wire::master::Response> operate(const mesos::wire::master::Call& call);
+
  private:
+  /// Takes the offers of drained agents out of the event. False: nothing is left of it.
+  bool withhold_offers(embedded::StreamEvent& event);
+  void take_back(const std::string& offer_id, const std::string& framework_id);
+  [[nodiscard]] embedded::TaskReport with_reason(const embedded::TaskKey& key, embedded::TaskReport report) const;
   void restart_from(const embedded::State& state, Duration down);
   void take_down(Duration down);
   void tick();
@@ -85,6 +97,9 @@ class MesosSide {
   std::function<void(const embedded::StreamEvent&)> neighbours_event_ = [](const embedded::StreamEvent&) {};
   std::function<void(const embedded::StreamId&)> closed_ = [](const embedded::StreamId&) {};
   std::set<std::string> lost_volumes_;
+  std::set<std::string> drained_;                      // ids of agents
+  std::set<std::string> drained_tasks_;                // that a drain has killed
+  std::map<std::string, embedded::StreamId> streams_;  // by framework: where its last offers went
   bool master_up_ = true;
   bool pumping_ = false;
   std::optional<test::SimulationClock::Ticket> ticking_;

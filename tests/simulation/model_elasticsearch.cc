@@ -142,8 +142,24 @@ bool ModelElasticsearch::write_document(const std::string& cluster, const std::s
   return true;
 }
 
+bool ModelElasticsearch::delete_index(ElectedCluster& cluster, const std::string& index) {
+  if (!cluster.delete_index(index)) return false;
+  for (auto& [volume, directory] : directories_) {
+    if (!volume.starts_with(cluster.name() + ".")) continue;
+    std::erase_if(directory.copies, [&](const auto& copy) { return copy.first.index == index; });
+  }
+  std::erase_if(acknowledged_, [&](const auto& entry) {
+    return entry.first.first == cluster.name() && entry.first.second.index == index;
+  });
+  return true;
+}
+
 void ModelElasticsearch::forget(const std::string& cluster) {
   snapshots_.erase(cluster);
+  excuse(cluster);
+}
+
+void ModelElasticsearch::excuse(const std::string& cluster) {
   std::erase_if(acknowledged_, [&](const auto& entry) { return entry.first.first == cluster; });
 }
 
@@ -207,6 +223,23 @@ std::vector<std::string> ModelElasticsearch::last_copies_on(const std::string& c
     if (!elsewhere) last.push_back(key.index + "/" + std::to_string(key.shard));
   }
   return last;
+}
+
+std::vector<std::string> ModelElasticsearch::missing_from(const std::string& cluster,
+                                                          const std::set<std::string>& volumes) const {
+  std::vector<std::string> missing;
+  for (const auto& entry : acknowledged_) {
+    const ShardKey& key = entry.first.second;
+    const auto holds_it = [&](const std::string& volume) {
+      const auto directory = directories_.find(volume);
+      if (directory == directories_.end()) return false;
+      const auto copy = directory->second.copies.find(key);
+      return copy != directory->second.copies.end() && copy->second.documents >= entry.second;
+    };
+    if (entry.first.first == cluster && std::ranges::none_of(volumes, holds_it))
+      missing.push_back(key.index + "/" + std::to_string(key.shard));
+  }
+  return missing;
 }
 
 }  // namespace esaas::simulation

@@ -1,5 +1,5 @@
 #pragma once
-// ModelElasticsearch: all nodes of all managed clusters, Elasticsearch 2.x to 7.x, in virtual time. It starts a node by
+// ModelElasticsearch: all nodes of all managed clusters, Elasticsearch 2.x to 8.x, in virtual time. It starts a node by
 // the command that the controller rendered, and answers HTTP as the node would. What the real one does and this must do
 // too is in tests/contract/elasticsearch; what it does on purpose otherwise is said in elected_cluster.h.
 //
@@ -105,10 +105,19 @@ class ModelElasticsearch {
   void set_isolated(const std::string& host, bool isolated);
   /// A silent cluster answers no HTTP request.
   void set_silent(const std::string& cluster, bool silent);
+  /// Precondition: below `start_min`, so that a node is seen gone before it is back.
+  void set_fault_detection(Duration duration) { timings_.fault_detection = duration; }
 
   // ---- HTTP ----
   /// Nothing: the connection is refused, or nobody answers.
   std::optional<HttpAnswer> request(const std::string& host, std::uint32_t port, const HttpRequest& request);
+  /// False when the node there and a client that trusts this authority (empty: plain HTTP) cannot talk.
+  bool shakes_hands(const std::string& host, std::uint32_t port, const std::string& authority);
+  /// The cluster for which the node there answers; null when nobody does, or without a master.
+  ElectedCluster* serving(const std::string& host, std::uint32_t port);
+  /// Routes that another model has. Each is asked first, and answers nothing to a request that is not its own.
+  using Routes = std::function<std::optional<HttpAnswer>(ElectedCluster&, const HttpRequest&)>;
+  void add_routes(Routes routes) { routes_.push_back(std::move(routes)); }
   /// What the real client makes of the node's answers, without the detour over JSON. Nothing: no answer, or no master.
   std::optional<reconcile::Observation> observe(const std::string& host, std::uint32_t port,
                                                 const std::string& cluster);
@@ -121,6 +130,10 @@ class ModelElasticsearch {
   // ---- Users ----
   /// Writes one document through whatever node takes it, and remembers it for lost_documents. False: nobody took it.
   bool write_document(const std::string& cluster, const std::string& index);
+  /// Also from the volumes of nodes that are away, as by the tombstones of 5.0 and later. False: it is refused.
+  bool delete_index(ElectedCluster& cluster, const std::string& index);
+  /// A person has accepted the loss of the documents that it has acknowledged so far.
+  void excuse(const std::string& cluster);
   /// A cluster that was deleted owes nobody anything.
   void forget(const std::string& cluster);
 
@@ -136,6 +149,9 @@ class ModelElasticsearch {
   /// others.
   [[nodiscard]] std::vector<std::string> last_copies_on(const std::string& cluster, const std::string& volume,
                                                         bool restarts = false) const;
+  /// Shards with acknowledged documents that none of these volumes holds in full.
+  [[nodiscard]] std::vector<std::string> missing_from(const std::string& cluster,
+                                                      const std::set<std::string>& volumes) const;
 
  private:
   using Component = std::vector<ElasticsearchProcess*>;
@@ -182,6 +198,7 @@ class ModelElasticsearch {
   std::set<std::string> isolated_;
   std::set<std::string> silent_;
   std::set<std::string> forming_;
+  std::vector<Routes> routes_;
   std::map<std::pair<std::string, ShardKey>, std::uint64_t> acknowledged_;
   struct Snapshot {
     Time done_at;

@@ -87,6 +87,18 @@ ElasticsearchProcess* ModelElasticsearch::listening_on(const std::string& host, 
   return nullptr;
 }
 
+bool ModelElasticsearch::shakes_hands(const std::string& host, std::uint32_t port, const std::string& authority) {
+  const ElasticsearchProcess* process = listening_on(host, port);
+  return process == nullptr || (process->launch.authority == authority && clock_.now() < process->launch.expires_at);
+}
+
+ElectedCluster* ModelElasticsearch::serving(const std::string& host, std::uint32_t port) {
+  const ElasticsearchProcess* process = listening_on(host, port);
+  if (process == nullptr || silent_.contains(process->launch.cluster)) return nullptr;
+  ElectedCluster* cluster = cluster_of(process->launch.cluster, process->node_id);
+  return cluster == nullptr || cluster->master().empty() ? nullptr : cluster;
+}
+
 std::optional<HttpAnswer> ModelElasticsearch::request(const std::string& host, std::uint32_t port,
                                                       const HttpRequest& request) {
   const ElasticsearchProcess* process = listening_on(host, port);
@@ -97,6 +109,9 @@ std::optional<HttpAnswer> ModelElasticsearch::request(const std::string& host, s
   }
   ElectedCluster* cluster = cluster_of(process->launch.cluster, process->node_id);
   if (cluster == nullptr || cluster->master().empty()) return error(503, "master_not_discovered_exception");
+  for (const Routes& routes : routes_) {
+    if (auto answer = routes(*cluster, request)) return answer;
+  }
   if (path.starts_with("/_cluster/state") && request.method == "GET") {
     return HttpAnswer{200, state_body(*cluster, process->launch.version)};
   }
@@ -104,7 +119,7 @@ std::optional<HttpAnswer> ModelElasticsearch::request(const std::string& host, s
   if (path == "/_cluster/settings" && request.method == "GET") return HttpAnswer{200, settings_body(*cluster)};
   if (path == "/_cluster/settings" && request.method == "PUT") return put_settings(*cluster, request.body);
   if (path.starts_with(kVotesPath)) return change_votes(*cluster, request);
-  if (path == "/_flush/synced" && request.method == "POST") {
+  if ((path == "/_flush/synced" || path == "/_flush") && request.method == "POST") {
     return HttpAnswer{200, R"({"_shards":{"total":1,"successful":1,"failed":0}})"};
   }
   if (path.starts_with(kSnapshotPath) && request.method == "PUT") return put_snapshot(*cluster, request, path);

@@ -44,7 +44,8 @@ Result<ProxyLaunch> parse_proxy_launch(std::string_view command) {
   ProxyLaunch launch;
   ESAAS_TRY(launch.node, between(configuration, "# The proxy ", " of cluster "));
   ESAAS_TRY(launch.cluster, between(configuration, " of cluster ", ". "));
-  ESAAS_TRY(const std::string clients, between(configuration, "frontend clients\n    bind ", "\n"));
+  ESAAS_TRY(const std::string binding, between(configuration, "frontend clients\n    bind ", "\n"));
+  const std::string clients = binding.substr(0, binding.find(" ssl "));
   ESAAS_TRY(launch.client_port, port_of(clients));
   launch.host = clients.substr(0, clients.rfind(':'));
   ESAAS_TRY(const std::string control, between(configuration, "listen control\n", "server socket"));

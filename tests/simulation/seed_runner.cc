@@ -8,6 +8,7 @@
 #include <mutex>
 #include <thread>
 
+#include "tests/simulation/features/features.h"
 #include "tests/support/source_dir.h"
 
 namespace esaas::simulation {
@@ -36,7 +37,7 @@ std::string describe_failure(std::uint64_t seed, const SimulationReport& report,
          fmt::format("repeat: esaas_simulation --seed {} --minutes {}{} --verbose\n", seed,
                      std::chrono::duration_cast<std::chrono::minutes>(options.active).count(),
                      (options.leads_out ? std::string(" --lead-out") : "") + (options.evacuates ? " --evacuate" : "") +
-                         (options.has_neighbours ? " --neighbours" : "") +
+                         (options.has_neighbours ? " --neighbours" : "") + feature_flags(options) +
                          (options.is_replicated ? " --replicated" : ""));
 }
 
@@ -112,6 +113,7 @@ SeedSummary run_seeds(const SeedRange& range) {
     totals.summary.text += fmt::format("  {} in seeds {}\n", rule, fmt::join(seeds, ", "));
   }
   totals.summary.text += in_line("events:", totals.sums.event_counts);
+  totals.summary.faults = totals.sums.faults;
   totals.summary.event_counts = totals.sums.event_counts;
   totals.summary.replication = totals.sums.replication;
   return std::move(totals.summary);

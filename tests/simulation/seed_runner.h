@@ -19,6 +19,7 @@ struct SeedRange {
 struct SeedSummary {
   std::uint64_t failed = 0;
   std::map<std::string, std::uint64_t> event_counts;  ///< of all logs, by kind
+  std::map<std::string, std::uint64_t> faults;        ///< as in SimulationReport
   std::map<std::string, std::uint64_t> replication;   ///< as in SimulationReport
   std::string text;  ///< the first failures with their last notes and the command that repeats each, then the sums
 };

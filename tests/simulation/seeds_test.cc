@@ -26,6 +26,19 @@ TEST(FewSeeds, Evacuate) { expect_invariants_hold(5, {.evacuates = true}); }
 TEST(FewSeeds, Neighbours) { expect_invariants_hold(2, {.has_neighbours = true}); }
 TEST(FewSeeds, Replicated) { expect_invariants_hold(6, replicated()); }
 
+/// The seeds hold, and each of these has happened in them: a kind of event, or what a feature counts.
+void expect_feature_holds(std::uint64_t first, std::uint64_t count, const SimulationOptions& options,
+                          std::initializer_list<const char*> happenings) {
+  SeedSummary summary =
+      run_seeds({.first = first, .count = count, .jobs = 1, .options = with_time_for_features(options)});
+  EXPECT_EQ(summary.failed, 0U) << summary.text;
+  for (const char* kind : happenings) EXPECT_GT(summary.faults[kind] + summary.event_counts[kind], 0U) << kind;
+}
+
+TEST(FewSeeds, Drains) { expect_feature_holds(11, 2, {.has_drains = true}, {"agent_drained", "old_state"}); }
+TEST(FewSeeds, Copies) { expect_feature_holds(1, 2, {.has_copies = true}, {"switch_planned"}); }
+TEST(FewSeeds, SecondChance) { expect_invariants_hold(2, {.has_second_chance = true}); }
+
 TEST(Seeds, AThousandFixedOnesHoldAllInvariants) {
   const SeedSummary summary = run_seeds({.first = 1, .count = 1000, .jobs = threads(), .options = {}});
   std::printf("%s", summary.text.c_str());
@@ -97,6 +110,9 @@ TEST(FewSeeds, OneSeedGivesOneRun) {
     return std::pair(report.steps, state::encode(simulation.state()));
   };
   EXPECT_EQ(run(), run());
+  options.has_copies = true;
+  EXPECT_EQ(run(), run());
+  options.has_copies = false;
   options = replicated(options);
   EXPECT_EQ(run(), run());
 }

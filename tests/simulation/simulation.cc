@@ -6,13 +6,17 @@
 #include <algorithm>
 #include <array>
 
-#include "core/model/resources.h"
 #include "core/model/task_state.h"
-#include "core/state/launch_inputs.h"
+#include "core/state/following.h"
+#include "core/state/kept.h"
 #include "core/state/node_facts.h"
 #include "reconcilers/effects/mesos/resources.h"
 #include "reconcilers/loop/quota_work.h"
+#include "reconcilers/proxies/shielding.h"
 #include "tests/simulation/controller_process.h"
+#include "tests/simulation/features/companions.h"
+#include "tests/simulation/features/features.h"
+#include "tests/simulation/lacks.h"
 #include "tests/simulation/replicated/replica_faults.h"
 
 namespace esaas::simulation {
@@ -65,7 +69,7 @@ std::vector<embedded::AgentSpec> make_agents(std::uint64_t count, std::uint64_t 
   return agents;
 }
 
-constexpr std::array kVersions{"2.3.3", "2.4.6", "5.6.16", "6.8.23", "7.0.1", "7.17.28"};
+constexpr std::array kVersions{"2.3.3", "2.4.6", "5.6.16", "6.8.23", "7.0.1", "7.17.28", +kSecuredVersion};
 
 loop::ControllerOptions controller_options() {
   loop::ControllerOptions options;
@@ -77,54 +81,10 @@ loop::ControllerOptions controller_options() {
     options.settings.catalogue.artifacts[version] = artifact;
   }
   options.settings.haproxy.controller_certificate = "-----BEGIN CERTIFICATE-----\n-----END CERTIFICATE-----\n";
+  options.settings.companions = companion_catalogue();
   options.settings.keep_for = seconds{90};  // so that what is kept also expires
-  options.ledger_period = seconds{20};  // often enough to be in the way of everything
+  options.ledger_period = seconds{20};      // often enough to be in the way of everything
   return options;
-}
-
-/// What a cluster still lacks to be as it is wanted; empty when nothing.
-std::string lack_of(const state::Cluster& cluster) {
-  if (!cluster.active_operation().empty()) return "operation " + cluster.active_operation() + " is not finished";
-  if (!cluster.queued_operations().empty()) return "operations wait";
-  for (const auto& node : cluster.nodes()) {
-    // What a suspended cluster keeps of a node that was leaving is moved off it when the cluster is resumed.
-    const bool is_kept = cluster.phase() == state::CLUSTER_PHASE_SUSPENDED && node.ever_joined();
-    if (node.removing() && !is_kept) return node.name() + " is still leaving";
-    const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
-    const bool is_transient =
-        !state::is_master_eligible(*group) && !state::holds_data(*group) && !state::is_proxy(*group);
-    const auto resting = is_transient ? state::PLACE_STATUS_NONE : state::PLACE_STATUS_RESERVED;
-    const auto running = is_transient ? state::PLACE_STATUS_TRANSIENT : state::PLACE_STATUS_RESERVED;
-    const bool runs = cluster.phase() == state::CLUSTER_PHASE_RUNNING;
-    // Who lost its place while the cluster is suspended gets another one when it is resumed.
-    const bool lost_it = !runs && node.place_status() == state::PLACE_STATUS_NONE;
-    if (node.place_status() != (runs ? running : resting) && !lost_it) {
-      return node.name() + " has another place than it should";
-    }
-    if (cluster.phase() == state::CLUSTER_PHASE_SUSPENDED && !state::is_stopped(node)) {
-      return node.name() + " still runs";
-    }
-    if (cluster.phase() == state::CLUSTER_PHASE_RUNNING && !node.task().joined()) return node.name() + " is not joined";
-  }
-  if (cluster.phase() != state::CLUSTER_PHASE_RUNNING) return {};
-  if (cluster.has_full_restart()) return "all nodes are being restarted";
-  if (!cluster.allocation_intended().empty() || !cluster.allocation_applied().empty()) return "allocation is held back";
-  if (!std::ranges::equal(cluster.voting_exclusions_intended(), cluster.voting_exclusions_applied())) {
-    return "others may vote than should";
-  }
-  for (const auto& node : cluster.nodes()) {
-    const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
-    if (node.has_growth()) return node.name() + " is between two sizes";
-    if (node.has_restart()) return node.name() + " is being restarted";
-    if (!state::runs_as_wanted(cluster, node)) return node.name() + " runs otherwise than it should";
-    if (!model::equal(node.resources(), group->resources())) return node.name() + " has another size than it should";
-  }
-  for (const auto& group : cluster.spec().node_groups()) {
-    const auto nodes =
-        std::ranges::count_if(cluster.nodes(), [&](const state::Node& node) { return node.group() == group.name(); });
-    if (nodes != group.count()) return fmt::format("group {} has {} nodes, not {}", group.name(), nodes, group.count());
-  }
-  return {};
 }
 
 /// Before 7 the last but one master can only be stopped when one is a majority: cut off just then, it elects itself.
@@ -161,6 +121,13 @@ SimulationOptions replicated(SimulationOptions options) {
   return options;
 }
 
+SimulationOptions with_time_for_features(SimulationOptions options) {
+  if (!options.has_copies && !options.has_security) return options;
+  options.active = minutes{10};
+  options.quiet = minutes{2};
+  return options;
+}
+
 Simulation::Simulation(SimulationOptions options)
     : options_(options),
       prng_(options.seed),
@@ -179,7 +146,7 @@ Simulation::Simulation(SimulationOptions options)
       process_(make_controllers()),
       mesos_link_(clock_, prng_.fork(), mesos_, journal_,
                   {.to_controller = [this](const MesosLink::Input& input) { process_->input(input); },
-                   .check_call = [this](const auto& call) { effects_.check(call); },
+                   .check_call = [this](const auto& call) { check_call(call); },
                    .seen = [this](const auto& event) { effects_.seen(event); },
                    .is_reachable = [this] { return process_->reaches_mesos(); }}),
       elasticsearch_link_(clock_, prng_.fork(), elasticsearch_, journal_,
@@ -194,14 +161,31 @@ Simulation::Simulation(SimulationOptions options)
       began_(clock_.now()) {
   journal_.set_verbose(options.verbose);
   if (pair_ != nullptr) replica_faults_ = std::make_unique<ReplicaFaults>(*pair_, prng_.fork());
+  features_ = make_features(options_, {around_, *process_, workload_, mesos_, elasticsearch_, proxies_});
 }
 
 Simulation::~Simulation() = default;
 
+void Simulation::check_call(const wire::scheduler::Call& call) {
+  // A released cluster stops as a whole, with its votes and its last copies.
+  const std::string& task = call.kill().task_id().value();
+  const state::Cluster* cluster = ledger_.state().find_cluster(task.substr(0, task.find('.')));
+  if (cluster == nullptr || !ledger_.kill_intended(task)) return effects_.check(call);
+  // So does one whose only master a person sends to a kept volume.
+  const state::Node* node = state::find_node_by_task(*cluster, task);
+  const bool swaps = node != nullptr && node->has_kept_volume() && node->kept_volume() != node->place().volume_id();
+  if (!state::is_released(*cluster) && !swaps) effects_.check(call);
+}
+
+void Simulation::check_event(const event::Event& event) {
+  effects_.check(event);
+  for (const auto& feature : features_) feature->check(event);
+}
+
 std::unique_ptr<Controllers> Simulation::make_controllers() {
   AppendHooks hooks{.fault = [this](const store::Batch& batch) { return append_fault_(batch); },
                     .delay = [this] { return faults_.append_delay(); },
-                    .durable = [this](const event::Event& event) { effects_.check(event); }};
+                    .durable = [this](const event::Event& event) { check_event(event); }};
   if (!options_.is_replicated) {
     return std::make_unique<ControllerProcess>(around_, log_, controller_options(), std::move(hooks));
   }
@@ -239,13 +223,17 @@ SimulationReport Simulation::run() {
   boot();
   append_fault_ = [this](const store::Batch&) { return faults_.at_append(); };
   const Appetite smaller{.clusters_max = 2, .says_where = options_.seed % 5 == 0};
-  workload_.start(prng_.between(1, 3), options_.is_replicated ? smaller : Appetite{});
+  Appetite appetite = options_.is_replicated ? smaller : Appetite{};
+  for (const auto& feature : features_) feature->shape(appetite);
+  workload_.start(prng_.between(1, 3), appetite);
   owners_.start();
   faults_.start();
   if (options_.evacuates) operators_.start();
   if (options_.has_neighbours) neighbours_.start();
   if (replica_faults_) replica_faults_->start();
+  for (const auto& feature : features_) feature->start();
   pass(options_.active);
+  for (const auto& feature : features_) feature->stop();
   if (replica_faults_) replica_faults_->stop();
   faults_.stop();
   workload_.stop();
@@ -263,16 +251,28 @@ SimulationReport Simulation::run() {
   if (replica_faults_ && journal_.violations().empty()) check_failovers();
   workload_.stop_documents();
   pass(minutes{2});
+  for (const auto& feature : features_) {
+    if (journal_.violations().empty()) feature->check_at_rest();
+  }
   if (journal_.violations().empty()) check_quotas();
   if (journal_.violations().empty()) check_proxies();
   if (journal_.violations().empty()) check_quiet();
-  workload_.delete_all();
+  if (features_.empty()) workload_.delete_all();
+  if (!features_.empty()) delete_until_empty();
   settling_since_ = clock_.now();
   until([this] { return is_empty() || stands_still(); }, options_.settle_max);
   pass(minutes{2});
   if (journal_.violations().empty()) check_empty();
   if (journal_.violations().empty()) neighbours_.check();
   return report();
+}
+
+/// A cluster that is followed or protected refuses the first request.
+void Simulation::delete_until_empty() {
+  if (ledger_.state().clusters.empty()) return;
+  for (const auto& feature : features_) feature->allow_deletes();
+  workload_.delete_all();
+  clock_.after(seconds{20}, [this] { delete_until_empty(); });
 }
 
 /// What is looked at again and again, because no single step would show it.
@@ -287,7 +287,8 @@ void Simulation::watch() {
     }
     for (auto name = known_clusters_.begin(); name != known_clusters_.end();) {
       const state::Cluster* cluster = ledger_.state().find_cluster(*name);
-      const bool owes = cluster != nullptr && cluster->phase() != state::CLUSTER_PHASE_DELETING;
+      const bool owes =
+          cluster != nullptr && cluster->phase() != state::CLUSTER_PHASE_DELETING && !state::is_released(*cluster);
       if (!owes) elasticsearch_.forget(*name);
       name = cluster == nullptr ? known_clusters_.erase(name) : std::next(name);
     }
@@ -301,8 +302,9 @@ void Simulation::watch() {
 /// Members of a cluster go one at a time, except when all do.
 void Simulation::check_restarts() {
   for (const auto& [name, cluster] : ledger_.state().clusters) {
-    const auto restarts =
-        std::ranges::count_if(cluster.nodes(), [](const auto& node) { return node.restart().prepared(); });
+    const state::Cluster& one = cluster;
+    const auto restarts = std::ranges::count_if(
+        one.nodes(), [&](const state::Node& node) { return node.restart().prepared() && !has_kind(one, node); });
     if (restarts > 1) journal_.violate("two nodes of cluster " + name + " are restarted at once");
   }
 }
@@ -343,6 +345,7 @@ void Simulation::check_documents() {
 bool Simulation::settled() const {
   if (!ledger_.state().operations.empty() || workload_.unanswered() > 0 || process_->controller() == nullptr)
     return false;
+  if (!std::ranges::all_of(features_, [](const auto& feature) { return feature->is_settled(); })) return false;
   return std::ranges::all_of(ledger_.state().clusters, [](const auto& entry) { return lack_of(entry.second).empty(); });
 }
 
@@ -493,10 +496,25 @@ void Simulation::check_quiet() {
   }
 }
 
+/// Its time is not over, a node is to start on it, or the cluster cannot show that it has every shard without it.
+bool Simulation::is_rightly_kept(const state::Cluster& cluster, const model::Kept& kept) const {
+  if (clock_.now() < from_us(kept.until_at_us()) + kSeenAfter) return true;
+  if (kept.purge_seq() != 0) return false;
+  if (cluster.phase() != state::CLUSTER_PHASE_RUNNING || state::node_assigned_to(cluster, kept.name()) != nullptr)
+    return true;
+  const ElectedCluster* led = elasticsearch_.led_cluster(cluster.name());
+  return led == nullptr || led->health().status() == model::HEALTH_STATUS_RED ||
+         std::ranges::any_of(led->metadata().indices, [](const auto& index) { return index.second.closed; });
+}
+
 /// What is reserved is what the log says: nothing leaked, nothing lost.
 void Simulation::check_places() {
   std::set<std::string> wanted;
+  std::set<std::string> kept;
   for (const auto& [name, cluster] : ledger_.state().clusters) {
+    for (const model::Kept& one : cluster.kept().items()) {
+      if (is_rightly_kept(cluster, one)) kept.insert(one.name());
+    }
     for (const auto& node : cluster.nodes()) {
       // What was on an agent that is gone for good is given up when the cluster can afford it.
       const bool is_reserved = node.place_status() != state::PLACE_STATUS_NONE &&
@@ -511,7 +529,7 @@ void Simulation::check_places() {
     }
   }
   for (const std::string& place : reserved) {
-    if (!wanted.contains(place) && !Neighbours::made(place))
+    if (!wanted.contains(place) && !kept.contains(place) && !Neighbours::made(place))
       journal_.violate("the reservation " + place + " belongs to nobody");
   }
   for (const std::string& place : wanted) {
@@ -525,13 +543,15 @@ void Simulation::check_proxies() {
   for (const auto& [id, process] : proxies_.processes()) {
     const state::Cluster* cluster = ledger_.state().find_cluster(process.launch.cluster);
     if (cluster == nullptr || cluster->phase() != state::CLUSTER_PHASE_RUNNING || !lack_of(*cluster).empty()) continue;
+    const state::Cluster* serving = cluster->has_following() ? state::source_of(ledger_.state(), *cluster) : cluster;
+    if (serving == nullptr || !runs_at_rest(*serving)) continue;
     std::set<std::string> coordinating;
     std::set<std::string> data;
-    for (const state::Node& node : cluster->nodes()) {
-      const model::NodeGroup* group = state::find_group(cluster->spec(), node.group());
+    for (const state::Node& node : serving->nodes()) {
+      const model::NodeGroup* group = state::find_group(serving->spec(), node.group());
       if (state::is_companion(*group)) continue;
-      const std::string server =
-          fmt::format("{} {}:{}", node.name(), node.place().hostname(), node.place().http_port());
+      const std::string server = fmt::format("{} {}:{}", reconcile::server_name(*cluster, node.name()),
+                                             node.place().hostname(), node.place().http_port());
       if (state::holds_data(*group)) {
         data.insert(server);
       } else if (!state::is_master_eligible(*group)) {
@@ -574,6 +594,7 @@ SimulationReport Simulation::report() const {
   report.virtual_time = clock_.now() - began_;
   report.faults = faults_.counts();
   report.faults.insert(neighbours_.counts().begin(), neighbours_.counts().end());
+  for (const auto& feature : features_) report.faults.insert(feature->counts().begin(), feature->counts().end());
   if (pair_ != nullptr) report.replication = pair_->ground().counts;
   report.event_counts = ledger_.counts();
   report.holds_at_the_end = holds_at_the_end_;

@@ -44,6 +44,7 @@
 
 namespace esaas::simulation {
 
+class Feature;
 class ReplicaFaults;
 class ReplicaPair;
 
@@ -59,6 +60,12 @@ struct SimulationOptions {
   bool has_neighbours = false;  ///< neighbours.h: another installation, refused roles, agents taken down
   bool evacuates = false;       ///< operators have agents left by what runs there, and use them again
   bool leads_out = false;       ///< takes hours of virtual time for a cluster that stands still
+  // ---- features/README.md ----
+  bool has_drains = false;
+  bool has_copies = false;
+  bool has_security = false;
+  bool has_companions = false;
+  bool has_second_chance = false;
   bool verbose = false;
   bool is_replicated = false;  ///< two controllers on a model of Kafka
   Flaw flaw = Flaw::kNone;     ///< of those
@@ -66,6 +73,8 @@ struct SimulationOptions {
 
 /// With two controllers, and smaller, shorter lives: heartbeats make every second of virtual time cost something.
 SimulationOptions replicated(SimulationOptions options = {});
+/// With a longer active phase and a shorter quiet one, if clusters are to be copied or certificates to expire.
+SimulationOptions with_time_for_features(SimulationOptions options);
 
 struct SimulationReport {
   std::vector<std::string> violations;
@@ -117,6 +126,9 @@ class Simulation {
   [[nodiscard]] bool is_empty() const;
   static bool keeps_data(const state::Cluster& cluster);
   std::unique_ptr<Controllers> make_controllers();
+  void check_call(const mesos::wire::scheduler::Call& call);
+  void check_event(const event::Event& event);
+  void delete_until_empty();
   void watch();
   void check_documents();
   void check_restarts();
@@ -131,6 +143,7 @@ class Simulation {
   void check_same_state();
   void check_failovers();
   void check_quiet();
+  [[nodiscard]] bool is_rightly_kept(const state::Cluster& cluster, const model::Kept& kept) const;
   void check_places();
   void check_proxies();
   void check_ledger();
@@ -161,6 +174,7 @@ class Simulation {
   Faults faults_;
   Operators operators_;
   Neighbours neighbours_;
+  std::vector<std::unique_ptr<Feature>> features_;
   Time began_;
   Time settling_since_;
   std::uint64_t steps_ = 0;

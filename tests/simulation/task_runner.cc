@@ -83,6 +83,7 @@ void TaskRunner::start(const std::string& id) {
   if (found == tasks_.end()) return;  // the agent stopped, or it was killed while it was fetched
   const embedded::LaunchCommand& command = found->second.command;
   if (starts_proxy(command.info.command().value())) return start_proxy(id);
+  if (command.info.command().value().ends_with(kCompanionCommand)) return start_companion(id);
   if (const auto rehearsed = command_of_rehearsal(command.info.command().value())) return rehearse(id, *rehearsed);
   auto launch = launch_of(command);
   const std::string wrong = launch ? misfit(command, *launch) : launch.error().detail;
@@ -139,7 +140,26 @@ void TaskRunner::start_proxy(const std::string& id) {
   report_(task.command.task, {wire::TASK_RUNNING, {}, {}, 1});
 }
 
+void TaskRunner::start_companion(const std::string& id) {
+  Task& task = tasks_.at(id);
+  auto launch = parse_companion_launch(environment_of(task.command));
+  if (!launch || launch->host != task.command.hostname || !has_port(task.command.info, launch->port)) {
+    journal_.violate("companion " + id + " is not as it should be: " + (launch ? "place" : launch.error().detail));
+    return end(id, {wire::TASK_FAILED, "it does not start", {}, 0});
+  }
+  for (const auto& [other, running] : companions_) {
+    if (running.cluster == launch->cluster && running.node == launch->node)
+      journal_.violate(fmt::format("tasks {} and {} run as one companion", other, id));
+  }
+  if (launch->mode == kCompanionCrashes) clock_.after(std::chrono::seconds{1}, [this, id] { kill_process(id); });
+  task.started = true;
+  companions_.emplace(id, std::move(*launch));
+  report_(task.command.task, {wire::TASK_RUNNING, {}, {}, 1});
+}
+
 void TaskRunner::kill_process(const std::string& task_id) {
+  if (companions_.erase(task_id) != 0)
+    clock_.after(Duration{0}, [this, task_id] { exited({task_id, false, "killed"}); });
   elasticsearch_.kill(task_id);
   proxies_.kill(task_id);
 }

@@ -11,6 +11,7 @@
 
 #include "core/base/result.h"
 #include "reconcilers/embedded/model/mesos_model.h"
+#include "tests/simulation/companion_launch.h"
 #include "tests/simulation/journal.h"
 #include "tests/simulation/model_elasticsearch.h"
 #include "tests/simulation/model_proxies.h"
@@ -37,6 +38,8 @@ class TaskRunner {
   [[nodiscard]] Result<std::string> log_of(const std::string& task_id) const;
   /// Tasks with a process, or about to have one.
   [[nodiscard]] std::vector<std::string> live_tasks() const;
+  /// Those that run, by task id. They do nothing but listen, and end when their grace period is over.
+  [[nodiscard]] const std::map<std::string, CompanionLaunch>& companions() const { return companions_; }
 
  private:
   struct Task {
@@ -47,6 +50,7 @@ class TaskRunner {
 
   void start(const std::string& task_id);
   void start_proxy(const std::string& task_id);
+  void start_companion(const std::string& task_id);
   void rehearse(const std::string& task_id, std::string_view rehearsed);
   void kill_process(const std::string& task_id);
   void exited(const ProcessExit& exit);
@@ -64,7 +68,8 @@ class TaskRunner {
   ModelProxies& proxies_;
   Journal& journal_;
   Report report_;
-  std::map<std::string, Task> tasks_;        // by task id
+  std::map<std::string, Task> tasks_;  // by task id
+  std::map<std::string, CompanionLaunch> companions_;
   std::map<std::string, std::string> logs_;  // of those that failed, by task id
 };
 

@@ -15,6 +15,12 @@ namespace {
 using std::chrono::milliseconds;
 using std::chrono::seconds;
 
+std::string own_folder(const state::Cluster& cluster) {
+  return std::string(kRepositoryRoot) + "/" + cluster.tenant() + "/" + cluster.name() + "/nas";
+}
+
+}  // namespace
+
 model::NodeGroup* add_group(model::ClusterSpec& spec, const std::string& name, std::uint32_t count,
                             std::initializer_list<model::NodeRole> roles) {
   model::NodeGroup* group = spec.add_node_groups();
@@ -27,14 +33,8 @@ model::NodeGroup* add_group(model::ClusterSpec& spec, const std::string& name, s
   return group;
 }
 
-std::string own_folder(const state::Cluster& cluster) {
-  return std::string(kRepositoryRoot) + "/" + cluster.tenant() + "/" + cluster.name() + "/nas";
-}
-
-}  // namespace
-
 void Workload::act_later() {
-  clock_.after(prng_.between(seconds{1}, seconds{25}), [this] {
+  clock_.after(prng_.between(seconds{1}, appetite_.pause_max), [this] {
     if (!acting_) return;
     act();
     act_later();
@@ -64,6 +64,10 @@ void Workload::create_cluster() {
   constexpr const char* kVersions[] = {"2.3.3",  "2.3.3",  "2.3.3", "2.3.3",   "2.4.6",
                                        "6.8.23", "6.8.23", "7.0.1", "7.17.28", "7.17.28"};
   spec.set_version(kVersions[prng_.below(std::size(kVersions))]);
+  if (appetite_.has_security && prng_.chance(5, 6)) {
+    spec.set_version(kSecuredVersion);
+    spec.set_security(prng_.chance(1, 2));
+  }
   constexpr auto kMaster = model::NODE_ROLE_MASTER;
   constexpr auto kData = model::NODE_ROLE_DATA;
   switch (prng_.below(4)) {

@@ -33,7 +33,7 @@ void Workload::start(std::uint64_t tenants, Appetite appetite) {
   }
   acting_ = true;
   act_later();
-  write_later();
+  if (appetite_.has_indices) write_later();
 }
 
 // ---- Asking ----
@@ -132,7 +132,7 @@ void Workload::write_documents() {
     if (led->metadata().indices.empty() && led->state_recovered()) {
       IndexMetadata settings;
       settings.shards = static_cast<std::uint32_t>(prng_.between(1, 3));
-      settings.replicas = prng_.chance(1, 5) ? 0 : 1;
+      settings.replicas = prng_.chance(appetite_.fifths_without_replicas, 5) ? 0 : 1;
       led->create_index("books", settings);
     }
     for (const char* index : {"books", "more"}) {
@@ -143,7 +143,7 @@ void Workload::write_documents() {
 
 void Workload::change_indices(const state::Cluster& cluster) {
   ElectedCluster* led = elasticsearch_.led_cluster(cluster.name());
-  if (led == nullptr) return;
+  if (led == nullptr || !appetite_.has_indices) return;
   switch (prng_.below(4)) {
     case 3: {
       const auto replicas = static_cast<std::uint32_t>(prng_.between(0, 2));
@@ -192,6 +192,7 @@ void Workload::delete_all() {
     if (cluster.phase() == state::CLUSTER_PHASE_DELETING) continue;
     model::Request request;
     request.mutable_delete_()->set_confirm(name);
+    if (cluster.has_deleted()) request.mutable_delete_()->set_keep_s(0);
     ask(name, std::move(request));
   }
 }

@@ -22,8 +22,16 @@ namespace esaas::simulation {
 /// How much users ask for.
 struct Appetite {
   std::size_t clusters_max = 4;
-  bool says_where = true;  ///< constraints, with which many clusters wait for ever
+  bool says_where = true;                         ///< constraints, with which many clusters wait for ever
+  Duration pause_max = std::chrono::seconds{25};  ///< between two wishes
+  bool has_indices = true;                        ///< false: somebody else makes indices and writes documents
+  std::uint64_t fifths_without_replicas = 1;      ///< of the clusters' first indices
+  bool has_security = false;                      ///< most clusters are of kSecuredVersion, half of those with security
 };
+
+/// Of small nodes.
+model::NodeGroup* add_group(model::ClusterSpec& spec, const std::string& name, std::uint32_t count,
+                            std::initializer_list<model::NodeRole> roles);
 
 class Workload {
  public:

@@ -1,0 +1,81 @@
+#include "tests/simulation/copies/searches.h"
+
+#include <algorithm>
+#include <map>
+#include <numeric>
+
+#include "core/base/assert.h"
+
+namespace esaas::simulation {
+namespace {
+
+using copy::Json;
+using copy::Object;
+
+bool is_match(Hit hit, const Json& query) {
+  if (query.is_null()) return true;
+  const auto& clause = *query.as_object().begin();
+  const std::string_view kind = clause.key();
+  const Json& terms = clause.value();
+  const StoredDocument& document = hit->second;
+  if (kind == "range") {
+    return document.sequence > copy::number_at(terms, {"_seq_no", "gt"}, -1) &&
+           document.sequence <= copy::number_at(terms, {"_seq_no", "lte"}, document.sequence);
+  }
+  if (kind == "ids") return std::ranges::count(copy::array_at(terms, {"values"}), Json(hit->first)) != 0;
+  if (kind == "exists") return !copy::at(document.source, {copy::text_at(terms, {"field"})}).is_null();
+  if (kind == "bool")
+    return std::ranges::any_of(copy::array_at(terms, {"should"}), [&](const Json& one) { return is_match(hit, one); });
+  ESAAS_ASSERT(kind == "term" || kind == "match", "the model knows each kind of query that the copier sends");
+  const auto& field = *terms.as_object().begin();
+  return copy::at(document.source, {field.key()}) == field.value();
+}
+
+Object histogram_of(const std::vector<Hit>& hits, std::int64_t interval) {
+  std::map<std::int64_t, std::int64_t> counts;
+  for (const Hit hit : hits) ++counts[hit->second.sequence / interval * interval];
+  copy::Array buckets;
+  for (const auto& [key, count] : counts) buckets.push_back(Object{{"key", key}, {"doc_count", count}});
+  return Object{{"buckets", buckets}};
+}
+
+Object metric_of(const std::vector<Hit>& hits, std::string_view kind, const std::string& field) {
+  std::vector<std::int64_t> values;
+  for (const Hit hit : hits) values.push_back(copy::number_at(hit->second.source, {field}));
+  if (kind == "sum") return Object{{"value", std::accumulate(values.begin(), values.end(), std::int64_t{0})}};
+  ESAAS_ASSERT(kind == "min" || kind == "max", "the model knows each kind of aggregation that the copier sends");
+  if (values.empty()) return Object{{"value", nullptr}};
+  return Object{{"value", kind == "min" ? std::ranges::min(values) : std::ranges::max(values)}};
+}
+
+}  // namespace
+
+std::vector<Hit> find_hits(const StoredIndex& index, std::optional<std::uint32_t> shard, const Json& query) {
+  std::vector<Hit> hits;
+  for (std::uint32_t number = 0; number < index.shards.size(); ++number) {
+    if (shard && *shard != number) continue;
+    for (const auto& entry : index.shards[number].documents) {
+      if (is_match(&entry, query)) hits.push_back(&entry);
+    }
+  }
+  return hits;
+}
+
+Object aggregate(const std::vector<Hit>& hits, const Object& aggregations) {
+  Object answers;
+  for (const auto& entry : aggregations) {
+    const auto& asked = *entry.value().as_object().begin();
+    Json& answer = answers[entry.key()];
+    if (asked.key() == "histogram") {
+      answer = histogram_of(hits, copy::number_at(asked.value(), {"interval"}));
+    } else if (asked.key() == "filter") {
+      answer =
+          Object{{"doc_count", std::ranges::count_if(hits, [&](Hit hit) { return is_match(hit, asked.value()); })}};
+    } else {
+      answer = metric_of(hits, asked.key(), copy::text_at(asked.value(), {"field"}));
+    }
+  }
+  return answers;
+}
+
+}  // namespace esaas::simulation

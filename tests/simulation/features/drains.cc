@@ -1,0 +1,86 @@
+#include "tests/simulation/features/drains.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+#include <vector>
+
+#include "core/state/following.h"
+#include "core/state/kept.h"
+#include "tests/simulation/elasticsearch_link.h"
+
+namespace esaas::simulation {
+
+using std::chrono::milliseconds;
+using std::chrono::seconds;
+
+void Drains::shape(Appetite& appetite) const { appetite.fifths_without_replicas = 3; }
+
+void Drains::begin() {
+  // A busy master notices late that a node has gone.
+  installation_.elasticsearch.set_fault_detection(prng_.between(milliseconds{200}, milliseconds{1900}));
+  installation_.around.elasticsearch->set_slow(prng_.chance(3, 4));
+  repeat(seconds{20}, seconds{100}, [this] { drain_one(); });
+  repeat(seconds{10}, seconds{60}, [this] {
+    if (const state::Cluster* cluster = some_cluster()) freeze(cluster->name());
+  });
+}
+
+void Drains::end() {
+  installation_.around.elasticsearch->set_slow(false);
+  for (const std::string& agent : installation_.mesos.agent_names()) installation_.mesos.reactivate_agent(agent);
+}
+
+void Drains::drain_one() {
+  MesosSide& mesos = installation_.mesos;
+  std::vector<std::string> agents = mesos.agent_names();
+  std::erase_if(agents, [&](const std::string& agent) {
+    return mesos.is_drained(agent) || mesos.agents_away().contains(agent) || mesos.volumes_on(agent).empty();
+  });
+  if (agents.empty() || !mesos.master_up()) return;
+  const std::string agent = prng_.pick(agents);
+  for (const auto& [volume, cluster] : mesos.volumes_on(agent)) {
+    if (prng_.chance(1, 3)) freeze(cluster);
+  }
+  happen("agent_drained " + agent);
+  mesos.drain_agent(agent);
+  clock_.after(prng_.between(seconds{5}, seconds{150}), [this, agent] {
+    journal_.note("reactivate " + agent);
+    installation_.mesos.reactivate_agent(agent);
+  });
+}
+
+/// The node that the controller asks first.
+void Drains::freeze(const std::string& cluster) {
+  const auto& processes = installation_.elasticsearch.processes();
+  const auto first =
+      std::ranges::find_if(processes, [&](const auto& entry) { return entry.second.launch.cluster == cluster; });
+  if (first == processes.end()) return;
+  const Duration duration = prng_.between(milliseconds{500}, seconds{8});
+  happen(fmt::format("old_state {} for {}", first->first, to_text(duration)));
+  installation_.around.elasticsearch->freeze(first->second, duration);
+}
+
+/// A volume that is given up is kept, so no document is gone yet. But its cluster goes on without them.
+void Drains::check(const event::Event& event) {
+  const state::Cluster* cluster = fleet().find_cluster(event.cluster());
+  if (!event.place_failed().data_lost() || cluster == nullptr) return;
+  if (cluster->phase() == state::CLUSTER_PHASE_DELETING || state::is_released(*cluster)) return;
+  const state::Node* loser = state::find_node(*cluster, event.place_failed().node());
+  if (loser == nullptr || loser->declared_lost()) return;
+  ++counts_["volume_given_up"];
+  // It may have formed between two looks, but the controller cannot wait for that for ever (decision 0044).
+  if (!state::has_formed(*cluster)) return installation_.elasticsearch.excuse(cluster->name());
+  std::set<std::string> volumes;
+  for (const state::Node& node : cluster->nodes()) volumes.insert(node.place().volume_id());
+  const auto missed_before = installation_.elasticsearch.missing_from(cluster->name(), volumes);
+  volumes.erase(event.place_failed().volume_id());
+  for (const std::string& shard : installation_.elasticsearch.missing_from(cluster->name(), volumes)) {
+    if (std::ranges::count(missed_before, shard) != 0) continue;
+    journal_.violate(fmt::format("volume {} is given up while it holds the last copy of {}",
+                                 event.place_failed().volume_id(), shard));
+  }
+}
+
+}  // namespace esaas::simulation

@@ -1,0 +1,29 @@
+#include "tests/simulation/features/features.h"
+
+#include "tests/simulation/copies/copies.h"
+#include "tests/simulation/features/companions.h"
+#include "tests/simulation/features/drains.h"
+#include "tests/simulation/features/second_chance.h"
+#include "tests/simulation/features/security.h"
+
+namespace esaas::simulation {
+
+std::vector<std::unique_ptr<Feature>> make_features(const SimulationOptions& options,
+                                                    const Installation& installation) {
+  const auto prng = [&](std::uint64_t number) { return test::Prng(options.seed ^ (number << 56U)); };
+  std::vector<std::unique_ptr<Feature>> features;
+  if (options.has_drains) features.push_back(std::make_unique<Drains>(installation, prng(1)));
+  if (options.has_copies) features.push_back(std::make_unique<Copies>(installation, prng(2)));
+  if (options.has_security) features.push_back(std::make_unique<Security>(installation, prng(3)));
+  if (options.has_companions) features.push_back(std::make_unique<Companions>(installation, prng(4)));
+  if (options.has_second_chance) features.push_back(std::make_unique<SecondChance>(installation, prng(5)));
+  return features;
+}
+
+std::string feature_flags(const SimulationOptions& options) {
+  return std::string(options.has_drains ? " --drains" : "") + (options.has_copies ? " --copies" : "") +
+         (options.has_security ? " --security" : "") + (options.has_companions ? " --companions" : "") +
+         (options.has_second_chance ? " --second-chance" : "");
+}
+
+}  // namespace esaas::simulation
