@@ -123,6 +123,12 @@ class History:
         self.esaas.run("operation", "wait", accepted["operation_id"], "--timeout", "280")
         self.sleep_until(0)
 
+    def hang_on(self, cluster):
+        """Starts the controller again as its watchdog does when planning `cluster` has hung."""
+        self.esaas.kill()
+        self.esaas.environment["ESAAS_HUNG_CLUSTERS"] = cluster
+        self.esaas.start()
+
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
@@ -142,6 +148,8 @@ def main():
         configure(esaas, options.story)
         history = History(esaas, options.shifted_clock)
         history.live()
+        if options.story == "keeping":
+            history.hang_on("orders")
         setup |= {"server": history.server, "passwords": history.passwords,
                   "token": (esaas.data / "admin-token").read_text().strip()}
         subprocess.run(["node", TOP / "tests/e2e/browser/run.mjs"], input=json.dumps(setup), text=True, check=True)

@@ -48,14 +48,21 @@ export function money(amount: string | number | undefined, currency: string | un
   return numbers({ style: "currency", currency, maximumFractionDigits: digits }).format(amount as number);
 }
 
+const TIME_UNITS = [
+  ["day", DAY_MS],
+  ["hour", 3_600_000],
+  ["minute", 60_000],
+  ["second", 1000],
+] as const;
+
+/** For a time that someone has chosen, which must not be rounded. */
+export function exactDuration(seconds: number): string {
+  const [unit, size] = TIME_UNITS.find(([, size]) => (seconds * 1000) % size === 0) ?? ["second", 1000];
+  return numbers({ style: "unit", unit, unitDisplay: "long" }).format((seconds * 1000) / size);
+}
+
 export function duration(ms: number): string {
-  const steps = [
-    ["day", DAY_MS],
-    ["hour", 3_600_000],
-    ["minute", 60_000],
-    ["second", 1000],
-  ] as const;
-  const [unit, size] = steps.find(([, size]) => ms >= size) ?? ["millisecond", 1];
+  const [unit, size] = TIME_UNITS.find(([, size]) => ms >= size) ?? ["millisecond", 1];
   return numbers({ style: "unit", unit, maximumFractionDigits: ms < 10 * size ? 1 : 0 }).format(ms / size);
 }
 

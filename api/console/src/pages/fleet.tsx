@@ -13,8 +13,9 @@ import { ChoiceFilter, TenantFilter, TextFilter } from "../ui/filters";
 import { PageHead, Section } from "../ui/layout";
 import { lazy } from "../ui/lazy";
 import { pageCursor, Pager } from "../ui/pager";
-import { clusterState, HEALTH, PHASES, State, stateText, Status, type Tone } from "../ui/status";
+import { clusterState, HEALTH, PHASES, Protected, State, stateText, Status, type Tone } from "../ui/status";
 import { Facts, Table, type Column } from "../ui/table";
+import { setsAside } from "./cluster/model";
 
 type Fleet = Schema<"fleet">;
 type Line = Schema<"fleet_line">;
@@ -36,6 +37,7 @@ const TROUBLES: Record<NonNullable<Line["attention"]>["kind"], [Tone, Label]> = 
 
 function Activity({ line }: { line: Line }) {
   if (!line.attention) return line.active_operation ? <Status tone="busy">{t("Changing")}</Status> : null;
+  if (setsAside(line.attention.blocked_by)) return <Status tone="bad">{t("Set aside")}</Status>;
   const [tone, label] = TROUBLES[line.attention.kind];
   return <Status tone={tone}>{t(label)}</Status>;
 }
@@ -47,7 +49,15 @@ const clusterLink = ({ name }: Line) => (
 );
 
 const columns = (): Column<Line>[] => [
-  { label: t("Name"), view: clusterLink },
+  {
+    label: t("Name"),
+    view: (line) => (
+      <div class="row">
+        {clusterLink(line)}
+        {line.is_protected && <Protected />}
+      </div>
+    ),
+  },
   { label: t("Tenant"), minor: true, text: (line) => line.tenant },
   {
     label: t("Health"),
@@ -126,6 +136,11 @@ export function FleetPage() {
         {may("list_alerts") && (
           <a class="button" href={href("/alerts")}>
             {t("Alerts and silences")}
+          </a>
+        )}
+        {may("list_fleet_kept") && (
+          <a class="button" href={href("/kept")}>
+            {t("Kept data")}
           </a>
         )}
         {may("create_cluster") && (

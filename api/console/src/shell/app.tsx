@@ -20,6 +20,7 @@ const CostPage = lazy(() => import("../pages/cost"));
 const CreatePage = lazy(() => import("../pages/change/create"));
 const DifferencesPage = lazy(() => import("../pages/differences"));
 const EventPage = lazy(() => import("../pages/log/event"));
+const KeptPage = lazy(() => import("../pages/kept"));
 const LogPage = lazy(() => import("../pages/log"));
 const OperationPage = lazy(() => import("../pages/operations/operation"));
 const OperationsPage = lazy(() => import("../pages/operations"));
@@ -31,6 +32,8 @@ function pageOf([area = "clusters", name, tab, part]: string[]) {
       return name ? <ClusterPage name={name} tab={tab} part={part} /> : <FleetPage />;
     case "alerts":
       return may("list_alerts") && <AlertsPage />;
+    case "kept":
+      return may("list_fleet_kept") && <KeptPage />;
     case "create":
       return may("create_cluster") && <CreatePage />;
     case "operations":

@@ -1,6 +1,6 @@
 // A state has a word and a shape, so that nothing depends on colour alone.
 import type { ComponentChildren } from "preact";
-import { labelOf, type Label } from "../i18n";
+import { labelOf, t, type Label } from "../i18n";
 
 export type Tone = "good" | "warn" | "bad" | "busy" | "idle";
 
@@ -54,6 +54,12 @@ export const stateText = (state?: string) => labelOf(LABELS, state);
 export function State({ of = "unknown" }: { of?: string }) {
   return <Status tone={TONES[of] ?? "idle"}>{stateText(of)}</Status>;
 }
+
+export const Protected = () => (
+  <span class="tag" title={t("This cluster is protected from deletion.")}>
+    {t("Protected")}
+  </span>
+);
 
 /** Only an open cluster has a health. */
 export const clusterState = (phase = "running", health = "unknown") => (phase === "running" ? health : phase);

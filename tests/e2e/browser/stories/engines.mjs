@@ -132,7 +132,7 @@ export default {
     await operator.sees("/.internal/_search", operator.fact("Findings"));
     await operator.look("findings");
     await switchBack();
-    await operator.fill({ "Switch even if the answers differ": true });
+    await operator.fill({ "Accept the differences and switch anyway": true });
     await operator.look("switch");
     await operator.apply("Switch to this cluster");
   },
@@ -162,6 +162,7 @@ export default {
     await operator.follow("Change");
     assert.deepEqual(await operator.find("navigation", "Change").getByRole("link").allTextContents(), [
       operator.say("Proxies"),
+      operator.say("Protection"),
       operator.say("Delete"),
     ]);
   },

@@ -76,6 +76,14 @@ export default {
     await operator.look("overview");
   },
 
+  async "protect the cluster from deletion"() {
+    await operator.open("Clusters", "search", "Change", "Protection");
+    await operator.apply("Protect from deletion");
+    await viewer.sees("Protected", viewer.page.locator(".page-head"));
+    await operator.open("Clusters", "search", "Change", "Delete");
+    await operator.sees("This cluster is protected from deletion.");
+  },
+
   async "find who changed a setting last week"() {
     await operator.open("Log");
     await operator.look("log");

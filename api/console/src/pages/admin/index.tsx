@@ -9,6 +9,7 @@ import { People } from "./people";
 import { PriceLists } from "./price_lists";
 import { Quotas } from "./quotas";
 import { Reservations } from "./reservations";
+import { Retention } from "./retention";
 import { Sinks } from "./sinks";
 import { Tenants } from "./tenants";
 import { Tokens } from "./tokens";
@@ -16,6 +17,7 @@ import { Tokens } from "./tokens";
 const TABS: (Tab & { needs: Route; View: FunctionComponent })[] = [
   { id: "tenants", label: "Tenants", needs: "list_tenants", View: Tenants },
   { id: "quotas", label: "Quotas", needs: "get_quota", View: Quotas },
+  { id: "retention", label: "Retention", needs: "get_retention", View: Retention },
   { id: "people", label: "People", needs: "list_people", View: People },
   { id: "tokens", label: "Tokens", needs: "list_tokens", View: () => <Tokens /> },
   { id: "prices", label: "Price lists", needs: "list_price_lists", View: PriceLists },

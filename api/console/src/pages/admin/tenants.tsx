@@ -25,6 +25,7 @@ function Links({ tenant }: { tenant: string }) {
     <div class="row">
       <a href={href("/clusters", { tenant })}>{t("Clusters")}</a>
       {may("get_quota") && <a href={href("/admin/quotas", { tenant })}>{t("Quota")}</a>}
+      {may("get_retention") && <a href={href("/admin/retention", { tenant })}>{t("Retention")}</a>}
       <a href={href("/cost", { tenant })}>{t("Cost")}</a>
       <a href={href("/log", { tenant })}>{t("Log")}</a>
     </div>

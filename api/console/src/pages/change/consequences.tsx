@@ -2,6 +2,7 @@
 import type { Preview, Schema } from "../../api/types";
 import { t, translatedRule } from "../../i18n";
 import { bytes, money, number } from "../../i18n/format";
+import { Sentence } from "../../ui/sentences";
 
 function moved({ unknown, moved_bytes_min: least = 0, moved_bytes_max: most = 0 }: Schema<"data_moved">): string {
   if (unknown) return t("Unknown");
@@ -49,7 +50,7 @@ export function Consequences({ preview, ofCompanion }: { preview: Preview; ofCom
       {cost && !cost.after.currency && <p class="quiet">{t("No price list applies.")}</p>}
       <ul class="bullets quiet" lang="en">
         {[...changes, ...consequences.filter((sentence) => !listsRules(sentence))].map((sentence) => (
-          <li class="sentence">{sentence}</li>
+          <Sentence class="sentence" text={sentence} />
         ))}
       </ul>
       {waits.size > 0 && (

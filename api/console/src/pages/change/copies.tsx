@@ -4,15 +4,23 @@ import { useList, useQuery } from "../../api/query";
 import type { Schema } from "../../api/types";
 import { t } from "../../i18n";
 import { href } from "../../router";
+import { DurationInput, secondsOf, type DurationFields } from "../../ui/duration_input";
 import { Empty, Loaded, Notice } from "../../ui/feedback";
 import { Checkbox, Input, Rows, Select, useFields, type Binding } from "../../ui/fields";
-import { Findings } from "../cluster/following";
+import { blocksSwitch, Sentences } from "../../ui/sentences";
 import { companionCount, type ClusterProps } from "../cluster/model";
 import { ChangeForm } from "./change_form";
+import { IsProtected } from "./deletion";
 
 type Queries = Schema<"model.SearchQuery">[];
 
 const COMPARISON = { queries: [] as Queries, accept_differences: false };
+const STANDBY = {
+  standby: false,
+  failover: false,
+  lag_max_s: { amount: "", unit: "second" } as DurationFields,
+  accept_gaps: false,
+};
 
 function Comparison({ queries, accept }: { queries: Binding<Queries>; accept: Binding<boolean> }) {
   return (
@@ -30,7 +38,7 @@ function Comparison({ queries, accept }: { queries: Binding<Queries>; accept: Bi
           </>
         )}
       </Rows>
-      <Checkbox label={t("Switch even if the answers differ")} {...accept} />
+      <Checkbox label={t("Accept the differences and switch anyway")} {...accept} />
     </>
   );
 }
@@ -47,15 +55,21 @@ function MissingProxies({ source }: { source: string }) {
 }
 
 function CopyForm({ cluster, sources }: ClusterProps & { sources: Schema<"fleet_line">[] }) {
-  const [values, bind] = useFields({ source: "", standby: false, failover: false, ...COMPARISON });
-  const { source, standby, failover, ...comparison } = values;
+  const [values, bind] = useFields({ source: "", ...STANDBY, ...COMPARISON });
+  const { source, standby, failover, lag_max_s: lag, accept_gaps, ...comparison } = values;
+  const following = {
+    standby,
+    failover,
+    lag_max_s: failover ? secondsOf(lag) : undefined,
+    accept_differences: accept_gaps,
+  };
   const options = sources.map(({ name, version }) => [name, `${name} · ${engineTitle(version)}`] as const);
   return (
     <ChangeForm
       route="copy_cluster"
       params={{ cluster: cluster.name }}
       cluster={cluster}
-      body={source ? { source, ...(standby ? { standby, failover } : comparison) } : undefined}
+      body={source ? { source, ...(standby ? following : comparison) } : undefined}
       action={standby ? t("Start standby") : t("Copy and switch")}
     >
       <p>{t("Copy the indices of another cluster into this one, which must be empty. The engines may differ.")}</p>
@@ -63,7 +77,17 @@ function CopyForm({ cluster, sources }: ClusterProps & { sources: Schema<"fleet_
       {source && <MissingProxies key={source} source={source} />}
       <Checkbox label={t("Keep following as a standby, without switching")} {...bind("standby")} />
       {standby ? (
-        <Checkbox label={t("Take over automatically if the source loses all its data nodes")} {...bind("failover")} />
+        <>
+          <Checkbox label={t("Go on even if some indices cannot be copied")} {...bind("accept_gaps")} />
+          <Checkbox label={t("Take over automatically if the source loses all its data nodes")} {...bind("failover")} />
+          {failover && (
+            <DurationInput
+              label={t("Lag limit")}
+              hint={t("With more lag it waits for a person. Leave empty for the installation's default.")}
+              {...bind("lag_max_s")}
+            />
+          )}
+        </>
       ) : (
         <Comparison queries={bind("queries")} accept={bind("accept_differences")} />
       )}
@@ -106,9 +130,9 @@ export function Switch({ cluster }: ClusterProps) {
       </p>
       {companionCount(cluster, "proxy") === 0 && <MissingProxies source={source} />}
       {findings.length > 0 && (
-        <Notice tone="warn">
+        <Notice tone={findings.some(blocksSwitch) ? "warn" : "info"}>
           <strong>{t("Findings")}</strong>
-          <Findings findings={findings} />
+          <Sentences of={findings} />
         </Notice>
       )}
       <Checkbox label={t("Force: do not wait for the source")} {...bind("force")} />
@@ -124,22 +148,35 @@ export function Switch({ cluster }: ClusterProps) {
 export function Release({ cluster }: ClusterProps) {
   const [{ detach }, bind] = useFields({ detach: false });
   const source = cluster.following?.source ?? "";
+  const refused = cluster.is_protected && !detach;
+  const differences = cluster.following?.left_behind?.items.length ?? 0;
   return (
     <ChangeForm
       route="release_cluster"
       params={{ cluster: cluster.name }}
       cluster={cluster}
-      body={{ detach, confirm: cluster.name }}
+      body={refused ? undefined : { detach, confirm: cluster.name }}
       confirm
       action={detach ? t("Detach cluster") : t("Release cluster")}
     >
       <Checkbox label={t("Detach: keep the data as an independent cluster")} {...bind("detach")} />
+      {refused && <IsProtected cluster={cluster} />}
       <Notice tone="warn">
-        {detach
-          ? t("Clients of this cluster's proxies will reach its own nodes instead of {source}.", { source })
-          : t("This deletes the nodes of this cluster and their data. Its proxies stay as an address of {source}.", {
-              source,
-            })}
+        <p>
+          {detach
+            ? t("Clients of this cluster's proxies will reach its own nodes instead of {source}.", { source })
+            : t("This deletes the nodes of this cluster and their data. Its proxies stay as an address of {source}.", {
+                source,
+              })}
+        </p>
+        {!detach && differences > 0 && (
+          <strong>
+            {t(
+              "{source} differed from this cluster at the switch. Read the differences under “What will happen” first.",
+              { source },
+            )}
+          </strong>
+        )}
       </Notice>
     </ChangeForm>
   );

@@ -14,7 +14,8 @@ import {
 import { Companions } from "./companions";
 import { Copy, Release, Switch } from "./copies";
 import { Policies, Replicas } from "./data_safety";
-import { Delete, Restart, Undelete } from "./life_cycle";
+import { Delete, Protection, Undelete } from "./deletion";
+import { Restart } from "./life_cycle";
 import { Kibana, Proxies } from "./proxies";
 import { Scale } from "./scale";
 import { Settings } from "./settings";
@@ -43,6 +44,7 @@ const FORMS: (Tab & { Form: FunctionComponent<ClusterProps>; fits?: (cluster: Cl
   { id: "switch", label: "Switch", Form: Switch, fits: isFollower },
   { id: "release", label: "Release", Form: Release, fits: isFollower },
   { id: "restart", label: "Restart", Form: Restart },
+  { id: "protection", label: "Protection", Form: Protection, fits: () => true },
   { id: "undelete", label: "Undelete", Form: Undelete, fits: ({ deleted }) => deleted !== undefined },
   { id: "delete", label: "Delete", Form: Delete, fits: () => true },
 ];

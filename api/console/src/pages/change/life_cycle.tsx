@@ -1,9 +1,7 @@
-// Opening, closing, restarting, deleting and undeleting a cluster.
+// Opening, closing and restarting a cluster.
 import { useState } from "preact/hooks";
 import { may } from "../../api/access";
-import { useQuery } from "../../api/query";
 import { t } from "../../i18n";
-import { duration } from "../../i18n/format";
 import { Dialog } from "../../ui/dialog";
 import { Notice } from "../../ui/feedback";
 import { Checkbox, Select, useFields } from "../../ui/fields";
@@ -63,45 +61,6 @@ export function Restart({ cluster }: ClusterProps) {
           {...bind("group")}
         />
       )}
-    </ChangeForm>
-  );
-}
-
-export function Undelete({ cluster }: ClusterProps) {
-  return (
-    <ChangeForm
-      route="undelete_cluster"
-      params={{ cluster: cluster.name }}
-      cluster={cluster}
-      body={{}}
-      action={t("Undelete cluster")}
-    >
-      <p>{t("All nodes start again with their data.")}</p>
-    </ChangeForm>
-  );
-}
-
-export function Delete({ cluster }: ClusterProps) {
-  const retention = useQuery("get_retention", { tenant: cluster.tenant });
-  const keptFor = cluster.deleted ? 0 : (retention.data?.keep_s ?? 0);
-  return (
-    <ChangeForm
-      route="delete_cluster"
-      params={{ cluster: cluster.name }}
-      cluster={cluster}
-      body={cluster.deleted ? { keep_s: 0 } : {}}
-      confirm
-      action={t("Delete cluster")}
-    >
-      <Notice tone="warn">
-        {isReleased(cluster)
-          ? t("This deletes the proxies. Clients that still use their addresses lose access.")
-          : keptFor > 0
-            ? t("This deletes the cluster. It can be undeleted for {time}, and its disk is billed meanwhile.", {
-                time: duration(keptFor * 1000),
-              })
-            : t("This deletes the cluster with all its data. It cannot be undone.")}
-      </Notice>
     </ChangeForm>
   );
 }

@@ -1,10 +1,12 @@
 // How a cluster follows another one.
 import { may } from "../../api/access";
+import { useQuery } from "../../api/query";
 import type { Cluster, Schema } from "../../api/types";
 import { labelOf, t, type Label } from "../../i18n";
-import { list, number } from "../../i18n/format";
-import { href } from "../../router";
+import { duration, exactDuration, list, NONE, number } from "../../i18n/format";
+import { href, moment } from "../../router";
 import { Section, Time } from "../../ui/layout";
+import { Sentences } from "../../ui/sentences";
 import { Facts, type Column } from "../../ui/table";
 import { isFollower, type ClusterProps } from "./model";
 
@@ -18,13 +20,19 @@ const STAGES: Record<NonNullable<Schema<"model.Following">["stage"]>, Label> = {
   released: "Released",
 };
 
-export const Findings = ({ findings }: { findings: string[] }) => (
-  <ul class="bullets" lang="en">
-    {findings.map((finding) => (
-      <li>{finding}</li>
-    ))}
-  </ul>
-);
+/** It changes without an event. */
+function Lag({ cluster }: { cluster: string }) {
+  const { data } = useQuery("get_cluster", { cluster }, { ignoreEvents: true, everyMs: 5000 });
+  if (!data) return <>{NONE}</>;
+  if (data.lag_s === undefined) return <>{t("Unknown: no pass has copied every index yet.")}</>;
+  return <>{data.lag_s === 0 ? t("Less than a second") : duration(data.lag_s * 1000)}</>;
+}
+
+function failoverText({ following }: Cluster): string {
+  if (!following?.failover) return t("Off");
+  if (following.lag_max_s === undefined) return t("On, up to the installation's lag limit");
+  return t("On, up to a lag of {time}", { time: exactDuration(following.lag_max_s) });
+}
 
 function lostWrites({ following }: Cluster): string | undefined {
   if (!following) return undefined;
@@ -50,19 +58,20 @@ export function Following({ cluster, today }: ClusterProps) {
     { label: t("Stage"), text: ({ following }) => labelOf(STAGES, following?.stage) },
     { label: t("Since"), view: () => <Time at={since_at} /> },
   ];
-  if (follows) facts.push({ label: t("Automatic failover"), text: (one) => t(one.following?.failover ? "On" : "Off") });
+  if (follows && !moment.value) facts.push({ label: t("Lag"), view: () => <Lag cluster={cluster.name} /> });
+  if (follows) facts.push({ label: t("Automatic failover"), text: failoverText });
   if (stage === "rescuing" || lost_writes !== undefined) facts.push({ label: t("Lost writes"), text: lostWrites });
   if (follows && findings.length > 0)
     facts.push({
       label: t("Findings"),
       text: (one) => list(one.following?.findings),
-      view: () => <Findings findings={findings} />,
+      view: () => <Sentences of={findings} />,
     });
   if (left_behind)
     facts.push({
       label: t("Differences at the switch"),
       text: (one) => list(one.following?.left_behind?.items),
-      view: () => <Findings findings={left_behind.items} />,
+      view: () => <Sentences of={left_behind.items} />,
     });
   const actions = follows && may("switch_cluster") && (
     <>

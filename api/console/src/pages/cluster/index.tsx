@@ -8,13 +8,13 @@ import { href } from "../../router";
 import { Loaded } from "../../ui/feedback";
 import { currentTab, NotFound, PageHead, Tabs, type Tab } from "../../ui/layout";
 import { lazy } from "../../ui/lazy";
-import { clusterState, State, stateText } from "../../ui/status";
+import { clusterState, Protected, State, stateText, Status } from "../../ui/status";
 import { Since } from "../../ui/table";
 import { OpenSwitch } from "../change/life_cycle";
 import { Usage } from "../cost/usage";
 import { Log } from "../log";
 import { Bill } from "./bill";
-import { isReleased, type ClusterProps } from "./model";
+import { isReleased, isSetAside, phaseOf, type ClusterProps } from "./model";
 import { NodeLogs } from "./node_logs";
 import { Overview } from "./overview";
 import { Shards } from "./shards";
@@ -47,11 +47,12 @@ const TABS: (Tab & { needs: Route; View: FunctionComponent<ClusterProps & { part
 export default function ClusterPage({ name, tab, part }: { name: string; tab?: string; part?: string }) {
   const query = useQuery("get_cluster", { cluster: name });
   const { data: cluster, today } = query;
-  const hidden = cluster && isReleased(cluster) ? ["advice", "shards", "security", "autoscaling"] : [];
+  const hidden =
+    cluster && (isReleased(cluster) || cluster.deleted) ? ["advice", "shards", "security", "autoscaling"] : [];
   const tabs = TABS.filter(({ id, needs }) => may(needs) && !hidden.includes(id));
   // Whoever may not change the cluster, or has just gone to the past, sees its overview.
   const current = currentTab(tabs, tab === "change" && !may("scale_cluster") ? undefined : tab);
-  const [state, stateToday] = [cluster, today].map((one) => one && clusterState(one.phase, one.health?.status));
+  const [state, stateToday] = [cluster, today].map((one) => one && clusterState(phaseOf(one), one.health?.status));
   return (
     <>
       <PageHead
@@ -65,13 +66,20 @@ export default function ClusterPage({ name, tab, part }: { name: string; tab?: s
         status={
           state && (
             <>
-              <State of={state} />
+              {/* Its health is no longer asked for. */}
+              {cluster && isSetAside(cluster) ? <Status tone="bad">{t("Set aside")}</Status> : <State of={state} />}
               <Since then={stateText(state)} today={stateToday && stateText(stateToday)} />
+              {cluster?.is_protected && <Protected />}
             </>
           )
         }
       >
         {cluster && <OpenSwitch cluster={cluster} />}
+        {cluster && phaseOf(cluster) === "deleted" && may("undelete_cluster") && tab !== "change" && (
+          <a class="button primary" href={href(`/clusters/${name}/change/undelete`)}>
+            {t("Undelete")}
+          </a>
+        )}
       </PageHead>
       {may("get_cluster") ? (
         <>

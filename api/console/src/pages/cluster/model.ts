@@ -29,6 +29,14 @@ export const isSecured = (cluster: Cluster) => cluster.spec?.security ?? false;
 
 export const usersOf = (cluster: Cluster) => cluster.users?.items ?? [];
 
+/** As the lists name it. In its own record, a deleted cluster that is still kept is suspended. */
+export const phaseOf = ({ phase, deleted }: Cluster) => (deleted && phase === "suspended" ? "deleted" : phase);
+
+/** The controller cannot plan it, so nothing heals or changes it. */
+export const setsAside = (rule?: string) => rule === "planning_failed" || rule === "planning_hung";
+
+export const isSetAside = (cluster: Cluster) => cluster.holds.some(({ rule }) => setsAside(rule));
+
 /** Only its proxies are left, as an address of its source. */
 export const isReleased = (cluster: Cluster) => cluster.following?.stage === "released";
 

@@ -7,6 +7,7 @@ import { bytes, duration, list, time } from "../../i18n/format";
 import { href } from "../../router";
 import { Section, Time } from "../../ui/layout";
 import { Facts, type Column } from "../../ui/table";
+import { KeptData } from "../kept/table";
 import Alerts, { Silences } from "../monitoring/alerts";
 import { Decision, isOpen } from "../monitoring/decision";
 import { Holds } from "../operations/holds";
@@ -15,12 +16,24 @@ import { Bill } from "./bill";
 import { Companions } from "./companions";
 import { Connection } from "./connection";
 import { Following } from "./following";
-import { elasticsearchGroups, elasticsearchNodes, groupsOf, isReleased, type ClusterProps } from "./model";
+import {
+  elasticsearchGroups,
+  elasticsearchNodes,
+  groupsOf,
+  isReleased,
+  isSetAside,
+  phaseOf,
+  type ClusterProps,
+} from "./model";
 import { Nodes } from "./nodes";
 
-function healthSentence({ phase, health, bootstrapped, following, deleted }: Cluster): string {
+function healthSentence(cluster: Cluster): string {
+  const { health, bootstrapped, following, deleted } = cluster;
+  const phase = phaseOf(cluster);
+  if (isSetAside(cluster)) return t("The cluster is set aside: its nodes stay as they are, and nothing heals them.");
   if (phase === "suspended") return t("The cluster is closed. Its data and resources are kept.");
-  if (deleted) return t("The cluster is deleted. It can be undeleted until {time}.", { time: time(deleted.until_at) });
+  if (phase === "deleted")
+    return t("The cluster is deleted. It can be undeleted until {time}.", { time: time(deleted?.until_at) });
   if (phase === "deleting") return t("The cluster is being deleted.");
   if (following?.stage === "released")
     return t("The cluster is released: it has no data and is only an address of {source}.", following);
@@ -66,13 +79,13 @@ function Summary({ cluster, today }: ClusterProps) {
     { label: t("Nodes"), text: nodeCount },
     {
       label: t("Shards"),
-      text: ({ health }) =>
-        health &&
-        t("{active} active, {missing} missing", {
-          active: health.active_shards,
-
-          missing: health.unassigned_shards,
-        }),
+      text: ({ health, deleted }) =>
+        !health || deleted
+          ? undefined
+          : t("{active} active, {missing} missing", {
+              active: health.active_shards,
+              missing: health.unassigned_shards,
+            }),
     },
     { label: t("Data"), view: () => bytes(shards.data?.data_bytes) },
     { label: t("Created"), view: ({ created_at }) => <Time at={created_at} /> },
@@ -108,12 +121,43 @@ function Configuration({ cluster, today }: ClusterProps) {
   );
 }
 
+/** What a deleted cluster does not have. */
+function Parts(props: ClusterProps) {
+  const released = isReleased(props.cluster);
+  return (
+    <>
+      <div class="columns">
+        {released ? <Companions {...props} /> : <Summary {...props} />}
+        <Connection {...props} />
+      </div>
+      <Section
+        title={t("Nodes")}
+        actions={
+          may("scale_cluster") &&
+          !released && (
+            <a class="button" href={href(`/clusters/${props.cluster.name}/change/scale`)}>
+              {t("Scale")}
+            </a>
+          )
+        }
+      >
+        <Nodes {...props} />
+      </Section>
+      {!released && (
+        <div class="columns">
+          <Companions {...props} />
+          <Configuration {...props} />
+        </div>
+      )}
+    </>
+  );
+}
+
 export function Overview(props: ClusterProps) {
   const { name, active_operation, side_operations, queued_operations } = props.cluster;
   const why = useQuery("why_cluster", { cluster: name }, { everyMs: 5000 });
   const alerts = useQuery("list_alerts", { cluster: name });
   const scalers = useQuery("get_autoscaling", { cluster: name });
-  const released = isReleased(props.cluster);
   const operations = [active_operation, ...side_operations, ...queued_operations].filter(Boolean);
   return (
     <>
@@ -136,28 +180,14 @@ export function Overview(props: ClusterProps) {
         </>
       )}
       <Following {...props} />
-      <div class="columns">
-        {released ? <Companions {...props} /> : <Summary {...props} />}
-        <Connection {...props} />
-      </div>
-      <Section
-        title={t("Nodes")}
-        actions={
-          may("scale_cluster") &&
-          !released && (
-            <a class="button" href={href(`/clusters/${name}/change/scale`)}>
-              {t("Scale")}
-            </a>
-          )
-        }
-      >
-        <Nodes {...props} />
-      </Section>
-      {!released && (
+      <KeptData {...props} />
+      {props.cluster.deleted ? (
         <div class="columns">
-          <Companions {...props} />
+          <Summary {...props} />
           <Configuration {...props} />
         </div>
+      ) : (
+        <Parts {...props} />
       )}
       <Bill name={name} />
     </>

@@ -4,7 +4,7 @@ import { urlOf } from "../../api/client";
 import { useQuery } from "../../api/query";
 import type { Schema } from "../../api/types";
 import { labelOf, locale, t } from "../../i18n";
-import { NONE } from "../../i18n/format";
+import { exactDuration, NONE } from "../../i18n/format";
 import { choiceParam, href, hrefWith, moment, param, setParams } from "../../router";
 import { Loaded } from "../../ui/feedback";
 import { Checkbox, Input, optionsOf } from "../../ui/fields";
@@ -26,6 +26,12 @@ function midnight(day: string, later = 0): string | undefined {
   return date.toJSON() ?? undefined;
 }
 
+function Values({ entry: { action, tenant, request, before, after } }: { entry: Entry }) {
+  if (action !== "set_retention") return <>{`${before} → ${after || NONE}`}</>;
+  const text = (seconds: unknown) => (seconds ? exactDuration(Number(seconds)) : t("not kept"));
+  return <span lang={locale()}>{`${tenant}: ${text(request?.keep_s_before)} → ${text(request?.keep_s_after)}`}</span>;
+}
+
 function Change({ entry }: { entry: Entry }) {
   const request = entry.request as Schema<"model.Request"> | undefined;
   const isOperation = Boolean(entry.operation_id) && actionOf(request) === entry.action;
@@ -44,10 +50,10 @@ function Change({ entry }: { entry: Entry }) {
       {entry.reason && <q>{entry.reason}</q>}
       <p class="quiet small" lang="en">
         {entry.url && <code>{`${entry.method} ${entry.url}`}</code>}{" "}
-        {entry.before ? `${entry.before} → ${entry.after || NONE}` : !isOperation && entry.change}
+        {entry.before ? <Values entry={entry} /> : !isOperation && entry.change}
       </p>
       {wentWrong && (
-        <p class="invalid small sentence" lang="en">
+        <p class="invalid small sentence words" lang="en">
           {entry.detail}
         </p>
       )}

@@ -9,6 +9,7 @@ import { href } from "../../router";
 import { Loaded, Notice } from "../../ui/feedback";
 import { Checkbox } from "../../ui/fields";
 import { Section } from "../../ui/layout";
+import { Prose } from "../../ui/sentences";
 
 type Event = Schema<"trace_node">;
 
@@ -16,12 +17,33 @@ type Event = Schema<"trace_node">;
 const ROUTINE =
   /^(operation_step_changed|mesos_operation_changed|task_status_changed|hold_ended|place_reserved)$|_applied$/;
 
+const WARRANT = " Warrant: ";
+
 const flatten = (events: Event[]): Event[] => events.flatMap((event) => [event, ...flatten(event.children)]);
 const startOf = (event: Event) => Date.parse(event.at);
 const lengthOf = (event: Event) => (event.span ? event.duration_us / 1000 : 0);
 
 const isRoutine = (event: Event) =>
   ROUTINE.test(event.kind) || (event.kind === "hold_began" && event.span?.outcome === "done" && lengthOf(event) < 1000);
+
+/** The server ends the sentence of an irreversible event with what allowed it. A person's reason is left whole. */
+function Words({ event: { kind, sentence, facts, user_name } }: { event: Event }) {
+  const quotes = kind === "operation_requested" || Boolean(facts?.reason);
+  const at = quotes ? -1 : sentence.lastIndexOf(WARRANT);
+  return (
+    <>
+      <span class="words" lang="en">
+        {quotes ? sentence : <Prose text={at < 0 ? sentence : sentence.slice(0, at)} />}
+      </span>{" "}
+      {user_name && <span class="tag">{user_name}</span>}
+      {at >= 0 && (
+        <span class="warrant quiet">
+          <span class="tag">{t("Warrant")}</span> <span lang="en">{sentence.slice(at + WARRANT.length)}</span>
+        </span>
+      )}
+    </>
+  );
+}
 
 function Line({ event, start, length }: { event: Event; start: number; length: number }) {
   const percent = (ms: number) => `${(100 * ms) / length}%`;
@@ -33,7 +55,7 @@ function Line({ event, start, length }: { event: Event; start: number; length: n
       </time>
       <details>
         <summary>
-          <span lang="en">{event.sentence}</span> {event.user_name && <span class="tag">{event.user_name}</span>}
+          <Words event={event} />
         </summary>
         <pre class="quiet">{[event.kind, ...facts.map(([name, value]) => `${name}: ${value}`)].join("\n")}</pre>
         <a href={href("/clusters", { at: event.seq })}>{t("Show this moment")}</a>

@@ -8,6 +8,7 @@ import { ConfirmButton } from "../../ui/confirm";
 import { DialogButton } from "../../ui/dialog";
 import { Problem } from "../../ui/feedback";
 import { useAction } from "../../ui/form";
+import { blocksSwitch } from "../../ui/sentences";
 import { ChangeForm } from "../change/change_form";
 import { isOpen } from "./progress";
 import { actionOf, sentenceOf, type Action } from "./sentences";
@@ -62,6 +63,11 @@ export function Controls({ operation }: { operation: Operation }) {
       {form && (status === "running" || status === "failed") && (
         <a class="button" href={href(`/clusters/${cluster}/change/${form}`, { group })}>
           {t("Correct")}
+        </a>
+      )}
+      {status === "failed" && operation.detail.split("\n").some(blocksSwitch) && (
+        <a class="button" href={href(`/clusters/${cluster}/change/switch`)}>
+          {t("Review and switch")}
         </a>
       )}
       {isOpen(operation) && action !== "delete" && action !== "create" && action !== "undelete" && (

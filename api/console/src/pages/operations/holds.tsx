@@ -6,6 +6,9 @@ import { cores, list, mebibytes, time } from "../../i18n/format";
 import { href } from "../../router";
 import { ConfirmButton } from "../../ui/confirm";
 import { Notice } from "../../ui/feedback";
+import { Sentences, splitLines } from "../../ui/sentences";
+import { setsAside } from "../cluster/model";
+import { SetAside } from "./set_aside";
 
 type Why = Schema<"why">;
 type Held = Why["held"][number];
@@ -23,6 +26,16 @@ function shortages({ basis }: Held): string[] {
 function Hold({ hold, nodes, operation }: { hold: Held; nodes: string[]; operation?: string }) {
   const rule = hold.blocked_by ?? hold.rule;
   const translated = translatedRule(rule);
+  // The advice of this rule is for a copy that is stalled as a whole.
+  if (rule === "copy_is_stalled" && hold.basis.some(({ name }) => name === "indices")) {
+    return (
+      <Notice tone="warn">
+        <strong>{t("Some indices cannot be copied. The others are copied as usual.")}</strong>
+        <Sentences of={splitLines(hold.why)[1]} />
+        <p class="quiet">{t("waiting since {time}", { time: time(hold.since_at) })}</p>
+      </Notice>
+    );
+  }
   return (
     <Notice tone={hold.brief ? "info" : "warn"}>
       <strong>{translated ?? hold.why}</strong>
@@ -73,9 +86,13 @@ export function Holds({ why, cluster, operation }: { why?: Why; cluster: string;
           <a href={href(`/clusters/${cluster}/nodes`, { node })}>{t("Read its log")}</a>
         </Notice>
       ))}
-      {[...alike.values()].map(({ hold, nodes }) => (
-        <Hold key={hold.rule + hold.node} hold={hold} nodes={nodes} operation={hold.operation ?? operation} />
-      ))}
+      {[...alike.values()].map(({ hold, nodes }) =>
+        setsAside(hold.rule) ? (
+          <SetAside key={hold.rule} hold={hold} cluster={cluster} />
+        ) : (
+          <Hold key={hold.rule + hold.node} hold={hold} nodes={nodes} operation={hold.operation ?? operation} />
+        ),
+      )}
     </>
   );
 }

@@ -3,6 +3,7 @@ import { useQuery } from "../../api/query";
 import type { Operation } from "../../api/types";
 import { labelOf, t, type Label } from "../../i18n";
 import { href } from "../../router";
+import { Prose, Sentences, splitLines } from "../../ui/sentences";
 import { State } from "../../ui/status";
 import { sentenceOf } from "./sentences";
 
@@ -28,7 +29,8 @@ export const isOpen = ({ status }: Operation) => status === "queued" || status =
 export const stateOf = (operation: Operation) => (isOpen(operation) && operation.paused ? "paused" : operation.status);
 
 export function Progress({ operation }: { operation: Operation }) {
-  const { status, steps, detail, waits_for } = operation;
+  const { status, steps, waits_for } = operation;
+  const [detail, differences] = splitLines(operation.detail);
   const done = steps.reduce((sum, step) => sum + step.done, 0);
   // One more than the steps: after them the operation still waits for the cluster's health.
   const total = steps.reduce((sum, step) => sum + step.total, 1);
@@ -49,9 +51,10 @@ export function Progress({ operation }: { operation: Operation }) {
       )}
       {detail && (
         <p class={status === "failed" ? "sentence invalid" : "sentence quiet"} lang="en">
-          {detail}
+          <Prose text={detail} />
         </p>
       )}
+      <Sentences of={differences} />
     </>
   );
 }

@@ -2,7 +2,7 @@
 import { engineTitle } from "../../api/engines";
 import type { Params, Schema } from "../../api/types";
 import { labelOf, t, type Label } from "../../i18n";
-import { list, resources } from "../../i18n/format";
+import { exactDuration, list, resources } from "../../i18n/format";
 
 type Request = Schema<"model.Request">;
 export type Action = NonNullable<Params<"list_audit">["action"]>;
@@ -116,6 +116,10 @@ function specificSentence(request: Request): string | undefined {
   if (switch_over?.force) return t("Force the switch");
   if (release?.detach) return t("Detach cluster");
   if (request.protect) return request.protect.enabled ? t("Protect from deletion") : t("End protection from deletion");
+  if (request.delete?.keep_s)
+    return t("Delete cluster and keep it for {time}", { time: exactDuration(request.delete.keep_s) });
+  if (request.restore_kept) return t("Restore {name}", request.restore_kept);
+  if (request.purge_kept) return t("Purge {name}", request.purge_kept);
   if (replicas) {
     const indices = replicas.indices.length > 0 ? list(replicas.indices) : t("all indices");
     return t("Keep {count} {replica|replicas} of {indices}", { count: replicas.replicas, indices });
