@@ -3,7 +3,7 @@ story(main_job e2e main_job)
 story(elasticsearch_operations e2e elasticsearch_operations)
 story(undo_and_why e2e undo_and_why)
 story(second_chance e2e second_chance)
-foreach(name life_cycle preemptible_node repositories two_installations owners_settings)
+foreach(name life_cycle stale_copy preemptible_node repositories two_installations owners_settings)
   story(${name} stories ${name})
 endforeach()
 
@@ -33,3 +33,13 @@ story(container_tasks stories container_tasks)
 
 story(copies_standby e2e copies standby)
 story(copies_life copies copies life)
+
+# What a copy or a standby could lose; losses.md has the table.
+story(standby_behind_2.4.6 copies standby_behind 2.4.6)
+foreach(name migration dates definitions setup flooded passwords)
+  story(copy_${name} copies copy_${name})
+endforeach()
+
+# Dead ends that must have an exit.
+story(first_start stories first_start)
+story(expired_certificates stories expired_certificates 8.19.0 1)

@@ -1,5 +1,6 @@
 # Several controllers on one log in real Kafka.
 story(ha_standby e2e ha_standby)
+story(stuck_thread stories stuck_thread)
 story(ha_move stories ha_move)
 story(ha_secured stories ha_secured)
 story(ha_secured_4.1.0 stories ha_secured 4.1.0)

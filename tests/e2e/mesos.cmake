@@ -1,6 +1,6 @@
 # On a real Mesos.
 story(real_mesos e2e real_mesos)
-foreach(name operators proxy placement machines fixed_volumes agents static_reservations disk_alone)
+foreach(name operators proxy placement machines fixed_volumes agents static_reservations disk_alone kept_volume)
   story(real_mesos_${name} mesos real_mesos_${name})
 endforeach()
 set_tests_properties(real_mesos_agents_test PROPERTIES TIMEOUT 1500)
@@ -38,6 +38,11 @@ story_on_mesos(access_lists mesos access_lists LAB --own --agents 2 --first-agen
   "create_volumes": [{"principals": {"type": "NONE"}, "roles": {"values": ["es-diskless"]}}],
   "unreserve_resources": [{"principals": {"values": ["no-unreserve"]}, "reserver_principals": {"type": "NONE"}}],
   "destroy_volumes": [{"principals": {"values": ["no-destroy"]}, "creator_principals": {"type": "NONE"}}]}]=])
+
+story_on_mesos(refused_reservation mesos refused_reservation LAB --own --agents 2 --first-agent-address 127.0.67.141
+  --master-flag [=[acls={"permissive": true,
+  "reserve_resources": [{"principals": {"type": "NONE"}, "roles": {"values": ["es-barred"]}}],
+  "create_volumes": [{"principals": {"type": "NONE"}, "roles": {"values": ["es-diskless"]}}]}]=])
 
 # Two controllers on one master, every kind of operation on both at once.
 story(side_by_side faults side_by_side)

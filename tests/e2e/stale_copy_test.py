@@ -1,0 +1,69 @@
+"""stale_copy_test.py ESAAS: a cluster of 2.x is resumed, and the node with the only current copy of a shard starts last."""
+
+import os
+import signal
+import sys
+
+from cluster_story import ClusterStory
+from documents import ask
+from installation import Installation
+
+
+class StaleCopy(ClusterStory):
+    def write(self, numbers):
+        for number in numbers:
+            ask(self.known[0], f"/notes/note/{number}", {"n": number}, "PUT")
+
+    def pids(self, node):
+        return self.esaas.processes(f"-Des.node.name={node}\0")
+
+    def leave_a_replica_behind(self):
+        """Returns the node of the primary."""
+        ask(self.known[0], "/notes", {"settings": {"number_of_shards": 1, "number_of_replicas": 1}}, "PUT")
+        ask(self.known[0], "/_cluster/health/notes?wait_for_status=green&timeout=60s", timeout=70)
+        self.write(range(5))
+        ask(self.known[0], "/notes/_settings", {"index.routing.allocation.enable": "primaries"}, "PUT")
+        holders = {copy["prirep"]: copy["node"] for copy in ask(self.known[0], "/_cat/shards/notes?format=json")}
+        os.kill(self.pids(holders["r"])[0], signal.SIGKILL)
+        self.esaas.wait("it is back", lambda: (node := self.esaas.nodes(self.name)[holders["r"]])["attempt"] == 2 and node["task"]["joined"])
+        self.learn_addresses()
+        self.write(range(5, 10))
+        return holders["p"]
+
+    def resume_without(self, late):
+        self.do("suspend")
+        self.esaas.run("cluster", "resume", self.name)
+        self.esaas.wait("the last node has a process", lambda: self.pids(late))
+        (pid,) = self.pids(late)
+        os.kill(pid, signal.SIGSTOP)
+        other = next(node["place"] for name, node in self.esaas.nodes(self.name).items() if name != late)
+
+        def have_a_master():
+            try:
+                return ask(f"{other['hostname']}:{other['http_port']}", "/_cluster/health")["number_of_nodes"] == 2
+            except OSError:
+                return False
+
+        self.esaas.wait("the others have a master", have_a_master)
+        os.kill(pid, signal.SIGCONT)
+        self.esaas.wait("it is resumed", lambda: not self.esaas.cluster(self.name)["active_operation"], timeout=240)
+        self.learn_addresses()
+
+
+def main():
+    esaas = Installation(sys.argv[1], first_agent_address="127.0.172.11", agents=3)
+    try:
+        esaas.start()
+        story = StaleCopy(esaas, "search")
+        story.create_three()
+        story.resume_without(story.leave_a_replica_behind())
+        ask(story.known[0], "/notes/_refresh", method="POST")
+        count = ask(story.known[0], "/notes/_count")["count"]
+        assert count == 10, f"{count} of 10 documents are left"
+    finally:
+        esaas.close()
+    print("1 passed, 0 failed")
+
+
+if __name__ == "__main__":
+    main()
