@@ -125,6 +125,6 @@ esaas_program(log_on_kafka PRECOMPILED test
 target_compile_definitions(log_on_kafka PRIVATE ESAAS_ON_KAFKA)
 add_dependencies(all_tests log_on_kafka)
 
-foreach(folder contract e2e fuzz monitoring package readers reconcilers/copy tidy)
+foreach(folder contract e2e fuzz monitoring package readers reconcilers/copy tidy walk)
   add_subdirectory(${folder})
 endforeach()

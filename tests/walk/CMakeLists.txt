@@ -1,0 +1,14 @@
+# The random walk: a short one for .ci/test, and 2,000 steps for the part `walk` of .ci/full.
+esaas_script_test(walk_checker_test unit checker_test.py)
+
+# walk(NAME LABEL LAST_BYTE_OF_THE_FIRST_AGENT OPTION...)
+function(walk name label agent)
+  esaas_script_test(${name}_test ${label} walk_test.py $<TARGET_FILE:esaas> --first-agent-address 127.0.71.${agent} ${ARGN})
+endfunction()
+
+walk(walk e2e 11 --seed 2 --steps 40 --nodes 2)
+foreach(seed 1 2 3)
+  walk(walk_${seed} walk ${seed}6 --seed ${seed} --steps 600)
+endforeach()
+walk(walk_secured walk 46 --seed 4 --steps 200 --pause 2 --nodes 1 --engines opensearch-2.19.4)
+set_tests_properties(walk_1_test walk_2_test walk_3_test walk_secured_test PROPERTIES TIMEOUT 3600 PROCESSORS 2)

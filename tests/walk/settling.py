@@ -1,0 +1,226 @@
+"""Brings a walk to rest: faults end, a person takes the exits that the product names, and the checker reads everything.
+
+No exit here overrides a rule or gives up data.
+"""
+
+import contextlib
+import re
+import time
+
+import owners
+from checker import DocumentsMissing, check_documents, demand_exit
+from cluster_story import USER
+from service import DOUBLE, SINGLE
+from world import REPOSITORY, NotNow, Refused, count_of, memory_of, need, stage_of
+
+PATIENCE_SECONDS = 300  # the product's longest timer is 3 minutes
+CANCEL_AFTER_SECONDS = 75
+AGAIN_AFTER_SECONDS = 10
+TELL_EVERY_SECONDS = 40
+ONLY_REPORTS = ("policy_",)  # holds that hold nothing back
+
+
+def lower_replicas(world, cluster, hold):
+    return world.request("cluster", "replicas", cluster["name"], max(count_of(cluster) - 1, 0), "--confirm", cluster["name"])
+
+
+def make_smaller(world, cluster, hold):
+    memory = memory_of(cluster["spec"]["version"])
+    if any(group["resources"]["mem_mib"] > 2 * memory for group in cluster["spec"]["node_groups"]):
+        return world.request("cluster", "resize", cluster["name"], "--mem-mib", memory)
+    return None
+
+
+def open_indices(world, cluster, hold):
+    return world.request("cluster", "indices", "open", cluster["name"], "*")
+
+
+def abort_snapshot(world, cluster, hold):
+    """Elasticsearch 2 never ends a snapshot whose master died."""
+    named = need(re.search(rf"{REPOSITORY}/([\w-]+)", hold["why"]))
+    return world.request("cluster", "snapshot", "delete", cluster["name"], REPOSITORY, named[1])
+
+
+# By the rule that holds, what a person does, and after how many seconds without progress. Other holds end with their fault.
+EXITS = {
+    "too_few_nodes_for_replicas": (lower_replicas, 0),
+    "waits_for_offer": (make_smaller, 0),
+    "waits_for_room_to_grow": (make_smaller, 0),
+    "closed_indices_do_not_move": (open_indices, 0),
+    "no_snapshot_in_progress": (abort_snapshot, 30),
+    "side_operation_waits_for_snapshot": (abort_snapshot, 30),
+}
+
+
+def troubles_of(cluster):
+    """Without figures or times, which would look like progress."""
+    name = cluster["name"]
+    found = [f"{name} {hold['node']} is held by {hold['rule']}" for hold in cluster["holds"] if not hold["rule"].startswith(ONLY_REPORTS)]
+    if cluster["phase"] == "deleted":
+        return found
+    if cluster["phase"] != "running":
+        return [*found, f"{name} is {cluster['phase']}"]
+    found += [f"{name} {node['name']} has not joined" for node in cluster["nodes"] if not node.get("task", {}).get("joined")]
+    found += [f"{name} {node['name']} leaves" for node in cluster["nodes"] if node["removing"]]
+    if len(cluster["nodes"]) != sum(group["count"] for group in cluster["spec"]["node_groups"]):
+        found.append(f"{name} has other nodes than it is to have")
+    if cluster["health"]["status"] not in ("green", "yellow"):
+        found.append(f"{name} is {cluster['health']['status']}")
+    if stage_of(cluster) not in (None, "following", "released"):
+        found.append(f"{name} is in the stage {stage_of(cluster)}")
+    return found
+
+
+class Settling:
+    def __init__(self, world):
+        self.world = world
+        self.operations = []  # open ones
+        self.begun = set()  # operations of exits
+        self.present = []  # troubles
+        self.taken = {}  # {(kind, subject): when}
+        self.read = 0
+
+    def run(self):
+        began = time.monotonic()
+        self.world.journal.note("the walk settles")
+        demand_exit(self.troubles, self.take_exits, PATIENCE_SECONDS)
+        self.world.shaken.clear()
+        self.world.given_up.clear()
+        self.world.journal.settlings += 1
+        self.world.journal.note(f"at rest after {time.monotonic() - began:.0f} s; {self.read} documents were read")
+
+    # --- what is not at rest ---
+
+    def troubles(self):
+        self.present = self.find_troubles()
+        return self.present
+
+    def find_troubles(self):
+        world = self.world
+        world.end_faults(every=True)
+        found = [f"the fault of {fault.subject} cannot be ended" for fault in world.faults]
+        try:
+            self.operations = world.open_operations()
+            world.look()
+            if not world.esaas.readiness()["mesos_connected"]:
+                found.append("the controller is not connected to Mesos")
+        except (NotNow, OSError):
+            return [*found, "the controller does not answer"]
+        found += [self.trouble_of(operation) for operation in self.operations]
+        found += [trouble for cluster in world.clusters.values() for trouble in troubles_of(cluster)]
+        for service in world.services:
+            self.demand_restored(service)
+            found += self.at_address(service, lambda service: owners.tidy_up(world, service))
+        if found:
+            return found
+        self.read = 0
+        return [trouble for service in world.services for trouble in self.at_address(service, self.check)]
+
+    def trouble_of(self, operation):
+        """An exit that is taken again has a new id, and is no progress."""
+        name = f"the exit {next(iter(operation['request']))}" if operation["id"] in self.begun else operation["id"]
+        return f"{name} of {operation['cluster']} is {operation['status']}, with {sum(step['done'] for step in operation['steps'])} steps done"
+
+    @staticmethod
+    def at_address(service, ask):
+        try:
+            return ask(service)
+        except (OSError, ValueError) as failure:
+            return [f"the address of {service.name} fails with {getattr(failure, 'code', type(failure).__name__)}"]
+
+    def check(self, service):
+        """The address takes writes, and has every document."""
+        for index in (SINGLE, DOUBLE):
+            service.write(service.address(), index, f"p{next(self.world.numbers)}", {"number": -1})
+        try:
+            self.read += check_documents(service.ledger, lambda path, body: service.ask(path, body or None, "POST", timeout=60))
+        except DocumentsMissing as loss:
+            self.world.journal.loss(f"at the address of {service.front}, {loss}")
+        service.checked_notes = set(service.notes)
+        return []
+
+    def demand_restored(self, service):
+        """Not where a switch may have come in between: what a follower has beyond its source is kept, and not served."""
+        still_open = {each["id"] for each in self.operations}
+        for operation, cluster, index, documents in (each for each in service.restores if each[0] not in still_open):
+            has_succeeded = self.world.get(f"/v1/operations/{operation}")["status"] == "succeeded"
+            if has_succeeded and self.world.leader(service)["name"] == cluster:
+                service.notes.append(index)
+                for identifier, source in documents.items():
+                    service.ledger.acknowledge(index, identifier, source)
+            else:
+                service.unwanted.add(index)
+        service.restores = [each for each in service.restores if each[0] in still_open]
+
+    # --- the exits ---
+
+    def is_due(self, what, seconds):
+        if time.monotonic() - self.taken.get(what, float("-inf")) < seconds:
+            return False
+        self.taken[what] = time.monotonic()
+        return True
+
+    def take(self, kind, subject, why, act, *arguments):
+        if not self.is_due((kind, subject), AGAIN_AFTER_SECONDS):
+            return
+        self.world.journal.exit(kind, f"{subject} {why}")
+        with contextlib.suppress(Refused, NotNow):
+            self.begun.add(act(*arguments))
+
+    def take_exits(self, unchanged_seconds):
+        world = self.world
+        for operation in self.operations:
+            if operation["paused"]:
+                self.take("continue", operation["id"], "is paused", self.control, "continue", operation["id"])
+        for service in world.services:
+            for cluster in world.members(service):
+                self.take_exits_of(service, cluster, unchanged_seconds)
+        if unchanged_seconds > TELL_EVERY_SECONDS and self.is_due("tell", TELL_EVERY_SECONDS):
+            world.journal.note(f"  nothing new for {unchanged_seconds:.0f} s: " + "; ".join(self.present))
+        if unchanged_seconds > CANCEL_AFTER_SECONDS and self.is_due("cancel", AGAIN_AFTER_SECONDS):
+            self.cancel_one()
+
+    def cancel_one(self):
+        """The way out that every operation has. The others often wait for one that changes nodes, so those come first."""
+        world = self.world
+        active = [cluster["active_operation"] for cluster in world.clusters.values() if cluster["active_operation"]]
+        for operation in active or [each["id"] for each in self.operations]:
+            if ("cancel", operation) not in self.taken and operation not in self.begun:
+                why = world.get(f"/v1/operations/{operation}/why")["answer"]
+                return self.take("cancel", operation, f"does not go on: {why}", self.control, "cancel", operation)
+
+    def control(self, verb, operation):
+        self.world.request("operation", verb, operation)
+
+    def take_exits_of(self, service, cluster, unchanged_seconds):
+        world, name = self.world, cluster["name"]
+        asked = {kind for each in self.operations if each["cluster"] == name for kind in each["request"]}
+        if cluster["phase"] == "suspended" and "resume" not in asked:
+            self.take("resume", name, "is suspended", world.request, "cluster", "resume", name)
+        if cluster["phase"] == "deleted" and name == service.front and "undelete" not in asked:
+            self.take("undelete", name, "is deleted", world.request, "cluster", "undelete", name)
+        if cluster["phase"] != "running":
+            return
+        if name == service.front and not count_of(cluster, "proxy") and "proxies" not in asked:
+            self.take("proxies", name, "has none", world.request, "cluster", "proxies", name, "--count", 1)
+        has_user = any(user["name"] == USER for user in cluster.get("users", {}).get("items", []))
+        if cluster["spec"].get("security") and not has_user and cluster is world.leader(service) and "set_user" not in asked:
+            self.take("user set", name, "has no user for the clients", world.set_client_user, name)
+        if cluster["health"]["status"] == "red":
+            self.take_exits_of_red(service, cluster, asked, unchanged_seconds)
+        for hold in cluster["holds"]:
+            act, after_seconds = EXITS.get(hold["rule"], (None, 0))
+            if act and unchanged_seconds >= after_seconds:
+                self.take(hold["rule"], name, hold["why"], act, world, cluster, hold)
+
+    def take_exits_of_red(self, service, cluster, asked, unchanged_seconds):
+        world, name = self.world, cluster["name"]
+        for kept in world.kept(cluster):
+            if kept["name"] in service.unwanted:
+                self.take("kept purge", name, "is red with an index that its owner deleted", world.request, "kept", "purge", name,
+                          kept["name"], "--confirm", name)
+            elif name in world.given_up and "restore_kept" not in asked:
+                self.take("kept restore", name, "is red without a node that was given up", world.request, "kept", "restore", name, kept["name"])
+        # Elasticsearch 2 starts a shard with two replicas only when it finds two copies.
+        if cluster["spec"]["version"].startswith("2.") and count_of(cluster) == 1 and unchanged_seconds > 20:
+            self.take("fewer replicas", name, "is red on one node", lower_replicas, world, cluster, None)
