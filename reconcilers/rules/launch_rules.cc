@@ -40,11 +40,13 @@ std::optional<Refusal> all_masters_have_places(const View& view, const LaunchSub
   if (view.is_companion(subject.node)) return std::nullopt;
   if (view.has_formed()) {
     // After an undelete the masters may still wait for their volumes.
-    const auto has_address = [&](const Node& node) {
-      return view.is_master_eligible(node) && place_of(node, subject.planned) != nullptr;
-    };
-    if (view.is_master_eligible(subject.node) || std::ranges::any_of(view.cluster().nodes(), has_address))
-      return std::nullopt;
+    bool one_waits = false;
+    for (const Node& node : view.cluster().nodes()) {
+      if (!view.is_master_eligible(node)) continue;
+      if (place_of(node, subject.planned) != nullptr) return std::nullopt;
+      one_waits = true;
+    }
+    if (!one_waits || view.is_master_eligible(subject.node)) return std::nullopt;
     return Refusal{"No master-eligible node is placed, and the node needs the address of one.", {}};
   }
   std::uint32_t placed = 0;

@@ -35,8 +35,8 @@ struct Knowledge {
   std::string receipts_type;
   std::map<std::string, Followed> indices;
   std::map<std::string, Time> copied_at;  ///< when the newest pass began that copied the index
-  std::optional<Time> written_down;   ///< the newest Terms::began_at in the target
-  std::optional<Time> users_checked;  ///< at that Terms::began_at
+  std::optional<Time> written_down;       ///< the newest Terms::began_at in the target
+  std::optional<Time> users_checked;      ///< at that Terms::began_at
   Notes user_obstacles;
   Probed probed;
 };

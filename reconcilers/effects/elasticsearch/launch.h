@@ -45,8 +45,8 @@ struct LaunchInput {
   /// other launch; earlier versions do not look at it.
   std::vector<std::string> initial_master_nodes;
   bool is_rehearsal = false;
-  std::string tier = {};  ///< "hot", "warm", "cold", or none
-  bool secure = false;    ///< the task gets the variables of security.h when it is sent to Mesos
+  std::string tier = {};                ///< "hot", "warm", "cold", or none
+  bool secure = false;                  ///< the task gets the variables of security.h when it is sent to Mesos
   std::uint32_t nodes_with_shards = 0;  ///< data nodes that have been members, and still have their volumes
 };
 
