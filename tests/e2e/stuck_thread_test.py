@@ -1,5 +1,5 @@
 """stuck_thread_test.py ESAAS: the controller's thread stands still while the rest of its process runs. Alone, it fails both probes
-until the thread goes on. Of two, the leader resigns and comes back as a standby."""
+until the thread goes on. Of two, the leader ends its term and begins anew."""
 
 import contextlib
 import ctypes
@@ -9,7 +9,7 @@ import sys
 from pathlib import Path
 
 from ha_lab import LoopbackLab
-from ha_story import QUICK, HaStory, changed, tenants
+from ha_story import QUICK, HaStory, changed, events, tenants
 from installation import skip
 
 PTRACE_SEIZE, PTRACE_INTERRUPT, WAIT_FOR_THREADS = 0x4206, 0x4207, 0x40000000
@@ -73,13 +73,16 @@ class Stuck(HaStory):
         self.lab.start_controllers()
         leader, (standby,) = self.lab.leader(), self.standbys()
         leader.run("tenant", "create", "before")
+        lives, terms = leader.log.read_text().count(" standing_by "), len(events(leader, "controller_started"))
         with stuck(leader):
-            self.lab.wait("the standby leads", lambda: standby.role() == "leader")
-            self.lab.wait("the stuck one begins anew as a standby", lambda: leader.role() == "standby")
+            # Either may win the election: the stuck one is back within a second.
+            self.lab.wait("it begins anew", lambda: leader.log.read_text().count(" standing_by ") > lives)
+            self.lab.wait("one leads", lambda: {leader.role(), standby.role()} == {"leader", "standby"})
+            assert len(events(self.lab.leader(), "controller_started")) == terms + 1
         leader.run("tenant", "create", "after")
         assert tenants(standby) == {"before", "after"}
         self.assert_same_logs()
-        self.report("a stuck leader gives way, and follows")
+        self.report("a stuck leader ends its term, and a new one begins")
 
 
 if __name__ == "__main__":
