@@ -218,8 +218,17 @@ Result<store::RestoreLimit> limit_of(const std::string& until) {
 
 int print_restored(const Session& session, const Result<store::Restored>& restored, const std::string& data_dir) {
   if (!restored) return print_error(restored.error());
+  const auto& missing = restored->missing_secrets;
+  if (!missing.empty()) {
+    std::cerr
+        << "esaas: these secrets were changed or deleted after that point, and the backup no longer has their old "
+           "values. Set them again, or restore an earlier backup:\n";
+    for (const std::string& id : missing) std::cerr << "  " << id << "\n";
+  }
   if (session.json) {
-    std::cout << json::serialize(json::object{{"through_seq", restored->through_seq}, {"seq", restored->seq}}) << "\n";
+    json::object answer{{"through_seq", restored->through_seq}, {"seq", restored->seq}};
+    if (!missing.empty()) answer["missing_secrets"] = json::array(missing.begin(), missing.end());
+    std::cout << json::serialize(answer) << "\n";
   } else {
     std::cout << data_dir << " has all events up to " << restored->through_seq
               << ". A server started on it adopts running tasks "

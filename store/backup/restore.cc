@@ -7,7 +7,9 @@
 #include "core/events/event.pb.h"
 #include "store/backup/log_copy.h"
 #include "store/backup/log_export.h"
+#include "store/secrets/references.h"
 #include "store/snapshots/durable_file.h"
+#include "store/snapshots/recovery.h"
 #include "store/views/time_search.h"
 
 namespace esaas::store {
@@ -81,6 +83,12 @@ Result<void> restore_secrets(const Backups& backups, const Backup& backup, const
   return put_in_place(made, place);
 }
 
+Result<std::set<std::string>> find_missing_secrets(const EventLog& log, const fs::path& secret_directory) {
+  ESAAS_TRY(const Recovered recovered, recover(log, nullptr));
+  ESAAS_TRY(const auto secrets, open_secret_store(secret_directory));
+  return missing_secrets(recovered.fleet, *secrets);
+}
+
 }  // namespace
 
 Result<bool> was_restored_within(const EventLog& log, Duration span, Time now) {
@@ -138,6 +146,9 @@ Result<Restored> restore(const Backups& backups, const Backup& backup, const Res
     ESAAS_TRY(log, open_there(cut));
   }
   Restored restored{.through_seq = last};
+  if (made == &cut && backup.has_secrets) {
+    ESAAS_TRY(restored.missing_secrets, find_missing_secrets(*log, backups.secrets_of(backup)));
+  }
   ESAAS_TRY(restored.seq, note_restored(*log, backup.name, backup.taken_at_us, who, now));
   log.reset();
   if (backup.has_secrets) ESAAS_CHECK(restore_secrets(backups, backup, target.secret_directory));

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -26,6 +27,8 @@ struct RestoreLimit {
 struct Restored {
   std::uint64_t through_seq = 0;  ///< of the events that were in the backup
   std::uint64_t seq = 0;          ///< of the LogRestored behind them
+  /// Ids of secrets that the log needs where it was cut, and that were replaced or deleted before the backup.
+  std::set<std::string> missing_secrets = {};
 };
 
 struct RestoreTarget {

@@ -59,4 +59,12 @@ SecretReferences secrets_of(const state::FleetState& fleet) {
   return references;
 }
 
+std::set<std::string> missing_secrets(const state::FleetState& fleet, const SecretStore& secrets) {
+  std::set<std::string> ids;
+  for (const auto& [id, version] : secrets_of(fleet)) {
+    if (!id.empty() && !id.starts_with(proxy_certificate_id("")) && !secrets.get(id, version)) ids.insert(id);
+  }
+  return ids;
+}
+
 }  // namespace esaas::store

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "core/state/fleet_state.h"
+#include "store/secrets/secret_store.h"
 
 namespace esaas::store {
 
@@ -25,6 +26,8 @@ std::string proxy_certificate_id(std::string_view task_id);
 std::string password_id(std::string_view person);
 
 SecretReferences secrets_of(const state::FleetState& fleet);
+/// The ids of those that `secrets` lacks, but for those that are learnt again without anybody's help.
+std::set<std::string> missing_secrets(const state::FleetState& fleet, const SecretStore& secrets);
 void add_secrets_of(const state::Cluster& cluster, SecretReferences& references);
 void add_secrets_of(const state::Operation& operation, SecretReferences& references);
 /// Those of its sinks.

@@ -3,7 +3,7 @@ story(main_job e2e main_job)
 story(elasticsearch_operations e2e elasticsearch_operations)
 story(undo_and_why e2e undo_and_why)
 story(second_chance e2e second_chance)
-foreach(name life_cycle stale_copy preemptible_node repositories two_installations owners_settings)
+foreach(name life_cycle stale_copy restored_secrets preemptible_node repositories two_installations owners_settings)
   story(${name} stories ${name})
 endforeach()
 
