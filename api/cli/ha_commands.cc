@@ -23,7 +23,7 @@ struct MoveOptions {
 
 struct RefillOptions {
   std::string config_file;
-  ha::RefillWish wish;
+  loop::RefillWish wish;
 };
 
 /// Nothing: what is wrong has been printed.

@@ -8,6 +8,7 @@
 #include "api/ha/steady_time.h"
 #include "api/ha/topic_filler.h"
 #include "api/ha/topic_setup.h"
+#include "reconcilers/loop/standby/loss_judge.h"
 #include "store/snapshots/durable_file.h"
 
 namespace esaas::api::ha {
@@ -132,11 +133,12 @@ class Move {
 
   /// For a copy that has read all of the topic.
   Result<void> check_nothing_is_lost(const Gate& gate) {
-    ESAAS_TRY(const std::uint64_t log, short_log_id(log_));
+    ESAAS_TRY(const std::uint64_t log, loop::short_log_id(log_));
     if (kept_.filling() < gate.filling()) kept_.adopt(gate.filling());
     std::string why = lost_events(shared_, log, log_.last_seq());
     if (why.empty()) why = lost_secrets(config_, shared_, log_.last_seq());
-    if (const auto loss = shared_.loss(log); loss && why.empty()) why = loss->why();
+    const auto loss = shared_.with_reading([&](const loop::SharedReading& reading) { return reading.loss(log); });
+    if (loss && why.empty()) why = loss->why();
     if (why.empty() && gate.state() == Gate::REFILLING) why = "a refill has not finished";
     return why.empty() ? Result<void>() : fail(ErrorCode::kDataLoss, why);
   }
@@ -156,7 +158,7 @@ class Move {
     TopicCopy copy(config_, log_, {});
     copy.join(shared_.gate());
     const auto same = filler_.read(copy);
-    if (same && copy.follower().first_seq() > 1) {
+    if (copy.failure() && copy.follower().first_seq() > 1) {
       return fail(ErrorCode::kConflict, "topic " + config_.topic + " has lost its first events: name a new topic",
                   "ha.topic");
     }

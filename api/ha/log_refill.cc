@@ -29,7 +29,7 @@ class RefillCommand {
   RefillCommand(const config::HaConfig& config, const Keys& keys, const Progress& progress)
       : config_(config), progress_(progress), shared_(config, keys) {}
 
-  Result<Refilled> run(const RefillWish& wish) {
+  Result<Refilled> run(const loop::RefillWish& wish) {
     ESAAS_CHECK(connect());
     ESAAS_TRY(const std::vector<Presence> heard, hear_controllers());
     if (std::ranges::none_of(heard, &Presence::is_halted)) return Refilled{};
@@ -41,19 +41,8 @@ class RefillCommand {
                                   one.copy().secrets(), one.copy().differs() ? ", and differs from the topic" : "")
                     : one.controller() + " has no copy to offer");
     }
-    ESAAS_TRY(const Presence chosen, choose_copy(heard, wish));
-    Gate gate = shared_.gate();
-    gate.set_state(Gate::REFILLING);
-    gate.set_controller(chosen.controller());
-    gate.clear_refill();
-    gate.mutable_refill()->set_filling(next_filling(newest));
-    gate.mutable_refill()->set_accepts_loss(wish.accepts_loss);
-    *gate.mutable_refill()->mutable_copy() = chosen.copy();
-    for (const Presence& one : heard) {
-      const bool is_alike = one.has_copy() && one.copy().log() == chosen.copy().log() && !one.copy().differs() &&
-                            !chosen.copy().differs();
-      if (is_alike && one.controller() != chosen.controller()) gate.mutable_refill()->add_helpers(one.controller());
-    }
+    ESAAS_TRY(const Presence chosen, loop::choose_copy(heard, wish));
+    const Gate gate = loop::asking_gate(shared_.gate(), heard, chosen, wish, next_filling(newest));
     ESAAS_CHECK(write_gate(shared_, gate));
     ESAAS_CHECK(await_refill(gate));
     const store::topic::Copy copy = presence_of(chosen.controller()).value_or(chosen).copy();
@@ -110,7 +99,7 @@ class RefillCommand {
     ESAAS_CHECK(
         wait_until("the controllers do not come to an end: see `esaas controllers`", kWorkMax, [&]() -> Result<bool> {
           heard = running();
-          if (!kafka::is_over(stragglers) && (heard.empty() || !absent_controllers(heard).empty())) return false;
+          if (!kafka::is_over(stragglers) && (heard.empty() || !loop::absent_controllers(heard).empty())) return false;
           if (heard.empty()) {
             return fail(ErrorCode::kConflict,
                         "no controller runs on topic " + config_.topic +
@@ -141,6 +130,7 @@ class RefillCommand {
     const std::string& name = asked.controller();
     std::string step;
     kafka::Deadline heard_by = kafka::within(kPatience);
+    kafka::Deadline at_work_by = kafka::within(2 * kPatience);
     return wait_until(name + " has not finished yet: see `esaas controllers`", kWorkMax, [&]() -> Result<bool> {
       const Gate gate = shared_.gate();
       const auto presence = presence_of(name);
@@ -159,6 +149,10 @@ class RefillCommand {
                     name + " has fallen silent. It goes on when it is started; or run this again");
       }
       const bool works = presence && presence->problem().starts_with(kRefillsWords);
+      if (works) at_work_by = kafka::within(2 * kPatience);
+      if (kafka::is_over(at_work_by)) {
+        return fail(ErrorCode::kConflict, name + " does not refill: Kafka may have lost the request. Run this again");
+      }
       if (works && std::exchange(step, presence->problem()) != presence->problem())
         progress_(name + ": " + step.substr(kRefillsWords.size()));
       return false;
@@ -172,7 +166,7 @@ class RefillCommand {
 
 }  // namespace
 
-Result<Refilled> refill_kafka(const config::Config& config, const RefillWish& wish, const Progress& progress) {
+Result<Refilled> refill_kafka(const config::Config& config, const loop::RefillWish& wish, const Progress& progress) {
   ESAAS_TRY(const Keys keys, read_keys(config.ha->key_file.path));
   // Or a mistyped ha.topic would be created.
   std::error_code ignored;

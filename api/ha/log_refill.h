@@ -7,8 +7,8 @@
 #include <string>
 
 #include "api/config/config.h"
-#include "api/ha/best_copy.h"
 #include "api/ha/patience.h"
+#include "reconcilers/loop/standby/refill_rules.h"
 
 namespace esaas::api::ha {
 
@@ -19,6 +19,6 @@ struct Refilled {
 };
 
 /// Precondition: config.ha is set. Errors: those of choose_copy and mend_topic, kConflict, kUnavailable.
-Result<Refilled> refill_kafka(const config::Config& config, const RefillWish& wish, const Progress& progress);
+Result<Refilled> refill_kafka(const config::Config& config, const loop::RefillWish& wish, const Progress& progress);
 
 }  // namespace esaas::api::ha

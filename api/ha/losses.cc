@@ -3,23 +3,13 @@
 #include <fmt/format.h>
 
 #include "api/ha/topic_setup.h"
+#include "reconcilers/loop/standby/loss_judge.h"
 #include "store/secrets/references.h"
 
 namespace esaas::api::ha {
 
-Result<std::uint64_t> short_log_id(const store::EventLog& log) {
-  if (log.last_seq() == 0) return 0;
-  ESAAS_TRY(const Hash hash, log.hash_of(1));
-  std::uint64_t id = 0;
-  for (const auto byte : std::span(hash).first<sizeof id>()) id = id << 8U | static_cast<std::uint8_t>(byte);
-  return id;
-}
-
 std::string lost_events(const SharedTopic& shared, std::uint64_t log, std::uint64_t seq) {
-  const auto acknowledged = shared.acknowledged(log);
-  if (acknowledged.seq <= seq) return {};
-  return fmt::format("the topic ends at event {}, but controller {} had event {} from it", seq, acknowledged.controller,
-                     acknowledged.seq);
+  return shared.with_reading([&](const loop::SharedReading& reading) { return loop::lost_events(reading, log, seq); });
 }
 
 std::string lost_secrets(const config::HaConfig& config, SharedTopic& shared, std::uint64_t seq) {

@@ -5,12 +5,8 @@
 #include <string>
 
 #include "api/ha/shared_topic.h"
-#include "store/log/event_log.h"
 
 namespace esaas::api::ha {
-
-/// Copy.log of topic.proto. Errors: the log's.
-Result<std::uint64_t> short_log_id(const store::EventLog& log);
 
 /// For one who knows that the log's topic ends with event `seq`.
 std::string lost_events(const SharedTopic& shared, std::uint64_t log, std::uint64_t seq);

@@ -22,8 +22,6 @@ constexpr std::chrono::milliseconds kElectionWait{50};
 constexpr Duration kHeirSettles = std::chrono::seconds{1};
 /// An heir claims at once, so after so long there is none.
 constexpr Duration kWithoutHeir = std::chrono::seconds{3};
-/// For the others to find back to Kafka, and to tell if they have events that it has lost.
-constexpr Duration kOthersReturn = std::chrono::seconds{5};
 constexpr std::chrono::seconds kProbeTimeout{1};
 constexpr std::chrono::seconds kAnnounceTimeout{1};
 /// A difference stays in the presence for so long, and the leader logs it once. So many at a time bound the events.
@@ -129,7 +127,7 @@ void Membership::take_part(const std::stop_token& stop, kafka::Election& electio
   while (!stop.stop_requested()) {
     std::unique_lock lock(mutex_);
     // An heir that does not hear Kafka would never claim, and would keep the others from it.
-    const bool hears = steady_now() - heard_at_ < loop::kPresenceLasts;
+    const bool hears = steady_now() - shared_.heard_at() < loop::kPresenceLasts;
     const bool stands = hears && standing_.generation == 0 && standing_.problem.empty() && !standing_.abstains;
     lock.unlock();
     const Result<bool> chosen = election.poll(stands, kElectionWait);
@@ -165,27 +163,11 @@ void Membership::announce(const std::stop_token& stop) {
       std::erase_if(untold_, [&](const auto& shown) { return now - shown.first > kDifferenceShown; });
       for (const auto& [since, difference] : untold_) *messages.front().mutable_presence()->add_untold() = difference;
     }
-    if (shared_.write(messages, kafka::within(kAnnounceTimeout))) note_heard(now);
+    if (shared_.write(messages, kafka::within(kAnnounceTimeout))) {
+      shared_.with_reading([&](loop::SharedReading& reading) { reading.note_heard(now); });
+    }
     never.wait_until(resting, stop, next, [] { return false; });
   }
-}
-
-void Membership::note_heard(Time sent_at) {
-  const Time before = heard_at();
-  // While it was away, the topic may have gone back and grown again.
-  if (before != Time{} && sent_at - before > loop::kPresenceLasts && !std::exchange(has_read_anew_, true)) {
-    return shared_.read_anew();
-  }
-  has_read_anew_ = false;
-  shared_.with([&](loop::Succession& others) { others.read_back(sent_at); });
-  const std::lock_guard lock(mutex_);
-  if (sent_at - before > 3 * loop::kPresenceEvery) heard_since_ = sent_at;
-  heard_at_ = sent_at;
-}
-
-Time Membership::heard_at() const {
-  const std::lock_guard lock(mutex_);
-  return heard_at_;
 }
 
 void Membership::probe() {
@@ -206,28 +188,19 @@ void Membership::probe() {
   if (standing.mesos && standing_.mesos) reaches_mesos_ = reaches_master;
 }
 
-bool Membership::has_heard_the_others(Time now) const {
-  std::unique_lock lock(mutex_);
-  const Time since = heard_since_;
-  lock.unlock();
-  if (now - since > kOthersReturn) return true;
-  return std::ranges::all_of(known(), [&](const std::string& name) {
-    return shared_.with([&](const loop::Succession& others) {
-      const auto member = others.members().find(name);
-      return member != others.members().end() && member->second.heard_at >= since && member->second.presence.has_copy();
-    });
-  });
-}
-
 bool Membership::should_claim() {
   const Time now = steady_now();
   std::unique_lock lock(mutex_);
   // One that does not hear Kafka hears no heartbeats either, and must not take that for a vacancy.
-  const bool can = standing_.problem.empty() && !standing_.abstains && now - heard_at_ < 2 * loop::kPresenceEvery;
+  const bool can =
+      standing_.problem.empty() && !standing_.abstains && now - shared_.heard_at() < 2 * loop::kPresenceEvery;
   lock.unlock();
   if (!can || shared_.with([&](const loop::Succession& others) { return others.may_another_act(now); })) return false;
   if (now - std::exchange(vacancy_.second, now) > 2 * loop::kPresenceEvery) vacancy_.first = now;
-  if (!has_heard_the_others(now)) return false;
+  const std::vector<std::string> names = known();
+  if (!shared_.with_reading([&](const loop::SharedReading& reading) { return reading.has_heard(names, now); })) {
+    return false;
+  }
   if (heir_since_.load() != Time::max()) return heir_since_.load() < now - kHeirSettles;
   const bool steps_in = now - vacancy_.first > kWithoutHeir && shared_.with([&](const loop::Succession& others) {
     return others.is_first_able(config_.name, now);
@@ -302,7 +275,7 @@ std::uint64_t Membership::leading_generation() const {
 ControllerView Membership::self() const {
   std::unique_lock lock(mutex_);
   const Role role = standing_.generation != 0 ? Role::kLeader : Role::kStandby;
-  const bool hears = steady_now() - heard_at_ < loop::kPresenceLasts;
+  const bool hears = steady_now() - shared_.heard_at() < loop::kPresenceLasts;
   lock.unlock();
   ControllerView view = view_of(presence(), role, leading_generation());
   view.plans_pending = role == Role::kStandby ? plans_pending_.load() : 0;

@@ -52,8 +52,6 @@ class Membership final : public Peers {
 
   /// This standby is the heir, Kafka hears it, and no lease holds. To be asked often.
   [[nodiscard]] bool should_claim();
-  /// When the newest presence was sent that Kafka gave back: all that the shared topic had then has been read.
-  [[nodiscard]] Time heard_at() const;
   /// The last probe of a leader's master succeeded.
   [[nodiscard]] bool reaches_mesos() const;
 
@@ -70,8 +68,6 @@ class Membership final : public Peers {
  private:
   void take_part(const std::stop_token& stop, kafka::Election& election);
   void announce(const std::stop_token& stop);
-  void note_heard(Time sent_at);
-  [[nodiscard]] bool has_heard_the_others(Time now) const;
   void probe();
   [[nodiscard]] store::topic::Presence presence() const;
   [[nodiscard]] std::uint64_t leading_generation() const;
@@ -84,15 +80,12 @@ class Membership final : public Peers {
   std::atomic<Time> heir_since_ = Time::max();
   const Time started_at_;
   std::pair<Time, Time> vacancy_;    // since and until when `should_claim` has seen one
-  bool has_read_anew_ = false;       // since Kafka was last heard; the announcer's own
   std::uint64_t failed_probes_ = 0;  // of the leader, in a row; the announcer's own
 
   mutable std::mutex mutex_;
   Standing standing_{.problem = "it is starting"};
   std::uint64_t reaches_ = 0;
   bool reaches_mesos_ = false;
-  Time heard_at_{};     // when its newest presence that Kafka gave back was sent
-  Time heard_since_{};  // without a break
   std::optional<store::topic::Copy> copy_;
   std::vector<std::string> remembered_;
   std::uint64_t plan_differences_ = 0;

@@ -1,30 +1,28 @@
 #include "api/ha/refill.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "api/ha/losses.h"
 #include "api/ha/steady_time.h"
+#include "reconcilers/loop/standby/loss_judge.h"
+#include "reconcilers/loop/standby/refill_rules.h"
 
 namespace esaas::api::ha {
 namespace {
 
 using store::topic::Gate;
 
-/// Reads the topic into the log. Answers with how many of the log's events it begins; nothing: it cannot be continued.
+/// Reads the topic into the log. Answers as loop::events_held.
 Result<std::optional<std::uint64_t>> compare(const TopicFiller::Ground& ground, TopicFiller& filler, const Gate& gate) {
   TopicCopy copy(*ground.config.ha, ground.log, {});
   copy.join(gate);
-  const Result<void> read = filler.read(copy);
-  if (read) return copy.follower().first_seq() == 1 ? std::optional(copy.follower().topic_seq()) : std::nullopt;
-  if (read.error().code != ErrorCode::kDataLoss) return std::unexpected(read.error());
-  const bool has_others =
-      read.error().rule == store::topic::kCopyDiverged || read.error().rule == store::topic::kOtherLog;
-  if (!has_others || gate.refill().accepts_loss()) return std::nullopt;
-  return fail(ErrorCode::kConflict, "the topic has other events than the copy of " + ground.config.ha->name);
+  if (const Result<void> read = filler.read(copy); !read && !copy.failure()) return std::unexpected(read.error());
+  return loop::events_held(copy, gate);
 }
 
 Result<void> check_is_the_chosen_copy(const TopicFiller::Ground& ground, const store::topic::Copy& chosen) {
-  ESAAS_TRY(const std::uint64_t log, short_log_id(ground.log));
+  ESAAS_TRY(const std::uint64_t log, loop::short_log_id(ground.log));
   if (log == chosen.log() && ground.log.last_seq() >= chosen.seq() &&
       ground.shared.secrets().size() >= chosen.secrets())
     return {};
@@ -59,7 +57,7 @@ Result<std::optional<store::topic::Position>> refill_topics(const TopicFiller::G
   ESAAS_CHECK(filler.claim());
   ground.progress("comparing the topic with its copy");
   ESAAS_TRY(const std::optional<std::uint64_t> held, compare(ground, filler, gate));
-  ESAAS_TRY(const std::uint64_t log, short_log_id(ground.log));
+  ESAAS_TRY(const std::uint64_t log, loop::short_log_id(ground.log));
   if (const std::string why = lost_events(ground.shared, log, ground.log.last_seq());
       !why.empty() && !refill.accepts_loss()) {
     return fail(ErrorCode::kConflict, "even with the copy of " + ground.config.ha->name + ", " + why);
@@ -72,11 +70,7 @@ Result<std::optional<store::topic::Position>> refill_topics(const TopicFiller::G
   ESAAS_CHECK(await_helpers(ground, refill));
   ESAAS_CHECK(ground.shared.secrets().refill());
 
-  gate.set_state(Gate::OPEN);
-  gate.clear_refill();
-  gate.set_filling(refill.filling());
-  if (!held) gate.set_beginning(refill.filling());
-  if (refill.accepts_loss()) gate.set_discards_before(refill.filling());
+  gate = loop::refilled_gate(std::move(gate), !held);
   ground.progress("reading the topic back");
   TopicCopy copy(*ground.config.ha, ground.log, {});
   copy.join(gate);

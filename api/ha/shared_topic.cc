@@ -1,6 +1,5 @@
 #include "api/ha/shared_topic.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "api/ha/steady_time.h"
@@ -52,26 +51,19 @@ void SharedTopic::run(const std::stop_token& stop) {
 
 void SharedTopic::open_reader_if_wanted() {
   std::unique_lock lock(mutex_);
-  if (!wants_reader_) return;
+  if (!reading_.wants_reader()) return;
   lock.unlock();
   auto reader = kafka::PartitionReader::open(config_.kafka, topic_, kafka::PartitionReader::kBeginning);
   if (!reader) return;  // a file of its settings is being replaced; the next turn tries again
   disposal_.take(std::exchange(reader_, std::move(*reader)));
   secrets_.doubt();
   lock.lock();
-  wants_reader_ = false;
-  coming_ = {};
-}
-
-void SharedTopic::want_reading() {
-  wants_reader_ = true;
-  is_read_ = false;
-  next_offset_ = 0;
+  reading_.begin();
 }
 
 void SharedTopic::read_anew() {
   const std::lock_guard lock(mutex_);
-  want_reading();
+  reading_.read_anew();
 }
 
 void SharedTopic::take(const kafka::Incoming& incoming) {
@@ -80,43 +72,16 @@ void SharedTopic::take(const kafka::Incoming& incoming) {
   const Time now = steady_now();
   const std::lock_guard lock(mutex_);
   if (!opened) failure_ = {opened.error().code, opened.error().detail + " than the one in ha.key_file", "ha.key_file"};
-  if (wants_reader_) return;
-  if (incoming.kind == kafka::Incoming::Kind::kOutOfRange) return want_reading();
-  if (incoming.kind == kafka::Incoming::Kind::kEnd) return end_reading(now);
-  next_offset_ = incoming.offset + 1;
-  if (!message) return;
-  Reading& reading = is_read_ ? known_ : coming_;
-  reading.testimony.take(*message);
-  if (message->has_gate()) reading.gate = message->gate();
-  if (message->has_heartbeat()) take(message->heartbeat(), now);
-  if (!is_read_) return;  // what is still true is said again
-  if (message->has_presence()) succession_.take(message->presence(), now);
+  if (incoming.kind == kafka::Incoming::Kind::kOutOfRange) return reading_.read_anew();
+  if (incoming.kind == kafka::Incoming::Kind::kEnd) return reading_.take_end(now);
+  reading_.take(incoming.offset, message, now);
+  if (!message || !reading_.is_read()) return;
+  if (message->has_heartbeat()) note_skew(message->heartbeat(), now);
   if (message->has_token_use() && lease_holds_ && token_uses_.size() < kTokenUsesMax)
     token_uses_.push_back(message->token_use());
 }
 
-void SharedTopic::end_reading(Time now) {
-  if (std::exchange(is_read_, true)) return;
-  ++readings_;
-  known_ = std::exchange(coming_, {});
-  const auto heard_before = std::exchange(heard_, {});
-  for (const store::topic::Heartbeat& heartbeat : std::exchange(known_.last_words, {})) {
-    heard_[heartbeat.generation()] = heartbeat.wall_at_us();
-    const auto before = heard_before.find(heartbeat.generation());
-    // Nothing tells how old an unknown one is, so it counts as new: a lease is never taken for shorter than it is.
-    if (before == heard_before.end() || before->second != heartbeat.wall_at_us()) succession_.take(heartbeat, now);
-  }
-}
-
-void SharedTopic::take(const store::topic::Heartbeat& heartbeat, Time now) {
-  if (!is_read_) {
-    auto& words = coming_.last_words;
-    const auto own = std::ranges::find(words, heartbeat.generation(), &store::topic::Heartbeat::generation);
-    (own == words.end() ? words.emplace_back() : *own) = heartbeat;
-    return;
-  }
-  heard_[heartbeat.generation()] = heartbeat.wall_at_us();
-  succession_.take(heartbeat, now);
+void SharedTopic::note_skew(const store::topic::Heartbeat& heartbeat, Time now) {
   // Only a heartbeat that comes at the leader's own pace is known not to have waited in a buffer.
   const Duration gap = now - std::exchange(heartbeat_at_, now);
   const Duration lease{heartbeat.lease_us()};
@@ -126,12 +91,17 @@ void SharedTopic::take(const store::topic::Heartbeat& heartbeat, Time now) {
 Result<bool> SharedTopic::is_read() const {
   const std::lock_guard lock(mutex_);
   if (failure_) return std::unexpected(*failure_);
-  return is_read_;
+  return reading_.is_read();
 }
 
 std::uint64_t SharedTopic::readings() const {
   const std::lock_guard lock(mutex_);
-  return readings_;
+  return reading_.readings();
+}
+
+Time SharedTopic::heard_at() const {
+  const std::lock_guard lock(mutex_);
+  return reading_.heard_at();
 }
 
 Result<void> SharedTopic::write(std::span<const Shared> messages, kafka::Deadline deadline) {
@@ -152,28 +122,18 @@ Result<void> SharedTopic::write(std::span<const Shared> messages, kafka::Deadlin
 
 Result<void> SharedTopic::confirm(const std::function<Result<kafka::Offsets>()>& send, kafka::Deadline deadline) {
   std::unique_lock lock(mutex_);
-  const std::int64_t read_before = next_offset_;
+  const loop::SharedReading::Mark before = reading_.mark();
   lock.unlock();
   ESAAS_TRY(const kafka::Offsets offsets, send());
   lock.lock();
-  if (offsets.first < read_before) want_reading();  // the topic has gone back
-  if (advanced_.wait_until(lock, deadline, [&] { return is_read_ && next_offset_ > offsets.last; })) return {};
+  reading_.note_written(before, offsets.first);
+  if (advanced_.wait_until(lock, deadline, [&] { return reading_.has_read(offsets.last); })) return {};
   return fail(ErrorCode::kUnavailable, "cannot read topic " + topic_ + " in time");
 }
 
 store::topic::Gate SharedTopic::gate() const {
   const std::lock_guard lock(mutex_);
-  return known_.gate;
-}
-
-store::topic::Testimony::Acknowledged SharedTopic::acknowledged(std::uint64_t log) const {
-  const std::lock_guard lock(mutex_);
-  return known_.testimony.acknowledged(log, known_.gate.filling());
-}
-
-std::optional<store::topic::Loss> SharedTopic::loss(std::uint64_t log) const {
-  const std::lock_guard lock(mutex_);
-  return known_.testimony.loss(log, known_.gate.filling());
+  return reading_.gate();
 }
 
 std::string SharedTopic::mover() const {

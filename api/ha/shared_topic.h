@@ -1,12 +1,9 @@
 #pragma once
 // SharedTopic: the compacted topic beside the log, as a thread of its own reads it. It holds what must not be logged
 // for ever: heartbeats, presences and secrets. Thread-safe.
-//
-// Offsets alone cannot show that a topic has gone back and grown again, so in doubt it is read anew.
 
 #include <condition_variable>
 #include <functional>
-#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -20,9 +17,8 @@
 #include "api/ha/keys.h"
 #include "reconcilers/effects/kafka/partition_reader.h"
 #include "reconcilers/effects/kafka/producer.h"
-#include "reconcilers/loop/standby/succession.h"
+#include "reconcilers/loop/standby/shared_reading.h"
 #include "store/topic/shared_secrets.h"
-#include "store/topic/testimony.h"
 
 namespace esaas::api::ha {
 
@@ -46,15 +42,18 @@ class SharedTopic {
   /// Calls `send`, which writes to the topic, and waits until that has been read back. Errors: kUnavailable.
   Result<void> confirm(const std::function<Result<kafka::Offsets>()>& send, kafka::Deadline deadline);
 
-  /// Calls `function` with the Succession, under the lock.
-  auto with(const auto& function) const {
+  /// Calls `function` with the SharedReading, under the lock.
+  auto with_reading(const auto& function) const {
     const std::lock_guard lock(mutex_);
-    return function(succession_);
+    return function(reading_);
   }
+  /// The same with its Succession.
+  auto with(const auto& function) const {
+    return with_reading([&](loop::SharedReading& reading) { return function(reading.others()); });
+  }
+  /// As that of SharedReading.
+  [[nodiscard]] Time heard_at() const;
   [[nodiscard]] store::topic::Gate gate() const;
-  /// As those of Testimony, since the gate's filling.
-  [[nodiscard]] store::topic::Testimony::Acknowledged acknowledged(std::uint64_t log) const;
-  [[nodiscard]] std::optional<store::topic::Loss> loss(std::uint64_t log) const;
   /// "controller NAME", whose `esaas log move` last set the gate.
   [[nodiscard]] std::string mover() const;
   /// By how much this machine's wall clock was ahead of the leader's; nothing when none was heard in the last 30 s.
@@ -67,19 +66,10 @@ class SharedTopic {
   void let_change_secrets(std::function<bool()> lease_holds);
 
  private:
-  /// What a reading of the topic from its beginning has found.
-  struct Reading {
-    store::topic::Gate gate;
-    store::topic::Testimony testimony;
-    std::vector<store::topic::Heartbeat> last_words;  // of each generation, in order, until all is read
-  };
-
   void run(const std::stop_token& stop);
   void open_reader_if_wanted();
-  void end_reading(Time now);
-  void want_reading();
   void take(const kafka::Incoming& incoming);
-  void take(const store::topic::Heartbeat& heartbeat, Time now);
+  void note_skew(const store::topic::Heartbeat& heartbeat, Time now);
   Result<void> publish_secrets(std::span<const store::topic::Shared> messages);
 
   const config::HaConfig& config_;
@@ -91,15 +81,8 @@ class SharedTopic {
   mutable std::mutex mutex_;
   std::condition_variable advanced_;
   std::shared_ptr<kafka::Producer> producer_;
-  mutable loop::Succession succession_;
-  std::int64_t next_offset_ = 0;
-  bool is_read_ = false;
+  mutable loop::SharedReading reading_;
   std::optional<Error> failure_;
-  bool wants_reader_ = false;
-  std::uint64_t readings_ = 0;
-  Reading known_;
-  Reading coming_;                               // until it is read
-  std::map<std::uint64_t, std::int64_t> heard_;  // by generation: the writer's clock in its newest heartbeat
   Time heartbeat_at_{};
   std::optional<std::pair<Time, Duration>> skew_;
   std::vector<store::topic::TokenUse> token_uses_;

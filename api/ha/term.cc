@@ -73,7 +73,8 @@ Result<std::int64_t> Term::send(std::span<const std::string> messages) {
   outgoing.reserve(messages.size());
   for (const std::string& message : messages) outgoing.push_back({.key = {}, .value = message});
   auto sent = producer_->send(config_.topic, outgoing, lease_deadline());
-  if (sent && sent->first <= std::exchange(last_offset_, sent->last)) {
+  if (sent && (sent->first <= std::exchange(last_offset_, sent->last) ||
+               std::cmp_less(sent->last - sent->first + 1, messages.size()))) {
     sent = fail(ErrorCode::kUnavailable, "topic " + config_.topic + " has gone back to an earlier offset");
   }
   if (!sent) {

@@ -93,30 +93,15 @@ Result<state::FleetState> LocalCopy::recover() {
   return fleet;
 }
 
-bool LocalCopy::can_follow(const store::topic::Gate& gate) const {
-  const bool is_being_refilled = gate.state() == store::topic::Gate::REFILLING && gate.refill().refusal().empty();
-  return !is_being_refilled && gate.state() != store::topic::Gate::MOVING_IN && topic_->filling() <= gate.filling();
-}
-
-bool LocalCopy::is_irreplaceable() const { return topic_->filling() >= topic_->joined().discards_before(); }
-
-bool LocalCopy::stays_longer() const {
-  return longer_since_ && topic_->has_caught_up() && !fits_topic() &&
-         ha::steady_now() - *longer_since_ > config_.ha->lease;
-}
-
 Result<void> LocalCopy::save_position() { return is_whole_ ? topic_->save_position() : Result<void>(); }
 
 Result<void> LocalCopy::tend(bool is_topic_whole) {
   const Time now = ha::steady_now();
-  if (fits_topic()) topic_->adopt();
-  is_whole_ = is_whole_ || (fits_topic() && is_topic_whole);
-  if (!topic_->has_caught_up() || fits_topic()) {
-    longer_since_.reset();
-  } else if (!longer_since_) {
-    longer_since_ = now;
+  topic_->measure(now);
+  is_whole_ = is_whole_ || (topic_->fits_topic() && is_topic_whole);
+  if (topic_->stays_longer(now, config_.ha->lease) && !topic_->is_irreplaceable()) {
+    return topic_->follower().check_end();
   }
-  if (stays_longer() && !is_irreplaceable()) return topic_->follower().check_end();
   if (now >= disk_due_) {
     disk_due_ = now + kDiskEvery;
     // RocksDB goes on writing to files that were deleted under it.
@@ -125,7 +110,9 @@ Result<void> LocalCopy::tend(bool is_topic_whole) {
     has_room_ = store::check_reserve(store::probe_file_system(config_.data_dir), config_.free_space_reserve_mib << 20U)
                     .has_value();
   }
-  if (is_whole_ && now >= position_due_) {
+  // A new filling is saved at once: a start that knew only the old one would doubt the events that came since.
+  if (is_whole_ && (now >= position_due_ || topic_->filling() != saved_filling_)) {
+    saved_filling_ = topic_->filling();
     position_due_ = now + kPositionEvery;
     if (const auto saved = topic_->save_position(); !saved)
       log::warning("position_not_saved", {{"why", saved.error().detail}});

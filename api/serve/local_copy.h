@@ -39,18 +39,8 @@ class LocalCopy {
   /// Errors: kInternal.
   Result<void> save_position();
 
-  /// False while the topic is being filled, and when its gate is older than the copy.
-  [[nodiscard]] bool can_follow(const store::topic::Gate& gate) const;
-  /// Its events came from the topic, and no person has given up those that the topic lacks.
-  [[nodiscard]] bool is_irreplaceable() const;
-  /// It has been longer than the topic for more than a lease. Less says nothing: a broker that has just taken a
-  /// partition over may show an earlier end for a moment.
-  [[nodiscard]] bool stays_longer() const;
-
   /// It has reached the end of the topic once. One that is still being made would accept tokens revoked long ago.
   [[nodiscard]] bool is_whole() const { return is_whole_; }
-  /// Since reading last began, it has been seen to end where the topic does.
-  [[nodiscard]] bool fits_topic() const { return topic_->has_caught_up() && topic_->follower().check_end(); }
   /// Its newest event is that of `esaas restore`: somebody wants this log, and would not expect it to be dropped.
   [[nodiscard]] bool was_restored() const;
   [[nodiscard]] bool has_room() const { return has_room_; }
@@ -66,7 +56,7 @@ class LocalCopy {
   std::optional<ha::TopicCopy> topic_;
   bool is_whole_ = false;
   bool has_room_ = true;
-  std::optional<Time> longer_since_;  // than the topic
+  std::optional<std::uint64_t> saved_filling_;
   Time disk_due_{};
   Time position_due_{};
 };

@@ -17,13 +17,14 @@
 #include "api/serve/log_guard.h"
 #include "api/serve/standby_life.h"
 #include "reconcilers/loop/standby/handover.h"
+#include "reconcilers/loop/standby/refill_rules.h"
 
 namespace esaas::api {
 namespace {
 
 using ha::steady_now;
 using store::topic::Gate;
-using Verdict = LogGuard::Verdict;
+using Verdict = loop::LossJudge::Verdict;
 
 constexpr std::chrono::milliseconds kTick{20};
 constexpr Duration kAfterFailedAttempt = std::chrono::milliseconds{250};
@@ -33,6 +34,7 @@ constexpr Duration kAfterRefusal = std::chrono::seconds{1};
 constexpr Duration kAbstention = std::chrono::seconds{5};
 /// A standby that lacks more events than it takes in about a second leaves the log to another.
 constexpr std::uint64_t kBehindMax = 100'000;
+constexpr std::size_t kCausesToldMax = 10;
 
 class Replica {
  public:
@@ -130,12 +132,13 @@ class Replica {
                                           " has none: check ha.topic and ha.kafka, or run `esaas log move --to-kafka`");
   }
 
-  /// Each kind is told once a minute at most, since an outage repeats it four times a second.
+  /// Each cause is told once a minute at most, since an outage repeats it four times a second.
   bool note_attempt(std::string_view what, const Error& why) {
     next_attempt_ = steady_now() + kAfterFailedAttempt;
-    Time& quiet_until = quiet_until_[std::string(what)];
-    if (steady_now() < quiet_until) return false;
-    quiet_until = steady_now() + std::chrono::minutes{1};
+    std::erase_if(quiet_until_, [](const auto& told) { return told.second <= steady_now(); });
+    if (quiet_until_.size() == kCausesToldMax) return false;
+    if (!quiet_until_.try_emplace(std::string(what) + why.detail, steady_now() + std::chrono::minutes{1}).second)
+      return false;
     log::warning(what, {{"why", why.detail}});
     return false;
   }
@@ -150,13 +153,13 @@ class Replica {
       if (copy_->is_whole() && !std::exchange(serves, true)) ESAAS_CHECK(serve(life));
       ESAAS_TRY(const Verdict verdict, follow(life));
       ESAAS_CHECK(copy_->tend(!verdict.is_halted));
-      ESAAS_CHECK(guard_.tend(*copy_, false));
+      ESAAS_CHECK(guard_.tend(copy_->topic(), false));
       if (membership_.leader()) abstains_until_ = {};
       membership_.set({.seq = life.seq(),
                        .problem = verdict.problem,
                        .is_halted = verdict.is_halted,
                        .abstains = steady_now() < abstains_until_,
-                       .is_verified = copy_->fits_topic() && !needs_upgrade_});
+                       .is_verified = copy_->topic().fits_topic() && !needs_upgrade_});
       if (verdict.is_halted) refill_if_asked();
       if (!serves || !verdict.problem.empty()) continue;
       ESAAS_TRY(const bool has_won, try_to_claim(life));
@@ -178,17 +181,17 @@ class Replica {
   Result<Verdict> follow(StandbyLife& life) {
     ESAAS_TRY(const bool is_connected, connect(copy_->log().last_seq() == 0));
     const Gate gate = shared_.gate();
-    const bool follows = is_connected && copy_->can_follow(gate);
+    const bool follows = is_connected && copy_->topic().can_follow(gate);
     if (is_connected) join(gate, follows);
     // Before it follows: a new filling ends what the guard knew of the one before.
-    const Verdict guarded = has_topics_ ? guard_.look(*copy_, false) : Verdict();
+    const Verdict guarded = has_topics_ ? guard_.look(copy_->topic(), false) : Verdict();
     const Result<void> followed = follows ? copy_->topic().follow(kTick) : Result<void>();
     if (!follows || !followed) std::this_thread::sleep_for(kTick);
     const bool is_too_new = !followed && followed.error().code == ErrorCode::kUnsupportedVersion;
-    if (!followed && !is_too_new && !guard_.blames_kafka(*copy_, followed.error()))
+    if (!followed && !is_too_new && !guard_.blames_kafka(copy_->topic(), followed.error()))
       return unfollowable(followed.error());
     ESAAS_CHECK(LocalCopy::blame(life.advance()));
-    if (!topics_fault_.empty()) return LogGuard::halted(topics_fault_);
+    if (!topics_fault_.empty()) return loop::LossJudge::halted(topics_fault_);
     if (guarded.is_halted) return guarded;
     if (!is_connected) return Verdict{"it is connecting to Kafka"};
     if (is_too_new && !std::exchange(needs_upgrade_, true))
@@ -198,7 +201,7 @@ class Replica {
     if (!followed || !copy_->topic().has_caught_up() || is_far_behind(life.seq())) return Verdict{"it is catching up"};
     if (copy_->topic().follower().topic_seq() == 0 && life.seq() > 0 && !copy_->topic().filling())
       return not_moved_yet();
-    if (!copy_->fits_topic()) return Verdict{"its copy has events that the topic lacks"};
+    if (!copy_->topic().fits_topic()) return Verdict{"its copy has events that the topic lacks"};
     return guarded.problem.empty() ? Verdict{own_problem()} : guarded;
   }
 
@@ -228,9 +231,7 @@ class Replica {
 
   void refill_if_asked() {
     Gate gate = shared_.gate();
-    const bool is_asked =
-        gate.state() == Gate::REFILLING && gate.controller() == ha_.name && gate.refill().refusal().empty();
-    if (!is_asked || !shared_.is_read().value_or(false) || steady_now() < next_attempt_) return;
+    if (!loop::is_asked(gate, ha_.name) || !shared_.is_read().value_or(false) || steady_now() < next_attempt_) return;
     const auto tell = [this](const std::string& step) {
       membership_.set(
           {.seq = copy_->log().last_seq(), .problem = std::string(ha::kRefillsWords) + step, .is_halted = true});
@@ -244,7 +245,9 @@ class Replica {
                                              .is_stopping = is_stopping_});
     if (refilled) {
       log::info("refilled", {{"seq", std::to_string(copy_->log().last_seq())}});
-      return guard_.note_refilled(*copy_, *refilled);
+      copy_->topic().join(shared_.gate());
+      copy_->topic().adopt();
+      return copy_->topic().advance(*refilled);
     }
     note_attempt("refill_failed", refilled.error());
     if (refilled.error().code == ErrorCode::kUnavailable) return;
@@ -278,8 +281,8 @@ class Replica {
       disposal_.take(std::move(term_));
       return note_attempt("claim_failed", claimed.error());
     }
-    // Its claim lies among what it has read: the topic has gone back.
-    if (copy_->topic().has_read(term_->claim_offset())) copy_->topic().read_anew();
+    // The claim may have taken the place of batches that it has read, so the newest one is looked for again.
+    copy_->topic().pause();
     const Result<bool> is_ready = read_up_to_claim(life);
     if (!is_ready.value_or(false)) resign(ha_.name + " could not take over");
     return is_ready;
@@ -288,15 +291,22 @@ class Replica {
   Result<bool> read_up_to_claim(StandbyLife& life) {
     // It holds the lease meanwhile, so it gives up when its reader stands still.
     Time deadline = steady_now() + ha_.lease;
-    while (!copy_->topic().has_read(term_->claim_offset()) || !term_->is_alone()) {
+    const ha::TopicCopy& topic = copy_->topic();
+    const auto is_read = [&] { return topic.has_read(term_->claim_offset()) && topic.has_caught_up(); };
+    Verdict verdict;
+    while (!is_read() || !term_->is_alone()) {
       const std::uint64_t before = life.seq();
-      ESAAS_TRY(const Verdict verdict, follow(life));
-      if (life.seq() > before || copy_->topic().has_read(term_->claim_offset())) deadline = steady_now() + ha_.lease;
-      if (!verdict.problem.empty() || !term_->holds() || is_stopping_() || steady_now() > deadline) return false;
+      ESAAS_TRY(verdict, follow(life));
+      if (life.seq() > before || is_read()) deadline = steady_now() + ha_.lease;
+      if (verdict.is_halted || topic.failure() || !term_->holds() || is_stopping_() || steady_now() > deadline) {
+        return false;
+      }
     }
-    if (!copy_->is_irreplaceable()) ESAAS_CHECK(copy_->topic().follower().check_end());
-    ESAAS_CHECK(guard_.tend(*copy_, false));
-    if (!guard_.may_begin(*copy_, *term_) || !guard_.look(*copy_, false).problem.empty()) return false;
+    if (!topic.is_irreplaceable()) ESAAS_CHECK(topic.follower().check_end());
+    ESAAS_CHECK(guard_.tend(topic, false));
+    if (!guard_.may_begin(topic, *term_) || !verdict.problem.empty() || !guard_.look(topic, false).problem.empty()) {
+      return false;
+    }
     const Gate gate = shared_.gate();
     return gate.state() == Gate::OPEN && gate.filling() == copy_->topic().filling() && shared_.readings() == readings_;
   }
@@ -343,7 +353,7 @@ class Replica {
     for (; term_->holds() && !life.has_ended(); std::this_thread::sleep_for(kTick)) {
       if (is_stopping_()) return ha_.name + " was stopped";
       if (life.clock().is_over(read_clocks())) return "the system clock of " + ha_.name + " was changed";
-      if (const Verdict verdict = guard_.look(*copy_, true); !verdict.problem.empty()) {
+      if (const Verdict verdict = guard_.look(copy_->topic(), true); !verdict.problem.empty()) {
         return ha_.name + (verdict.is_halted ? " " : " made way: ") + verdict.problem;
       }
       const loop::ControllerStatus status = life.front().status();
@@ -367,7 +377,7 @@ class Replica {
       duties.look();
       copy_->topic().advance(log.position());
       ESAAS_CHECK(copy_->tend(true));
-      ESAAS_CHECK(guard_.tend(*copy_, true));
+      ESAAS_CHECK(guard_.tend(copy_->topic(), true));
     }
     return {};
   }

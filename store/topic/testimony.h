@@ -2,7 +2,8 @@
 // Testimony: what controllers have said in the shared topic about the log: how far it was acknowledged, and that Kafka
 // has lost part of it. It outlasts them, since compaction keeps the last word of each. Not thread-safe.
 //
-// A word counts only until the next filling, and only for its own log. `log` is Copy.log; 0 asks about any.
+// A word counts if it is of the given filling or a later one, and only for its own log. `log` is Copy.log; 0 asks about
+// any.
 
 #include <cstdint>
 #include <map>
@@ -22,6 +23,9 @@ class Testimony {
 
   /// Any message of the topic, in order.
   void take(const Shared& message);
+
+  /// For a new reading of the topic. How far the log went stays true although Kafka may have lost the word for it.
+  void forget_losses() { losses_.clear(); }
 
   /// The newest event that a controller is known to have had from Kafka.
   [[nodiscard]] Acknowledged acknowledged(std::uint64_t log, std::uint64_t filling) const;

@@ -9,6 +9,7 @@ foreach(kafka 3.6.2 4.1.0)
   story(ha_refill_${kafka} faults ha_refill ${kafka})
   set_tests_properties(ha_refill_${kafka}_test PROPERTIES TIMEOUT 1500)
 endforeach()
+story(ha_broker_limit stories ha_broker_limit)
 story(ha_mirror stories ha_mirror)
 story(ha_versions earlier-version ha_versions)
 set_tests_properties(ha_versions_test PROPERTIES TIMEOUT 3000)  # it may have to build the earlier version

@@ -4,10 +4,33 @@
 
 #include "core/base/assert.h"
 #include "reconcilers/loop/owed_answers.h"
+#include "store/topic/follower.h"
 
 namespace esaas::simulation {
 
-void History::landed(std::span<const std::string> records, const std::vector<store::IdempotencyEntry>& keys) {
+void History::landed(std::uint64_t first, std::span<const std::string> records,
+                     const std::vector<store::IdempotencyEntry>& keys) {
+  if (losses_ == 0) return count(records, keys);
+  if (first <= log_.last_seq()) return around_.journal.violate(fmt::format("event number {} is used twice", first));
+  uncounted_[records.front()] = {{records.begin(), records.end()}, keys};
+}
+
+void History::note_refill(std::span<const ModelKafka::Message> topic, const store::topic::Gate& gate) {
+  has_loss_ = false;
+  ++counts_[gate.beginning() == gate.filling() ? "refilled_anew" : "refilled"];
+  store::MemoryEventLog read;
+  store::topic::Follower follower(read, gate.beginning());
+  for (const ModelKafka::Message& message : topic) {
+    const Result<void> taken = follower.take(message.offset, message.value);
+    if (!taken) return around_.journal.violate("the refilled topic cannot be read: " + taken.error().detail);
+  }
+  const std::uint64_t last = log_.last_seq();
+  if (read.last_seq() >= last && read.stored_bytes(last) == log_.stored_bytes(last)) return;
+  around_.journal.violate(
+      fmt::format("the refilled topic has {} events and not the {} of the log", read.last_seq(), last));
+}
+
+void History::count(std::span<const std::string> records, const std::vector<store::IdempotencyEntry>& keys) {
   for (const store::IdempotencyEntry& entry : keys) {
     if (log_.find_idempotency(entry.key).value()) around_.journal.violate(entry.key + " is carried out twice");
   }
@@ -64,6 +87,10 @@ void History::check_copy(Machine& machine) {
   Disk& disk = machine.disk;
   while (disk.copy && disk.compared_seq < disk.copy->last_seq()) {
     const std::uint64_t seq = ++disk.compared_seq;
+    if (seq == log_.last_seq() + 1) {
+      if (const auto batch = uncounted_.extract(disk.copy->stored_bytes(seq)))
+        count(batch.mapped().records, batch.mapped().keys);
+    }
     if (seq <= log_.last_seq() && disk.copy->stored_bytes(seq) == log_.stored_bytes(seq)) continue;
     around_.journal.violate(fmt::format("event {} in the copy of {} is not the topic's", seq, machine.name));
   }
@@ -88,6 +115,14 @@ std::unique_ptr<store::MemoryEventLog> History::prefix(std::uint64_t seq) const 
     ESAAS_ASSERT(appended.has_value(), "the log took the same batches");
   }
   return copy;
+}
+
+std::vector<store::IdempotencyEntry> History::keys(std::uint64_t first, std::uint64_t last) const {
+  std::vector<store::IdempotencyEntry> found;
+  for (auto batch = batches_.lower_bound(first); batch != batches_.upper_bound(last); ++batch) {
+    found.insert(found.end(), batch->second.begin(), batch->second.end());
+  }
+  return found;
 }
 
 std::uint64_t History::batch_end(std::uint64_t seq) const {

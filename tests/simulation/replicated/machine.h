@@ -3,6 +3,7 @@
 
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "store/log/memory_event_log.h"
@@ -16,6 +17,7 @@ struct Disk {
   std::unique_ptr<store::MemoryEventLog> copy = {};     ///< null: there is none
   std::optional<store::topic::Position> position = {};  ///< the copy is synced up to here
   std::uint64_t compared_seq = 0;                       ///< with the topic, by History
+  std::set<std::string> controllers = {};               ///< the others that it has heard of
 };
 
 struct Machine {

@@ -28,6 +28,7 @@ struct ModelKafka::Flight {
   std::size_t arriving = 0;  ///< so many of its messages at most
   std::size_t arrived = 0;
   std::int64_t first_offset = 0;
+  std::int64_t last_offset = 0;
 };
 
 bool ModelKafka::is_reached_by(const KafkaClient& client) const {
@@ -116,6 +117,10 @@ void ModelKafka::arrive(const std::shared_ptr<Flight>& flight) {
   }
   const std::int64_t offset = append(write.topic, std::move(write.messages[flight->arrived]));
   if (flight->arrived++ == 0) flight->first_offset = offset;
+  if (flight->arrived > 1 && offset <= flight->last_offset) {
+    return answer(flight, fail(ErrorCode::kUnavailable, "the topic has gone back within a write"));
+  }
+  flight->last_offset = offset;
   if (flight->arrived < flight->arriving) clock_.after(latency(), [this, flight] { advance(flight); });
   if (flight->arrived < write.messages.size()) return;
   if (!flight->done && write.topic == Topic::kLog) ++counts_["write_arrived_late"];
@@ -135,14 +140,36 @@ void ModelKafka::answer(const std::shared_ptr<Flight>& flight, Result<std::int64
 
 std::int64_t ModelKafka::append(Topic topic, Message message) {
   Partition& one = partitions_[std::to_underlying(topic)];
-  if (prng_.chance(1, 16)) ++one.next_offset;  // the marker of a transaction that was renewed
+  // The marker of a transaction that was renewed.
+  if (!std::exchange(one.has_gone_back, false) && prng_.chance(1, 16)) ++one.next_offset;
   const std::int64_t offset = message.offset = one.next_offset++;
   one.messages.push_back(std::move(message));
   if (topic == Topic::kShared && one.messages.size() >= kCompactedAt) compact(one.messages);
-  for (const auto& watcher : one.watchers) {
+  wake_watchers(one);
+  return offset;
+}
+
+void ModelKafka::wake_watchers(const Partition& partition) {
+  for (const auto& watcher : partition.watchers) {
     if (const auto grown = watcher.lock()) (*grown)();
   }
-  return offset;
+}
+
+ModelKafka::Disks ModelKafka::copy_disks() const {
+  return {.messages = {messages(Topic::kLog), messages(Topic::kShared)},
+          .ends = {end(Topic::kLog), end(Topic::kShared)},
+          .epoch = epoch_};
+}
+
+void ModelKafka::go_back(const Disks& disks, bool only_the_log) {
+  if (!only_the_log) epoch_ = disks.epoch;
+  for (std::size_t index = 0; index < (only_the_log ? 1 : partitions_.size()); ++index) {
+    Partition& one = partitions_[index];
+    one.messages = disks.messages[index];
+    one.next_offset = disks.ends[index];
+    one.has_gone_back = true;
+    wake_watchers(one);
+  }
 }
 
 /// Of the older half only the last message of each key stays.

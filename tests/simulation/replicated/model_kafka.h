@@ -1,7 +1,7 @@
 #pragma once
 // ModelKafka: the two topics, as far as controllers can tell. A producer's epoch fences all earlier ones. A write that
 // times out is there, or partly, or not at all, or arrives later, until the next fence. Offsets have gaps, and the
-// shared topic is compacted. What was acknowledged is never lost. One thread.
+// shared topic is compacted. What was acknowledged is lost only when the brokers go back. One thread.
 
 #include <array>
 #include <cstdint>
@@ -74,6 +74,19 @@ class ModelKafka {
   /// How long this client's next fetch takes.
   Duration fetch_time(const KafkaClient& client);
 
+  /// The offset that the next message gets, at the least.
+  [[nodiscard]] std::int64_t end(Topic topic) const { return partition(topic).next_offset; }
+
+  /// What the brokers have on their disks at one moment.
+  struct Disks {
+    std::array<std::vector<Message>, 2> messages;
+    std::array<std::int64_t, 2> ends{};
+    std::uint64_t epoch = 0;
+  };
+  [[nodiscard]] Disks copy_disks() const;
+  /// `only_the_log`: as when a replica that was out of sync takes that partition over.
+  void go_back(const Disks& disks, bool only_the_log);
+
   void fail_until(Time until) { down_until_ = until; }
   /// From now on some writes meet another fate than the plain one; or no longer.
   void set_rough(bool rough) { rough_ = rough; }
@@ -84,6 +97,7 @@ class ModelKafka {
   struct Partition {
     std::vector<Message> messages;
     std::int64_t next_offset = 0;
+    bool has_gone_back = false;  // since its newest message
     std::vector<std::weak_ptr<std::function<void()>>> watchers;
   };
   struct Flight;
@@ -96,6 +110,7 @@ class ModelKafka {
   void answer(const std::shared_ptr<Flight>& flight, Result<std::int64_t> outcome);
   void give_up(Flight& flight);
   std::int64_t append(Topic topic, Message message);
+  static void wake_watchers(const Partition& partition);
   static void compact(std::vector<Message>& messages);
   Duration latency();
 

@@ -20,7 +20,7 @@ ModelMembership::ModelMembership(CommonGround& ground, Machine& machine, ModelSh
 
 void ModelMembership::set(Standing standing) {
   standing_ = std::move(standing);
-  const bool hears = ground_.clock.now() - heard_at_ < loop::kPresenceLasts;
+  const bool hears = ground_.clock.now() - shared_.reading().heard_at() < loop::kPresenceLasts;
   const bool stands = hears && standing_.generation == 0 && standing_.problem.empty() && !standing_.abstains;
   if (ground_.kafka.is_reached_by(machine_.kafka)) is_heir_ = ground_.election.poll(member_, stands);
 }
@@ -32,21 +32,26 @@ void ModelMembership::announce() {
   presence.set_controller(machine_.name);
   presence.set_seq(standing_.seq);
   presence.set_problem(standing_.problem);
+  presence.set_is_halted(standing_.is_halted);
+  if (copy_) *presence.mutable_copy() = *copy_;
+  std::set<std::string>& known = machine_.disk.controllers;
+  for (const auto& [name, member] : shared_.others().members()) {
+    if (name != machine_.name) known.insert(name);
+  }
+  if (standing_.is_halted) presence.mutable_knows()->Add(known.begin(), known.end());
   presence.set_mesos_connected(standing_.mesos_connected);
   if (other_leader() != nullptr && peer_answers_()) presence.set_reaches(shared_.others().leader(now)->generation());
   shared_.write(message, 0, now + kAnnounceTimeout, [this, now](bool is_read) {
-    if (is_read) {
-      heard_at_ = now;
-      shared_.others().read_back(now);
-    }
+    if (is_read) shared_.note_heard(now);
     scope_.after(now + loop::kPresenceEvery - ground_.clock.now(), [this] { announce(); });
   });
 }
 
 bool ModelMembership::should_claim() const {
   const Time now = ground_.clock.now();
+  const std::vector known(machine_.disk.controllers.begin(), machine_.disk.controllers.end());
   return !shared_.others().may_another_act(now) && is_heir_ && standing_.problem.empty() && !standing_.abstains &&
-         now - heard_at_ < 2 * loop::kPresenceEvery;
+         now - shared_.reading().heard_at() < 2 * loop::kPresenceEvery && shared_.reading().has_heard(known, now);
 }
 
 const store::topic::Presence* ModelMembership::other_leader() const {

@@ -3,6 +3,7 @@
 // and writes one process's presence. One thread.
 
 #include <functional>
+#include <optional>
 #include <string>
 
 #include "tests/simulation/replicated/model_shared_topic.h"
@@ -15,6 +16,7 @@ class ModelMembership {
     std::uint64_t generation = 0;  ///< of the term in which it leads; 0: it is a standby
     std::uint64_t seq = 0;
     std::string problem = {};
+    bool is_halted = false;
     bool abstains = false;
     bool mesos_connected = false;
   };
@@ -24,6 +26,8 @@ class ModelMembership {
 
   /// Also takes part in the election, so it is called at least once a second.
   void set(Standing standing);
+  void offer(std::optional<store::topic::Copy> copy) { copy_ = std::move(copy); }
+  [[nodiscard]] bool is_halted() const { return standing_.is_halted; }
   [[nodiscard]] bool should_claim() const;
   /// The presence of the other controller, if that leads; else null.
   [[nodiscard]] const store::topic::Presence* other_leader() const;
@@ -40,7 +44,7 @@ class ModelMembership {
   const std::uint64_t member_;
   Standing standing_{.problem = "it is starting"};
   bool is_heir_ = false;
-  Time heard_at_;  // when its newest presence that Kafka gave back was sent
+  std::optional<store::topic::Copy> copy_;
 };
 
 }  // namespace esaas::simulation

@@ -10,9 +10,10 @@
 
 #include "reconcilers/loop/owed_answers.h"
 #include "reconcilers/loop/standby/handover.h"
+#include "reconcilers/loop/standby/loss_judge.h"
 #include "reconcilers/loop/standby/standby.h"
 #include "tests/simulation/replicated/model_membership.h"
-#include "tests/simulation/replicated/model_topic_copy.h"
+#include "tests/simulation/replicated/model_refill.h"
 #include "tests/simulation/replicated/term_writer.h"
 
 namespace esaas::simulation {
@@ -38,11 +39,15 @@ class ModelReplica {
   [[nodiscard]] bool may_act() const { return leading_ && ground_.clock.now() < term_->ends_at(); }
   /// As a standby it would pass a change on to the other controller.
   [[nodiscard]] bool forwards() const { return membership_.other_leader() != nullptr; }
+  [[nodiscard]] bool is_halted() const { return membership_.is_halted(); }
+  /// Whether it will notice that the shared topic ends at `end` now.
+  [[nodiscard]] bool has_read_beyond(std::int64_t end) const { return shared_.reading().mark().end > end; }
   void submit(const loop::Submission& submission, loop::Front::Answers answers);
   /// Holds its copy and its state against the topic.
   void check();
 
  private:
+  using Verdict = loop::LossJudge::Verdict;
   enum class Phase : std::uint8_t {
     kSeeding,
     kStandingBy,
@@ -51,6 +56,7 @@ class ModelReplica {
     kLeading,
     kStopping,  ///< it makes way, and writes out what it has sequenced
     kResigning,
+    kRefilling,
   };
   /// What there is for one term.
   struct Leading {
@@ -69,7 +75,13 @@ class ModelReplica {
   void look();
   void seed();
   void stand_by();
-  std::string follow();
+  Verdict follow();
+  void join(const store::topic::Gate& gate, bool follows);
+  void refuse_to_follow(const Error& why);
+  void tend(bool leads);
+  Verdict judge(bool leads);
+  void refill_if_asked();
+  void end_refill();
   void try_to_claim();
   void read_up_to_claim();
   void lead();
@@ -87,18 +99,22 @@ class ModelReplica {
   const Scope scope_;
   ModelSharedTopic shared_;
   ModelMembership membership_;
+  loop::LossJudge judge_;
   std::optional<ModelTopicCopy> copy_;
   std::optional<loop::Standby> standby_;
   std::optional<ModelTerm> term_;
+  std::optional<ModelRefill> refill_;
   std::unique_ptr<Leading> leading_;
   store::topic::Heartbeat predecessor_;
   Phase phase_ = Phase::kSeeding;
   bool look_due_ = false;
   std::uint64_t checked_seq_ = 0;
+  std::uint64_t readings_ = 0;  // of the shared topic
   std::optional<Time> seeds_at_;
   Time next_attempt_;
   Time abstains_until_;
   Time claim_read_by_;
+  Time publish_due_;
 };
 
 }  // namespace esaas::simulation

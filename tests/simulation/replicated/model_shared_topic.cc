@@ -5,11 +5,33 @@
 namespace esaas::simulation {
 
 ModelSharedTopic::ModelSharedTopic(CommonGround& ground, Machine& machine)
-    : ground_(ground),
-      machine_(machine),
-      scope_(ground.clock, &machine.other_threads),
-      reader_(ground.clock, machine.other_threads, ground.kafka, machine.kafka, Topic::kShared, 0,
-              {.take = [this](const ModelKafka::Message& message) { take(message); }, .at_end = [this] { at_end(); }}) {
+    : ground_(ground), machine_(machine), scope_(ground.clock, &machine.other_threads) {
+  open_reader();
+}
+
+void ModelSharedTopic::open_reader() {
+  const auto out_of_range = [this] {
+    reading_.read_anew();
+    open_reader_if_wanted();
+  };
+  reader_.emplace(ground_.clock, machine_.other_threads, ground_.kafka, machine_.kafka, Topic::kShared, 0,
+                  TopicReader::Hooks{[this](const ModelKafka::Message& message) { take(message); },
+                                     [this] { at_end(); }, out_of_range});
+}
+
+/// In a step of its own, since the reader that it replaces may be the caller.
+void ModelSharedTopic::open_reader_if_wanted() {
+  if (!reading_.wants_reader()) return;
+  scope_.after(Duration{0}, [this] {
+    if (!reading_.wants_reader()) return;
+    open_reader();
+    reading_.begin();
+  });
+}
+
+void ModelSharedTopic::note_heard(Time sent_at) {
+  reading_.note_heard(sent_at);
+  open_reader_if_wanted();
 }
 
 ModelKafka::Message ModelSharedTopic::encode(const store::topic::Shared& message) {
@@ -17,40 +39,44 @@ ModelKafka::Message ModelSharedTopic::encode(const store::topic::Shared& message
 }
 
 void ModelSharedTopic::take(const ModelKafka::Message& message) {
-  const store::topic::Shared shared = store::topic::decode_shared(message.value).value();
-  if (shared.has_heartbeat() && !is_read_) last_words_[shared.heartbeat().controller()] = shared.heartbeat();
-  if (shared.has_heartbeat() && is_read_) take(shared.heartbeat());
-  if (shared.has_presence() && is_read_) succession_.take(shared.presence(), ground_.clock.now());
-}
-
-void ModelSharedTopic::take(store::topic::Heartbeat heartbeat) {
-  if (ground_.flaw == Flaw::kNoWaitForLease) heartbeat.set_lease_us(heartbeat.lease_us() / 4);
-  succession_.take(heartbeat, ground_.clock.now());
+  auto shared = store::topic::decode_shared(message.value);
+  if (ground_.flaw == Flaw::kNoWaitForLease && shared && shared->has_heartbeat()) {
+    shared->mutable_heartbeat()->set_lease_us(shared->heartbeat().lease_us() / 4);
+  }
+  reading_.take(message.offset, shared, ground_.clock.now());
 }
 
 void ModelSharedTopic::at_end() {
-  is_read_ = true;
-  for (const auto& [name, heartbeat] : std::exchange(last_words_, {})) take(heartbeat);
-  while (!awaited_.empty() && reader_.has_read(awaited_.begin()->first)) settle(awaited_.begin()->first, true);
+  reading_.take_end(ground_.clock.now());
+  for (const auto& one : std::exchange(awaited_, {})) {
+    if (!one->done) continue;
+    if (!reading_.has_read(one->offset)) {
+      awaited_.push_back(one);
+      continue;
+    }
+    ground_.clock.cancel(one->timeout);
+    std::exchange(one->done, nullptr)(true);
+  }
 }
 
 void ModelSharedTopic::write(const store::topic::Shared& message, std::uint64_t epoch, Time deadline, Done done) {
+  const auto written = [this, before = reading_.mark(), deadline,
+                        done = std::move(done)](const Result<std::int64_t>& offset) {
+    if (!offset) return done(false);
+    reading_.note_written(before, *offset);
+    open_reader_if_wanted();
+    await(*offset, deadline, done);
+  };
   ground_.kafka.write(machine_.kafka, {.epoch = epoch, .messages = {encode(message)}, .deadline = deadline},
-                      scope_.bind([this, deadline, done = std::move(done)](const Result<std::int64_t>& offset) {
-                        offset ? await(*offset, deadline, done) : done(false);
-                      }));
+                      scope_.bind(written));
 }
 
 void ModelSharedTopic::await(std::int64_t offset, Time deadline, const Done& done) {
-  if (is_read_ && reader_.has_read(offset)) return done(true);
-  awaited_[offset] = {done, scope_.after(deadline - ground_.clock.now(), [this, offset] { settle(offset, false); })};
-}
-
-void ModelSharedTopic::settle(std::int64_t offset, bool is_read) {
-  const auto entry = awaited_.extract(offset);
-  if (entry.empty()) return;
-  ground_.clock.cancel(entry.mapped().timeout);
-  entry.mapped().done(is_read);
+  if (reading_.has_read(offset)) return done(true);
+  const auto one = awaited_.emplace_back(std::make_shared<Awaited>(Awaited{.offset = offset, .done = done}));
+  one->timeout = scope_.after(deadline - ground_.clock.now(), [one] {
+    if (one->done) std::exchange(one->done, nullptr)(false);
+  });
 }
 
 }  // namespace esaas::simulation

@@ -1,12 +1,12 @@
 #pragma once
-// ModelSharedTopic: stands where ha::SharedTopic stands in the program: it feeds heartbeats and presences to one
-// process's Succession, and writes past the fence. One thread.
+// ModelSharedTopic: stands where ha::SharedTopic stands in the program: it gives one process's SharedReading a reader
+// of the model's topic, and writes past the fence. One thread.
 
 #include <functional>
-#include <map>
-#include <string>
+#include <list>
+#include <optional>
 
-#include "reconcilers/loop/standby/succession.h"
+#include "reconcilers/loop/standby/shared_reading.h"
 #include "tests/simulation/replicated/common_ground.h"
 #include "tests/simulation/replicated/topic_reader.h"
 
@@ -18,9 +18,9 @@ class ModelSharedTopic {
 
   ModelSharedTopic(CommonGround& ground, Machine& machine);
 
-  /// Whether all that the topic had at the start has been read.
-  [[nodiscard]] bool is_read() const { return is_read_; }
-  [[nodiscard]] loop::Succession& others() { return succession_; }
+  [[nodiscard]] const loop::SharedReading& reading() const { return reading_; }
+  [[nodiscard]] loop::Succession& others() { return reading_.others(); }
+  void note_heard(Time sent_at);
 
   /// `done` is told whether the message was acknowledged and read back in time. Epoch 0: past the fence.
   void write(const store::topic::Shared& message, std::uint64_t epoch, Time deadline, Done done);
@@ -28,24 +28,23 @@ class ModelSharedTopic {
 
  private:
   struct Awaited {
+    std::int64_t offset = 0;
     Done done;
-    test::SimulationClock::Ticket timeout;
+    test::SimulationClock::Ticket timeout = {};
   };
 
+  void open_reader();
+  void open_reader_if_wanted();
   void take(const ModelKafka::Message& message);
-  void take(store::topic::Heartbeat heartbeat);
   void at_end();
   void await(std::int64_t offset, Time deadline, const Done& done);
-  void settle(std::int64_t offset, bool is_read);
 
   CommonGround& ground_;
   Machine& machine_;
   const Scope scope_;
-  loop::Succession succession_;
-  bool is_read_ = false;
-  std::map<std::string, store::topic::Heartbeat> last_words_;  // by controller, until all is read
-  std::map<std::int64_t, Awaited> awaited_;                    // by offset
-  TopicReader reader_;
+  loop::SharedReading reading_;
+  std::list<std::shared_ptr<Awaited>> awaited_;
+  std::optional<TopicReader> reader_;
 };
 
 }  // namespace esaas::simulation

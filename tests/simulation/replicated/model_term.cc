@@ -33,7 +33,9 @@ void ModelTerm::claim(std::function<void(bool)> done) {
 void ModelTerm::write_claim() {
   const auto written = [this](const Result<std::int64_t>& offset) {
     if (!offset) return claimed_(false);
-    claim_offset_ = *offset;
+    claim_offset_ = last_offset_ = *offset;
+    rank_ = ground_.history.rank_of(generation());
+    filling_ = shared_.reading().gate().filling();
     write_first_heartbeat();
   };
   ground_.kafka.write(machine_.kafka,
@@ -64,12 +66,15 @@ void ModelTerm::send(ModelKafka::Write write, const ModelKafka::Done& done) {
   write.topic = Topic::kLog;
   write.epoch = epoch_;
   write.deadline = ends_at();
-  // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): it misses the destructor of std::function
-  ground_.kafka.write(machine_.kafka, std::move(write), scope_.bind([this, done](const Result<std::int64_t>& offset) {
+  const auto sent = [this, done, more = std::ssize(write.messages) - 1](Result<std::int64_t> offset) {
+    if (offset && *offset <= std::exchange(last_offset_, *offset + more) && ground_.flaw != Flaw::kTrustsKafka) {
+      offset = fail(ErrorCode::kUnavailable, "the topic has gone back to an earlier offset");
+    }
     if (!offset) end();
     done(offset);
-  }));
-}
+  };
+  ground_.kafka.write(machine_.kafka, std::move(write), scope_.bind(sent));
+}  // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): it misses the destructor of std::function
 
 store::topic::Shared ModelTerm::heartbeat() const {
   store::topic::Shared message;
@@ -77,7 +82,9 @@ store::topic::Shared ModelTerm::heartbeat() const {
   heartbeat.set_generation(generation());
   heartbeat.set_controller(machine_.name);
   heartbeat.set_lease_us(kLease.count());
-  heartbeat.set_seq(machine_.disk.copy->last_seq());
+  if (watches_copy_) heartbeat.set_seq(machine_.disk.copy->last_seq());
+  heartbeat.set_wall_at_us(to_us(ground_.clock.now()));
+  heartbeat.set_filling(filling_);
   heartbeat.set_handovers(handovers_);
   return message;
 }

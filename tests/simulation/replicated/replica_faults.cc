@@ -2,10 +2,19 @@
 
 #include <fmt/format.h>
 
+#include <array>
+
 namespace esaas::simulation {
 
 using std::chrono::milliseconds;
 using std::chrono::seconds;
+
+namespace {
+
+/// It takes a leader, and an event to lose.
+constexpr int kTriesToGoBack = 30;
+
+}  // namespace
 
 ReplicaFaults::ReplicaFaults(ReplicaPair& pair, test::Prng prng) : pair_(pair), ground_(pair.ground()), prng_(prng) {
   pair_.on_sending([this](std::size_t which) { sending(which); });
@@ -52,7 +61,7 @@ void ReplicaFaults::act() {
   const std::size_t which = prng_.chance(1, 2) ? pair_.leader().value_or(either) : either;
   const std::string& name = pair_.machine(which).name;
   const Duration length = a_while();
-  switch (prng_.below(12)) {
+  switch (prng_.below(14)) {
     case 0: return pair_.kill(which, happen("killed", name, length));
     case 1: return pair_.kill(which, happen("power_failed", name, length), Loss::kUnsyncedTail);
     case 2: return pair_.kill(which, happen("disk_wiped", name, length), Loss::kDisk);
@@ -67,10 +76,28 @@ void ReplicaFaults::act() {
       // An election matters only while both stand.
       pair_.split_election(happen("both_elected", "both", length + 3 * kLease));
       return pair_.kill(which, milliseconds{100});
+    case 11:
+    case 12:
+      if (ground_.history.has_loss() || std::exchange(has_old_disks_, true)) return;
+      return go_back_later(std::make_shared<ModelKafka::Disks>(ground_.kafka.copy_disks()), kTriesToGoBack);
     default:
       pair_.kill(which, happen("both_killed", "both", length), Loss::kUnsyncedTail);
       return pair_.kill(1 - which, a_while(), Loss::kDisk);
   }
+}
+
+/// Sometimes the same disks come back after the refill.
+void ReplicaFaults::go_back_later(std::shared_ptr<const ModelKafka::Disks> disks, int tries) {
+  ground_.clock.after(prng_.between(milliseconds{10}, seconds{3}), [this, disks = std::move(disks), tries] {
+    static constexpr std::array kNames{"went_back", "went_back_with_restart", "log_went_back",
+                                       "went_back_and_holder_died"};
+    const std::size_t how = prng_.below(kNames.size());
+    const Duration down = a_while();
+    const bool went_back = next_ && pair_.go_back(*disks, down, static_cast<ReplicaPair::Back>(how));
+    if (went_back) happen(kNames[how], "Kafka", down);
+    has_old_disks_ = next_ && tries > 0 && (!went_back || prng_.chance(1, 4));
+    if (has_old_disks_) go_back_later(disks, went_back ? kTriesToGoBack : tries - 1);
+  });
 }
 
 void ReplicaFaults::sending(std::size_t which) {

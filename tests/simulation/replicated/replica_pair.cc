@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "store/topic/messages.h"
 #include "tests/simulation/mesos_link.h"
 
 namespace esaas::simulation {
@@ -13,6 +14,8 @@ using std::chrono::milliseconds;
 using std::chrono::seconds;
 
 constexpr Duration kLeaderActsWithin = seconds{10};
+/// For the operator to notice, and for two attempts.
+constexpr Duration kRefilledWithin = seconds{150};
 constexpr Duration kWatchEvery = milliseconds{500};
 /// Five heartbeats of the master.
 constexpr Duration kSilenceNoticed = seconds{75};
@@ -27,6 +30,7 @@ ReplicaPair::ReplicaPair(Surroundings& around, store::MemoryEventLog& log, loop:
 
 void ReplicaPair::start() {
   ground_.around.mesos->defer_early_roles();  // here tenants may come at any moment of the first subscription
+  ground_.kafka.watch(Topic::kShared, on_shared_);
   for (std::size_t which = 0; which < seats_.size(); ++which) start_process(which);
   excused_at_ = clock_.now();
   watch();
@@ -58,7 +62,7 @@ bool ReplicaPair::answers_peer(std::size_t which) const {
 /// If the other gives none, the whole topic is read.
 Disk ReplicaPair::fetch_seed(std::size_t from) {
   const Disk& theirs = machine(from).disk;
-  const bool is_given = answers_peer(from) && theirs.copy;
+  const bool is_given = answers_peer(from) && theirs.copy && !seats_[from].replica->is_halted();
   Disk seed;
   seed.copy = ground_.history.prefix(is_given ? theirs.copy->last_seq() : 0);
   if (is_given) {
@@ -122,7 +126,8 @@ Time ReplicaPair::disturb(Duration length) {
 
 void ReplicaPair::kill(std::size_t which, Duration down, Loss loss) {
   Seat& seat = seats_[which];
-  if (!seat.replica) return;
+  if (!seat.replica || is_spared(which)) return;
+  if (ground_.history.has_loss()) loss = Loss::kNothing;
   ground_.around.journal.note(fmt::format("{} is killed for {}", seat.machine.name, to_text(down)));
   if (leader_ == which) give_links(std::nullopt);
   seat.replica->die();
@@ -135,14 +140,14 @@ void ReplicaPair::kill(std::size_t which, Duration down, Loss loss) {
     const std::uint64_t synced = disk.position ? disk.position->seq() : 0;
     const std::uint64_t kept = ground_.history.batch_end(ground_.prng.between(synced, disk.copy->last_seq()));
     ground_.counts["unsynced_events_lost"] += disk.copy->last_seq() - kept;
-    disk = {.copy = ground_.history.prefix(kept), .position = disk.position};
+    disk = {.copy = ground_.history.prefix(kept), .position = disk.position, .controllers = disk.controllers};
   }
   come_back_after(which, down);
 }
 
 void ReplicaPair::pause(std::size_t which, Duration length) {
   Machine& paused = seats_[which].machine;
-  if (!seats_[which].replica || paused.is_paused()) return;
+  if (!seats_[which].replica || paused.is_paused() || is_spared(which)) return;
   paused.kafka.is_paused = true;
   paused.controller_thread.pause();
   paused.other_threads.pause();
@@ -170,7 +175,7 @@ void ReplicaPair::come_back(std::size_t which) {
 }
 
 void ReplicaPair::cut_from_kafka(std::size_t which, Duration length) {
-  seats_[which].machine.kafka.cut_until = disturb(length);
+  if (!is_spared(which)) seats_[which].machine.kafka.cut_until = disturb(length);
 }
 
 void ReplicaPair::cut_from_mesos(std::size_t which, Duration length) {
@@ -179,12 +184,46 @@ void ReplicaPair::cut_from_mesos(std::size_t which, Duration length) {
 }
 
 void ReplicaPair::slow_readers(std::size_t which, Duration length) {
-  seats_[which].machine.kafka.lags_until = disturb(length);
+  if (!is_spared(which)) seats_[which].machine.kafka.lags_until = disturb(length);
 }
 
 void ReplicaPair::cut_apart(Duration length) { ground_.apart_until = disturb(length); }
 void ReplicaPair::stop_brokers(Duration length) { ground_.kafka.fail_until(disturb(length)); }
 void ReplicaPair::split_election(Duration length) { ground_.election.split_until(disturb(length)); }
+
+bool ReplicaPair::go_back(const ModelKafka::Disks& disks, Duration down, Back how) {
+  const auto is_batch = [&](const ModelKafka::Message& message) {
+    if (message.offset < disks.ends[0]) return false;
+    const store::topic::LogMessage lost = store::topic::decode_log_message(message.value).value();
+    return lost.has_part() && lost.part().first_seq() <= ground_.history.last_seq();
+  };
+  const auto has_all = [&](std::size_t which) {
+    const Disk& disk = machine(which).disk;
+    return disk.copy && disk.position && disk.copy->last_seq() == ground_.history.last_seq();
+  };
+  std::size_t holder = leader_.value_or(0);
+  if (!has_all(holder)) holder = 1 - holder;
+  const std::size_t other = 1 - holder;
+  if (ground_.history.has_loss() || !has_all(holder) || !seats_[holder].replica) return false;
+  if (!leader_ || std::ranges::none_of(ground_.kafka.messages(Topic::kLog), is_batch)) return false;
+  const bool has_witness = seats_[other].replica && seats_[other].replica->has_read_beyond(disks.ends[1] + 1);
+  if (how == Back::kUnderAWitness && !has_witness) return false;
+
+  ground_.kafka.set_rough(false);
+  ground_.kafka.go_back(disks, how == Back::kOnlyTheLog);
+  ground_.history.note_loss();
+  stop_brokers(down);
+  if (how == Back::kUnderAWitness) kill(holder, down + seconds{20});
+  if (how == Back::kWithRestart) {
+    kill(holder, down);
+    kill(other, down);
+  }
+  spared_ = how == Back::kUnderAWitness ? other : holder;
+  KafkaClient& client = seats_[*spared_].machine.kafka;
+  client.cut_until = client.lags_until = clock_.now();
+  if (client.is_paused) clock_.after(Duration{0}, [this, which = *spared_] { come_back(which); });
+  return true;
+}
 
 void ReplicaPair::heal() {
   const Time now = excused_at_ = clock_.now();
@@ -206,19 +245,39 @@ bool ReplicaPair::is_fit(const Seat& seat) const {
          clock_.now() >= std::max(its.kafka.lags_until, its.cut_from_mesos_until);
 }
 
+/// For each new message of the shared topic.
+void ReplicaPair::watch_loss() {
+  const ModelKafka::Message& message = ground_.kafka.messages(Topic::kShared).back();
+  if (message.key != "gate" && !spared_) return;
+  const store::topic::Shared shared = store::topic::decode_shared(message.value).value();
+  if (shared.has_loss() && shared.loss().filling() >= filling_) spared_.reset();
+  if (shared.gate().filling() <= filling_) return;
+  filling_ = shared.gate().filling();
+  spared_.reset();
+  ground_.history.note_refill(ground_.kafka.messages(Topic::kLog), shared.gate());
+  excused_at_ = clock_.now();
+}
+
 /// A controller that nothing ails takes over in time, also while the other's fault lasts.
 void ReplicaPair::watch() {
   const Time now = clock_.now();
   for (Seat& seat : seats_) {
     if (seat.replica) seat.replica->check();
   }
+  const bool is_halted =
+      std::ranges::any_of(seats_, [](const Seat& seat) { return seat.replica && seat.replica->is_halted(); });
+  if (is_halted) operator_.notice_halt();
+  if (is_halted && filling_ == 0 && !ground_.history.has_loss()) {
+    ground_.around.journal.violate("a controller halts though Kafka has lost nothing");
+  }
   // How long one that Kafka hears keeps its place without Mesos is for Handover to say.
   const bool is_led = leader_ && seats_[*leader_].replica->may_act() && !machine(*leader_).is_paused() &&
                       ground_.kafka.is_reached_by(machine(*leader_).kafka);
   const bool could_be_led = std::ranges::any_of(seats_, [this](const Seat& seat) { return is_fit(seat); });
   if (is_led || !could_be_led) excused_at_ = now;
-  if (now - std::max(excused_at_, ground_.kafka.upset_at()) > kLeaderActsWithin) {
-    ground_.around.journal.violate("no leader has acted for " + to_text(kLeaderActsWithin));
+  const Duration limit = ground_.history.has_loss() ? kRefilledWithin : kLeaderActsWithin;
+  if (now - std::max(excused_at_, ground_.kafka.upset_at()) > limit) {
+    ground_.around.journal.violate("no leader has acted for " + to_text(limit));
   }
   clock_.after(kWatchEvery, [this] { watch(); });
 }

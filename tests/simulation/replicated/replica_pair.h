@@ -11,6 +11,7 @@
 
 #include "tests/simulation/controllers.h"
 #include "tests/simulation/replicated/model_replica.h"
+#include "tests/simulation/replicated/refill_operator.h"
 
 namespace esaas::simulation {
 
@@ -18,6 +19,13 @@ class ReplicaPair final : public Controllers {
  public:
   /// What a machine loses with its process.
   enum class Loss : std::uint8_t { kNothing, kUnsyncedTail, kDisk };
+  /// Who can notice that Kafka has gone back.
+  enum class Back : std::uint8_t {
+    kUnderTheHolder,  ///< the controller whose copy has all events
+    kWithRestart,     ///< the same, though both are restarted with the brokers
+    kOnlyTheLog,      ///< the same, though the shared topic loses nothing
+    kUnderAWitness,   ///< the other, if it has read what the shared topic loses: the holder is killed
+  };
 
   /// `log` becomes the log that the topic stands for.
   ReplicaPair(Surroundings& around, store::MemoryEventLog& log, loop::ControllerOptions options, AppendHooks hooks,
@@ -49,6 +57,9 @@ class ReplicaPair final : public Controllers {
   void cut_apart(Duration length);
   void stop_brokers(Duration length);
   void split_election(Duration length);
+  /// Kafka comes back with these disks after `down`. False, and nothing happens: no event would be lost, or no copy has
+  /// all of them. Until the loss is known, faults spare one controller that can notice it; until the refill, all disks.
+  bool go_back(const ModelKafka::Disks& disks, Duration down, Back how);
   /// Ends them all now.
   void heal();
 
@@ -68,6 +79,8 @@ class ReplicaPair final : public Controllers {
   /// When a fault that begins now ends.
   Time disturb(Duration length);
   [[nodiscard]] bool is_fit(const Seat& seat) const;
+  [[nodiscard]] bool is_spared(std::size_t which) const { return spared_ == which; }
+  void watch_loss();
   void watch();
 
   CommonGround ground_;
@@ -76,7 +89,12 @@ class ReplicaPair final : public Controllers {
   std::array<Seat, 2> seats_{Seat{.machine = {.name = "left"}}, Seat{.machine = {.name = "right"}}};
   std::optional<std::size_t> leader_;
   std::function<void(std::size_t)> sending_ = [](std::size_t) {};
-  Time excused_at_;  // when somebody last led, nobody could, or a fault began or ended
+  RefillOperator operator_{ground_};
+  const std::shared_ptr<std::function<void()>> on_shared_ =
+      std::make_shared<std::function<void()>>([this] { watch_loss(); });
+  std::optional<std::size_t> spared_;
+  std::uint64_t filling_ = 0;  // the newest that there was
+  Time excused_at_;            // when somebody last led, nobody could, or a fault began or ended
 };
 
 }  // namespace esaas::simulation

@@ -9,6 +9,7 @@ namespace esaas::simulation {
 
 TermWriter::TermWriter(CommonGround& ground, Machine& machine, ModelTerm& term, Hooks hooks)
     : ground_(ground),
+      machine_(machine),
       copy_(*machine.disk.copy),
       term_(term),
       hooks_(std::move(hooks)),
@@ -33,8 +34,8 @@ ModelKafka::Write TermWriter::write_of(std::span<const std::string> records, con
   for (std::string& value : is_sliced ? store::topic::encode_batch(first, records, batch.idempotency, slice) : sent_) {
     write.messages.push_back({.value = std::move(value)});
   }
-  write.landed = [&history = ground_.history, kept = std::vector(records.begin(), records.end()),
-                  keys = batch.idempotency] { history.landed(kept, keys); };
+  write.landed = [&history = ground_.history, first, kept = std::vector(records.begin(), records.end()),
+                  keys = batch.idempotency] { history.landed(first, kept, keys); };
   return write;
 }
 
@@ -54,6 +55,7 @@ void TermWriter::set_out() {
       crash();
     };
   }
+  was_sent_after_loss_ = ground_.history.has_loss();
   term_.send(std::move(*write), scope_.bind([this](const Result<std::int64_t>& outcome) { finish(outcome); }));
   hooks_.sending();
 }
@@ -61,6 +63,10 @@ void TermWriter::set_out() {
 void TermWriter::finish(const Result<std::int64_t>& outcome) {
   outcome_ = outcome;
   const Result<void> appended = log_.append(std::move(part_));
+  ground_.history.check_copy(machine_);
+  if (appended && was_sent_after_loss_ && ground_.history.has_loss()) {
+    ground_.around.journal.violate(machine_.name + " acknowledges events behind some that Kafka has lost");
+  }
   std::exchange(done_, nullptr)(appended ? Result<std::uint64_t>(log_.last_seq()) : std::unexpected(appended.error()));
 }
 

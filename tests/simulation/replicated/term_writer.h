@@ -35,6 +35,7 @@ class TermWriter final : public store::LogWriter, private store::topic::Writer {
   Result<std::int64_t> send(std::span<const std::string> messages) override;
 
   CommonGround& ground_;
+  Machine& machine_;
   store::MemoryEventLog& copy_;
   ModelTerm& term_;
   const Hooks hooks_;
@@ -44,6 +45,7 @@ class TermWriter final : public store::LogWriter, private store::topic::Writer {
   Done done_;
   std::vector<std::string> sent_;  // the part, as TopicLog would slice it
   Result<std::int64_t> outcome_;
+  bool was_sent_after_loss_ = false;
 };
 
 }  // namespace esaas::simulation

@@ -16,7 +16,8 @@ class TopicReader {
  public:
   struct Hooks {
     std::function<void(const ModelKafka::Message&)> take;
-    std::function<void()> at_end;  ///< of the topic as it was when the fetch began
+    std::function<void()> at_end;        ///< of the topic as it was when the fetch began
+    std::function<void()> out_of_range;  ///< nothing more will come
   };
 
   TopicReader(test::SimulationClock& clock, ModelThread& thread, ModelKafka& kafka, const KafkaClient& client,
@@ -26,7 +27,8 @@ class TopicReader {
     fetch();
   }
 
-  [[nodiscard]] bool has_read(std::int64_t offset) const { return next_ > offset; }
+  /// It fetches no more, but finishes what it has.
+  void stop() { is_stopped_ = true; }
 
  private:
   static constexpr Duration kRetry = std::chrono::milliseconds{200};
@@ -37,9 +39,10 @@ class TopicReader {
   }
 
   void fetch() {
-    if (std::exchange(is_fetching_, true)) return;
+    if (is_stopped_ || std::exchange(is_fetching_, true)) return;
     const bool is_answered = kafka_.is_reached_by(client_);
     scope_.after(is_answered ? kafka_.fetch_time(client_) : kRetry, [this, is_answered, until = end()] {
+      if (is_answered && next_ > kafka_.end(topic_)) return hooks_.out_of_range();
       is_fetching_ = false;
       if (is_answered) deliver(until);
       if (!is_answered || next_ < end()) fetch();
@@ -63,6 +66,7 @@ class TopicReader {
   std::int64_t next_;
   const Hooks hooks_;
   bool is_fetching_ = false;
+  bool is_stopped_ = false;
   const std::shared_ptr<std::function<void()>> grown_ = std::make_shared<std::function<void()>>([this] { fetch(); });
 };
 

@@ -1,4 +1,4 @@
-#include "api/ha/best_copy.h"
+#include "reconcilers/loop/standby/refill_rules.h"
 
 #include <fmt/format.h>
 
@@ -6,9 +6,10 @@
 #include <set>
 #include <tuple>
 
-namespace esaas::api::ha {
+namespace esaas::loop {
 namespace {
 
+using store::topic::Gate;
 using store::topic::Presence;
 
 auto worth_of(const Presence& one) { return std::tuple(one.copy().seq(), one.copy().filling(), one.copy().secrets()); }
@@ -62,4 +63,43 @@ Result<Presence> choose_copy(std::span<const Presence> running, const RefillWish
   return *chosen;
 }
 
-}  // namespace esaas::api::ha
+Gate asking_gate(Gate gate, std::span<const Presence> running, const Presence& chosen, const RefillWish& wish,
+                 std::uint64_t filling) {
+  gate.set_state(Gate::REFILLING);
+  gate.set_controller(chosen.controller());
+  gate.clear_refill();
+  gate.mutable_refill()->set_filling(filling);
+  gate.mutable_refill()->set_accepts_loss(wish.accepts_loss);
+  *gate.mutable_refill()->mutable_copy() = chosen.copy();
+  for (const Presence& one : running) {
+    const bool is_alike =
+        one.has_copy() && one.copy().log() == chosen.copy().log() && !one.copy().differs() && !chosen.copy().differs();
+    if (is_alike && one.controller() != chosen.controller()) gate.mutable_refill()->add_helpers(one.controller());
+  }
+  return gate;
+}
+
+bool is_asked(const Gate& gate, const std::string& controller) {
+  return gate.state() == Gate::REFILLING && gate.controller() == controller && gate.refill().refusal().empty();
+}
+
+Result<std::optional<std::uint64_t>> events_held(const store::topic::CopyReading& copy, const Gate& asking) {
+  const auto& failure = copy.failure();
+  if (!failure) return copy.follower().first_seq() == 1 ? std::optional(copy.follower().topic_seq()) : std::nullopt;
+  if (failure->code != ErrorCode::kDataLoss) return std::unexpected(*failure);
+  const bool has_others = failure->rule == store::topic::kCopyDiverged || failure->rule == store::topic::kOtherLog;
+  if (!has_others || asking.refill().accepts_loss()) return std::nullopt;
+  return fail(ErrorCode::kConflict, "the topic has other events than the copy of " + asking.controller());
+}
+
+Gate refilled_gate(Gate asking, bool begins_anew) {
+  const std::uint64_t filling = asking.refill().filling();
+  asking.set_state(Gate::OPEN);
+  asking.set_filling(filling);
+  if (begins_anew) asking.set_beginning(filling);
+  if (asking.refill().accepts_loss()) asking.set_discards_before(filling);
+  asking.clear_refill();
+  return asking;
+}
+
+}  // namespace esaas::loop

@@ -1,9 +1,9 @@
-#include "api/ha/best_copy.h"
+#include "reconcilers/loop/standby/refill_rules.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace esaas::api::ha {
+namespace esaas::loop {
 namespace {
 
 using store::topic::Presence;
@@ -63,4 +63,4 @@ TEST(BestCopy, AnEmptyOrUnknownOneIsRefused) {
 }
 
 }  // namespace
-}  // namespace esaas::api::ha
+}  // namespace esaas::loop
