@@ -127,6 +127,16 @@ std::string why_makes_room(const state::Cluster& cluster, const state::Operation
   return {};
 }
 
+std::string why_brings_data_back(const state::Cluster& cluster, const state::Operation& active,
+                                 const model::Request& request) {
+  if (!request.has_restore_kept() || model::runs_alongside(request)) return {};
+  if (active.paused() || active.request().has_delete_() || active.request().has_restore_kept()) return {};
+  const auto health = cluster.health().status();
+  if (health == model::HEALTH_STATUS_GREEN || health == model::HEALTH_STATUS_YELLOW) return {};
+  const auto holds = [&](const state::Hold& hold) { return holds_operation(hold, active, cluster); };
+  return std::ranges::any_of(cluster.holds(), holds) ? "because the cluster may need the volume to go on" : "";
+}
+
 std::string why_corrects(const state::Operation& active, const model::Request& request) {
   if (model::runs_alongside(request)) return {};
   const Things both = in_both(active.request(), request);

@@ -19,6 +19,11 @@ std::string why_corrects(const state::Operation& active, const model::Request& r
 std::string why_makes_room(const state::Cluster& cluster, const state::Operation& active, const model::Request& request,
                            Time now);
 
+/// The request restores a kept volume while a rule holds the active operation and the cluster is red or silent: the
+/// volume may have what both lack. Empty: it waits its turn.
+std::string why_brings_data_back(const state::Cluster& cluster, const state::Operation& active,
+                                 const model::Request& request);
+
 /// The master that has been launched and has not joined yet; null: there is none. The quorum counts on it already, and
 /// nobody knows yet whether it votes: a smaller number of nodes would stop it without the rule of the quorum, and waits
 /// until it has joined, or does not start.

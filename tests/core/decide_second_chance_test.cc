@@ -129,6 +129,28 @@ TEST_F(DecideSecondChanceTest, AProtectedClusterIsNotDeletedUntilItIsUnprotected
   EXPECT_TRUE(is_deleting());
 }
 
+TEST_F(DecideSecondChanceTest, ARestoreDoesNotQueueBehindWhatWaitsForItsData) {
+  keep_volume();
+  const auto starts_next = [this](model::HealthStatus status) {
+    event::Event event;
+    event.set_cluster("search");
+    event.mutable_cluster_health_changed()->mutable_after()->set_status(status);
+    story_.fold(event);
+    return command::start_next_operation(story_.state, story_.cluster(), {story_.now, {}, story_.state.seq() + 1});
+  };
+  story_.accept(submit_scale("data", 4));
+  story_.accept(restore(kKeptVolume));
+  EXPECT_THAT(starts_next(model::HEALTH_STATUS_RED), testing::IsEmpty()) << "nothing holds the operation";
+  event::Event held;
+  held.set_cluster("search");
+  held.mutable_hold_began()->set_rule("cluster_is_not_red");
+  story_.fold(held);
+  EXPECT_THAT(starts_next(model::HEALTH_STATUS_YELLOW), testing::IsEmpty());
+  const auto events = starts_next(model::HEALTH_STATUS_RED);
+  ASSERT_THAT(kinds_of(events), testing::Contains("kept_volume_assigned"));
+  EXPECT_THAT(events[0].operation_finished().detail(), HasSubstr("may need the volume"));
+}
+
 TEST_F(DecideSecondChanceTest, OnlyWhatIsKeptIsRestoredOrPurged) {
   EXPECT_EQ(story_.refusal(restore(kKeptVolume)).code, ErrorCode::kNotFound);
   EXPECT_EQ(story_.refusal(purge("search")).code, ErrorCode::kNotFound);
