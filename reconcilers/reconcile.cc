@@ -63,7 +63,7 @@ void reconcile_address(const View& view, Draft& draft) {
     reconcile_rollout(view, draft);
     reconcile_release(view, draft);
   }
-  reconcile_launches(view, draft, choose_places(view, draft));
+  reconcile_launches(view, draft, choose_places(view, draft, may_place_companion));
   reconcile_servers(view, draft);
   reconcile_companions(view, draft);
   reconcile_kept(view, draft);
@@ -79,7 +79,7 @@ void reconcile_running(const View& view, Draft& draft) {
   reconcile_growth(view, draft);
   reconcile_upgrade(view, draft);
   reconcile_full_restart(view, draft);
-  reconcile_launches(view, draft, choose_places(view, draft, choose_kept_places(view, draft)));
+  reconcile_launches(view, draft, choose_places(view, draft, may_place_companion, choose_kept_places(view, draft)));
   reconcile_minimum_master_nodes(view, draft);
   reconcile_exclusions(view, draft);
   reconcile_voting(view, draft);
@@ -111,7 +111,7 @@ void reconcile_suspended(const View& view, Draft& draft) {
   reconcile_rollout(view, draft);
   reconcile_release(view, draft);
   if (view.cluster().has_following()) {
-    reconcile_launches(view, draft, choose_places(view, draft));
+    reconcile_launches(view, draft, choose_places(view, draft, may_place_companion));
     reconcile_servers(view, draft);
     reconcile_companions(view, draft);
   }

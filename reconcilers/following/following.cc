@@ -383,6 +383,8 @@ class Follower {
   }
 
   void wait_for_proxies() {
+    // The new leader takes writes already, and a log that is restored meanwhile must not copy over them.
+    draft_.order({.only_marks = true});
     if (view_.now() < from_us(next_.since_at_us()) + kProxiesMoveWithin) return draft_.check_soon();
     draft_.hold(
         kCopyIsStalled, "",

@@ -34,6 +34,10 @@ Result<reconcile::CopyResult> CopyWork::run() const {
     ESAAS_TRY(const auto complete_at, copy::read_complete_at(follower));
     return reconcile::CopyResult{.recalled = complete_at};
   }
+  if (job.order.only_marks) {
+    ESAAS_CHECK(copy::mark_as_leader(source, std::to_string(following.seq())));
+    return {};
+  }
   switch (following.stage()) {
     case model::COPY_STAGE_COMPARING: copier.forget_comparisons(); return compare(kComparisonsMax);
     case model::COPY_STAGE_LAST_PASS: {

@@ -90,12 +90,11 @@ std::optional<event::Event> launch_intended(const View& view, Draft& draft, cons
                   ? render_companion(view, node, inputs, planned)
                   : es::render_launch(launch_input(view, node, inputs, planned), view.settings().catalogue);
   if (!spec) {
-    if (view.has_kind(node) && spec.error().code == ErrorCode::kUnavailable) {
-      draft.hold("companion_waits_for_cluster", node.name(), {spec.error().detail, {}});
-      return std::nullopt;
+    if (view.is_companion(node)) {
+      hold_unrendered_companion(view, draft, node, spec.error());
+    } else {
+      draft.hold("version_can_be_launched", node.name(), {spec.error().detail, {}});
     }
-    draft.hold(view.is_companion(node) ? "companion_can_be_launched" : "version_can_be_launched", node.name(),
-               {spec.error().detail, {}});
     return std::nullopt;
   }
   if (inputs.secure() && !view.is_companion(node)) inputs.set_renew_at_us(to_us(renewal_due(view)));

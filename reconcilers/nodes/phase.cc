@@ -10,6 +10,7 @@
 #include "reconcilers/facts/master_count.h"
 #include "reconcilers/reservations/kept.h"
 #include "reconcilers/reservations/release.h"
+#include "reconcilers/rollout/recovery_guard.h"
 #include "reconcilers/rules/operation_rules.h"
 #include "reconcilers/rules/stop_rules.h"
 
@@ -54,7 +55,7 @@ void reconcile_suspension(const View& view, Draft& draft) {
   if (!may_be_silent(view) && !is_overridden(view, kHealthKnown, "")) {
     if (auto refusal = refuse_unknown_health(view)) return draft.hold(kHealthKnown, "", std::move(*refusal));
   }
-  draft.act("suspend_cluster", std::move(kills));
+  if (wait_for_guard_to_stop_all(view, draft)) draft.act("suspend_cluster", std::move(kills));
 }
 
 void reconcile_deferred_deletion(const View& view, Draft& draft) {
@@ -68,8 +69,8 @@ void reconcile_deferred_deletion(const View& view, Draft& draft) {
   }
   draft.check_at(until);
   if (view.is_paused()) return hold_paused(view, draft);
-  if (std::vector<event::Event> kills = kills_of_all(cluster, "The cluster is deleted."); !kills.empty())
-    draft.act("stop_cluster", std::move(kills));
+  std::vector<event::Event> kills = kills_of_all(cluster, "The cluster is deleted.");
+  if (!kills.empty() && wait_for_guard_to_stop_all(view, draft)) draft.act("stop_cluster", std::move(kills));
   for (const Node& node : cluster.nodes()) {
     if (!is_stopped(node) || !has_place(node)) continue;
     if (is_reserved(node) && !is_given_up(node) && !awaits_growth_answer(node)) {

@@ -225,7 +225,9 @@ void reconcile_outcome(const View& view, Draft& draft) {
   const std::optional<Outcome> outcome = outcome_of(view, *operation);
   if (!outcome) return hold_for_health(view, draft);
   const bool has_cluster = view.cluster().phase() == state::CLUSTER_PHASE_RUNNING;
-  if (has_cluster && outcome->status == model::OPERATION_STATUS_SUCCEEDED &&
+  // What was guarded for a stop of all nodes had a copy missing before, and may go on so.
+  const bool brings_back = operation->request().has_resume() || operation->request().has_undelete();
+  if (has_cluster && !brings_back && outcome->status == model::OPERATION_STATUS_SUCCEEDED &&
       !wait_for_guard_to_go(view, draft, "The operation ends")) {
     return;
   }

@@ -303,7 +303,8 @@ bool wants_place(const state::Cluster& cluster, const Node& node) {
   return !node.removing() && !has_place(node) && !node.has_kept_volume() && state::shall_run(cluster, node);
 }
 
-std::vector<PlannedPlace> choose_places(const View& view, Draft& draft, std::vector<PlannedPlace> planned) {
+std::vector<PlannedPlace> choose_places(const View& view, Draft& draft, CompanionCheck may_start,
+                                        std::vector<PlannedPlace> planned) {
   // Their sizes are about to change.
   if (draft.has_action("resize_node")) return planned;
   std::optional<Chooser> chooser;
@@ -316,6 +317,7 @@ std::vector<PlannedPlace> choose_places(const View& view, Draft& draft, std::vec
       if (!wants_place(view.cluster(), node)) continue;
       if (!may_be_placed(view, draft, node)) continue;
       if (keeps_nothing && !may_launch(view, draft, {node, planned})) continue;
+      if (view.is_companion(node) && !view.is_proxy(node) && !may_start(view, draft, node)) continue;
       if (!chooser) chooser.emplace(view, draft);
       if (auto place = chooser->place(node)) planned.push_back(std::move(*place));
     }

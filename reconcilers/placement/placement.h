@@ -26,10 +26,14 @@
 
 namespace esaas::reconcile {
 
+/// Whether a companion that is no proxy could start if it had a place. It holds otherwise.
+using CompanionCheck = bool (*)(const View&, Draft&, const state::Node&);
+
 /// Chooses places for all nodes that wait for one and uses up their offers in the draft. Holds what
 /// finds none (waits_for_offer). The events are made by launching.h, because a launch goes into the
 /// same action as its place. They are added to `planned`.
-std::vector<PlannedPlace> choose_places(const View& view, Draft& draft, std::vector<PlannedPlace> planned = {});
+std::vector<PlannedPlace> choose_places(const View& view, Draft& draft, CompanionCheck may_start,
+                                        std::vector<PlannedPlace> planned = {});
 
 /// Holds a node without a place, or sees to it that it is looked at again, when it may not be placed yet.
 bool may_be_placed(const View& view, Draft& draft, const state::Node& node);

@@ -21,6 +21,7 @@ struct CopyOrder {
   std::string restore_for = {};                       ///< the operation that asks for that
   std::vector<std::string> tiers = {};                ///< that the follower has nodes of
   bool only_recalls = false;                          ///< no pass: the follower is asked when it was last complete
+  bool only_marks = false;                            ///< no rescue yet: the source is marked as the one that leads
 };
 
 struct CopyResult {

@@ -5,6 +5,7 @@
 
 #include "core/model/address.h"
 #include "core/state/fleet_state.h"
+#include "core/state/launch_inputs.h"
 #include "reconcilers/effects/companion/launch.h"
 #include "reconcilers/effects/companion/values.h"
 #include "reconcilers/effects/haproxy/launch.h"
@@ -101,6 +102,12 @@ Result<model::LaunchSpec> render_kind(const View& view, const Node& node, model:
   return companion::render_launch(*kind, companion::values_of(*kind, instance));
 }
 
+Result<model::LaunchSpec> render_at(const View& view, const Node& node, model::LaunchInputs& inputs,
+                                    const model::Place& place) {
+  if (view.has_kind(node)) return render_kind(view, node, inputs, place);
+  return is_kibana(view, node) ? render_kibana(view, node, inputs, place) : render_proxy(view, node, place);
+}
+
 /// The health check's own words, if it has failed in this task's life.
 std::string failed_check(const View& view, const Node& node) {
   const ProxyObservations* seen = view.input().proxies;
@@ -165,9 +172,24 @@ event::Event question() {
 
 Result<model::LaunchSpec> render_companion(const View& view, const Node& node, model::LaunchInputs& inputs,
                                            std::span<const PlannedPlace> planned) {
-  const model::Place& place = *place_of(node, planned);
-  if (view.has_kind(node)) return render_kind(view, node, inputs, place);
-  return is_kibana(view, node) ? render_kibana(view, node, inputs, place) : render_proxy(view, node, place);
+  return render_at(view, node, inputs, *place_of(node, planned));
+}
+
+void hold_unrendered_companion(const View& view, Draft& draft, const Node& node, const Error& why) {
+  const bool waits = view.has_kind(node) && why.code == ErrorCode::kUnavailable;
+  draft.hold(waits ? "companion_waits_for_cluster" : "companion_can_be_launched", node.name(), {why.detail, {}});
+}
+
+bool may_place_companion(const View& view, Draft& draft, const Node& node) {
+  model::Place anywhere;
+  anywhere.set_hostname("localhost");
+  anywhere.set_http_port(1024);
+  anywhere.set_transport_port(1025);
+  *anywhere.mutable_resources() = node.resources();
+  model::LaunchInputs inputs = state::wanted_inputs(view.cluster(), node);
+  const auto spec = render_at(view, node, inputs, anywhere);
+  if (!spec) hold_unrendered_companion(view, draft, node, spec.error());
+  return spec.has_value();
 }
 
 model::HealthCheck health_check_of(const Settings& settings, const Node& node, const model::NodeGroup& group) {

@@ -20,6 +20,11 @@ namespace esaas::reconcile {
 Result<model::LaunchSpec> render_companion(const View& view, const state::Node& node, model::LaunchInputs& inputs,
                                            std::span<const PlannedPlace> planned);
 
+/// For an error of render_companion.
+void hold_unrendered_companion(const View& view, Draft& draft, const state::Node& node, const Error& why);
+/// Whether it could be rendered if it had a place. Holds otherwise, so that its hold does not change with each offer.
+bool may_place_companion(const View& view, Draft& draft, const state::Node& node);
+
 /// Asks those that run, and starts Kibana anew when the node that it was told of is gone.
 void reconcile_companions(const View& view, Draft& draft);
 

@@ -83,6 +83,9 @@ void prepare(const View& view, Draft& draft) {
   draft.act("prepare_full_restart", std::move(event));
 }
 
+/// Nobody would take a recovery guard away afterwards.
+bool leaves_2x(const View& view) { return is_of_2x(view) && !view.cluster().spec().version().starts_with("2."); }
+
 bool is_stopping(const View& view) {
   return std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
     return !view.is_companion(node) && node.task().kill_intended() &&
@@ -94,6 +97,7 @@ bool is_stopping(const View& view) {
 void stop_all(const View& view, Draft& draft) {
   if (!is_stopping(view)) {
     if (auto refusal = refusal_of(view)) return draft.hold(refusal->rule, "", std::move(refusal->refusal));
+    if (!leaves_2x(view) && !wait_for_guard_to_stop_all(view, draft)) return;
   }
   std::vector<event::Event> kills;
   for (const Node& node : view.cluster().nodes()) {
@@ -112,7 +116,22 @@ void note_stopped(Draft& draft) {
   draft.act("note_all_stopped", std::move(event));
 }
 
+bool is_needed(const View& view) {
+  return std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
+    if (view.is_companion(node) || !may_run(node)) return false;
+    return state::needs_full_restart(view.cluster(), node);
+  });
+}
+
+void end_restart(Draft& draft, std::string why) {
+  event::Event event;
+  event.mutable_full_restart_ended()->set_why(std::move(why));
+  draft.act("end_full_restart", std::move(event));
+}
+
 void wait_for_all(const View& view, Draft& draft) {
+  // Those that have not started yet wait for the next one, so this one would never end.
+  if (is_needed(view)) return end_restart(draft, "A later change needs another restart of all nodes.");
   std::uint32_t joined = 0;
   std::uint32_t all = 0;
   for (const Node& node : view.cluster().nodes()) {
@@ -127,17 +146,7 @@ void wait_for_all(const View& view, Draft& draft) {
                       {"All nodes were stopped and start again; the restart ends when all have joined.",
                        {figure("joined", joined), figure("nodes", all)}});
   }
-  event::Event event;
-  event.mutable_full_restart_ended()->set_why(joined == all ? "Every node has joined again."
-                                                            : "A node did not rejoin in time.");
-  draft.act("end_full_restart", std::move(event));
-}
-
-bool is_needed(const View& view) {
-  return std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
-    if (view.is_companion(node) || !may_run(node)) return false;
-    return state::needs_full_restart(view.cluster(), node);
-  });
+  end_restart(draft, joined == all ? "Every node has joined again." : "A node did not rejoin in time.");
 }
 
 /// Not with the event that asked for it: what it waited for then is over.
@@ -146,6 +155,10 @@ void begin_if_needed(const View& view, Draft& draft) {
   if (view.is_paused()) return hold_paused(view, draft);
   if (!is_tried(view) || draft.has_action("take_back")) return draft.check_soon();
   if (auto refusal = refusal_of(view)) return draft.hold(refusal->rule, "", std::move(refusal->refusal));
+  // In place of the guard: a copy that has caught up is not stale.
+  if (leaves_2x(view) && !is_stopped_in_part(view) && !is_overridden(view, kShardsAssigned, "")) {
+    if (auto refusal = refuse_unassigned_shards(view)) return draft.hold(kShardsAssigned, "", std::move(*refusal));
+  }
   draft.act("begin_full_restart", full_restart_began(view, "Running nodes and new ones do not work together."));
 }
 

@@ -45,17 +45,6 @@ std::string_view default_of(const state::Cluster& cluster) {
   return kDefault;
 }
 
-/// Every node of Elasticsearch that may run is of 2.x.
-bool is_of_2x(const View& view) {
-  bool runs = false;
-  for (const Node& node : view.cluster().nodes()) {
-    if (view.is_companion(node) || !may_run(node)) continue;
-    if (!running_version(view.cluster(), node).starts_with("2.")) return false;
-    runs = true;
-  }
-  return runs;
-}
-
 bool is_ours(const IndexInfo& index) { return index.initial_shards == kAllCopies; }
 
 /// Nobody has set another value than what is the default anyway, so that ours may take its place.
@@ -321,9 +310,49 @@ std::optional<std::vector<std::string>> unguarded_on(const View& view, const Nod
   return names;
 }
 
+/// Names of the indices that are to be guarded before all nodes stop.
+std::vector<std::string> exposed_to_stale_copies(const View& view) {
+  struct Shard {
+    std::ptrdiff_t in_sync = 0;
+    bool lacks_a_copy = false;
+  };
+  std::map<ShardKey, Shard> shards;
+  for (const ShardCopy& copy : view.fresh()->shards) {
+    Shard& shard = shards[key_of(copy)];
+    shard.in_sync += is_in_sync(copy) ? 1 : 0;
+    shard.lacks_a_copy = shard.lacks_a_copy || !is_in_sync(copy);
+  }
+  const auto running = std::ranges::count_if(view.cluster().nodes(),
+                                             [&](const Node& node) { return view.holds_data(node) && may_run(node); });
+  IndexNames exposed;
+  for (const ShardCopy& copy : view.fresh()->shards) {
+    const Shard& shard = shards[key_of(copy)];
+    if (shard.lacks_a_copy && shard.in_sync > 0 && shard.in_sync < running) exposed.insert(copy.index);
+  }
+  const std::string_view by_default = default_of(view.cluster());
+  const IndexNames refused = refused_indices(view, kSetGuard, true);
+  std::vector<std::string> names;
+  for (const IndexInfo& index : view.fresh()->indices) {
+    if (by_default == kFull || !exposed.contains(index.name) || refused.contains(index.name)) continue;
+    if (index.replicas > 0 && is_free(index, by_default)) names.push_back(index.name);
+  }
+  return names;
+}
+
 }  // namespace
 
+bool is_of_2x(const View& view) {
+  bool runs = false;
+  for (const Node& node : view.cluster().nodes()) {
+    if (view.is_companion(node) || !may_run(node)) continue;
+    if (!running_version(view.cluster(), node).starts_with("2.")) return false;
+    runs = true;
+  }
+  return runs;
+}
+
 void reconcile_recovery_guard(const View& view, Draft& draft) {
+  if (view.cluster().full_restart().prepared() && !view.cluster().full_restart().stopped()) return;
   const bool waits = repeat_unanswered(view, draft);
   if (waits || !sees_all_answers(view)) {
     for (const std::string_view rule : {kWaitsForNewestCopy, kNewestCopyIsMissing, kGuardIsRefused}) {
@@ -363,6 +392,20 @@ bool wait_for_guard(const View& view, Draft& draft, const Node& node) {
              {"The node stops once Elasticsearch confirms that stale shard copies cannot become primary "
               "(index.recovery.initial_shards).",
               {figure("indices", names ? listed(*names) : "not known")}});
+  return false;
+}
+
+bool wait_for_guard_to_stop_all(const View& view, Draft& draft) {
+  if (view.fresh() == nullptr || !is_of_2x(view) || held_for(view, kWaitsForGuard) >= kPreparationPatience) return true;
+  const std::vector<std::string> names = exposed_to_stale_copies(view);
+  if (names.empty()) return true;
+  std::string why =
+      "The nodes stop once Elasticsearch confirms that stale shard copies cannot become primary "
+      "(index.recovery.initial_shards).";
+  if (!repeat_unanswered(view, draft) && sees_all_answers(view))
+    ask_for(view, draft, kSetGuard, kAllCopies, names, why);
+  draft.hold(kWaitsForGuard, "", {std::move(why), {figure("indices", listed(names))}});
+  draft.check_soon();
   return false;
 }
 

@@ -9,6 +9,9 @@
 // while all copies of the index are started, for then the newest is among them, and seen before the node is stopped. It
 // is taken away, with the default, once all copies are started again and no further node follows at once.
 //
+// Nodes that are all told to stop do not end at the same moment, and those that are left could promote a stale copy. So
+// before that, an index has "all" too if a copy is not started and a running data node might have it on its disk.
+//
 // An index that lacks a copy for good would stay red. So it is taken away, too, from an index
 // - with a primary on no member, a minute after every data node became a member: no copy will come any more;
 // - with a primary on no member for as long as Settings::assignment_patience;
@@ -39,11 +42,17 @@ inline constexpr std::string_view kNewestCopyIsMissing = "newest_copy_is_missing
 /// Rule of indices that Elasticsearch does not let be guarded.
 inline constexpr std::string_view kGuardIsRefused = "recovery_guard_is_refused";
 
+/// Every node of Elasticsearch that may run is of 2.x.
+bool is_of_2x(const View& view);
+
 void reconcile_recovery_guard(const View& view, Draft& draft);
 
 /// The node may be stopped: its indices are guarded as far as they can be, or that was waited for long enough. Holds
 /// otherwise.
 bool wait_for_guard(const View& view, Draft& draft, const state::Node& node);
+
+/// All nodes may be stopped at once: the same for the indices that may have a stale copy.
+bool wait_for_guard_to_stop_all(const View& view, Draft& draft);
 
 /// No index is seen to be guarded any more, as far as Elasticsearch does what it is asked.
 bool is_guard_gone(const View& view);

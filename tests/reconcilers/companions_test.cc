@@ -298,6 +298,19 @@ TEST(Companions, AProxyIsStartedWithHaproxyAndKibanaWithANode) {
   EXPECT_EQ(waits.error().code, ErrorCode::kUnavailable);
 }
 
+TEST(Companions, OneThatCannotStartHasTheSameHoldWithAndWithoutOffers) {
+  Scene scene = Scene::at_rest(3);
+  add_group(scene, "kibana", model::NODE_ROLE_KIBANA, 1);
+  state::Node& kibana = *scene.cluster.add_nodes();
+  kibana.set_name("kibana-0");
+  kibana.set_group("kibana");
+  *kibana.mutable_resources() = scene.cluster.nodes(0).resources();
+  EXPECT_TRUE(scene.holds("companion_can_be_launched", "kibana-0"));
+  scene.offers.clear();
+  EXPECT_TRUE(scene.holds("companion_can_be_launched", "kibana-0"));
+  EXPECT_FALSE(scene.holds("waits_for_offer", "kibana-0"));
+}
+
 TEST(Companions, AKibanaThatDoesNotServeForLongIsStartedAnew) {
   Beside beside;
   add_group(beside.scene, "kibana", model::NODE_ROLE_KIBANA, 1);

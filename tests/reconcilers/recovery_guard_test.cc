@@ -117,6 +117,55 @@ TEST(RecoveryGuard, IsNotSetAtRest) {
   EXPECT_THAT(asked(at_rest("quorum")), IsEmpty());
 }
 
+/// Suspended a moment ago. The replica of "books" is not started, and may be on the disk of any other node.
+Scene suspended_without_a_replica(const std::string& value = {}) {
+  Scene scene = at_rest(value);
+  scene.observation.shards.back().state = ShardState::kUnassigned;
+  scene.observation.shards.back().node.clear();
+  scene.cluster.set_phase(state::CLUSTER_PHASE_SUSPENDED);
+  return scene;
+}
+
+TEST(RecoveryGuard, IsSeenBeforeAllNodesStopWhereACopyMayBeStale) {
+  for (const bool is_deleted : {false, true}) {
+    const char* stop = is_deleted ? "stop_cluster" : "suspend_cluster";
+    Scene scene = suspended_without_a_replica();
+    add_index(scene, "whole", {"data-1", "data-2"});
+    if (is_deleted) scene.cluster.mutable_deleted()->set_until_at_us(to_us(scene.now + minutes{60}));
+    EXPECT_THAT(asked(scene), ElementsAre("/books/_settings all"));
+    EXPECT_FALSE(scene.plans(stop));
+    std::ranges::find(scene.observation.indices, "books", &reconcile::IndexInfo::name)->initial_shards = "all";
+    EXPECT_TRUE(scene.plans(stop));
+  }
+}
+
+TEST(RecoveryGuard, IsSeenBeforeAFullRestartAndStaysUntilAllHaveStopped) {
+  for (const std::string value : {"", "all"}) {
+    Scene scene = suspended_without_a_replica(value);
+    scene.cluster.set_phase(state::CLUSTER_PHASE_RUNNING);
+    scene.now += minutes{60};
+    scene.observation.observed_at = scene.now;
+    scene.cluster.mutable_full_restart()->set_seq(900);
+    scene.cluster.mutable_full_restart()->set_prepared(true);
+    EXPECT_EQ(scene.plans("stop_all_nodes"), value == "all");
+    EXPECT_EQ(asked(scene),
+              value == "all" ? std::vector<std::string>{} : std::vector<std::string>{"/books/_settings all"});
+  }
+}
+
+TEST(RecoveryGuard, KeepsNoSuspensionWaitingInVain) {
+  Scene everywhere = suspended_without_a_replica();
+  for (const char* node : {"data-1", "data-2"})
+    everywhere.observation.shards.push_back({"books", 0, false, ShardState::kStarted, node, ""});
+  EXPECT_TRUE(everywhere.plans("suspend_cluster"));
+  Scene refused = suspended_without_a_replica();
+  refuse(refused, reconcile::kSetGuard, "books");
+  EXPECT_TRUE(refused.plans("suspend_cluster"));
+  Scene unanswered = suspended_without_a_replica();
+  hold(unanswered, reconcile::kWaitsForGuard, minutes{60});
+  EXPECT_TRUE(unanswered.plans("suspend_cluster"));
+}
+
 TEST(RecoveryGuard, IsSetOnTheIndicesOfTheNodeInStep) {
   Scene scene = in_step("quorum");
   add_index(scene, "logs", {"data-1", "data-0"});

@@ -452,6 +452,17 @@ TEST(Rollout, AFullRestartStopsAllBeforeOneStarts) {
   expect_nothing_left_behind(world);
 }
 
+TEST(Rollout, AFullRestartThatWaitsForItsNodesMakesWayForTheNextOne) {
+  Scene scene = Scene::at_rest(3);
+  scene.cluster.mutable_full_restart()->set_prepared(true);
+  scene.cluster.mutable_full_restart()->set_stopped(true);
+  scene.node("data-0").mutable_task()->set_joined(false);
+  std::erase(scene.observation.nodes, "data-0");
+  EXPECT_FALSE(scene.plans("end_full_restart"));
+  scene.cluster.mutable_spec()->set_version("5.6.16");
+  EXPECT_TRUE(scene.plans("end_full_restart"));
+}
+
 TEST(Rollout, ANodeThatCrashesInAFullRestartWaitsForTheOthersToStop) {
   World world = three_nodes();
   world.flushes_are_lost = true;

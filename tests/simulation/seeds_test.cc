@@ -37,6 +37,8 @@ void expect_feature_holds(std::uint64_t first, std::uint64_t count, const Simula
 
 TEST(FewSeeds, Drains) { expect_feature_holds(11, 2, {.has_drains = true}, {"agent_drained", "old_state"}); }
 TEST(FewSeeds, Copies) { expect_feature_holds(1, 2, {.has_copies = true}, {"switch_planned"}); }
+TEST(FewSeeds, Security) { expect_feature_holds(1, 1, {.has_security = true}, {"cluster_user_changed"}); }
+TEST(FewSeeds, Companions) { expect_invariants_hold(2, {.has_companions = true}); }
 TEST(FewSeeds, SecondChance) { expect_invariants_hold(2, {.has_second_chance = true}); }
 
 TEST(Seeds, AThousandFixedOnesHoldAllInvariants) {
@@ -78,13 +80,14 @@ TEST(Seeds, TwoControllersLoseNothingAndNeverActAtOnce) {
   EXPECT_EQ(summary.failed, 0U);
   for (const char* kind :
        {"failovers", "handovers", "outcomes_unknown", "answers_replayed", "write_arrived_late", "write_fenced",
-        "paused_in_a_write", "unsynced_events_lost", "seeds_fetched", "tasks_kept"}) {
+        "paused_in_a_write", "unsynced_events_lost", "seeds_fetched", "tasks_kept", "went_back",
+        "went_back_with_restart", "log_went_back", "went_back_and_holder_died", "refilled", "refilled_anew"}) {
     EXPECT_GT(summary.replication[kind], 0U) << kind;
   }
 }
 
-TEST(Seeds, TwoControllersFailWithoutTheFenceOrTheWaitForTheLease) {
-  for (const Flaw flaw : {Flaw::kNoFence, Flaw::kNoWaitForLease}) {
+TEST(Seeds, TwoControllersFailWithoutAnyOneOfTheirSafeguards) {
+  for (const Flaw flaw : {Flaw::kNoFence, Flaw::kNoWaitForLease, Flaw::kTrustsKafka}) {
     EXPECT_GT(run_seeds({.first = 1, .count = 20, .jobs = threads(), .options = replicated({.flaw = flaw})}).failed,
               0U);
   }

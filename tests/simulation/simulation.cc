@@ -179,6 +179,7 @@ void Simulation::check_call(const wire::scheduler::Call& call) {
 
 void Simulation::check_event(const event::Event& event) {
   effects_.check(event);
+  if (event.has_cluster_deleted()) elasticsearch_.forget(event.cluster());  // its name may be taken within a second
   for (const auto& feature : features_) feature->check(event);
 }
 

@@ -104,6 +104,9 @@ Result<void> unblock_writes(const Side& side, const std::vector<std::string>& in
 /// One sentence for each query that the clusters answer differently. Search terms and documents are never quoted.
 Result<std::vector<std::string>> compare(const Side& from, const Side& to, const std::vector<Query>& queries);
 
+/// From now on no pass writes to it, until its own writes have been rescued.
+Result<void> mark_as_leader(const Side& leader, const std::string& switch_id);
+
 /// Counts the writes that `former` took and `leader` never got, and keeps them in the leader's index kLostWrites.
 /// `complete` names indices that were blocked during the last pass. `switch_id` tells one switch from another.
 Result<std::uint64_t> rescue_lost_writes(const Side& former, const Side& leader,

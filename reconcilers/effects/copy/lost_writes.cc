@@ -144,11 +144,15 @@ Result<void> keep_lost(const Side& leader, const std::string& occasion, const st
   return write_documents(place, records);
 }
 
+Result<void> mark_as_leader(const Side& leader, const std::string& switch_id) {
+  return write_marker(leader, kLeadsMarker, {digest_of(switch_id)});
+}
+
 Result<std::uint64_t> rescue_lost_writes(const Side& former, const Side& leader,
                                          const std::vector<std::string>& complete, const std::string& switch_id) {
   ESAAS_TRY(auto rescued, read_marker(leader, kRescuedMarker));
   if (rescued.insert(digest_of(switch_id)).second) {
-    ESAAS_CHECK(write_marker(leader, kLeadsMarker, {digest_of(switch_id)}));
+    ESAAS_CHECK(mark_as_leader(leader, switch_id));
     // A request that a proxy sent before it moved may be waiting for the shard whose loss caused the switch.
     ESAAS_CHECK(await_running_writes(former));
     ESAAS_CHECK(rescue_all(former, leader, complete, switch_id));

@@ -93,10 +93,11 @@ std::string_view check_part(bool secure) {
 }
 
 std::string clients_part(const LaunchInput& input) {
-  // Fail closed: a list that nobody filled lets nobody in.
+  // Fail closed: a list that nobody filled lets nobody in. Until the proxy has been told, clients are to try again.
   return fmt::format(
       "frontend clients\n"
       "    bind {host}:{port}{tls}\n"
+      "    http-request deny deny_status 503 unless {{ str(networks),map_str({doors}) -m found }}\n"
       "    http-request deny deny_status 403 unless {{ str(networks),map_str({doors},listed) -m str all }} || "
       "{{ src -f {networks} }}\n"
       "{passwords}"

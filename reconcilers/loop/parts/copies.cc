@@ -32,6 +32,7 @@ void Copies::order(const std::string& follower, reconcile::CopyOrder order, Time
   const model::Following& following = journal_.state().find_cluster(follower)->following();
   // After a forced switch, the last job of the other direction may still be ending.
   if (under_way_.contains(follower) || under_way_.contains(following.source())) return;
+  if (order.only_marks && marked_[follower] == following.seq()) return;
   // What a controller before this one knew, the follower has written down.
   order.only_recalls = following.stage() == model::COPY_STAGE_FOLLOWING && !reports_.contains(follower);
   under_way_.emplace(follower, UnderWay{following, std::move(order), now});
@@ -56,6 +57,11 @@ void Copies::answered(const std::string& follower, Result<reconcile::CopyResult>
   const UnderWay ordered = std::move(under_way_.extract(follower).mapped());
   const state::Cluster* cluster = journal_.state().find_cluster(follower);
   if (cluster == nullptr || !cluster->has_following()) return;
+  if (ordered.order.only_marks) {
+    if (result) marked_[follower] = ordered.following.seq();
+    if (result) schedule_.mark_dirty(follower);
+    return;
+  }
   complete_times_ = nullptr;
   if (ordered.order.only_recalls) {
     // Without an answer it is asked again, when the plan next looks.
@@ -113,6 +119,7 @@ void Copies::changed(const std::string& name) {
   const bool is_given_up =
       job != under_way_.end() && (!copies || (job->second.following.stage() == model::COPY_STAGE_LAST_PASS &&
                                               job->second.following.seq() != cluster->following().seq()));
+  if (!copies) marked_.erase(name);
   const bool has_ended = !copies && reports_.erase(name) != 0;
   if (has_ended) complete_times_ = nullptr;
   if (has_ended || is_given_up) ports_.copy_stop(name);

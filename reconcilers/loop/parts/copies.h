@@ -45,6 +45,7 @@ class Copies {
   Ports& ports_;
   std::map<std::string, UnderWay> under_way_;  // by follower
   std::map<std::string, reconcile::CopyReport> reports_;
+  std::map<std::string, std::uint64_t> marked_;  // by follower: the stage in which its source was marked
   mutable std::shared_ptr<const std::map<std::string, Time>> complete_times_;  // null: to be made anew
 };
 

@@ -33,6 +33,8 @@ TEST(HaproxyLaunch, ListensWhereItsPlaceIs) {
 
 TEST(HaproxyLaunch, LetsNobodyInUntilItIsTold) {
   const std::string text = render_configuration(input());
+  EXPECT_LT(text.find("deny_status 503 unless { str(networks),map_str(./doors.map) -m found }"),
+            text.find("deny_status 403"));
   EXPECT_THAT(
       text,
       HasSubstr("http-request deny deny_status 403 unless { str(networks),map_str(./doors.map,listed) -m str all }"));
