@@ -12,20 +12,11 @@
 #include "reconcilers/facts/allocation_setting.h"
 #include "reconcilers/facts/group_members.h"
 #include "reconcilers/facts/shard_facts.h"
+#include "reconcilers/facts/shard_findings.h"
 #include "reconcilers/requests/index_patterns.h"
 #include "reconcilers/requests/index_replicas.h"
 
 namespace esaas::reconcile {
-
-/// Each of these reads all shards, and is asked for once or more for each node that leaves.
-struct ShardFindings {
-  std::optional<Departure> departure;
-  std::optional<std::optional<Refusal>> without_room;
-  std::optional<std::optional<Refusal>> full_cluster;
-  std::optional<std::map<std::string_view, std::uint32_t>> to_move;
-  std::optional<std::string> settings_in_the_way;
-};
-
 namespace {
 
 using state::Node;
@@ -37,17 +28,6 @@ constexpr std::size_t kIndicesShown = 10;
 constexpr std::size_t kFiltersBytesShown = 300;
 /// Bytes of different filters times the nodes that they are tried on.
 constexpr std::size_t kFilterWorkMax = 20'000'000;
-
-ShardFindings& findings_of(const View& view) {
-  if (!view.shard_findings()) view.shard_findings() = std::make_shared<ShardFindings>();
-  return *view.shard_findings();
-}
-
-template <typename T, typename Make>
-const T& once(std::optional<T>& known, const Make& make) {
-  if (!known) known.emplace(make());
-  return *known;
-}
 
 // ---- What is where ----
 

@@ -13,6 +13,7 @@
 #include "reconcilers/effects/elasticsearch/launch.h"
 #include "reconcilers/facts/growing.h"
 #include "reconcilers/facts/health.h"
+#include "reconcilers/facts/last_copies.h"
 #include "reconcilers/facts/master_count.h"
 #include "reconcilers/facts/shard_facts.h"
 #include "reconcilers/facts/shard_limits.h"
@@ -200,12 +201,6 @@ std::optional<Refusal> quorum_stays(const View& view, const Node& node) {
                  {figure("other_masters", votes.others), figure("needed", votes.needed)}};
 }
 
-struct ShardSummary {
-  std::uint32_t copies = 0;
-  std::uint32_t in_sync = 0;
-  std::uint32_t in_sync_here = 0;
-};
-
 std::size_t data_nodes_listed(const View& view) {
   return static_cast<std::size_t>(std::ranges::count_if(
       view.cluster().nodes(), [&](const Node& node) { return view.holds_data(node) && view.is_listed(node); }));
@@ -215,25 +210,14 @@ std::optional<Refusal> another_copy_started(const View& view, const Node& node) 
   if (view.fresh() == nullptr || !view.holds_data(node)) return std::nullopt;
   // No other node can hold a copy of anything, so there is nothing to wait for.
   if (data_nodes_listed(view) <= 1) return std::nullopt;
-  std::map<ShardKey, ShardSummary> shards;
-  for (const ShardCopy& copy : view.fresh()->shards) {
-    ShardSummary& summary = shards[key_of(copy)];
-    ++summary.copies;
-    if (!is_in_sync(copy)) continue;
-    ++summary.in_sync;
-    if (copy.node == node.name()) ++summary.in_sync_here;
-  }
-  for (const auto& [key, summary] : shards) {
-    // All its copies are there: one without replicas is not safer later.
-    if (summary.in_sync == summary.copies || summary.in_sync_here == 0) continue;
-    if (summary.in_sync > summary.in_sync_here) continue;
-    Refusal refusal{
-        "The node holds the last started copy of shard " + name_of(key) + ", which should have more copies.",
-        health_basis(view)};
-    refusal.basis.push_back(shard_figure(key));
-    return refusal;
-  }
-  return std::nullopt;
+  // One without replicas is not safer later.
+  const std::optional<ShardKey> shard = last_copies_on(view, node).lacking_replicas;
+  if (!shard) return std::nullopt;
+  Refusal refusal{
+      "The node holds the last started copy of shard " + name_of(*shard) + ", which should have more copies.",
+      health_basis(view)};
+  refusal.basis.push_back(shard_figure(*shard));
+  return refusal;
 }
 
 /// One that was started anew follows nothing before it has joined, whatever its node followed.

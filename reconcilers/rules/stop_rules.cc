@@ -2,11 +2,9 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
-#include <set>
 #include <utility>
 
-#include "reconcilers/facts/shard_facts.h"
+#include "reconcilers/facts/last_copies.h"
 #include "reconcilers/facts/shard_limits.h"
 #include "reconcilers/facts/votes.h"
 #include "reconcilers/plan/voter_id.h"
@@ -100,19 +98,11 @@ std::optional<Refusal> no_copy_left(const View& view, const Node& node) {
 }
 
 std::optional<Refusal> not_the_last_copy(const View& view, const Node& node) {
-  if (view.fresh() == nullptr) return std::nullopt;
-  const auto& shards = view.fresh()->shards;
-  std::set<ShardKey> elsewhere;
-  for (const ShardCopy& copy : shards) {
-    if (copy.node != node.name() && is_in_sync(copy)) elsewhere.insert(key_of(copy));
-  }
-  for (const ShardCopy& copy : shards) {
-    if (copy.node != node.name() || !is_in_sync(copy) || elsewhere.contains(key_of(copy))) continue;
-    Refusal refusal{"The node holds the last started copy of shard " + name_of(key_of(copy)) + ".", health_basis(view)};
-    refusal.basis.push_back(shard_figure(key_of(copy)));
-    return refusal;
-  }
-  return std::nullopt;
+  const std::optional<ShardKey> shard = last_copies_on(view, node).any;
+  if (!shard) return std::nullopt;
+  Refusal refusal{"The node holds the last started copy of shard " + name_of(*shard) + ".", health_basis(view)};
+  refusal.basis.push_back(shard_figure(*shard));
+  return refusal;
 }
 
 std::optional<Refusal> quorum_stays(const View& view, const Node& node) {
