@@ -45,8 +45,10 @@ bool holds_nothing(const View& view, const Node& node) {
   if (view.cluster().phase() == state::CLUSTER_PHASE_DELETING || view.is_companion(node)) return true;
   const bool is_spared = view.knows_of_loss(node) && view.is_known_and_not_red();
   if (!node.ever_joined()) {
-    // It may have been a member between two looks, and what the cluster misses may be there.
-    const bool may_be_missed = state::may_hold_data(view.cluster(), node) && view.has_formed();
+    // It may have been a member between two looks, and what the cluster misses may be there. Even a cluster that was
+    // never seen may have taken documents, so a volume that is only out of reach is waited for.
+    const bool may_be_missed =
+        state::may_hold_data(view.cluster(), node) && (view.has_formed() || is_stopped_by_drain(view, node));
     return !may_be_missed || is_spared;
   }
   // Shards may have gone back to it since: an exclusion came late, say.

@@ -306,6 +306,17 @@ TEST_F(DrainBeforeTheNextPoll, KeepsTheOnlyNode) {
   expect_it_waits_for_its_agent("data-0");
 }
 
+TEST_F(DrainBeforeTheNextPoll, KeepsTheOnlyNodeOfAClusterThatHasNotAnsweredYet) {
+  world_.emplace(3);
+  world_->elasticsearch_is_silent = true;
+  world_->create({World::group("data", 1)});
+  world_->settle();
+  ASSERT_EQ(world_->node("data-0").task().state(), model::TASK_STATE_RUNNING);
+  ASSERT_FALSE(world_->node("data-0").ever_joined());
+  world_->elasticsearch_is_silent = false;
+  expect_it_waits_for_its_agent("data-0");
+}
+
 TEST_F(DrainBeforeTheNextPoll, KeepsTheOnlyMaster) {
   world_.emplace(5);
   world_->create(

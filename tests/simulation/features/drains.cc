@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "core/state/following.h"
-#include "core/state/kept.h"
 #include "tests/simulation/elasticsearch_link.h"
 
 namespace esaas::simulation {
@@ -70,8 +69,6 @@ void Drains::check(const event::Event& event) {
   const state::Node* loser = state::find_node(*cluster, event.place_failed().node());
   if (loser == nullptr || loser->declared_lost()) return;
   ++counts_["volume_given_up"];
-  // It may have formed between two looks, but the controller cannot wait for that for ever (decision 0044).
-  if (!state::has_formed(*cluster)) return installation_.elasticsearch.excuse(cluster->name());
   std::set<std::string> volumes;
   for (const state::Node& node : cluster->nodes()) volumes.insert(node.place().volume_id());
   const auto missed_before = installation_.elasticsearch.missing_from(cluster->name(), volumes);
