@@ -13,12 +13,26 @@
 #include "api/routes/query.h"
 #include "api/routes/submit.h"
 #include "core/base/hash.h"
+#include "core/commands/validate_group.h"
 
 namespace esaas::api {
 namespace {
 
 namespace asio = boost::asio;
 namespace json = boost::json;
+
+/// The controller decides a whole batch at once, and compiles its patterns for that.
+constexpr int kBatchInstructionsMax = 1'000'000;
+
+/// Adds the item's patterns to `instructions`.
+Result<void> admit_patterns(const model::Request& request, int& instructions) {
+  instructions += command::pattern_instructions(request);
+  if (instructions <= kBatchInstructionsMax) return {};
+  return fail(ErrorCode::kInvalidArgument,
+              "operations: the like and unlike patterns of a batch may compile to " +
+                  std::to_string(kBatchInstructionsMax) + " RE2 instructions; send smaller batches",
+              "operations", "batch_patterns_max");
+}
 
 /// An item is what it would be as a POST /v1/operations of its own, with two headers as members.
 Result<loop::Submission> read_item(const Call& call, json::value& value) {
@@ -119,10 +133,13 @@ asio::awaitable<Result<http::Response>> submit_batch(Call& call) {
   submissions.reserve(items.size());
   indexes.reserve(items.size());
   kinds.reserve(items.size());
+  int instructions = 0;
   for (std::size_t i = 0; i < items.size(); ++i) {
     auto submission = read_item(call, items[i]);
     if (submission) {
-      kinds.push_back(std::get<command::SubmitOperation>(submission->command).request.kind_case());
+      const model::Request& request = std::get<command::SubmitOperation>(submission->command).request;
+      ESAAS_CO_CHECK(admit_patterns(request, instructions));
+      kinds.push_back(request.kind_case());
       submissions.push_back(std::move(*submission));
       indexes.push_back(i);
     } else {

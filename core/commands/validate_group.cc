@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <ranges>
 #include <set>
 #include <utility>
 
@@ -23,7 +24,8 @@ Result<void> validate_pattern(const std::string& value, const std::string& field
     return refuse(field, "is missing: give a regular expression that matches the whole value", "required");
   const re2::RE2 pattern(value, model::constraint_pattern_options());
   if (pattern.ok()) instructions += pattern.ProgramSize();
-  if (pattern.error_code() == re2::RE2::ErrorPatternTooLarge || instructions > model::kConstraintInstructionsMax) {
+  if (pattern.error_code() == re2::RE2::ErrorPatternTooLarge) instructions += 2 * model::kConstraintInstructionsMax;
+  if (instructions > model::kConstraintInstructionsMax) {
     return refuse(field,
                   "is too complex: the patterns of a group may compile to " +
                       std::to_string(model::kConstraintInstructionsMax) +
@@ -33,6 +35,15 @@ Result<void> validate_pattern(const std::string& value, const std::string& field
   if (!pattern.ok())
     return refuse(field, "is not a valid regular expression: " + pattern.error(), "regular_expression");
   return {};
+}
+
+int instructions_of(const Constraints& constraints) {
+  int instructions = 0;
+  for (const model::Constraint& one : constraints | std::views::take(kConstraintsMax)) {
+    if (!model::is_pattern(one.operator_()) || one.value().size() > kConstraintLengthMax) continue;
+    if (!validate_pattern(one.value(), {}, instructions)) break;
+  }
+  return instructions;
 }
 
 Result<void> validate_number(const std::string& value, const std::string& field) {
@@ -164,9 +175,8 @@ Result<void> validate_constraints(const Constraints& constraints, const std::str
     const model::Constraint& constraint = constraints[i];
     const std::string one = field + "[" + std::to_string(i) + "]";
     ESAAS_CHECK(validate_constraint(constraint, one, instructions));
-    const bool is_pattern = constraint.operator_() == model::CONSTRAINT_OPERATOR_LIKE ||
-                            constraint.operator_() == model::CONSTRAINT_OPERATOR_UNLIKE;
-    if (!is_pattern && !seen.emplace(constraint.attribute(), constraint.operator_()).second) {
+    if (!model::is_pattern(constraint.operator_()) &&
+        !seen.emplace(constraint.attribute(), constraint.operator_()).second) {
       return refuse(one, "repeats a constraint given for \"" + constraint.attribute() + "\" before", "unique");
     }
   }
@@ -184,6 +194,13 @@ Result<void> validate_group(const model::NodeGroup& group, const std::string& fi
   ESAAS_CHECK(validate_disk_type(group.disk_type(), field + ".disk_type"));
   ESAAS_CHECK(validate_node_settings(group.settings(), field + ".settings", false));
   return validate_place(group, field);
+}
+
+int pattern_instructions(const model::Request& request) {
+  int all = instructions_of(request.proxies().constraints()) + instructions_of(request.set_companion().constraints());
+  for (const model::NodeGroup& group : request.create().spec().node_groups() | std::views::take(kNodeGroupsMax))
+    all += instructions_of(group.constraints());
+  return all;
 }
 
 }  // namespace esaas::command

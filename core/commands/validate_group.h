@@ -13,4 +13,7 @@ using Constraints = google::protobuf::RepeatedPtrField<model::Constraint>;
 Result<void> validate_constraints(const Constraints& constraints, const std::string& field);
 Result<void> validate_group(const model::NodeGroup& group, const std::string& field);
 
+/// What it costs to compile the request's patterns, in RE2 instructions. A group is counted until it exceeds its limit.
+int pattern_instructions(const model::Request& request);
+
 }  // namespace esaas::command

@@ -20,11 +20,6 @@ std::optional<std::uint32_t> number_in(const std::string& text) {
   return number;
 }
 
-bool is_pattern(model::ConstraintOperator constraint_operator) {
-  return constraint_operator == model::CONSTRAINT_OPERATOR_LIKE ||
-         constraint_operator == model::CONSTRAINT_OPERATOR_UNLIKE;
-}
-
 }  // namespace
 
 AttributeValues& ValuesByAttribute::of(std::string_view attribute) {
@@ -45,7 +40,7 @@ GroupConstraints::GroupConstraints(const model::NodeGroup* group, const state::C
     One& one = attribute(constraint.attribute(), values).constraints.emplace_back();
     one.constraint = &constraint;
     one.rule = rule_of(constraint.operator_());
-    if (is_pattern(constraint.operator_())) {
+    if (model::is_pattern(constraint.operator_())) {
       one.pattern = std::make_unique<re2::RE2>(constraint.value(), model::constraint_pattern_options());
     }
     one.number = number_in(constraint.value());

@@ -200,6 +200,21 @@ TEST(ChangeRoutes, OnlyTheServerSaysWhatARequestUndoes) {
   EXPECT_NE(batch.body.find("set_by_the_server"), std::string::npos) << batch.body;
 }
 
+TEST(ChangeRoutes, ABatchIsRefusedWhenItsPatternsAreTooLargeTogether) {
+  TestApi api;
+  const auto send = [&](int count, const std::string& pattern) {
+    const std::string item = R"({"cluster":"search","request":{"proxies":{"count":1,"constraints":[)"
+                             R"({"attribute":"hostname","operator":"like","value":")" +
+                             pattern + R"("}]}}})";
+    std::string items = item;
+    for (int i = 1; i < count; ++i) items += "," + item;
+    return api.connect()->request("POST", "/v1/operations/batch", R"({"operations":[)" + items + "]}");
+  };
+  EXPECT_EQ(send(500, "rack-[0-9]+").status, 200U);
+  EXPECT_EQ(send(500, ".{1,255}").problem_rule(), "batch_patterns_max");
+  EXPECT_EQ(send(500, ".{1,1000}.{1,1000}").problem_rule(), "batch_patterns_max");
+}
+
 void hold(TestApi& api, const std::string& rule, const std::string& node) {
   event::Event event;
   event.set_cluster("search");
