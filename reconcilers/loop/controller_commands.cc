@@ -1,6 +1,7 @@
 // Commands from outside: decided in order, answered when durable.
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "core/events/event.pb.h"
@@ -66,13 +67,15 @@ Result<Accepted> Controller::accept(const Submission& submission, Time now) {
   const std::string cluster_name = events.front().cluster();
   bool tenants_changed = false;
   bool agents_changed = false;
+  std::set<std::string> others;  // the loss of an agent is about all its clusters
   for (event::Event& event : events) {
     tenants_changed = tenants_changed || event.has_tenant_created() || event.has_tenant_deleted();
     agents_changed = agents_changed || event.has_evacuation_began() || event.has_evacuation_ended();
-    if (event.has_node_declared_lost()) schedule_.mark_dirty(event.cluster());
+    if (event.has_node_declared_lost() && event.cluster() != cluster_name) others.insert(event.cluster());
     journal_.sequence(std::move(event), now);
   }
   if (agents_changed) schedule_.mark_all();
+  for (const std::string& other : others) changed(other, now);
   if (!cluster_name.empty()) changed(cluster_name, now);  // which may change the revision
   if (const state::Cluster* cluster = state().find_cluster(cluster_name)) accepted.revision = cluster->revision();
   keys_.remember(submission, accepted, now);

@@ -155,6 +155,32 @@ TEST_F(AgentsTest, OnlyAnAgentThatTheMasterLacksCanBeLost) {
   EXPECT_EQ(search_node().place_status(), state::PLACE_STATUS_NONE);
 }
 
+/// Its node begins anew, so it is empty and green. `first`, its source, comes first among the agent's clusters.
+TEST_F(AgentsTest, AStandbyWhoseDataIsGivenUpIsNoLongerKnownToBeComplete) {
+  place_search();
+  report(wire::TASK_UNREACHABLE);
+  settle();
+  state::FleetState fleet = controller_->state();
+  state::Cluster& standby = fleet.clusters.at("search");
+  fleet.clusters.emplace("first", standby).first->second.set_name("first");
+  standby.mutable_following()->set_source("first");
+  standby.mutable_following()->set_stage(model::COPY_STAGE_FOLLOWING);
+  begin(std::move(fleet));
+  subscribe();
+  Agents agents;
+  add_agent(agents, "agent-2", "127.0.0.12");
+  line_after(agents);
+  Copies& copies = controller_->copies();
+  copies.order("search", {}, now_);
+  settle();
+  copies.answered("search", reconcile::CopyResult{.recalled = now_}, now_);
+  ASSERT_TRUE(copies.complete_times()->contains("search"));
+  ASSERT_TRUE(submit(command::DeclareLost{.agent = "agent-1", .reason = "it burnt"}));
+  settle();
+  EXPECT_EQ(logged(Kind::kNodeDeclaredLost).size(), 2U);
+  EXPECT_FALSE(copies.complete_times()->contains("search"));
+}
+
 TEST_F(AgentsTest, AMachineThatCameBackWithoutAnythingHasLostIt) {
   place_search();
   ASSERT_EQ(search_node().place().agent_port(), 0U) << "the fixture's offers do not say it";
