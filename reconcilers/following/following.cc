@@ -389,7 +389,7 @@ class Follower {
     draft_.hold(
         kCopyIsStalled, "",
         {fmt::format("A proxy may still lead to {0}, so its lost writes cannot be counted yet. Proxies move when {1} "
-                     "serves; one on an unreachable agent must come back or be given up (esaas agent lost).",
+                     "serves; one on an unreachable agent must come back or be given up (esaas cluster node-lost).",
                      view_.cluster().name(), next_.source()),
          {}},
         view_.now() + kRetryPause);

@@ -403,6 +403,12 @@ Sentences of_active(model::ActiveKind kind, const state::Cluster& cluster, const
   return {};
 }
 
+/// A release leaves the proxies and the companions of the catalogue.
+bool ends(const model::NodeGroup& group, const model::Request& request) {
+  const bool is_released = request.has_release() && !request.release().detach();
+  return request.has_delete_() || (is_released && !state::is_proxy(group) && !group.has_companion());
+}
+
 }  // namespace
 
 std::vector<std::string> consequences(const state::Cluster* before, const model::Request& request,
@@ -435,7 +441,7 @@ NodeChanges node_changes(const state::Cluster* before, const state::Cluster& aft
   NodeChanges changes;
   for (const model::NodeGroup& group : after.spec().node_groups()) {
     const model::NodeGroup& was = group_of(old, group.name());
-    const std::uint32_t count = request.has_delete_() ? 0 : group.count();
+    const std::uint32_t count = ends(group, request) ? 0 : group.count();
     const std::uint32_t kept = std::min(was.count(), count);
     changes.added += count - kept;
     changes.removed += was.count() - kept;
@@ -447,6 +453,9 @@ NodeChanges node_changes(const state::Cluster* before, const state::Cluster& aft
     const bool is_of_all = !state::is_companion(group) && (request.has_upgrade() || request.restart().full());
     if (!model::runs_alongside(request) && (is_resized || is_outdated || is_of_all)) changes.restarted += kept;
   }
+  const model::Kept* volume =
+      request.has_restore_kept() ? state::find_kept(old, request.restore_kept().name()) : nullptr;
+  if (volume != nullptr && command::node_that_swaps(old, *volume) != nullptr) changes.restarted = 1;
   changes.all_at_once =
       request.restart().full() || request.has_security() ||
       (request.has_upgrade() &&

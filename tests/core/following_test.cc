@@ -189,6 +189,36 @@ TEST_F(FollowingTest, AFormerSourceThatComesBackEmptyDoesNotClaimThatNothingWasL
   EXPECT_EQ(story_.cluster().following().source_uuid(), "");
 }
 
+TEST_F(FollowingTest, TheRescueWaitsForAProxyThatMayStillLeadToTheFormerSourceAndTheLeaderIsMarkedMeanwhile) {
+  story_.accept(on("next", R"({"copy":{"source":"search","standby":true}})"));
+  EXPECT_EQ(answer({}), model::COPY_STAGE_FOLLOWING);
+  story_.accept(on("next", R"({"switch_over":{"force":true,"confirm":"next"}})"));
+  settle();
+  state::Cluster& former = story_.state.clusters.at("search");
+  model::NodeGroup& proxies = *former.mutable_spec()->add_node_groups();
+  proxies.set_name("proxy");
+  proxies.add_roles(model::NODE_ROLE_PROXY);
+  proxies.set_count(1);
+  former.set_servers_seq(story_.state.seq());
+  state::Node& proxy = *former.add_nodes();
+  proxy.set_group("proxy");
+  // It has not joined in either state: the controller does not reach it, but clients may.
+  for (const model::TaskState state : {model::TASK_STATE_RUNNING, model::TASK_STATE_UNREACHABLE}) {
+    proxy.mutable_task()->set_state(state);
+    const Plan plan = settle("search");
+    ASSERT_TRUE(plan.copy);
+    EXPECT_TRUE(plan.copy->only_marks);
+  }
+  story_.now += std::chrono::minutes{1};
+  const Plan held = settle("search");
+  ASSERT_EQ(held.holds.size(), 1U);
+  EXPECT_TRUE(held.holds.front().why.contains("esaas cluster node-lost"));
+  proxy.set_servers_applied_seq(former.servers_seq());
+  const Plan rescue = settle("search");
+  ASSERT_TRUE(rescue.copy);
+  EXPECT_FALSE(rescue.copy->only_marks);
+}
+
 TEST_F(FollowingTest, AFollowersVolumeIsNotRestoredForTheCopyToOverwriteIt) {
   story_.accept(on("next", R"({"copy":{"source":"search","standby":true}})"));
   EXPECT_EQ(answer({}), model::COPY_STAGE_FOLLOWING);

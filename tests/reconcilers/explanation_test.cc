@@ -70,6 +70,15 @@ TEST(Consequences, TheClusterAnswersMeanwhileOnlyWhereThatIsSo) {
                                                    "cluster stays available, except for indices without replicas."));
 }
 
+TEST(Consequences, AReleaseRemovesTheNodesButNotTheProxiesAndADetachNothing) {
+  const state::Cluster cluster = cluster_of(3, 2);
+  model::Request request;
+  request.mutable_release();
+  EXPECT_EQ(node_changes(&cluster, cluster, request).removed, 3U);
+  request.mutable_release()->set_detach(true);
+  EXPECT_EQ(node_changes(&cluster, cluster, request).removed, 0U);
+}
+
 TEST(Consequences, OneNodeGetsAPlaceAndMoreGetPlaces) {
   model::Request request;
   model::NodeGroup& group = *request.mutable_create()->mutable_spec()->add_node_groups();

@@ -7,6 +7,7 @@
 #include "core/gate/gate.h"
 #include "core/model/ids.h"
 #include "core/state/kept.h"
+#include "reconcilers/preview/consequences.h"
 #include "reconcilers/reservations/kept.h"
 #include "reconcilers/reservations/orphans.h"
 #include "tests/reconcilers/scene.h"
@@ -335,6 +336,9 @@ TEST_F(SecondChanceStory, TheOnlyMasterSwapsItsVolumeForTheRestoredOneAndTheOthe
   begin(1);
   const std::string first = lose_and_find("data-0");
   const std::string second = world_.node("data-0").place().volume_id();
+  model::Request request;
+  request.mutable_restore_kept()->set_name(first);
+  EXPECT_EQ(reconcile::node_changes(&world_.cluster(), world_.cluster(), request).restarted, 1U);
   restore(first);
   run();
   EXPECT_EQ(volumes(), (Volumes{{"data-0", first}})) << world_.show();

@@ -10,7 +10,7 @@ import threading
 from typing import Any
 from urllib.parse import quote
 
-from link import Link
+from link import Link, Transport
 from nodes import Node, started
 
 EXACT = '{"z":1.10, "raw":{"big":123456789012345678901234567890,"_source":{"s":"}\\"\\u00e9é"}},"a":1e2}'
@@ -248,20 +248,49 @@ def way_back(link: Link) -> None:
     settle(link)
 
 
+def with_a_write_under_way(former: Node, name: str) -> Transport:
+    """The engine lists the write once, and has carried it out when it is asked again."""
+    looks = itertools.count()
+
+    def transport(node: Node, method: str, path: str, body: str) -> tuple[int, str]:
+        if node is former and path.startswith("/_tasks?"):
+            look = next(looks)
+            if look == 0:
+                return 200, '{"nodes":{"n":{"tasks":{"n:1":{}}}}}'
+            if look == 1:
+                put(former, name, {"n": -1})
+        return node.send(method, path, body)
+
+    return transport
+
+
 def failover(link: Link, first: int) -> None:
     former, leader = link.source, link.target
     changed, deleted, both, theirs, dropped = (str(first + n) for n in range(5))
-    for name in (changed, both, f"new{first}"):
+    for name in (changed, both):
         put(former, name, {"n": -1})
     delete(former, deleted)
     for name in (both, theirs, f"own{first}"):
         put(leader, name, {"n": -2})
     delete(leader, dropped)
+    transport = with_a_write_under_way(former, f"new{first}")
     for _ in range(2):
-        same(link.call("rescue", switch=str(first))["lost"], 4)
+        same(link.call("rescue", transport, switch=str(first))["lost"], 4)
     hits = leader.ask("GET", f"/esaas-lost-writes/_search?q=switch:{first}")["hits"]["hits"]
     kept = {hit["_source"]["id"]: hit["_source"].get("source") for hit in hits}
     same(kept, {deleted: None} | dict.fromkeys([changed, both, f"new{first}"], '{"n": -1}'))
+
+
+def index_made_anew(link: Link) -> None:
+    """The switch blocked and copied an index of this name, but that was another one."""
+    former = link.source
+    create(former, "anew", {})
+    settle(link)
+    former.ask("DELETE", "/anew")
+    create(former, "anew", {})
+    put(former, "1", {"n": 1}, "anew")
+    former.ask("PUT", "/anew/_settings", {"index.blocks.write": True})
+    same(link.call("rescue", indices=["anew"], switch="anew")["lost"], 1)
 
 
 def no_pass_into_the_leader(old: Link) -> None:
@@ -279,13 +308,18 @@ def closed_indices(link: Link) -> None:
     a = link.source
     for name in ("soon", "late"):
         create(a, name, {})
+        a.ask("PUT", f"/{name}/_alias/rolled")
         put(a, "1", {"n": 1}, name)
     for name, at_s, is_complete in (("soon", 110, True), ("late", 200, False)):
         link.call("pass", at_s=100, goes_on=True)
         a.ask("POST", f"/{name}/_close")
         for each in (link, Link(link.driver, a, link.target)):  # the second is a new controller's
             same(each.call("pass", at_s=at_s, goes_on=True)["complete"], is_complete)
-    a.ask("DELETE", "/soon,late")
+    create(a, "next", {})
+    a.ask("PUT", "/next/_alias/rolled")
+    link.call("pass", goes_on=True)
+    assert "rolled" in link.target.ask("GET", "/next/_alias")["next"]["aliases"], "closed indices hold back an alias"
+    a.ask("DELETE", "/soon,late,next")
     settle(link)
 
 
@@ -313,6 +347,9 @@ def story(driver: str, a: Node, b: Node) -> None:
     settle(link)
     failover(link, 200)
     no_pass_into_the_leader(link)
+    for node in (a, b):
+        clear(node)
+    index_made_anew(Link(driver, a, b))
 
 
 def clear(node: Node) -> None:
