@@ -164,6 +164,7 @@ TEST_F(AgentsTest, AStandbyWhoseDataIsGivenUpIsNoLongerKnownToBeComplete) {
   state::Cluster& standby = fleet.clusters.at("search");
   fleet.clusters.emplace("first", standby).first->second.set_name("first");
   standby.mutable_following()->set_source("first");
+  standby.mutable_following()->set_seq(fleet.seq());
   standby.mutable_following()->set_stage(model::COPY_STAGE_FOLLOWING);
   begin(std::move(fleet));
   subscribe();
