@@ -46,7 +46,12 @@ class RdKafkaProducer final : public Producer {
 
   Result<void> fence(Deadline deadline) override {
     const std::lock_guard lock(mutex_);
-    ESAAS_CHECK(check("cannot fence earlier leaders", rd_kafka_init_transactions(handle_.get(), left_ms(deadline))));
+    rd_kafka_error_t* error = rd_kafka_init_transactions(handle_.get(), left_ms(deadline));
+    // librdkafka's own words name a setting that brokers do not have.
+    const bool is_limited = rd_kafka_error_code(error) == RD_KAFKA_RESP_ERR_INVALID_TRANSACTION_TIMEOUT;
+    ESAAS_CHECK(check(is_limited ? "cannot fence earlier leaders; raise the brokers' transaction.max.timeout.ms"
+                                 : "cannot fence earlier leaders",
+                      error));
     return begin();
   }
 
