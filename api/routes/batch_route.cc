@@ -21,18 +21,17 @@ namespace {
 namespace asio = boost::asio;
 namespace json = boost::json;
 
-/// The controller decides a whole batch at once, and compiles its patterns for that.
-constexpr int kBatchInstructionsMax = 1'000'000;
+/// The controller decides a slice at once, and compiles its patterns for that. Other work goes on between two slices.
+constexpr int kSliceInstructions = 250'000;
 
-/// Adds the item's patterns to `instructions`.
-Result<void> admit_patterns(const model::Request& request, int& instructions) {
-  instructions += command::pattern_instructions(request);
-  if (instructions <= kBatchInstructionsMax) return {};
-  return fail(ErrorCode::kInvalidArgument,
-              "operations: the like and unlike patterns of a batch may compile to " +
-                  std::to_string(kBatchInstructionsMax) + " RE2 instructions; send smaller batches",
-              "operations", "batch_patterns_max");
-}
+using Results = std::vector<Result<loop::Accepted>>;
+
+/// Items that are submitted together.
+struct Slice {
+  std::vector<loop::Submission> submissions;
+  std::vector<std::size_t> indexes;  ///< of the submissions among the items
+  std::vector<model::Request::KindCase> kinds;
+};
 
 /// An item is what it would be as a POST /v1/operations of its own, with two headers as members.
 Result<loop::Submission> read_item(const Call& call, json::value& value) {
@@ -111,7 +110,7 @@ void append_result(const Result<loop::Accepted>& result, std::size_t index, std:
 }
 
 /// Nothing: all were taken.
-std::optional<Error> refused_part(const std::vector<Result<loop::Accepted>>& results) {
+std::optional<Error> refused_part(const Results& results) {
   const auto is_refused = [](const auto& result) { return !result.has_value(); };
   const auto first = std::ranges::find_if(results, is_refused);
   if (first == results.end()) return std::nullopt;
@@ -122,37 +121,45 @@ std::optional<Error> refused_part(const std::vector<Result<loop::Accepted>>& res
   return error;
 }
 
+/// Reads the items from `next` on until the slice is full. One that cannot be read has its result at once.
+Slice read_slice(const Call& call, json::array& items, std::size_t& next, Results& results) {
+  Slice slice;
+  for (int instructions = 0; next < items.size() && instructions < kSliceInstructions; ++next) {
+    auto submission = read_item(call, items[next]);
+    if (!submission) {
+      results[next] = std::unexpected(std::move(submission).error());
+      continue;
+    }
+    const model::Request& request = std::get<command::SubmitOperation>(submission->command).request;
+    instructions += command::pattern_instructions(request);
+    slice.kinds.push_back(request.kind_case());
+    slice.submissions.push_back(std::move(*submission));
+    slice.indexes.push_back(next);
+  }
+  return slice;
+}
+
+asio::awaitable<Result<void>> submit_slice(const Call& call, Slice& slice, Results& results) {
+  if (slice.indexes.empty()) co_return Result<void>{};
+  ESAAS_CO_TRY(auto answers, co_await submit_all(call, std::move(slice.submissions)));
+  if (answers.size() != slice.indexes.size())
+    co_return fail(ErrorCode::kInternal, "the controller gave too few answers");
+  for (std::size_t i = 0; i < answers.size(); ++i) {
+    if (!answers[i]) name_in_item(answers[i].error(), slice.kinds[i]);
+    results[slice.indexes[i]] = std::move(answers[i]);
+  }
+  co_return Result<void>{};
+}
+
 }  // namespace
 
 asio::awaitable<Result<http::Response>> submit_batch(Call& call) {
   ESAAS_CO_TRY(auto items, read_batch(call));
-  std::vector<Result<loop::Accepted>> results(items.size());
-  std::vector<loop::Submission> submissions;
-  std::vector<std::size_t> indexes;             // of the submissions among the items
-  std::vector<model::Request::KindCase> kinds;  // of the submissions
-  submissions.reserve(items.size());
-  indexes.reserve(items.size());
-  kinds.reserve(items.size());
-  int instructions = 0;
-  for (std::size_t i = 0; i < items.size(); ++i) {
-    auto submission = read_item(call, items[i]);
-    if (submission) {
-      const model::Request& request = std::get<command::SubmitOperation>(submission->command).request;
-      ESAAS_CO_CHECK(admit_patterns(request, instructions));
-      kinds.push_back(request.kind_case());
-      submissions.push_back(std::move(*submission));
-      indexes.push_back(i);
-    } else {
-      results[i] = std::unexpected(std::move(submission).error());
-    }
-  }
-  if (!submissions.empty()) {
-    ESAAS_CO_TRY(auto answers, co_await submit_all(call, std::move(submissions)));
-    if (answers.size() != indexes.size()) co_return fail(ErrorCode::kInternal, "the controller gave too few answers");
-    for (std::size_t i = 0; i < answers.size(); ++i) {
-      if (!answers[i]) name_in_item(answers[i].error(), kinds[i]);
-      results[indexes[i]] = std::move(answers[i]);
-    }
+  Results results(items.size());
+  for (std::size_t next = 0; next < items.size();) {
+    Slice slice = read_slice(call, items, next, results);
+    // Such a failure leaves the outcome of the batch unknown, whichever slice it meets.
+    ESAAS_CO_CHECK(co_await submit_slice(call, slice, results));
   }
   call.refused_part = refused_part(results);
   http::Response response;

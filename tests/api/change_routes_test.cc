@@ -200,7 +200,7 @@ TEST(ChangeRoutes, OnlyTheServerSaysWhatARequestUndoes) {
   EXPECT_NE(batch.body.find("set_by_the_server"), std::string::npos) << batch.body;
 }
 
-TEST(ChangeRoutes, ABatchIsRefusedWhenItsPatternsAreTooLargeTogether) {
+TEST(ChangeRoutes, ABatchWithLargePatternsIsDecidedInSlices) {
   TestApi api;
   const auto send = [&](int count, const std::string& pattern) {
     const std::string item = R"({"cluster":"search","request":{"proxies":{"count":1,"constraints":[)"
@@ -210,9 +210,14 @@ TEST(ChangeRoutes, ABatchIsRefusedWhenItsPatternsAreTooLargeTogether) {
     for (int i = 1; i < count; ++i) items += "," + item;
     return api.connect()->request("POST", "/v1/operations/batch", R"({"operations":[)" + items + "]}");
   };
+  for (const char* pattern : {".{1,255}", ".{1,1000}.{1,1000}"}) {
+    const std::size_t before = api.front.submissions_seen();
+    EXPECT_EQ(send(500, pattern).status, 200U);
+    EXPECT_EQ(api.front.submissions_seen(), before + 500);
+    EXPECT_LT(api.front.most_at_once, 125U);
+  }
   EXPECT_EQ(send(500, "rack-[0-9]+").status, 200U);
-  EXPECT_EQ(send(500, ".{1,255}").problem_rule(), "batch_patterns_max");
-  EXPECT_EQ(send(500, ".{1,1000}.{1,1000}").problem_rule(), "batch_patterns_max");
+  EXPECT_EQ(api.front.most_at_once, 500U);
 }
 
 void hold(TestApi& api, const std::string& rule, const std::string& node) {

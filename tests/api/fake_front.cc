@@ -60,6 +60,7 @@ void FakeFront::submit(std::vector<loop::Submission> submissions, Answers answer
     return answers(std::move(results));
   }
   seen_ += submissions.size();
+  most_at_once = std::max(most_at_once.load(), submissions.size());
   if (full_) {
     for (std::size_t i = 0; i < submissions.size(); ++i) {
       results.push_back(fail(ErrorCode::kResourceExhausted, "the queue is full", "", "queued_commands_max"));

@@ -3,6 +3,7 @@
 // without Mesos, Elasticsearch or reconcilers. Answers come on a thread of its own, or never (`hold_answers`).
 // Thread-safe.
 
+#include <atomic>
 #include <condition_variable>
 #include <deque>
 #include <map>
@@ -59,10 +60,11 @@ class FakeFront final : public loop::Front {
   std::optional<reconcile::Observation> observation;  ///< without snapshots of repositories that it does not list
   std::optional<loop::TaskLog> node_log;
   std::optional<std::set<std::pair<std::string, std::string>>> plugins;  ///< of the catalogue; else none is checked
-  bool notes_token_uses = false;    ///< else their first use is as good as in the log
-  bool notes_refusals = false;      ///< else they are taken and forgotten
-  loop::ControllerStatus liveness;  ///< what status() tells, besides the seqs
-  Duration later{0};                ///< than kTestNow: the time of what is appended
+  bool notes_token_uses = false;              ///< else their first use is as good as in the log
+  std::atomic<std::size_t> most_at_once = 0;  ///< submissions of one call
+  bool notes_refusals = false;                ///< else they are taken and forgotten
+  loop::ControllerStatus liveness;            ///< what status() tells, besides the seqs
+  Duration later{0};                          ///< than kTestNow: the time of what is appended
   /// Decides and appends as a caller of all tenants; the test fails when it is refused.
   loop::Accepted must(command::Command command);
   /// Appends an event as a reconciler would.
