@@ -384,7 +384,12 @@ class Follower {
 
   void wait_for_proxies() {
     // The new leader takes writes already, and a log that is restored meanwhile must not copy over them.
-    draft_.order({.only_marks = true});
+    const bool has_failed = report_ != nullptr && !report_->result;
+    if (!has_failed || view_.now() >= report_->ended_at + kRetryPause) draft_.order({.task = CopyTask::kMark});
+    if (has_failed) {
+      draft_.check_soon();
+      return hold_stalled(next_.source() + " cannot be marked as the leader: " + report_->result.error().detail);
+    }
     if (view_.now() < from_us(next_.since_at_us()) + kProxiesMoveWithin) return draft_.check_soon();
     draft_.hold(
         kCopyIsStalled, "",

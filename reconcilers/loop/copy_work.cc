@@ -30,11 +30,11 @@ void append(std::vector<std::string>& all, const auto& more) {
 Result<reconcile::CopyResult> CopyWork::run() const {
   const model::Following& following = job.following;
   const std::vector<std::string> blocked(following.blocked().begin(), following.blocked().end());
-  if (job.order.only_recalls) {
+  if (job.order.task == reconcile::CopyTask::kRecall) {
     ESAAS_TRY(const auto complete_at, copy::read_complete_at(follower));
     return reconcile::CopyResult{.recalled = complete_at};
   }
-  if (job.order.only_marks) {
+  if (job.order.task == reconcile::CopyTask::kMark) {
     ESAAS_CHECK(copy::mark_as_leader(source, std::to_string(following.seq())));
     return {};
   }

@@ -12,16 +12,20 @@
 
 namespace esaas::reconcile {
 
-/// Do the work of the follower's stage.
+enum class CopyTask : std::uint8_t {
+  kStage,   ///< the work of the follower's stage
+  kRecall,  ///< no pass: the follower is asked when it was last complete
+  kMark,    ///< no rescue yet: the source is marked as the one that leads
+};
+
 struct CopyOrder {
+  CopyTask task = CopyTask::kStage;
   std::vector<model::SearchQuery> queries = {};       ///< besides the recorded ones
   std::vector<event::ClusterUserChanged> users = {};  ///< that the follower lacks
   std::vector<model::Kept> kept = {};                 ///< indices of the follower that passes leave alone
   std::string restore = {};                           ///< the one of them that is to be copied to the source
   std::string restore_for = {};                       ///< the operation that asks for that
   std::vector<std::string> tiers = {};                ///< that the follower has nodes of
-  bool only_recalls = false;                          ///< no pass: the follower is asked when it was last complete
-  bool only_marks = false;                            ///< no rescue yet: the source is marked as the one that leads
 };
 
 struct CopyResult {

@@ -207,16 +207,20 @@ TEST_F(FollowingTest, TheRescueWaitsForAProxyThatMayStillLeadToTheFormerSourceAn
     proxy.mutable_task()->set_state(state);
     const Plan plan = settle("search");
     ASSERT_TRUE(plan.copy);
-    EXPECT_TRUE(plan.copy->only_marks);
+    EXPECT_EQ(plan.copy->task, CopyTask::kMark);
   }
   story_.now += std::chrono::minutes{1};
   const Plan held = settle("search");
   ASSERT_EQ(held.holds.size(), 1U);
   EXPECT_TRUE(held.holds.front().why.contains("esaas cluster node-lost"));
+  report_ = {former.following().seq(), story_.now, fail(ErrorCode::kUnavailable, "The disk is full.")};
+  EXPECT_TRUE(settle("search").holds.at(0).why.contains("marked as the leader: The disk is full."));
+  story_.now += std::chrono::minutes{1};
+  EXPECT_TRUE(settle("search").copy) << "it is tried again";
   proxy.set_servers_applied_seq(former.servers_seq());
   const Plan rescue = settle("search");
   ASSERT_TRUE(rescue.copy);
-  EXPECT_FALSE(rescue.copy->only_marks);
+  EXPECT_EQ(rescue.copy->task, CopyTask::kStage);
 }
 
 TEST_F(FollowingTest, AFollowersVolumeIsNotRestoredForTheCopyToOverwriteIt) {

@@ -12,6 +12,8 @@
 namespace esaas::loop {
 namespace {
 
+using reconcile::CopyTask;
+
 std::vector<CompanionAddress> proxies_before(const state::FleetState& fleet, const state::Cluster& source) {
   std::vector<CompanionAddress> proxies;
   auto fronts = state::followers_of(fleet, source);
@@ -32,9 +34,9 @@ void Copies::order(const std::string& follower, reconcile::CopyOrder order, Time
   const model::Following& following = journal_.state().find_cluster(follower)->following();
   // After a forced switch, the last job of the other direction may still be ending.
   if (under_way_.contains(follower) || under_way_.contains(following.source())) return;
-  if (order.only_marks && marked_[follower] == following.seq()) return;
+  if (order.task == CopyTask::kMark && marked_[follower] == following.seq()) return;
   // What a controller before this one knew, the follower has written down.
-  order.only_recalls = following.stage() == model::COPY_STAGE_FOLLOWING && !reports_.contains(follower);
+  if (following.stage() == model::COPY_STAGE_FOLLOWING && !reports_.contains(follower)) order.task = CopyTask::kRecall;
   under_way_.emplace(follower, UnderWay{following, std::move(order), now});
   journal_.when_durable([this, follower] { start(follower); });
 }
@@ -57,13 +59,14 @@ void Copies::answered(const std::string& follower, Result<reconcile::CopyResult>
   const UnderWay ordered = std::move(under_way_.extract(follower).mapped());
   const state::Cluster* cluster = journal_.state().find_cluster(follower);
   if (cluster == nullptr || !cluster->has_following()) return;
-  if (ordered.order.only_marks) {
-    if (result) marked_[follower] = ordered.following.seq();
-    if (result) schedule_.mark_dirty(follower);
-    return;
+  // A mark that fails is reported like any other work of its stage.
+  if (ordered.order.task == CopyTask::kMark && result) {
+    marked_[follower] = ordered.following.seq();
+    if (const auto failed = reports_.find(follower); failed != reports_.end()) failed->second.stage_seq = 0;
+    return schedule_.mark_dirty(follower);
   }
   complete_times_ = nullptr;
-  if (ordered.order.only_recalls) {
+  if (ordered.order.task == CopyTask::kRecall) {
     // Without an answer it is asked again, when the plan next looks.
     if (result) reports_[follower].complete_at = result->recalled;
     if (result) schedule_.mark_dirty(follower);
