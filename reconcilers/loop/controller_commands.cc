@@ -67,11 +67,11 @@ Result<Accepted> Controller::accept(const Submission& submission, Time now) {
   const std::string cluster_name = events.front().cluster();
   bool tenants_changed = false;
   bool agents_changed = false;
-  std::set<std::string> others;  // the loss of an agent is about all its clusters
+  std::set<std::string> others;  // the loss of an agent, say, is about all its clusters
   for (event::Event& event : events) {
     tenants_changed = tenants_changed || event.has_tenant_created() || event.has_tenant_deleted();
     agents_changed = agents_changed || event.has_evacuation_began() || event.has_evacuation_ended();
-    if (event.has_node_declared_lost() && event.cluster() != cluster_name) others.insert(event.cluster());
+    if (!event.cluster().empty() && event.cluster() != cluster_name) others.insert(event.cluster());
     journal_.sequence(std::move(event), now);
   }
   if (agents_changed) schedule_.mark_all();
