@@ -329,6 +329,24 @@ std::map<std::string_view, std::uint32_t> count_copies_to_move(const Observation
   return copies;
 }
 
+/// Of a cluster that has all its nodes. Copies that never existed are waited for too.
+std::string describe_missing_majorities(const View& view) {
+  if (!view.cluster().spec().version().starts_with("2.")) return {};
+  auto indices = by_name(*view.fresh());
+  std::vector<std::string> names;
+  for (const ShardCopy& copy : view.fresh()->shards) {
+    const auto index = copy.primary && copy.state == ShardState::kUnassigned ? indices.find(copy.index) : indices.end();
+    if (index == indices.end() || index->second->replicas < 2) continue;
+    names.push_back(copy.index);
+    indices.erase(index);
+  }
+  if (names.empty()) return {};
+  return fmt::format(
+      " Elasticsearch 2 starts a shard of {} only when it finds a majority of its copies. If there never were that "
+      "many, lower the replicas: esaas cluster replicas {} 1 INDEX.",
+      listed(names), view.cluster().name());
+}
+
 std::string describe_settings_in_the_way(const View& view) {
   std::string why;
   if (const std::string_view enable = owners_allocation(view); !enable.empty()) {
@@ -342,6 +360,7 @@ std::string describe_settings_in_the_way(const View& view) {
   const bool is_whole = std::ranges::all_of(
       view.cluster().nodes(), [&](const Node& node) { return !view.holds_data(node) || view.is_listed(node); });
   if (moves || !is_whole) return why;
+  why += describe_missing_majorities(view);
   auto indices = by_name(*view.fresh());
   std::set<std::string> named;
   for (const ShardCopy& copy : shards) {

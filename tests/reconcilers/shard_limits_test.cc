@@ -168,6 +168,22 @@ TEST(ShardLimits, SaysHowManyCopiesAreLeftAnewWhenHalfOfThemAreGone) {
   EXPECT_THAT(say(0), HasSubstr("at most 9 copies")) << "the hold goes on until it is seen once more";
 }
 
+TEST(ShardLimits, AShardThatWaitsForAMajorityOfCopiesNamesTheWayOut) {
+  Limits limits;
+  limits.scene.observation.shards.push_back({"reopened", 0, true, ShardState::kUnassigned, "", ""});
+  reconcile::IndexInfo& index = limits.scene.observation.indices.emplace_back();
+  index.name = "reopened";
+  const auto told = [&](const std::string& version, std::uint32_t replicas) {
+    limits.scene.cluster.mutable_spec()->set_version(version);
+    index.replicas = replicas;
+    const reconcile::Input input = limits.scene.input();
+    return reconcile::settings_in_the_way(reconcile::View(input));
+  };
+  EXPECT_THAT(told("2.3.3", 2), HasSubstr("a shard of reopened only when it finds a majority"));
+  EXPECT_EQ(told("2.3.3", 1), "");
+  EXPECT_EQ(told("5.6.16", 2), "");
+}
+
 TEST(ShardLimits, ShardsThatSettingsKeepUnassignedNameThem) {
   Limits limits;
   limits.spread("logs");

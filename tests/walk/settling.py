@@ -24,6 +24,11 @@ def lower_replicas(world, cluster, hold):
     return world.request("cluster", "replicas", cluster["name"], max(count_of(cluster) - 1, 0), "--confirm", cluster["name"])
 
 
+def keep_one_replica(world, cluster):
+    """Elasticsearch 2 needs a majority of the copies of a shard that has more."""
+    return world.request("cluster", "replicas", cluster["name"], 1, "--confirm", cluster["name"])
+
+
 def make_smaller(world, cluster, hold):
     memory = memory_of(cluster["spec"]["version"])
     if any(group["resources"]["mem_mib"] > 2 * memory for group in cluster["spec"]["node_groups"]):
@@ -209,6 +214,8 @@ class Settling:
         if cluster["health"]["status"] == "red":
             self.take_exits_of_red(service, cluster, asked, unchanged_seconds)
         for hold in cluster["holds"]:
+            if "lower the replicas at the source" in hold["why"]:
+                self.take("fewer replicas", name, hold["why"], keep_one_replica, world, world.leader(service))
             act, after_seconds = EXITS.get(hold["rule"], (None, 0))
             if act and unchanged_seconds >= after_seconds:
                 self.take(hold["rule"], name, hold["why"], act, world, cluster, hold)
@@ -221,6 +228,6 @@ class Settling:
                           kept["name"], "--confirm", name)
             elif name in world.given_up and "restore_kept" not in asked:
                 self.take("kept restore", name, "is red without a node that was given up", world.request, "kept", "restore", name, kept["name"])
-        # Elasticsearch 2 starts a shard with two replicas only when it finds two copies.
-        if cluster["spec"]["version"].startswith("2.") and count_of(cluster) == 1 and unchanged_seconds > 20:
-            self.take("fewer replicas", name, "is red on one node", lower_replicas, world, cluster, None)
+        is_whole = all(node.get("task", {}).get("joined") for node in cluster["nodes"])
+        if cluster["spec"]["version"].startswith("2.") and is_whole and unchanged_seconds > (20 if count_of(cluster) == 1 else 70):
+            self.take("fewer replicas", name, "is red with all its nodes", keep_one_replica, world, cluster)

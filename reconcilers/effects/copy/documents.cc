@@ -103,8 +103,10 @@ struct Round {
           place.index, "the target rejects document " + change.document->id + " (" + error + "); change or delete it");
     }
     if (status != 409 && status != 429) {
-      return fail(ErrorCode::kUnavailable,
-                  "a write to " + place.index + " failed with " + std::to_string(status) + " " + error);
+      std::string why = "a write to " + place.index + " failed with " + std::to_string(status) + " " + error;
+      if (error == "unavailable_shards_exception")
+        why += ": too few of its copies are started; add nodes to the target, or lower the replicas at the source";
+      return fail(ErrorCode::kUnavailable, std::move(why));
     }
     overloaded |= status == 429;
     change.is_versioned &= status != 409;
