@@ -17,6 +17,8 @@ bool has_ended_once(const Node& node) {
 
 }  // namespace
 
+bool shows_every_shard(const View& view) { return view.is_known_and_not_red() && view.fresh()->closed_indices.empty(); }
+
 std::optional<Refusal> refuse_unseen(const View& view) {
   return view.has_formed() && view.fresh() == nullptr ? refuse_unknown_health(view) : std::nullopt;
 }
@@ -24,7 +26,7 @@ std::optional<Refusal> refuse_unseen(const View& view) {
 bool may_have_joined_unseen(const View& view, const Node& node) {
   if (node.ever_joined() || !has_ended_once(node) || !view.holds_data(node)) return false;
   if (view.fresh() == nullptr) return refuse_unseen(view).has_value();
-  return !view.is_known_and_not_red() || (is_stopped(node) && !view.answers_without(node));
+  return !shows_every_shard(view) || (is_stopped(node) && !view.answers_without(node));
 }
 
 bool must_start_again(const View& view, const Node& node) {
@@ -33,7 +35,7 @@ bool must_start_again(const View& view, const Node& node) {
     return view.fresh() != nullptr && view.answers_without(node) && may_have_joined_unseen(view, node);
   if (view.holds_data(node) && node.drain() != state::DRAIN_STATUS_FINISHED) {
     if (view.fresh() == nullptr) return true;
-    return view.answers_without(node) && (!view.is_known_and_not_red() || !view.fresh()->closed_indices.empty());
+    return view.answers_without(node) && !shows_every_shard(view);
   }
   const bool was_silent = view.fresh() == nullptr && view.cluster().health().status() == model::HEALTH_STATUS_UNKNOWN;
   return was_silent && view.now() >= from_us(view.cluster().health_since_at_us()) + view.settings().unanswered_max;

@@ -7,6 +7,9 @@
 
 namespace esaas::reconcile {
 
+/// The cluster answers, and has a primary of every shard. Before 7.2 it is green without those of closed indices.
+bool shows_every_shard(const View& view);
+
 /// A cluster that has formed is silent: who has joined it since, and what they took, is not known.
 std::optional<Refusal> refuse_unseen(const View& view);
 

@@ -6,6 +6,7 @@
 #include "core/model/task_state.h"
 #include "core/state/kept.h"
 #include "reconcilers/facts/drained.h"
+#include "reconcilers/facts/returning.h"
 #include "reconcilers/facts/warrants.h"
 #include "reconcilers/nodes/restoring.h"
 #include "reconcilers/plan/held.h"
@@ -43,7 +44,7 @@ void hold_out_of_sight(const View& view, Draft& draft, const Node& node) {
 /// Nothing that only this node had can be needed any more.
 bool holds_nothing(const View& view, const Node& node) {
   if (view.cluster().phase() == state::CLUSTER_PHASE_DELETING || view.is_companion(node)) return true;
-  const bool is_spared = view.knows_of_loss(node) && view.is_known_and_not_red();
+  const bool is_spared = view.knows_of_loss(node) && shows_every_shard(view);
   if (!node.ever_joined()) {
     // It may have been a member between two looks, and what the cluster misses may be there. Even a cluster that was
     // never seen may have taken documents, so a volume that is only out of reach is waited for.
@@ -298,13 +299,19 @@ bool is_answer_recent(const View& view, Time due) {
 }
 
 /// A node that leaves may still have replicas, which are the last copies as soon as another node dies. So its kill is
-/// repeated by the plan that follows an answer, and not by one between two answers.
-bool follows_an_answer(const View& view, Time due) {
+/// repeated by the plan that follows a quick answer, and not by one between two answers. After a minute the answer may
+/// be slower and slower: some clusters are always slow.
+bool follows_a_quick_answer(const View& view, Time due) {
   constexpr Duration kNextPlan = std::chrono::milliseconds{100};
+  constexpr Duration kQuick = std::chrono::milliseconds{200};
+  constexpr Duration kStrictFor = std::chrono::minutes{1};
+  constexpr int kOverduePerAge = 10;
   constexpr int kOverduePerDelay = 100;
   if (view.fresh() == nullptr) return true;
-  const Time arrived = std::max(view.fresh()->observed_at, view.fresh()->arrived_at);
-  return view.now() - arrived <= kNextPlan + (view.now() - due) / kOverduePerDelay;
+  const Duration overdue = std::max(view.now() - due - kStrictFor, Duration{});
+  const Time asked = view.fresh()->observed_at;
+  return view.now() - asked <= kQuick + overdue / kOverduePerAge &&
+         view.now() - std::max(asked, view.fresh()->arrived_at) <= kNextPlan + overdue / kOverduePerDelay;
 }
 
 void repeat_kill(const View& view, Draft& draft, const Node& node) {
@@ -317,7 +324,7 @@ void repeat_kill(const View& view, Draft& draft, const Node& node) {
     return draft.hold(refusal->rule, node.name(), std::move(refusal->refusal));
   }
   if (!is_answer_recent(view, due)) return draft.check_soon();
-  if (node.removing() && view.copies_on(node) > 0 && !follows_an_answer(view, due)) return draft.check_soon();
+  if (node.removing() && view.copies_on(node) > 0 && !follows_a_quick_answer(view, due)) return draft.check_soon();
   event::Event event;
   event.mutable_task_kill_intended()->set_node(node.name());
   event.mutable_task_kill_intended()->set_task_id(node.task().task_id());

@@ -6,6 +6,7 @@
 
 #include "core/state/following.h"
 #include "core/state/kept.h"
+#include "reconcilers/facts/returning.h"
 #include "reconcilers/facts/warrants.h"
 
 namespace esaas::reconcile {
@@ -26,8 +27,7 @@ const LedgerLine* line_of(const View& view, const model::Kept& kept) {
 /// Shards that are missing, or that a closed index hides, may be on the volume.
 std::optional<model::Warrant> warrant_to_purge(const View& view, const model::Kept& kept, const std::string& why) {
   if (state::is_released(view.cluster())) return gate::by_request(view.cluster().following().seq(), why);
-  if (!view.is_known_and_not_red() || !view.fresh()->closed_indices.empty() || !view.knows_of_last_change() ||
-      to_us(view.fresh()->observed_at) < kept.since_at_us())
+  if (!shows_every_shard(view) || !view.knows_of_last_change() || to_us(view.fresh()->observed_at) < kept.since_at_us())
     return std::nullopt;
   return seen_since(view, kept.since_at_us(), why + " The cluster has every primary shard without it.");
 }

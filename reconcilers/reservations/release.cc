@@ -84,7 +84,7 @@ std::optional<model::Warrant> warrant_to_destroy(const View& view, const Node& n
   if (is_given_up(node)) return gate::as_decided(node.release_seq());
   if (!state::may_hold_data(view.cluster(), node)) return gate::without_data("The node never stored anything.");
   // For one that has joined, may_give_up has asked the rules, which a person may have overridden.
-  if (!node.ever_joined() && (node.has_kept_volume() || !view.answers_without(node) || !view.is_known_and_not_red()))
+  if (!node.ever_joined() && (node.has_kept_volume() || !view.answers_without(node) || !shows_every_shard(view)))
     return std::nullopt;
   return seen_since(view, node.task().state_since_at_us(), "The cluster answers without the node, which has left.");
 }

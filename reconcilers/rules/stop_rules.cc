@@ -105,6 +105,19 @@ std::optional<Refusal> not_the_last_copy(const View& view, const Node& node) {
   return refusal;
 }
 
+/// The master lists a node that has died or hangs for up to a minute, with its copies as started. The node's own
+/// answer is newer evidence. It is asked for while some node leaves (questions.h).
+std::optional<Refusal> other_copies_answer(const View& view, const Node& node) {
+  if (view.fresh() == nullptr || !view.holds_data(node) || view.copies_on(node) == 0) return std::nullopt;
+  for (const Node& other : view.cluster().nodes()) {
+    if (other.removing() || !view.holds_data(other)) continue;
+    const bool answers = std::ranges::binary_search(view.fresh()->node_infos, other.name(), {}, &NodeInfo::name);
+    if (answers || view.copies_on(other) == 0) continue;
+    return Refusal{other.name() + " does not answer, so the replicas on this node may be the last copies.", {}};
+  }
+  return std::nullopt;
+}
+
 std::optional<Refusal> quorum_stays(const View& view, const Node& node) {
   if (!view.is_master_eligible(node)) return std::nullopt;
   const VoteCount votes = count_votes(view, node);
@@ -163,6 +176,7 @@ std::optional<Refusal> masters_have_joined(const View& view, const Node& node) {
 constexpr NodeRule kKnown{kHealthKnown, "Without an answer from Elasticsearch, no step can be assumed safe.",
                           health_known};
 constexpr NodeRule kKnownWithout{kKnown.name, kKnown.why, health_known_without};
+constexpr NodeRule kOthersAnswer{kKnown.name, kKnown.why, other_copies_answer};
 constexpr NodeRule kNotRed{"cluster_is_not_red", "In a red cluster any node may hold the only copy of a shard.",
                            not_red};
 constexpr NodeRule kNoClosed{"closed_indices_do_not_move",
@@ -192,8 +206,8 @@ constexpr std::array kDrain{kKnown, kNotRed, kNoClosed, kRoom};
 constexpr std::array kExclusion{kKnown, kNotRed, kNoClosed, kRoomForMore, kDiskRoom};
 constexpr std::array kAbsence{kKnown, kNotRed, kQuorum};
 constexpr std::array kRestart{kKnown, kNotRed, kOne, kQuorum, kLastCopy, kAssignedRule};
-constexpr std::array kStop{kKnown, kNotRed, kNoClosed, kLastCopy, kNoCopy, kOne, kHandsVote, kQuorum};
-constexpr std::array kLateStop{kKnown, kNotRed, kNoClosed, kLastCopy, kNoCopy, kHandsVote, kQuorum};
+constexpr std::array kStop{kKnown, kNotRed, kNoClosed, kLastCopy, kNoCopy, kOthersAnswer, kOne, kHandsVote, kQuorum};
+constexpr std::array kLateStop{kKnown, kNotRed, kNoClosed, kLastCopy, kNoCopy, kOthersAnswer, kHandsVote, kQuorum};
 
 }  // namespace
 

@@ -231,8 +231,8 @@ TEST(Leaving, AKillIsRepeatedOnARecentAnswerAndInTheEndOnASlowOne) {
   EXPECT_TRUE(is_repeated(seconds{44}, seconds{5}));
 }
 
-TEST(Leaving, TheKillOfANodeThatKeepsReplicasIsRepeatedOnlyAsAnAnswerArrives) {
-  using std::chrono::milliseconds;
+/// data-1 leaves with a replica that has nowhere to go, and its kill is due to be repeated.
+Scene leaving_with_a_replica() {
   Scene scene = Scene::at_rest(2);
   state::Node& node = scene.node("data-1");
   node.set_removing(true);
@@ -255,14 +255,46 @@ TEST(Leaving, TheKillOfANodeThatKeepsReplicasIsRepeatedOnlyAsAnAnswerArrives) {
                                .state = reconcile::ShardState::kStarted,
                                .node = "data-1",
                                .relocating_to = {}}};
+  scene.observation.node_infos = {{.name = "data-0", .version = "2.3.3", .plugins = {}, .attributes = {}}};
   scene.now += scene.settings.kill_repeat;
-  scene.observation.observed_at = scene.now - milliseconds{600};
-  const auto is_repeated = [&](Duration since_the_answer) {
-    scene.observation.arrived_at = scene.now - since_the_answer;
+  scene.observation.observed_at = scene.observation.arrived_at = scene.now;
+  return scene;
+}
+
+TEST(Leaving, ANodeThatKeepsReplicasStopsOnlyWhileTheOtherCopiesAnswer) {
+  for (const bool is_repeated : {false, true}) {
+    Scene scene = leaving_with_a_replica();
+    scene.node("data-1").mutable_task()->set_kill_intended(is_repeated);
+    const auto stops = [&] {
+      const reconcile::Plan plan = scene.plan();
+      return std::ranges::any_of(plan.repeats, &event::Event::has_task_kill_intended) ||
+             std::ranges::any_of(plan.actions,
+                                 [](const auto& one) { return one.events.at(0).has_task_kill_intended(); });
+    };
+    EXPECT_TRUE(stops());
+    scene.observation.node_infos.clear();  // the master still lists it
+    EXPECT_FALSE(stops());
+    EXPECT_TRUE(scene.plan().holds.at(0).why.starts_with("data-0 does not answer"));
+  }
+}
+
+TEST(Leaving, TheKillOfANodeThatKeepsReplicasIsRepeatedOnlyAsAQuickAnswerArrives) {
+  using std::chrono::milliseconds;
+  Scene scene = leaving_with_a_replica();
+  const auto is_repeated = [&](Duration since_it_was_asked) {
+    scene.observation.observed_at = scene.now - since_it_was_asked;
+    scene.observation.arrived_at = scene.now;
     return std::ranges::any_of(scene.plan().repeats, &event::Event::has_task_kill_intended);
   };
-  EXPECT_TRUE(is_repeated(milliseconds{0}));
+  EXPECT_TRUE(is_repeated(milliseconds{50}));
   EXPECT_FALSE(is_repeated(milliseconds{500}));
+  scene.now += std::chrono::seconds{50};
+  EXPECT_FALSE(is_repeated(milliseconds{500})) << "several kills were lost";
+  scene.now += std::chrono::seconds{20};
+  EXPECT_TRUE(is_repeated(milliseconds{500})) << "the cluster is always slow";
+  scene.observation.arrived_at = scene.now - milliseconds{400};
+  EXPECT_FALSE(std::ranges::any_of(scene.plan().repeats, &event::Event::has_task_kill_intended))
+      << "between two answers";
 }
 
 TEST(Leaving, AStopThatWaitedLongForASettingWaitsForANewAnswerToo) {

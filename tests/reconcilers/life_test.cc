@@ -175,6 +175,23 @@ TEST(ClusterLife, ANodeThatWasNeverSeenInARedClusterIsNotGivenUp) {
   EXPECT_EQ(world.node("data-1").place().volume_id(), volume) << world.show();
 }
 
+TEST(ClusterLife, ANodeThatWasNeverSeenIsNotGivenUpWhileAnIndexIsClosed) {
+  World world(5);
+  world.create({World::group("data", 3)});
+  ASSERT_TRUE(world.settle());
+  world.closed_indices = {"logs"};
+  const std::string volume = world.node("data-1").place().volume_id();
+  state::Cluster& cluster = world.state.clusters.at(World::kName);
+  std::ranges::find(*cluster.mutable_nodes(), "data-1", &state::Node::name)->set_ever_joined(false);
+  world.declare_gone("data-1");
+  for (int i = 0; i < 120; ++i) world.round();
+  EXPECT_EQ(world.node("data-1").place().volume_id(), volume) << world.show();
+  EXPECT_TRUE(world.has_hold("closed_indices_do_not_move")) << world.show();
+  world.closed_indices.clear();
+  ASSERT_TRUE(world.settle()) << world.show();
+  EXPECT_NE(world.node("data-1").place().volume_id(), volume);
+}
+
 TEST(ClusterLife, ANodeWhoseAgentIsGoneIsPlacedAnew) {
   World world;
   world.create({World::group("data", 3)});

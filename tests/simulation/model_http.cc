@@ -287,6 +287,7 @@ std::optional<reconcile::Observation> ModelElasticsearch::observe(const std::str
     observation.nodes.push_back(member.name);
     // 2.x gives a node another id with each start.
     observation.starts.emplace(member.name, process->launch.version.major >= 5 ? member.start_id : id);
+    if (!cluster->responsive(id)) continue;  // each node tells of itself
     reconcile::NodeInfo& info = observation.node_infos.emplace_back();
     info.name = member.name;
     info.disk_total_mib = 65'536;
