@@ -42,4 +42,5 @@ endforeach()
 
 # Dead ends that must have an exit.
 story(first_start stories first_start)
+story(hung_plan stories hung_plan)
 story(expired_certificates stories expired_certificates 8.19.0 1)
