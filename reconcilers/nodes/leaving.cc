@@ -107,6 +107,14 @@ bool is_seen_to_stay_out(const View& view, const Node& node) {
   return view.fresh()->excluded_nodes.has_value() && is_excluded(view, node) && !view.is_listed(node);
 }
 
+/// The node runs, and so does or did another master: the two may have elected one.
+bool may_have_met_a_master(const View& view, const Node& node) {
+  return node.task().state() == model::TASK_STATE_RUNNING &&
+         std::ranges::any_of(view.cluster().nodes(), [&](const Node& other) {
+           return &other != &node && view.is_master_eligible(other) && other.attempt() > 0;
+         });
+}
+
 /// Nothing of the cluster is on it, unless it is joining right now, or has joined since the cluster answered last. So
 /// the cluster is told first to allocate nothing to it, and asked. A master may have been given a vote unseen.
 void leave_without_having_joined(const View& view, Draft& draft, const Node& node) {
@@ -117,8 +125,8 @@ void leave_without_having_joined(const View& view, Draft& draft, const Node& nod
   if (view.holds_data(node) || may_vote) {
     if (auto refusal = refuse_unseen(view)) return draft.hold(kHealthKnown, node.name(), std::move(*refusal));
   }
-  if (view.holds_data(node)) {
-    if (view.fresh() != nullptr && !is_seen_to_stay_out(view, node)) return draft.check_soon();
+  if (view.holds_data(node) && view.fresh() != nullptr && !is_seen_to_stay_out(view, node)) return draft.check_soon();
+  if (view.holds_data(node) || (may_vote && may_have_met_a_master(view, node))) {
     const Time formed_by = from_us(node.task().launched_at_us()) + kFormsUnseen;
     if (view.fresh() == nullptr && view.now() < formed_by) {
       return draft.hold(kHealthKnown, node.name(), *refuse_unknown_health(view), formed_by);

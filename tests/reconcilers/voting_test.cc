@@ -97,6 +97,22 @@ TEST(Voting, ANewMasterThatMayHaveGotAVoteUnseenIsNotStoppedInSilence) {
   EXPECT_FALSE(scene.plans("stop_node"));
 }
 
+TEST(Voting, AMasterOfAClusterThatMayHaveFormedUnseenIsWaitedFor) {
+  Scene scene = leaving_master();
+  scene.cluster.mutable_spec()->mutable_node_groups(0)->clear_roles();
+  scene.cluster.mutable_spec()->mutable_node_groups(0)->add_roles(model::NODE_ROLE_MASTER);
+  scene.cluster.clear_bootstrapped();
+  scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
+  for (state::Node& node : *scene.cluster.mutable_nodes()) {
+    node.set_ever_joined(false);
+    node.mutable_task()->set_joined(false);
+    node.mutable_task()->set_launched_at_us(to_us(scene.now));
+  }
+  EXPECT_FALSE(scene.plans("stop_node"));
+  scene.now += std::chrono::minutes{10};
+  EXPECT_TRUE(scene.plans("stop_node")) << "by now it would have answered";
+}
+
 TEST(Voting, AMasterThatStartsAgainIsGivenTimeToJoinAndHandItsVoteOver) {
   Scene scene = leaving_master();
   scene.cluster.mutable_spec()->mutable_node_groups(0)->clear_roles();
