@@ -5,6 +5,7 @@
 
 #include "core/events/event_kind.h"
 #include "core/events/visit.h"
+#include "core/state/following.h"
 #include "reconcilers/guarded.h"
 #include "reconcilers/offers/offer_set.h"
 #include "reconcilers/preview/standing_plan.h"
@@ -88,6 +89,12 @@ std::vector<event::Event> decisions_of(const Plan& plan) {
   return all;
 }
 
+/// Such nodes leave by the action that releases their cluster, and not by a plan for the released one.
+bool is_part_of_release(const state::FleetState& state, const event::Event& event) {
+  const state::Cluster* cluster = event.has_node_removal_began() ? state.find_cluster(event.cluster()) : nullptr;
+  return cluster != nullptr && state::is_released(*cluster);
+}
+
 Plan plan_of(const state::FleetState& state, const state::Cluster& cluster, const Settings& settings, Time now,
              std::uint64_t next_seq) {
   const Observation observation = imagined_observation(cluster, now);
@@ -116,7 +123,7 @@ WhatIf::WhatIf(const Settings& settings, std::uint64_t since, std::uint64_t unti
 
 void WhatIf::take(const event::Event& event) {
   const bool is_decided = is_decision(event) && event.actor().kind() == event::ACTOR_KIND_CONTROLLER &&
-                          event.seq() >= since_ && event.seq() <= until_;
+                          event.seq() >= since_ && event.seq() <= until_ && !is_part_of_release(state_, event);
   const bool goes_on = turn_ && is_decided && turn_->at_us == event.time_at_us() && turn_->cluster == event.cluster();
   if (!goes_on) judge();
   if (is_decided && !turn_) begin_turn(event);
