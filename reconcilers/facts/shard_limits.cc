@@ -337,6 +337,8 @@ std::string describe_missing_majorities(const View& view) {
   for (const ShardCopy& copy : view.fresh()->shards) {
     const auto index = copy.primary && copy.state == ShardState::kUnassigned ? indices.find(copy.index) : indices.end();
     if (index == indices.end() || index->second->replicas < 2) continue;
+    // Another value, such as that of the recovery guard, waits on purpose.
+    if (const std::string& needed = index->second->initial_shards; !needed.empty() && needed != "quorum") continue;
     names.push_back(copy.index);
     indices.erase(index);
   }

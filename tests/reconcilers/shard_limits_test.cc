@@ -182,6 +182,8 @@ TEST(ShardLimits, AShardThatWaitsForAMajorityOfCopiesNamesTheWayOut) {
   EXPECT_THAT(told("2.3.3", 2), HasSubstr("a shard of reopened only when it finds a majority"));
   EXPECT_EQ(told("2.3.3", 1), "");
   EXPECT_EQ(told("5.6.16", 2), "");
+  index.initial_shards = "all";
+  EXPECT_EQ(told("2.3.3", 2), "") << "it waits for its newest copy";
 }
 
 TEST(ShardLimits, ShardsThatSettingsKeepUnassignedNameThem) {
