@@ -380,9 +380,7 @@ void Controller::append_actions(const std::string& name, const reconcile::Plan& 
     std::uint64_t seq = journal_.next_seq();
     for (event::Event& intent : intents) intent.set_seq(seq++);
     journal_.append(name, action.events, event::ACTOR_KIND_CONTROLLER, journal_.cause_of(name), now);
-    journal_.when_durable([this, name, intents = std::move(intents), offer = std::move(offer)] {
-      effects_.perform(name, intents, offer);
-    });
+    effects_.when_durable(name, std::move(intents), std::move(offer));
   }
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/contains.h"
+#include "reconcilers/facts/answer_age.h"
 #include "reconcilers/facts/returning.h"
 #include "reconcilers/facts/shard_limits.h"
 #include "reconcilers/facts/votes.h"
@@ -62,29 +63,15 @@ void continue_drain(const View& view, Draft& draft, const Node& node) {
   draft.hold(kDrainWaits, node.name(), refuse_while_moving(view, node));
 }
 
-/// A setting has been put since the cluster was asked, and that took a while: another node may have died meanwhile.
-bool is_answer_outdated(const View& view) {
-  return !view.fresh()->excluded_nodes && view.now() - view.fresh()->observed_at > view.settings().poll_interval;
-}
-
-/// The proxies or the clock end the wait for requests, not an answer, and a cluster that waits is asked seldom. Once
-/// the wait is overdue the answer may be older and older: some clusters are always slow.
-bool is_answer_from_the_wait(const View& view, const Node& node) {
-  constexpr Duration kDueAfter = std::chrono::seconds{30};
-  constexpr int kOverduePerAge = 10;
-  if (node.shielded_at_us() == 0) return false;
-  const Duration overdue = std::max(view.now() - from_us(node.shielded_at_us()) - kDueAfter, Duration{});
-  return view.now() - view.fresh()->observed_at > view.settings().poll_interval + overdue / kOverduePerAge;
-}
-
 void stop(const View& view, Draft& draft, const Node& node) {
   if (node.task().kill_intended()) return;
   if (auto refusal = first_refusal(kStopRules, view, node)) {
     return draft.hold(refusal->rule, node.name(), std::move(refusal->refusal));
   }
-  if (draft.has_action("stop_node") || (view.holds_data(node) && is_answer_outdated(view))) return draft.check_soon();
+  if (draft.has_action("stop_node") || (view.holds_data(node) && !is_recent_after_settings(view, node)))
+    return draft.check_soon();
   if (!shield(view, draft, node)) return;
-  if (view.holds_data(node) && is_answer_from_the_wait(view, node)) return draft.check_soon();
+  if (view.holds_data(node) && !is_recent_after_proxies(view, node)) return draft.check_soon();
   draft.act("stop_node", kill_intent(node, "It leaves the cluster (" + node.removal_reason() + ") and is empty."));
 }
 

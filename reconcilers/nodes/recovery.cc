@@ -5,6 +5,7 @@
 #include "core/events/event.pb.h"
 #include "core/model/task_state.h"
 #include "core/state/kept.h"
+#include "reconcilers/facts/answer_age.h"
 #include "reconcilers/facts/drained.h"
 #include "reconcilers/facts/returning.h"
 #include "reconcilers/facts/warrants.h"
@@ -289,31 +290,6 @@ std::optional<NamedRefusal> refusal_to_stop_now(const View& view, const Node& no
   return first_refusal(kLateStopRules, view, node);
 }
 
-/// An old or a slow answer says nothing of a machine that was lost meanwhile. The longer the kill is overdue, the older
-/// the answer may be: some clusters are always slow. But never older than one period.
-bool is_answer_recent(const View& view, Time due) {
-  constexpr int kOverduePerAge = 10;
-  const Duration age_max = view.settings().poll_interval + (view.now() - due) / kOverduePerAge;
-  return view.fresh() == nullptr ||
-         view.now() - view.fresh()->observed_at <= std::min(age_max, view.settings().kill_repeat);
-}
-
-/// A node that leaves may still have replicas, which are the last copies as soon as another node dies. So its kill is
-/// repeated by the plan that follows a quick answer, and not by one between two answers. After a minute the answer may
-/// be slower and slower: some clusters are always slow.
-bool follows_a_quick_answer(const View& view, Time due) {
-  constexpr Duration kNextPlan = std::chrono::milliseconds{100};
-  constexpr Duration kQuick = std::chrono::milliseconds{200};
-  constexpr Duration kStrictFor = std::chrono::minutes{1};
-  constexpr int kOverduePerAge = 10;
-  constexpr int kOverduePerDelay = 100;
-  if (view.fresh() == nullptr) return true;
-  const Duration overdue = std::max(view.now() - due - kStrictFor, Duration{});
-  const Time asked = view.fresh()->observed_at;
-  return view.now() - asked <= kQuick + overdue / kOverduePerAge &&
-         view.now() - std::max(asked, view.fresh()->arrived_at) <= kNextPlan + overdue / kOverduePerDelay;
-}
-
 void repeat_kill(const View& view, Draft& draft, const Node& node) {
   const Time due = from_us(node.task().kill_intended_at_us()) + view.settings().kill_repeat;
   if (view.now() < due) return draft.check_at(due);
@@ -323,8 +299,7 @@ void repeat_kill(const View& view, Draft& draft, const Node& node) {
     draft.check_soon();
     return draft.hold(refusal->rule, node.name(), std::move(refusal->refusal));
   }
-  if (!is_answer_recent(view, due)) return draft.check_soon();
-  if (node.removing() && view.copies_on(node) > 0 && !follows_a_quick_answer(view, due)) return draft.check_soon();
+  if (!is_recent_for_repeat(view, node, due)) return draft.check_soon();
   event::Event event;
   event.mutable_task_kill_intended()->set_node(node.name());
   event.mutable_task_kill_intended()->set_task_id(node.task().task_id());

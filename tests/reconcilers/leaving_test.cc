@@ -278,6 +278,14 @@ TEST(Leaving, ANodeThatKeepsReplicasStopsOnlyWhileTheOtherCopiesAnswer) {
   }
 }
 
+TEST(Leaving, ANodeThatKeepsReplicasStopsOnlyOnAnAnswerFromAfterTheLastSetting) {
+  Scene scene = leaving_with_a_replica();
+  scene.node("data-1").mutable_task()->set_kill_intended(false);
+  EXPECT_TRUE(scene.plans("stop_node"));
+  scene.observation.excluded_nodes.reset();  // as the answer to a setting leaves it
+  EXPECT_FALSE(scene.plans("stop_node"));
+}
+
 TEST(Leaving, TheKillOfANodeThatKeepsReplicasIsRepeatedOnlyAsAQuickAnswerArrives) {
   using std::chrono::milliseconds;
   Scene scene = leaving_with_a_replica();

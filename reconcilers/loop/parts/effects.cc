@@ -1,9 +1,12 @@
 #include "reconcilers/loop/parts/effects.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "core/events/event.pb.h"
+#include "core/state/following.h"
+#include "core/state/node_facts.h"
 #include "core/state/security.h"
 #include "reconcilers/effects/mesos/calls.h"
 #include "reconcilers/loop/mesos_intents.h"
@@ -54,7 +57,44 @@ std::vector<event::Event> with_credentials(Ports& ports, const state::Cluster* c
   return intents;
 }
 
+/// The tasks of the members that stay while `intents` stop another one. Empty when they stop none, or all stop.
+std::vector<std::string> members_relied_on(const state::Cluster* cluster, const std::vector<event::Event>& intents) {
+  std::vector<std::string> tasks;
+  const auto kill = std::ranges::find_if(intents, &event::Event::has_task_kill_intended);
+  if (kill == intents.end() || cluster == nullptr) return tasks;
+  if (cluster->phase() != state::CLUSTER_PHASE_RUNNING || cluster->has_full_restart()) return tasks;
+  const state::Node* stopped = state::find_node_by_task(*cluster, kill->task_kill_intended().task_id());
+  if (stopped == nullptr || !state::is_joined(*stopped) || state::is_released(*cluster)) return tasks;
+  for (const state::Node& node : cluster->nodes()) {
+    if (state::is_joined(node) && !node.task().kill_intended()) tasks.push_back(node.task().task_id());
+  }
+  return tasks;
+}
+
+bool are_members(const state::Cluster& cluster, const std::vector<std::string>& tasks) {
+  std::set<std::string_view> joined;
+  for (const state::Node& node : cluster.nodes()) {
+    if (state::is_joined(node)) joined.insert(node.task().task_id());
+  }
+  return std::ranges::all_of(tasks, [&](const std::string& task) { return joined.contains(task); });
+}
+
 }  // namespace
+
+/// A slow log holds a kill back, and a node with the other copies may be lost meanwhile. Then the kill is not sent: the
+/// plan repeats it as one that was lost on its way, when the stop rules allow it again.
+void Effects::when_durable(const std::string& name, std::vector<event::Event> intents,
+                           std::optional<PooledOffer> offer) {
+  std::vector<std::string> relied_on = members_relied_on(journal_.state().find_cluster(name), intents);
+  journal_.when_durable(
+      [this, name, intents = std::move(intents), offer = std::move(offer), relied_on = std::move(relied_on)]() mutable {
+        const state::Cluster* cluster = relied_on.empty() ? nullptr : journal_.state().find_cluster(name);
+        if (cluster != nullptr && !are_members(*cluster, relied_on)) {
+          std::erase_if(intents, [](const event::Event& intent) { return intent.has_task_kill_intended(); });
+        }
+        perform(name, intents, offer);
+      });
+}
 
 void Effects::perform(const std::string& name, const std::vector<event::Event>& intents,
                       const std::optional<PooledOffer>& offer) {
@@ -81,7 +121,7 @@ void Effects::repeat(const std::string& name, const event::Event& intent, Time n
   const std::string key = name + "/" + effect_key(intent);
   const Duration pause = repeat_pause(options_.settings, intent);
   if (!repeats_.take(key, pause, now)) return;
-  journal_.when_durable([this, name, intent] { perform(name, {intent}, std::nullopt); });
+  when_durable(name, {intent}, std::nullopt);
 }
 
 void Effects::perform_on(const state::Cluster& cluster, const event::Event& intent) {

@@ -31,13 +31,14 @@ class Effects {
         companions_(companions),
         ports_(ports) {}
 
-  /// Of one action: with the offer that it uses, if any.
-  void perform(const std::string& name, const std::vector<event::Event>& intents,
-               const std::optional<PooledOffer>& offer);
+  /// Performs the intents of one action, with the offer that it uses, once all that is in the journal now is durable.
+  void when_durable(const std::string& name, std::vector<event::Event> intents, std::optional<PooledOffer> offer);
   /// A plan asks for a repeat in every pass until it sees the effect: one that was just performed is given its time.
   void repeat(const std::string& name, const event::Event& intent, Time now);
 
  private:
+  void perform(const std::string& name, const std::vector<event::Event>& intents,
+               const std::optional<PooledOffer>& offer);
   void perform_on(const state::Cluster& cluster, const event::Event& intent);
 
   const ControllerOptions& options_;

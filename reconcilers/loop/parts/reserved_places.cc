@@ -174,8 +174,7 @@ bool ReservedPlaces::release_orphans(const PooledOffer& offer, Time now) {
     cluster = part.cluster;
   }
   if (intents.empty()) return false;
-  journal_.when_durable(
-      [this, cluster, intents = std::move(intents), offer] { effects_.perform(cluster, intents, offer); });
+  effects_.when_durable(cluster, std::move(intents), offer);
   return true;
 }
 

@@ -1,0 +1,18 @@
+#pragma once
+// Whether the cluster's newest answer is recent enough to stop a node on. An old or a slow answer says nothing of a
+// machine that was lost meanwhile. Some clusters are always slow, so a bound on the age grows while a stop is overdue.
+
+#include "reconcilers/plan/view.h"
+
+namespace esaas::reconcile {
+
+/// Before the proxies are told that a data node leaves. Needs an answer.
+bool is_recent_after_settings(const View& view, const state::Node& node);
+
+/// After the wait for the node's requests, which the proxies or the clock end and not an answer. Needs an answer.
+bool is_recent_after_proxies(const View& view, const state::Node& node);
+
+/// For a kill that was lost and has been due again since `due`. True without an answer: the stop rules judge silence.
+bool is_recent_for_repeat(const View& view, const state::Node& node, Time due);
+
+}  // namespace esaas::reconcile
