@@ -93,6 +93,15 @@ bool lags(const state::Cluster& cluster, const Node& node) {
   return node.task().state() == model::TASK_STATE_RUNNING && has_earlier_list(cluster, node);
 }
 
+/// The proxies of a follower that is being deleted are told nothing any more, and serve until they have stopped.
+bool has_proxy_of_deleted_follower(const state::FleetState& fleet, const state::Cluster& source) {
+  return std::ranges::any_of(source.followers().names(), [&](const std::string& name) {
+    const state::Cluster* follower = fleet.find_cluster(name);
+    return follower != nullptr && follower->phase() == state::CLUSTER_PHASE_DELETING &&
+           state::source_of(fleet, *follower) == &source && has_proxies(*follower);
+  });
+}
+
 /// A switch waits until every proxy has moved, so one that stays silent is started anew.
 void restart_silent_proxies(const View& view, Draft& draft) {
   const state::Cluster& cluster = view.cluster();
@@ -192,8 +201,9 @@ bool has_left_this_cluster(const View& view) {
              return is_out_of_sight(node) && has_earlier_list(*one, node);
            });
   };
-  return has_moved(view.source()) &&
-         std::ranges::all_of(state::followers_of(*view.input().fleet, *view.source()), has_moved);
+  const state::FleetState& fleet = *view.input().fleet;
+  return has_moved(view.source()) && std::ranges::all_of(state::followers_of(fleet, *view.source()), has_moved) &&
+         !has_proxy_of_deleted_follower(fleet, view.cluster()) && !has_proxy_of_deleted_follower(fleet, *view.source());
 }
 
 bool servers_are_followed(const View& view) {

@@ -223,6 +223,35 @@ TEST_F(FollowingTest, TheRescueWaitsForAProxyThatMayStillLeadToTheFormerSourceAn
   EXPECT_EQ(rescue.copy->task, CopyTask::kStage);
 }
 
+TEST_F(FollowingTest, TheRescueWaitsForTheProxiesOfAFollowerThatIsBeingDeleted) {
+  for (const char* name : {"third", "fourth"}) create(name, "shop");
+  for (const std::string name : {"third", "fourth", "next"}) {
+    story_.accept(on(name, R"({"copy":{"source":"search","standby":true}})"));
+    EXPECT_EQ(answer({}, name), model::COPY_STAGE_FOLLOWING);
+    if (name != "next") story_.state.clusters.at(name).mutable_following()->set_stage(model::COPY_STAGE_RELEASED);
+  }
+  const auto delete_with_a_proxy = [&](const std::string& name) {
+    state::Cluster& cluster = story_.state.clusters.at(name);
+    cluster.set_phase(state::CLUSTER_PHASE_DELETING);
+    model::NodeGroup& proxies = *cluster.mutable_spec()->add_node_groups();
+    proxies.set_name("proxy");
+    proxies.add_roles(model::NODE_ROLE_PROXY);
+    state::Node& proxy = *cluster.add_nodes();
+    proxy.set_group("proxy");
+    proxy.mutable_task()->set_state(model::TASK_STATE_RUNNING);
+    return proxy.mutable_task();
+  };
+  state::Task* before_the_switch = delete_with_a_proxy("third");
+  story_.accept(on("next", R"({"switch_over":{"force":true,"confirm":"next"}})"));
+  settle();
+  EXPECT_EQ(settle("search").copy.value().task, CopyTask::kMark);
+  before_the_switch->set_state(model::TASK_STATE_KILLED);
+  state::Task* after_the_switch = delete_with_a_proxy("fourth");
+  EXPECT_EQ(settle("search").copy.value().task, CopyTask::kMark);
+  after_the_switch->set_state(model::TASK_STATE_KILLED);
+  EXPECT_EQ(settle("search").copy.value().task, CopyTask::kStage);
+}
+
 TEST_F(FollowingTest, AFollowersVolumeIsNotRestoredForTheCopyToOverwriteIt) {
   story_.accept(on("next", R"({"copy":{"source":"search","standby":true}})"));
   EXPECT_EQ(answer({}), model::COPY_STAGE_FOLLOWING);
