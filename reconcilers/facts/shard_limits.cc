@@ -331,7 +331,7 @@ std::map<std::string_view, std::uint32_t> count_copies_to_move(const Observation
 
 /// Of a cluster that has all its nodes. Copies that never existed are waited for too.
 std::string describe_missing_majorities(const View& view) {
-  if (!view.cluster().spec().version().starts_with("2.")) return {};
+  if (!can::kPromoteStaleCopies.contains(view.cluster().spec().version())) return {};
   auto indices = by_name(*view.fresh());
   std::vector<std::string> names;
   for (const ShardCopy& copy : view.fresh()->shards) {

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <chrono>
 #include <map>
+#include <set>
 
 #include "reconcilers/effects/elasticsearch/requests.h"
 #include "reconcilers/operations/side_operation.h"
@@ -160,6 +161,8 @@ std::string told_of_kept(std::string_view subject) {
 struct Primaries {
   std::size_t started = 0;
   std::size_t total = 0;
+  std::size_t starting = 0;
+  std::set<std::string> unassigned;  ///< the names of their indices
 };
 
 Primaries primaries_of(const Observation& seen, const model::RestoreSnapshot& wanted) {
@@ -173,8 +176,20 @@ Primaries primaries_of(const Observation& seen, const model::RestoreSnapshot& wa
     if (!index->second) continue;
     ++primaries.total;
     if (copy.state == ShardState::kStarted || copy.state == ShardState::kRelocating) ++primaries.started;
+    if (copy.state == ShardState::kInitializing) ++primaries.starting;
+    if (copy.state == ShardState::kUnassigned) primaries.unassigned.insert(copy.index);
   }
   return primaries;
+}
+
+/// Elasticsearch forgets a restore when all masters restart, and gives up on a shard that fails. Both look like a wait
+/// for room, so a person decides. A pattern may also match an index that is red for another reason.
+std::string why_restore_waits(const Primaries& primaries, const std::string& operation) {
+  if (primaries.starting > 0) return "Not every primary shard is restored yet.";
+  return fmt::format(
+      "No node is restoring the missing primary shards of {}. If a restart or a failure ended the restore: esaas "
+      "operation cancel {}, delete those of these indices that the snapshot has, and restore again.",
+      listed({primaries.unassigned.begin(), primaries.unassigned.end()}), operation);
 }
 
 }  // namespace
@@ -306,7 +321,7 @@ void reconcile_restore(SideOperation& operation) {
   }
   std::vector<model::Figure> basis{figure("primaries", primaries.total), figure("started", primaries.started)};
   if (!seen->allocation_explanation.empty()) basis.push_back(figure("explanation", seen->allocation_explanation));
-  operation.hold(kSideOperationWaitsForShards, "Not every primary shard is restored yet.", std::move(basis));
+  operation.hold(kSideOperationWaitsForShards, why_restore_waits(primaries, operation.record().id()), std::move(basis));
 }
 
 }  // namespace esaas::reconcile

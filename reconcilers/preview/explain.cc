@@ -323,6 +323,20 @@ std::string health_of(const Cluster& cluster) {
   return text + ".";
 }
 
+/// What is wrong with a cluster in which nothing is held or under way.
+std::optional<std::string> ailment_of(const Cluster& cluster) {
+  if (cluster.phase() != state::CLUSTER_PHASE_RUNNING || state::is_released(cluster)) return std::nullopt;
+  for (const Node& node : cluster.nodes()) {
+    if (node.task().state() != model::TASK_STATE_RUNNING || node.task().joined()) continue;
+    return fmt::format("{} is running but has not joined. If that lasts, see: esaas cluster logs {} {}.",
+                       title_of(node), cluster.name(), node.name());
+  }
+  if (cluster.health().status() != model::HEALTH_STATUS_RED) return std::nullopt;
+  return fmt::format(
+      "Its nodes are as requested, but a primary shard is missing. If that lasts, see: esaas advice show {}.",
+      cluster.name());
+}
+
 std::string_view word_for(model::OperationStatus status) {
   switch (status) {
     case model::OPERATION_STATUS_SUCCEEDED: return "succeeded";
@@ -413,6 +427,8 @@ Explanation explain_cluster(const WhyInput& input) {
     why.answer = why.doing.front();
   } else if (!input.open.empty()) {
     why.answer = "Nothing blocks it: " + input.open.front()->id() + " is in progress.";
+  } else if (auto ailment = ailment_of(cluster)) {
+    why.answer = std::move(*ailment);
   } else if (!why.held.empty()) {
     why.answer = "It is as requested, but a policy is violated: " + why.held.front().hold->why();
   } else {

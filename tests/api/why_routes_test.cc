@@ -77,6 +77,26 @@ TEST_F(Why, OfAnIdleClusterSaysWhatWasLast) {
   EXPECT_TRUE(answer.at("held").as_array().empty());
 }
 
+TEST_F(Why, OfAnIdleClusterThatIsRedOrLacksAMemberSaysSo) {
+  event::Event event;
+  event.set_cluster("search");
+  event.set_tenant("shop");
+  const auto answer_after_the_event = [&] {
+    api.front.append(event);
+    return std::string(why("/v1/clusters/search").at("answer").as_string());
+  };
+  event.mutable_cluster_health_changed()->mutable_after()->set_status(model::HEALTH_STATUS_RED);
+  EXPECT_TRUE(answer_after_the_event().contains("a primary shard is missing"));
+  event.mutable_task_launch_intended()->set_node("data-1");
+  event.mutable_task_launch_intended()->set_task_id("task");
+  api.front.append(event);
+  event.mutable_task_status_changed()->set_node("data-1");
+  event.mutable_task_status_changed()->set_task_id("task");
+  event.mutable_task_status_changed()->set_state(model::TASK_STATE_RUNNING);
+  const std::string answer = answer_after_the_event();
+  EXPECT_TRUE(answer.starts_with("Node data-1 is running but has not joined.")) << answer;
+}
+
 TEST_F(Why, OfAnOperationThatRunsWaitsOrIsOver) {
   const auto id = scale();
   hold("policy_replicas_min", "", "An index has too few replicas.", "indices");

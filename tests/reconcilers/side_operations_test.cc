@@ -482,6 +482,25 @@ TEST(RestoreOperation, IsDoneWhenAllRestoredPrimariesAreStarted) {
   EXPECT_EQ(side.outcome(), "succeeded: backup/s1 is restored: 2 primary shards are started.");
 }
 
+TEST(RestoreOperation, ThatNoNodeWorksOnNamesItsIndicesAndTheWayOut) {
+  SideScene side;
+  side.start(restore({"logs"}));
+  side.reconcile();
+  side.answer(true);
+  side.scene.observation.shards = {{"logs", 0, true, ShardState::kUnassigned, "", ""},
+                                   {"logs", 1, true, ShardState::kInitializing, "data-0", ""},
+                                   {"other", 0, true, ShardState::kUnassigned, "", ""}};
+  side.look();
+  side.reconcile();
+  EXPECT_TRUE(side.why(reconcile::kSideOperationWaitsForShards).ends_with("Not every primary shard is restored yet."));
+  side.scene.observation.shards[1].state = ShardState::kStarted;
+  side.look();
+  side.reconcile();
+  const std::string why = side.why(reconcile::kSideOperationWaitsForShards);
+  EXPECT_TRUE(why.contains("No node is restoring the missing primary shards of logs. ")) << why;
+  EXPECT_TRUE(why.contains("esaas operation cancel op-")) << why;
+}
+
 TEST(RestoreOperation, OfNothingHasFailed) {
   SideScene side;
   side.start(restore({"nosuch"}));

@@ -104,8 +104,11 @@ struct Round {
     }
     if (status != 409 && status != 429) {
       std::string why = "a write to " + place.index + " failed with " + std::to_string(status) + " " + error;
-      if (error == "unavailable_shards_exception")
-        why += ": too few of its copies are started; add nodes to the target, or lower the replicas at the source";
+      if (error == "unavailable_shards_exception") {
+        why +=
+            ": too few of its copies are started. If it has been red since its creation, delete it. If it is yellow, "
+            "add nodes to the target, or lower the replicas at the source";
+      }
       return fail(ErrorCode::kUnavailable, std::move(why));
     }
     overloaded |= status == 429;
