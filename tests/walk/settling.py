@@ -24,9 +24,13 @@ def lower_replicas(world, cluster, hold):
     return world.request("cluster", "replicas", cluster["name"], max(count_of(cluster) - 1, 0), "--confirm", cluster["name"])
 
 
-def keep_one_replica(world, cluster):
-    """Elasticsearch 2 needs a majority of the copies of a shard that has more."""
-    return world.request("cluster", "replicas", cluster["name"], 1, "--confirm", cluster["name"])
+def with_many_replicas(service):
+    """Elasticsearch 2 needs a majority of the copies of these indices."""
+    try:
+        settings = service.ask("/_settings")
+    except (OSError, ValueError):
+        return []
+    return sorted(index for index, each in settings.items() if int(each["settings"]["index"]["number_of_replicas"]) > 1)
 
 
 def make_smaller(world, cluster, hold):
@@ -46,6 +50,11 @@ def abort_snapshot(world, cluster, hold):
     return world.request("cluster", "snapshot", "delete", cluster["name"], REPOSITORY, named[1])
 
 
+def cancel_restore(world, cluster, hold):
+    """The owner then deletes the index, as after any restore that did not succeed."""
+    return world.request("operation", "cancel", need(re.search(r"esaas operation cancel (op-\d+)", hold["why"]))[1])
+
+
 # By the rule that holds, what a person does, and after how many seconds without progress. Other holds end with their fault.
 EXITS = {
     "too_few_nodes_for_replicas": (lower_replicas, 0),
@@ -53,6 +62,7 @@ EXITS = {
     "waits_for_room_to_grow": (make_smaller, 0),
     "closed_indices_do_not_move": (open_indices, 0),
     "no_snapshot_in_progress": (abort_snapshot, 30),
+    "side_operation_waits_for_shards": (cancel_restore, 30),
     "side_operation_waits_for_snapshot": (abort_snapshot, 30),
 }
 
@@ -189,7 +199,7 @@ class Settling:
         """The way out that every operation has. The others often wait for one that changes nodes, so those come first."""
         world = self.world
         active = [cluster["active_operation"] for cluster in world.clusters.values() if cluster["active_operation"]]
-        for operation in active or [each["id"] for each in self.operations]:
+        for operation in [*active, *(each["id"] for each in self.operations)]:
             if ("cancel", operation) not in self.taken and operation not in self.begun:
                 why = world.get(f"/v1/operations/{operation}/why")["answer"]
                 return self.take("cancel", operation, f"does not go on: {why}", self.control, "cancel", operation)
@@ -211,11 +221,11 @@ class Settling:
         has_user = any(user["name"] == USER for user in cluster.get("users", {}).get("items", []))
         if cluster["spec"].get("security") and not has_user and cluster is world.leader(service) and "set_user" not in asked:
             self.take("user set", name, "has no user for the clients", world.set_client_user, name)
-        if cluster["health"]["status"] == "red":
+        if cluster["health"]["status"] == "red" and stage_of(cluster) != "released":
             self.take_exits_of_red(service, cluster, asked, unchanged_seconds)
         for hold in cluster["holds"]:
             if "lower the replicas at the source" in hold["why"]:
-                self.take("fewer replicas", name, hold["why"], keep_one_replica, world, world.leader(service))
+                self.keep_one_replica(service, world.leader(service), hold["why"])
             act, after_seconds = EXITS.get(hold["rule"], (None, 0))
             if act and unchanged_seconds >= after_seconds:
                 self.take(hold["rule"], name, hold["why"], act, world, cluster, hold)
@@ -230,4 +240,10 @@ class Settling:
                 self.take("kept restore", name, "is red without a node that was given up", world.request, "kept", "restore", name, kept["name"])
         is_whole = all(node.get("task", {}).get("joined") for node in cluster["nodes"])
         if cluster["spec"]["version"].startswith("2.") and is_whole and unchanged_seconds > (20 if count_of(cluster) == 1 else 70):
-            self.take("fewer replicas", name, "is red with all its nodes", keep_one_replica, world, cluster)
+            self.keep_one_replica(service, cluster, "is red with all its nodes")
+            if cluster is world.leader(service):
+                self.take("delete index", name, "may have one that was red from its creation on", owners.delete_red_own_indices, world, service, None)
+
+    def keep_one_replica(self, service, cluster, why):
+        if indices := with_many_replicas(service):
+            self.take("fewer replicas", cluster["name"], why, self.world.request, "cluster", "replicas", cluster["name"], 1, *indices)

@@ -95,12 +95,19 @@ class Executor:
             status["message"] = message
         with self.lock:
             self.unacknowledged[status["uuid"]] = {"status": status}
-            if not self.connected:
-                return  # the next subscription brings it
+            self.send({"status": status})
+
+    def send(self, update):
+        """An agent that recovers takes a subscription some seconds before it takes updates."""
+        while self.connected:  # else the next subscription brings it
             try:
-                self.agent.send("UPDATE", update={"status": status})
+                return self.agent.send("UPDATE", update=update)
             except OSError as error:
-                say("an update waits for the next subscription:", error)
+                say("an update was not taken:", error)
+                if "has not finished recovery" not in str(error):
+                    return None
+                time.sleep(0.2)
+        return None
 
     def launch(self, task):
         self.task = task
