@@ -140,6 +140,13 @@ function(esaas_program name)
   add_executable(${name})
   esaas_compile(${name} ${ARG_PRECOMPILED} ${ARG_SOURCES})
   target_link_libraries(${name} PRIVATE ${ARG_DEPS})
+  # The linker keeps the first copy of a template, and the optimised code would otherwise call the program's unoptimised ones.
+  if(ESAAS_CORE_FLAGS)
+    foreach(optimised esaas_core esaas_store esaas_reconcilers esaas_loop)
+      target_link_options(${name} PRIVATE $<TARGET_FILE:${optimised}>)
+      add_dependencies(${name} ${optimised})
+    endforeach()
+  endif()
 endfunction()
 
 # All code that is generated, and nothing compiled: what clang-tidy needs.
