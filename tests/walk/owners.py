@@ -33,13 +33,12 @@ def send(world, service, method, path, body=None):
 def create_index(world, service, dice):
     need(len(service.notes) < NOTES_MAX)
     index = f"notes-{next(world.numbers)}"
-    service.unwanted.add(index)  # until it has taken a document: one whose creation failed stays red
+    service.unwanted.add(index)  # until its creation is acknowledged: one that failed can stay red
     send(world, service, "PUT", f"/{index}", {"settings": {"number_of_shards": 1, "number_of_replicas": dice.randrange(2)}})
+    service.unwanted.remove(index)
+    service.notes.append(index)
     for number in range(DOCUMENTS_OF_NOTES):
         service.write(service.address(), index, f"n{number}", {"text": f"note {number}", "day": f"2019-03-0{number + 1}"}, timeout=3)
-        if number == 0:
-            service.unwanted.remove(index)
-            service.notes.append(index)
 
 
 @direct
@@ -122,15 +121,6 @@ def create_uncopyable_index(world, service, dice):
         mapping = {"document": mapping}
     service.has_uncopyable_index = True
     send(world, service, "PUT", "/uncopyable", {"settings": {"number_of_shards": 1, "number_of_replicas": 0}, "mappings": mapping})
-
-
-@direct
-def delete_red_own_indices(world, service, dice):
-    """Those that ESaaS creates. If one had lost writes after all, the checker misses them."""
-    indices = service.ask("/_cluster/health?level=indices")["indices"]
-    for index in ("esaas-lost-writes", ".esaas-copy"):
-        if indices.get(index, {}).get("status") == "red":
-            send(world, service, "DELETE", f"/{index}")
 
 
 def tidy_up(world, service):

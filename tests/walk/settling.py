@@ -241,8 +241,6 @@ class Settling:
         is_whole = all(node.get("task", {}).get("joined") for node in cluster["nodes"])
         if cluster["spec"]["version"].startswith("2.") and is_whole and unchanged_seconds > (20 if count_of(cluster) == 1 else 70):
             self.keep_one_replica(service, cluster, "is red with all its nodes")
-            if cluster is world.leader(service):
-                self.take("delete index", name, "may have one that was red from its creation on", owners.delete_red_own_indices, world, service, None)
 
     def keep_one_replica(self, service, cluster, why):
         if indices := with_many_replicas(service):
