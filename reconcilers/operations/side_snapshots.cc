@@ -183,9 +183,12 @@ Primaries primaries_of(const Observation& seen, const model::RestoreSnapshot& wa
 }
 
 /// Elasticsearch forgets a restore when all masters restart, and gives up on a shard that fails. Both look like a wait
-/// for room, so a person decides. A pattern may also match an index that is red for another reason.
-std::string why_restore_waits(const Primaries& primaries, const std::string& operation) {
-  if (primaries.starting > 0) return "Not every primary shard is restored yet.";
+/// for room, so a person decides. A pattern may also match an index that is red for another reason, and a node that is
+/// away may have shards that were restored and written to since.
+std::string why_restore_waits(const View& view, const Primaries& primaries, const std::string& operation) {
+  const bool is_whole = std::ranges::all_of(
+      view.cluster().nodes(), [&](const state::Node& node) { return !view.holds_data(node) || view.is_listed(node); });
+  if (primaries.starting > 0 || !is_whole) return "Not every primary shard is restored yet.";
   return fmt::format(
       "No node is restoring the missing primary shards of {}. If a restart or a failure ended the restore: esaas "
       "operation cancel {}, delete those of these indices that the snapshot has, and restore again.",
@@ -321,7 +324,8 @@ void reconcile_restore(SideOperation& operation) {
   }
   std::vector<model::Figure> basis{figure("primaries", primaries.total), figure("started", primaries.started)};
   if (!seen->allocation_explanation.empty()) basis.push_back(figure("explanation", seen->allocation_explanation));
-  operation.hold(kSideOperationWaitsForShards, why_restore_waits(primaries, operation.record().id()), std::move(basis));
+  operation.hold(kSideOperationWaitsForShards, why_restore_waits(operation.view(), primaries, operation.record().id()),
+                 std::move(basis));
 }
 
 }  // namespace esaas::reconcile

@@ -499,6 +499,11 @@ TEST(RestoreOperation, ThatNoNodeWorksOnNamesItsIndicesAndTheWayOut) {
   const std::string why = side.why(reconcile::kSideOperationWaitsForShards);
   EXPECT_TRUE(why.contains("No node is restoring the missing primary shards of logs. ")) << why;
   EXPECT_TRUE(why.contains("esaas operation cancel op-")) << why;
+  std::erase(side.scene.observation.nodes, "data-0");
+  side.look();
+  side.reconcile();
+  EXPECT_TRUE(side.why(reconcile::kSideOperationWaitsForShards).ends_with("Not every primary shard is restored yet."))
+      << "the node that is away may have the shard";
 }
 
 TEST(RestoreOperation, OfNothingHasFailed) {

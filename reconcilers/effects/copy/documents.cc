@@ -106,7 +106,7 @@ struct Round {
       std::string why = "a write to " + place.index + " failed with " + std::to_string(status) + " " + error;
       if (error == "unavailable_shards_exception") {
         why +=
-            ": too few of its copies are started. If it has been red since its creation, delete it. If it is yellow, "
+            ": too few of its copies are started. If it is red, see cluster_is_red in the manual. If it is yellow, "
             "add nodes to the target, or lower the replicas at the source";
       }
       return fail(ErrorCode::kUnavailable, std::move(why));
