@@ -31,6 +31,7 @@ bool may_have_joined_unseen(const View& view, const Node& node) {
 
 bool must_start_again(const View& view, const Node& node) {
   if (!node.removing() || !is_stopped(node) || !is_reserved(node) || is_given_up(node)) return false;
+  if (view.keeps_nothing(node)) return false;
   if (!node.ever_joined())
     return view.fresh() != nullptr && view.answers_without(node) && may_have_joined_unseen(view, node);
   if (view.holds_data(node) && node.drain() != state::DRAIN_STATUS_FINISHED) {

@@ -29,6 +29,9 @@ std::string host_and_port(const state::Node& node) {
 bool is_still_there(const View& view, const state::Cluster& cluster, const std::string& address) {
   return std::ranges::any_of(cluster.nodes(), [&](const state::Node& node) {
     if (node.removing() || !is_reserved(node) || host_and_port(node) != address) return false;
+    // A proxy or a companion may have got the ports of a node that has left.
+    const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
+    if (group == nullptr || !state::holds_data(*group)) return false;
     return node.task().state() == model::TASK_STATE_RUNNING ||
            view.now() < from_us(node.task().state_since_at_us()) + kAwayPatience;
   });

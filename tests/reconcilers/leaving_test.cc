@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "reconcilers/facts/returning.h"
 #include "tests/reconcilers/scene.h"
 #include "tests/reconcilers/world.h"
 
@@ -19,6 +20,22 @@ World full_world(std::uint32_t replicas = 1) {
   EXPECT_TRUE(world.settle());
   world.index("logs", 4, replicas);
   return world;
+}
+
+/// Otherwise it is launched and killed for as long as the cluster is silent.
+TEST(Leaving, AProxyThatHasStoppedIsNotStartedAgainForASilentCluster) {
+  Scene scene = Scene::at_rest(1);
+  *scene.cluster.mutable_spec()->add_node_groups() = World::group("proxy", 0, {model::NODE_ROLE_PROXY});
+  state::Node proxy = scene.node("data-0");
+  proxy.set_group("proxy");
+  proxy.set_removing(true);
+  proxy.mutable_task()->set_state(model::TASK_STATE_KILLED);
+  scene.cluster.mutable_health()->set_status(model::HEALTH_STATUS_UNKNOWN);
+  scene.now += std::chrono::hours{1};
+  const reconcile::Input input = scene.input();
+  EXPECT_FALSE(reconcile::must_start_again(reconcile::View(input), proxy));
+  proxy.set_group("data");
+  EXPECT_TRUE(reconcile::must_start_again(reconcile::View(input), proxy));
 }
 
 TEST(Leaving, NothingIsStoppedWhileElasticsearchIsSilent) {
