@@ -12,6 +12,7 @@
 #include "reconcilers/reservations/release.h"
 #include "reconcilers/rollout/recovery_guard.h"
 #include "reconcilers/rules/operation_rules.h"
+#include "reconcilers/rules/rollout_rules.h"
 #include "reconcilers/rules/stop_rules.h"
 
 namespace esaas::reconcile {
@@ -46,6 +47,18 @@ bool may_be_silent(const View& view) {
   return is_stopping || std::cmp_less(running_masters, quorum(count_masters(view).planned));
 }
 
+/// Elasticsearch does not take a restore up again after all its masters have stopped, and its indices stay red.
+bool waits_for_restore(const View& view, Draft& draft) {
+  const auto restores = [](const state::Operation* one) { return one->request().has_restore_snapshot(); };
+  if (std::ranges::none_of(view.input().side_operations, restores) || is_overridden(view, kNoPrimaryIsStarting, ""))
+    return false;
+  auto refusal = refuse_starting_primary(view);
+  if (!refusal) return false;
+  refusal->why += " A snapshot is being restored, and would stay incomplete.";
+  draft.hold(kNoPrimaryIsStarting, "", std::move(*refusal));
+  return true;
+}
+
 }  // namespace
 
 void reconcile_suspension(const View& view, Draft& draft) {
@@ -55,6 +68,7 @@ void reconcile_suspension(const View& view, Draft& draft) {
   if (!may_be_silent(view) && !is_overridden(view, kHealthKnown, "")) {
     if (auto refusal = refuse_unknown_health(view)) return draft.hold(kHealthKnown, "", std::move(*refusal));
   }
+  if (waits_for_restore(view, draft)) return;
   if (wait_for_guard_to_stop_all(view, draft)) draft.act("suspend_cluster", std::move(kills));
 }
 

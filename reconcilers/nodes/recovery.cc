@@ -4,6 +4,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/model/task_state.h"
+#include "core/state/following.h"
 #include "core/state/kept.h"
 #include "reconcilers/facts/answer_age.h"
 #include "reconcilers/facts/drained.h"
@@ -251,6 +252,27 @@ void hold_without_master(const View& view, Draft& draft, const Node& node) {
   draft.hold(kNoMaster, node.name(), {std::move(why), {}}, view.now() + kJoinsWithin);
 }
 
+/// Its nodes run and none is waited for, yet nobody is elected: as when too many masters were given up.
+void hold_silent_cluster(const View& view, Draft& draft) {
+  const state::Cluster& cluster = view.cluster();
+  if (cluster.phase() != state::CLUSTER_PHASE_RUNNING || !view.has_formed() || view.fresh() != nullptr) return;
+  if (cluster.health().status() != model::HEALTH_STATUS_UNKNOWN || state::is_released(cluster)) return;
+  std::int64_t since_us = cluster.health_since_at_us();
+  for (const Node& node : cluster.nodes()) {
+    if (!view.is_master_eligible(node) || node.removing()) continue;
+    if (node.task().state() != model::TASK_STATE_RUNNING) return;  // its own hold tells why
+    since_us = std::max(since_us, node.task().state_since_at_us());
+  }
+  const Time due = from_us(since_us) + kJoinsWithin;
+  if (view.now() < due) return draft.check_at(due);
+  draft.hold(kNoMaster, "",
+             {"The master-eligible nodes run, but the cluster has not answered for a long time: check their logs. If a "
+              "master was given up, the others may lack its vote: restore its volume if `esaas kept list " +
+                  cluster.name() + "` has it, or restore a snapshot into a new cluster.",
+              {}},
+             view.now() + kJoinsWithin);
+}
+
 /// It is waited for at first; then the hold tells how long it has been no member without an interruption.
 void restart_stranger(const View& view, Draft& draft, const Node& node) {
   const state::Task& task = node.task();
@@ -351,6 +373,7 @@ void reconcile_recovery(const View& view, Draft& draft) {
     restart_stranger(view, draft, node);
     if (node.task().kill_intended() && may_run(node)) repeat_kill(view, draft, node);
   }
+  hold_silent_cluster(view, draft);
 }
 
 }  // namespace esaas::reconcile

@@ -137,14 +137,7 @@ std::optional<Refusal> others_have_joined(const View& view, const Node& node) {
   return std::nullopt;
 }
 
-std::optional<Refusal> no_primary_starts(const View& view, const Node&) {
-  if (view.fresh() == nullptr) return std::nullopt;
-  const auto& shards = view.fresh()->shards;
-  const auto found = std::ranges::find_if(
-      shards, [](const ShardCopy& copy) { return copy.primary && copy.state == ShardState::kInitializing; });
-  if (found == shards.end()) return std::nullopt;
-  return Refusal{"The primary of shard " + name_of(key_of(*found)) + " is starting.", {shard_figure(key_of(*found))}};
-}
+std::optional<Refusal> no_primary_starts(const View& view, const Node&) { return refuse_starting_primary(view); }
 
 std::optional<Refusal> data_before_masters(const View& view, const Node& node) {
   if (!view.is_master_eligible(node)) return std::nullopt;
@@ -275,7 +268,7 @@ constexpr NodeRule kOne{"one_node_at_a_time", "Two nodes that stop together may 
                         one_at_a_time};
 constexpr NodeRule kOthersJoined{"restarted_nodes_have_joined",
                                  "While one node is still missing, no second node may stop.", others_have_joined};
-constexpr NodeRule kNoPrimaryStarts{"no_primary_is_starting", "A starting primary may need the data on this node.",
+constexpr NodeRule kNoPrimaryStarts{kNoPrimaryIsStarting, "A starting primary may need the data on this node.",
                                     no_primary_starts};
 constexpr NodeRule kDataFirst{"data_nodes_before_masters",
                               "A node of an older version cannot join a master of a newer one.", data_before_masters};
@@ -326,6 +319,15 @@ const std::span<const NodeRule> kStrangerRules = kStranger;
 const std::span<const NodeRule> kCompanionRules = kCompanion;
 const std::span<const NodeRule> kCompanionStopRules = kCompanionStop;
 const std::span<const NodeRule> kFullRestartRules = kFull;
+
+std::optional<Refusal> refuse_starting_primary(const View& view) {
+  if (view.fresh() == nullptr) return std::nullopt;
+  const auto& shards = view.fresh()->shards;
+  const auto found = std::ranges::find_if(
+      shards, [](const ShardCopy& copy) { return copy.primary && copy.state == ShardState::kInitializing; });
+  if (found == shards.end()) return std::nullopt;
+  return Refusal{"The primary of shard " + name_of(key_of(*found)) + " is starting.", {shard_figure(key_of(*found))}};
+}
 
 std::optional<Refusal> refuse_unassigned_shards(const View& view) {
   if (view.fresh() == nullptr) return std::nullopt;

@@ -13,6 +13,7 @@ namespace esaas::reconcile {
 using NodeRule = Rule<state::Node>;
 
 inline constexpr std::string_view kShardsAssigned = "shards_are_assigned_again";
+inline constexpr std::string_view kNoPrimaryIsStarting = "no_primary_is_starting";
 
 /// Before the restart of a member begins.
 extern const std::span<const NodeRule> kRolloutRules;
@@ -26,6 +27,8 @@ extern const std::span<const NodeRule> kCompanionRules;
 extern const std::span<const NodeRule> kCompanionStopRules;
 /// Before all nodes are stopped at once.
 extern const std::span<const NodeRule> kFullRestartRules;
+
+std::optional<Refusal> refuse_starting_primary(const View& view);
 
 /// Some copy is on its way, or is not assigned although some node could take it: the cluster is not as well again as it
 /// can be. A copy that no node may hold (too few nodes, or all others of an older version) is no reason to wait.

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "tests/reconcilers/side_scene.h"
 #include "tests/reconcilers/world.h"
 
 namespace esaas::test {
@@ -30,6 +31,27 @@ TEST(Suspension, WaitsUntilTheHealthIsKnownAndThenStopsAllInOneAction) {
   world.elasticsearch_is_silent = false;
   ASSERT_TRUE(world.settle()) << world.show();
   EXPECT_THAT(world.events_of(event::Event::kTaskKillIntended), SizeIs(3));
+}
+
+TEST(Suspension, WaitsWhileASnapshotIsBeingRestored) {
+  SideScene side;
+  side.scene.cluster.set_phase(state::CLUSTER_PHASE_SUSPENDED);
+  side.scene.observation.shards.push_back({.index = "logs",
+                                           .primary = true,
+                                           .state = reconcile::ShardState::kInitializing,
+                                           .node = "data-0",
+                                           .relocating_to = {}});
+  const auto stops = [&] {
+    return std::ranges::count(reconcile::reconcile(side.input()).actions, "suspend_cluster",
+                              &reconcile::Action::name) != 0;
+  };
+  EXPECT_TRUE(stops());
+  model::Request request;
+  request.mutable_restore_snapshot();
+  side.start(request);
+  EXPECT_FALSE(stops());
+  side.scene.observation.shards.clear();
+  EXPECT_TRUE(stops());
 }
 
 TEST(Suspension, GoesOnWhenItsOwnKillsHaveSilencedTheCluster) {

@@ -473,6 +473,17 @@ TEST(NoMaster, IsToldOfANodeThatRunsForLong) {
   EXPECT_FALSE(scene.plans("restart_stranger"));
 }
 
+TEST(NoMaster, IsToldOfAClusterThatStaysSilentWhileItsMastersRun) {
+  Scene scene = Scene::at_rest(2);
+  scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
+  scene.cluster.mutable_health()->set_status(model::HEALTH_STATUS_UNKNOWN);
+  scene.cluster.set_health_since_at_us(to_us(scene.now));
+  scene.now += minutes{9};
+  EXPECT_FALSE(scene.holds("waits_for_master", ""));
+  scene.now += minutes{1};
+  EXPECT_TRUE(scene.holds("waits_for_master", ""));
+}
+
 TEST(NoMaster, OneThatLeavesIsToldToWhoStarts) {
   World world(3);
   world.create({World::group("data", 2)});
