@@ -18,6 +18,7 @@
 #include "reconcilers/nodes/node_set.h"
 #include "reconcilers/nodes/phase.h"
 #include "reconcilers/nodes/recovery.h"
+#include "reconcilers/nodes/rerouting.h"
 #include "reconcilers/nodes/restoring.h"
 #include "reconcilers/operations/progress.h"
 #include "reconcilers/operations/side_operations.h"
@@ -88,6 +89,7 @@ void reconcile_running(const View& view, Draft& draft) {
   if (!ends_operation(draft)) reconcile_trial(view, draft);
   reconcile_rollout(view, draft);
   reconcile_allocation(view, draft);
+  reconcile_rerouting(view, draft);
   reconcile_recovery_guard(view, draft);
   reconcile_servers(view, draft);
   reconcile_companions(view, draft);

@@ -5,6 +5,7 @@
 #include <map>
 #include <tuple>
 
+#include "core/state/evolve_elasticsearch.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
 
@@ -225,6 +226,7 @@ void apply(Cluster& cluster, const event::HoldBegan& payload, const event::Event
 void apply(Cluster& cluster, const event::HoldEnded& payload, const event::Event&) {
   const int index = index_of_hold(cluster, payload.rule(), payload.node());
   if (has_hold_at(cluster, index, payload.rule(), payload.node())) cluster.mutable_holds()->DeleteSubrange(index, 1);
+  if (cluster.holds().empty()) forget_reroute(cluster);
 }
 
 void apply(Cluster& cluster, const event::RepositoriesFound& payload, const event::Event& event) {

@@ -161,7 +161,8 @@ void apply(Cluster& cluster, const event::ElasticsearchRequestAnswered& payload,
   if (found == requests.end()) return;
   if (payload.accepted()) note_companion_grant(cluster, *found);
   if (payload.accepted()) note_lifted_blocks(cluster, *found);
-  if (found->operation().empty() && payload.accepted() && found->purpose() != kFlush) {
+  const bool stays = found->purpose() == kFlush || found->purpose() == kReroute;
+  if (found->operation().empty() && payload.accepted() && !stays) {
     requests.erase(found);
     return;
   }
@@ -175,6 +176,11 @@ void apply(Cluster& cluster, const event::ElasticsearchRequestAnswered& payload,
 void forget_requests(Cluster& cluster, const std::string& operation) {
   erase_where(*cluster.mutable_requests(),
               [&](const ElasticsearchRequest& request) { return request.operation() == operation; });
+}
+
+void forget_reroute(Cluster& cluster) {
+  erase_where(*cluster.mutable_requests(),
+              [](const ElasticsearchRequest& request) { return request.purpose() == kReroute; });
 }
 
 void apply(Cluster& cluster, const event::PolicyRunBegan& payload, const event::Event& event) {

@@ -11,6 +11,8 @@ namespace esaas::state {
 
 /// The purpose of a request that writes out what a node, or without one all of them, is about to lose from memory.
 inline constexpr std::string_view kFlush = "flush";
+/// The purpose of a request to try failed copies of shards again.
+inline constexpr std::string_view kReroute = "policy_retry_failed_shards";
 
 void apply(Cluster& cluster, const event::ExclusionsIntended& payload, const event::Event& event);
 void apply(Cluster& cluster, const event::ExclusionsApplied& payload, const event::Event& event);
@@ -31,11 +33,13 @@ void apply(Cluster& cluster, const event::ServersIntended& payload, const event:
 
 /// The newest request for one thing takes the place of the one that was answered before it.
 void apply(Cluster& cluster, const event::ElasticsearchRequestIntended& payload, const event::Event& event);
-/// An operation's answered requests stay until it is over, and a flush until the restart that it is for goes on. Any
-/// other of the controller's own stays only when it was refused, so that the reason can be told.
+/// An operation's answered requests stay until it is over, a flush until the restart that it is for goes on, and a
+/// reroute until nothing is held. Any other of the controller's own stays only when it was refused, so that the reason
+/// can be told.
 void apply(Cluster& cluster, const event::ElasticsearchRequestAnswered& payload, const event::Event& event);
 /// The operation is over: its requests are of no use.
 void forget_requests(Cluster& cluster, const std::string& operation);
+void forget_reroute(Cluster& cluster);
 
 void apply(Cluster& cluster, const event::PolicyRunBegan& payload, const event::Event& event);
 void apply(Cluster& cluster, const event::PolicyRunFinished& payload, const event::Event& event);

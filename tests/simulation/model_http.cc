@@ -122,6 +122,9 @@ std::optional<HttpAnswer> ModelElasticsearch::request(const std::string& host, s
   if ((path == "/_flush/synced" || path == "/_flush") && request.method == "POST") {
     return HttpAnswer{200, R"({"_shards":{"total":1,"successful":1,"failed":0}})"};
   }
+  if (path == "/_cluster/reroute" && request.method == "POST") {
+    return cluster->can_publish() ? acknowledged(true) : error(503, "master_not_discovered_exception");
+  }
   if (path.starts_with(kSnapshotPath) && request.method == "PUT") return put_snapshot(*cluster, request, path);
   return index_request(*cluster, request, path);
 }
