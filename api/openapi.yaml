@@ -287,7 +287,7 @@ paths:
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/Reason'
-      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/only_reason'}}}}
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/undelete'}}}}
       responses:
         '200': {$ref: '#/components/responses/preview'}
         '202': {$ref: '#/components/responses/accepted'}
@@ -3778,6 +3778,10 @@ components:
         copy: {$ref: '#/components/schemas/copy'}
         switch_over: {$ref: '#/components/schemas/switch_over'}
         release: {$ref: '#/components/schemas/release'}
+        undelete: {$ref: '#/components/schemas/asked.UndeleteCluster'}
+        protect: {$ref: '#/components/schemas/asked.ProtectCluster'}
+        restore_kept: {$ref: '#/components/schemas/asked.RestoreKept'}
+        purge_kept: {$ref: '#/components/schemas/asked.PurgeKept'}
     set_security:
       type: object
       additionalProperties: false
@@ -3821,6 +3825,12 @@ components:
       properties:
         confirm: {type: string, description: The cluster's name}
         detach: {type: boolean, description: Keep the data as an independent cluster}
+        reason: {type: string, maxLength: 500}
+    undelete:
+      type: object
+      additionalProperties: false
+      properties:
+        detach: {type: boolean, description: A follower keeps its old data and does not follow again}
         reason: {type: string, maxLength: 500}
     cluster_security:
       type: object

@@ -86,7 +86,7 @@ std::string progress_text(const json::object& before, const json::object& now) {
   const auto status = cell(now, "status");
   if (status != cell(before, "status") && (status == "queued" || status == "running")) {
     text += status;
-    if (status == "queued") text += ", waits for " + cell(now, "waits_for");
+    if (status == "queued" && cell(now, "waits_for") != "-") text += ", waits for " + cell(now, "waits_for");
     text += "\n";
   }
   if (cell(now, "paused") == "true" && cell(before, "paused") != "true") text += "paused\n";

@@ -14,6 +14,7 @@ namespace {
 struct KeepingOptions {
   std::string cluster, name, confirm, tenant;
   std::optional<std::uint32_t> keep_s;
+  bool detach = false;
   ChangeOptions change;
 };
 using KeepingRun = int (*)(const Session&, const KeepingOptions&);
@@ -62,7 +63,8 @@ int purge_kept(const Session& session, const KeepingOptions& options) {
 }
 
 int undelete_cluster(const Session& session, const KeepingOptions& options) {
-  return run_change(session, options.change, "POST", cluster_path(options.cluster, "/undelete"), {});
+  return run_change(session, options.change, "POST", cluster_path(options.cluster, "/undelete"),
+                    options.detach ? boost::json::object{{"detach", true}} : boost::json::object{});
 }
 
 template <bool kEnabled>
@@ -106,10 +108,11 @@ void add_kept_commands(CLI::App& app, Session& session, Action& action) {
 
 void add_keeping_commands(CLI::App& cluster, Session& session, Action& action) {
   const KeepingCommands commands{cluster, session, action};
+  auto* undelete = commands.add_for_cluster("undelete", "Bring back a deleted cluster whose volumes are still kept",
+                                            undelete_cluster);
+  undelete->add_flag("--detach", commands.options->detach, "A follower keeps its old data and does not follow again");
   for (CLI::App* command :
-       {commands.add_for_cluster("undelete", "Bring back a deleted cluster whose volumes are still kept",
-                                 undelete_cluster),
-        commands.add_for_cluster("protect", "Refuse to delete or release a cluster", protect_cluster<true>),
+       {undelete, commands.add_for_cluster("protect", "Refuse to delete or release a cluster", protect_cluster<true>),
         commands.add_for_cluster("unprotect", "Allow deleting a cluster again", protect_cluster<false>)}) {
     add_change_options(*command, commands.options->change);
   }

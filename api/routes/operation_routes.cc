@@ -14,6 +14,8 @@
 #include "api/routes/read_pool.h"
 #include "api/routes/submit.h"
 #include "core/base/proto_json.h"
+#include "core/commands/copies.h"
+#include "core/commands/operation_queue.h"
 #include "core/model/request.h"
 #include "reconcilers/preview/explain.h"
 #include "store/views/operation_view.h"
@@ -34,9 +36,18 @@ std::string waits_for(const Call& call, const state::Operation& operation, const
   if (!model::runs_alongside(operation.request())) return cluster.active_operation();
   for (const std::string& id : cluster.side_operations()) {
     const auto other = call.foundation.front.operation(id);
-    if (other && other->request().kind_case() == operation.request().kind_case()) return id;
+    if (other && command::lane_of(other->request()) == command::lane_of(operation.request())) return id;
   }
   return {};
+}
+
+/// No plan has it: a queued operation is not planned.
+state::Hold rescue_hold(const state::Operation& operation) {
+  state::Hold hold;
+  hold.set_rule("waits_for_rescue");
+  hold.set_why("The writes that the switch lost are rescued first.");
+  hold.set_since_at_us(operation.requested_at_us());
+  return hold;
 }
 
 /// An open operation, with what holds its cluster back, and what it has asked of Elasticsearch: why it waits.
@@ -47,6 +58,8 @@ json::object present_open(const Call& call, const state::Operation& operation) {
   if (!cluster) return object;
   if (operation.status() == model::OPERATION_STATUS_QUEUED) {
     object["waits_for"] = waits_for(call, operation, *cluster);
+    if (command::waits_for_rescue(*cluster, operation.request()))
+      holds.push_back(present(rescue_hold(operation), call.foundation.now()));
     return object;
   }
   auto& requests = object["requests"].emplace_array();

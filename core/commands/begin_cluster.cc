@@ -54,7 +54,9 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
     events.emplace_back().mutable_following_changed()->set_why("It is deleted, and follows no longer.");
     *events.back().mutable_warrant() = warrant;
   }
-  events.emplace_back().mutable_cluster_deletion_deferred()->set_keep_s(request.keep_s());
+  event::ClusterDeletionDeferred& deferred = *events.emplace_back().mutable_cluster_deletion_deferred();
+  deferred.set_keep_s(request.keep_s());
+  if (cluster.has_following()) *deferred.mutable_followed() = cluster.following();
   return events;
 }
 

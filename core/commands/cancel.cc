@@ -124,6 +124,14 @@ bool is_held(const state::Cluster& cluster, const state::Operation& operation) {
 }
 
 Result<Events> cancel_beside(const state::Operation& operation, const state::Cluster& cluster, const Context& context) {
+  const bool is_about_user = operation.request().has_set_user() || operation.request().has_remove_user();
+  // The engine would have a user that the log does not list, and that nobody could remove.
+  if (is_about_user &&
+      std::ranges::count(cluster.requests(), operation.id(), &state::ElasticsearchRequest::operation) != 0) {
+    return fail(ErrorCode::kConflict,
+                operation.id() + " has sent its request, which may have taken effect: set or remove the user instead",
+                "", "answer_is_awaited");
+  }
   const Asked asked = asked_of_elasticsearch(cluster, operation);
   if (asked.unanswered != nullptr && !is_held(cluster, operation)) {
     return fail(ErrorCode::kConflict,

@@ -6,6 +6,7 @@
 
 #include "core/commands/begin.h"
 #include "core/commands/checks.h"
+#include "core/commands/set_aside.h"
 #include "core/commands/validate.h"
 #include "core/state/companions.h"
 #include "core/state/following.h"
@@ -16,6 +17,7 @@ namespace {
 constexpr int kQueriesMax = 100;
 constexpr std::uint32_t kLagSecondsMax = 604'800;
 constexpr std::size_t kQueryBytesMax = 8192;
+constexpr Duration kRescuePatience = std::chrono::minutes{1};
 
 std::unexpected<Error> unfit(std::string why) {
   return fail(ErrorCode::kConflict, std::move(why), "", "fits_following");
@@ -60,6 +62,27 @@ Result<void> check_copy(const state::FleetState& state, const state::Cluster& ta
                   source->spec().security() ? "on" : "off", name, target.name()));
 }
 
+/// Clients may still use its address, so it never comes back with its own old data unless a person says so.
+Result<void> check_undelete(const state::FleetState& state, const state::Cluster& cluster) {
+  const model::Following* followed = state::following_to_resume(cluster);
+  if (followed == nullptr) return {};
+  const state::Cluster* source = state.find_cluster(followed->source());
+  std::string why;
+  if (source == nullptr || source->created_seq() > followed->seq()) {
+    why = "that cluster is gone";
+  } else if (source->has_following()) {
+    why = "that cluster follows " + source->following().source() + " now";
+  } else if (const auto fits = check_copy(state, cluster, source->name()); !fits) {
+    why = fits.error().detail;
+  } else {
+    return {};
+  }
+  return unfit(
+      fmt::format("{0} cannot follow {1} again: {2}. With `esaas cluster undelete {0} --detach` it stands on "
+                  "its own, and its address leads to its old data",
+                  cluster.name(), followed->source(), why));
+}
+
 Result<void> check_follower(const state::Cluster& cluster, const model::Request& request) {
   const model::CopyStage stage = cluster.following().stage();
   const std::string& source = cluster.following().source();
@@ -83,9 +106,7 @@ Result<void> check_follower(const state::Cluster& cluster, const model::Request&
     return unfit(fmt::format("writes to {} are blocked for a switch: wait for its end, or release {} first", source,
                              cluster.name()));
   }
-  // A former source has the data of before the switch. Only a first copy may have next to nothing.
-  const bool is_first_copy = stage == model::COPY_STAGE_COPYING && !cluster.following().has_lost_writes();
-  if (is_first_copy && request.switch_over().force()) {
+  if (state::is_first_copy(cluster.following()) && request.switch_over().force()) {
     return unfit(cluster.name() + " has no complete copy of " + source +
                  " yet; `esaas cluster release --detach` lets it serve what it has");
   }
@@ -111,9 +132,24 @@ Result<void> validate(const model::CopyCluster& request) {
 
 Result<void> validate(const model::SwitchCluster& request) { return validate_queries(request.queries()); }
 
+bool waits_for_rescue(const state::Cluster& cluster, const model::Request& request) {
+  if (!request.has_delete_() && (!request.has_release() || request.release().detach())) return false;
+  const model::HealthStatus health = cluster.health().status();
+  return cluster.following().stage() == model::COPY_STAGE_RESCUING && cluster.phase() == state::CLUSTER_PHASE_RUNNING &&
+         (health == model::HEALTH_STATUS_GREEN || health == model::HEALTH_STATUS_YELLOW) && hang_of(cluster) == nullptr;
+}
+
+bool has_rescue_stalled(const state::Cluster& cluster, Time now) {
+  const std::int64_t since_us = cluster.following().since_at_us();
+  return std::ranges::any_of(cluster.holds(), [&](const state::Hold& hold) {
+    return hold.rule() == kCopyIsStalled && now >= from_us(std::max(hold.since_at_us(), since_us)) + kRescuePatience;
+  });
+}
+
 Result<void> check_following(const state::FleetState& state, const state::Cluster& cluster,
                              const model::Request& request) {
   if (cluster.has_following()) return check_follower(cluster, request);
+  if (request.has_undelete() && !request.undelete().detach()) return check_undelete(state, cluster);
   if (request.has_switch_over() || request.has_release()) return unfit(cluster.name() + " follows no other cluster");
   for (const state::Cluster* follower : state::followers_of(state, cluster)) {
     // That follower cannot be deleted before this cluster answers, which it may never do.

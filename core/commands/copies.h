@@ -1,10 +1,15 @@
 #pragma once
 // Requests that copy a cluster, switch to the copy or release it, and what following forbids. Pure.
 
+#include <string_view>
+
 #include "core/base/result.h"
+#include "core/base/time.h"
 #include "core/state/fleet_state.h"
 
 namespace esaas::command {
+
+inline constexpr std::string_view kCopyIsStalled = "copy_is_stalled";
 
 Result<void> validate(const model::CopyCluster& request);
 Result<void> validate(const model::SwitchCluster& request);
@@ -12,5 +17,10 @@ Result<void> validate(const model::SwitchCluster& request);
 /// For a request of any kind. Other clusters may change while it is queued, so this is asked again when it starts.
 Result<void> check_following(const state::FleetState& state, const state::Cluster& cluster,
                              const model::Request& request);
+
+/// The request would destroy a former source that answers, and that may have writes which are nowhere else.
+bool waits_for_rescue(const state::Cluster& cluster, const model::Request& request);
+/// For so long that nothing waits for it any more.
+bool has_rescue_stalled(const state::Cluster& cluster, Time now);
 
 }  // namespace esaas::command

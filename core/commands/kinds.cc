@@ -117,7 +117,9 @@ IndexRequest close(const Request& request) {
 std::optional<Kind> find_kind(const Request& request) {
   switch (request.kind_case()) {
     case Request::kCreate: return Kind{valid<&Request::create>, created, "delete the cluster instead"};
-    case Request::kDelete: return Kind{nullptr, begun<&Request::delete_>, kGone};
+    case Request::kDelete:
+      return Kind{nullptr, begun<&Request::delete_>,
+                  request.delete_().keep_s() > 0 ? "undelete the cluster instead, while it is kept" : kGone};
     case Request::kScale: return Kind{valid<&Request::scale>, begun<&Request::scale>};
     case Request::kResize: return Kind{valid<&Request::resize>, begun<&Request::resize>};
     case Request::kSuspend: return Kind{nullptr, begun<&Request::suspend>};

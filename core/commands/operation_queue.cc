@@ -102,7 +102,14 @@ Result<Events> begin_operation(const state::Cluster* cluster, const std::string&
   return begin_operation(state, cluster, operation_id, request);
 }
 
+model::Request::KindCase lane_of(const model::Request& request) {
+  if (request.has_remove_user()) return model::Request::kSetUser;
+  if (request.has_close_indices()) return model::Request::kOpenIndices;
+  return request.kind_case();
+}
+
 std::string why_waits(const state::FleetState& state, const state::Cluster& cluster, const model::Request& request) {
+  if (waits_for_rescue(cluster, request)) return "the writes that the switch lost are rescued first";
   if (request.has_delete_() || request.switch_over().force()) return {};
   if (!model::runs_alongside(request)) {
     if (cluster.active_operation().empty()) return {};
@@ -111,13 +118,12 @@ std::string why_waits(const state::FleetState& state, const state::Cluster& clus
     const std::string kind = active == nullptr ? "" : " (" + std::string(model::kind_of(active->request())) + ")";
     return cluster.active_operation() + kind + " is in progress: this one starts when it ends or gets stuck";
   }
-  const auto is_of_the_kind = [&](const std::string& id) {
+  const auto is_in_the_lane = [&](const std::string& id) {
     const state::Operation* other = state.find_operation(id);
-    return other != nullptr && other->request().kind_case() == request.kind_case() &&
-           model::runs_alongside(other->request());
+    return other != nullptr && lane_of(other->request()) == lane_of(request) && model::runs_alongside(other->request());
   };
   for (const auto& ids : {cluster.side_operations(), cluster.queued_operations()}) {
-    const auto found = std::ranges::find_if(ids, is_of_the_kind);
+    const auto found = std::ranges::find_if(ids, is_in_the_lane);
     if (found != ids.end()) return *found + " is of the same kind and comes first";
   }
   return {};
@@ -133,7 +139,7 @@ Events start_next_operation(const state::FleetState& state, const state::Cluster
   if (queued.empty()) return events;
   std::set<int> running;
   for (const std::string& id : cluster.side_operations()) {
-    if (const auto* operation = state.find_operation(id)) running.insert(operation->request().kind_case());
+    if (const auto* operation = state.find_operation(id)) running.insert(lane_of(operation->request()));
   }
   const state::Operation* active = active_of(state, cluster);
   const std::string stuck = active == nullptr ? std::string{} : why_stuck(cluster, *active, context.now);
@@ -144,7 +150,9 @@ Events start_next_operation(const state::FleetState& state, const state::Cluster
   };
   const auto may_start = [&](const state::Cluster& seen, const state::Operation* operation) {
     if (operation == nullptr) return false;
-    if (model::runs_alongside(operation->request())) return !running.contains(operation->request().kind_case());
+    if (waits_for_rescue(seen, operation->request()) && !has_rescue_stalled(seen, context.now)) return false;
+    if (operation->request().has_delete_()) return true;
+    if (model::runs_alongside(operation->request())) return !running.contains(lane_of(operation->request()));
     if (seen.active_operation().empty()) return true;
     return !why_gives_way(operation->request()).empty() && seen.active_operation() == active->id();
   };
@@ -164,10 +172,12 @@ Events start_next_operation(const state::FleetState& state, const state::Cluster
     auto begun = admitted ? begin_in_place_of(active_of(after, now), now, id, request, why_gives_way(request))
                           : std::unexpected(admitted.error());
     // What does not fit beside what the stuck one has changed may fit when that is over.
-    if (!begun && !model::runs_alongside(request) && !now.active_operation().empty()) continue;
+    if (!begun && !model::runs_alongside(request) && !request.has_delete_() && !now.active_operation().empty())
+      continue;
+    const bool ends_the_others = begun && request.has_delete_();
     Events more =
         begun ? std::move(*begun) : Events{finished(id, model::OPERATION_STATUS_FAILED, begun.error().detail)};
-    if (begun && model::runs_alongside(request)) running.insert(request.kind_case());
+    if (begun && model::runs_alongside(request)) running.insert(lane_of(request));
     after.operations.emplace(id, *operation);
     attribute(more, cluster, *operation, context.now);
     for (event::Event& event : more) {
@@ -176,6 +186,7 @@ Events start_next_operation(const state::FleetState& state, const state::Cluster
       state::evolve(after, folded);
       events.push_back(std::move(event));
     }
+    if (ends_the_others) break;
   }
   return events;
 }

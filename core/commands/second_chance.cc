@@ -10,6 +10,7 @@
 #include "core/commands/decide_operation.h"
 #include "core/commands/validate.h"
 #include "core/events/event.pb.h"
+#include "core/gate/warrants.h"
 #include "core/model/ids.h"
 #include "core/state/following.h"
 #include "core/state/kept.h"
@@ -34,6 +35,18 @@ event::Event assigned(const std::string& node, const std::string& volume_id) {
   event::Event event;
   event.mutable_kept_volume_assigned()->set_node(node);
   event.mutable_kept_volume_assigned()->set_name(volume_id);
+  return event;
+}
+
+event::Event following_resumed(model::Following following) {
+  // The delete has cancelled the switch.
+  if (following.stage() == model::COPY_STAGE_COMPARING) following.set_stage(model::COPY_STAGE_FOLLOWING);
+  following.clear_seq();
+  following.clear_since_at_us();
+  event::Event event;
+  event.mutable_following_changed()->set_why("It is undeleted, and follows " + following.source() + " again.");
+  *event.mutable_following_changed()->mutable_after() = std::move(following);
+  *event.mutable_warrant() = gate::by_request(0, "A person undeleted the cluster.");
   return event;
 }
 
@@ -124,11 +137,18 @@ Result<void> validate(const model::ProtectCluster& request) {
   return refuse("enabled", "is required", "required");
 }
 
-Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::UndeleteCluster&) {
+Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::UndeleteCluster& request) {
   if (!cluster.has_deleted()) return conflict("cluster " + cluster.name() + " is not deleted", "changes_something");
-  event::Event event;
-  event.mutable_cluster_undeleted();
-  return Events{started(id), std::move(event)};
+  Events events{started(id)};
+  events.emplace_back().mutable_cluster_undeleted();
+  const model::Following* followed = state::following_to_resume(cluster);
+  if (followed == nullptr) return events;
+  if (!request.detach()) {
+    events.push_back(following_resumed(*followed));
+  } else if (!followed->blocked().empty()) {
+    *events.emplace_back().mutable_write_blocks_left()->mutable_indices() = followed->blocked();
+  }
+  return events;
 }
 
 Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::ProtectCluster& request) {

@@ -58,7 +58,7 @@ Volume volume_of(const Event& event) {
 
 bool shows_request(const state::FleetState& state, const state::Cluster* cluster, const Event& event) {
   if (event.actor().kind() == event::ACTOR_KIND_USER) return true;
-  // A delete that was queued is begun by the controller.
+  // A delete that was queued is begun by the controller. An undelete never waits.
   if (event.has_cluster_deletion_began() || event.has_following_changed()) {
     const state::Operation* operation = state.find_operation(event.operation_id());
     return operation != nullptr && operation->request().has_delete_() && operation->cluster() == event.cluster();

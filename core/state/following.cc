@@ -24,6 +24,27 @@ std::vector<const Cluster*> followers_of(const FleetState& state, const Cluster&
   return followers;
 }
 
+std::vector<const Cluster*> deleted_followers_of(const FleetState& state, const Cluster& cluster) {
+  std::vector<const Cluster*> followers;
+  for (const std::string& name : cluster.followers().names()) {
+    const Cluster* other = state.find_cluster(name);
+    if (other == nullptr) continue;
+    const model::Following& last =
+        other->phase() == CLUSTER_PHASE_DELETING ? other->following() : other->deleted().followed();
+    if (last.source() == cluster.name() && cluster.created_seq() < last.seq()) followers.push_back(other);
+  }
+  return followers;
+}
+
+bool is_first_copy(const model::Following& following) {
+  return following.stage() == model::COPY_STAGE_COPYING && !following.has_lost_writes();
+}
+
+const model::Following* following_to_resume(const Cluster& cluster) {
+  const model::Following& followed = cluster.deleted().followed();
+  return cluster.deleted().has_followed() && !is_first_copy(followed) ? &followed : nullptr;
+}
+
 bool is_released(const Cluster& cluster) { return cluster.following().stage() == model::COPY_STAGE_RELEASED; }
 
 bool shall_run(const Cluster& cluster, const Node& node) {

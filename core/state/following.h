@@ -18,6 +18,12 @@ namespace esaas::state {
 const Cluster* source_of(const FleetState& state, const Cluster& cluster);
 /// At most one of them keeps a copy; the others are released.
 std::vector<const Cluster*> followers_of(const FleetState& state, const Cluster& cluster);
+/// The proxies of a deleted follower are told nothing any more, and lead to its source until they have stopped.
+std::vector<const Cluster*> deleted_followers_of(const FleetState& state, const Cluster& cluster);
+/// It has never had all of its source's data. A former source has that of before the switch.
+bool is_first_copy(const model::Following& following);
+/// What an undelete would resume, or null. A first copy ends with its operation.
+const model::Following* following_to_resume(const Cluster& cluster);
 /// Only its address is left.
 bool is_released(const Cluster& cluster);
 

@@ -101,6 +101,7 @@ void apply(Cluster& cluster, const event::ClusterDeletionDeferred& payload, cons
   cluster.set_phase(CLUSTER_PHASE_SUSPENDED);
   cluster.mutable_deleted()->set_seq(event.seq());
   cluster.mutable_deleted()->set_until_at_us(event.time_at_us() + std::int64_t{payload.keep_s()} * 1'000'000);
+  if (payload.has_followed()) *cluster.mutable_deleted()->mutable_followed() = payload.followed();
   cluster.set_revision(event.seq());
 }
 

@@ -38,6 +38,13 @@ Time silent_since(const View& view) {
   const Time noticed = view.now() - held_for(view, kSourceIsDown);
   const state::Cluster& source = *view.source();
   if (source.health().status() != model::HEALTH_STATUS_UNKNOWN) return noticed;
+  // A node that has come back may take writes before the controller has seen it join.
+  const auto is_back = [&](const state::Node& node) {
+    const model::NodeGroup* group = state::find_group(source.spec(), node.group());
+    return group != nullptr && state::holds_data(*group) && node.task().state() == model::TASK_STATE_RUNNING &&
+           from_us(node.task().state_since_at_us()) < noticed;
+  };
+  if (std::ranges::any_of(source.nodes(), is_back)) return noticed;
   return std::clamp(from_us(source.health_since_at_us()), noticed - kReportedWithin, noticed);
 }
 

@@ -31,7 +31,8 @@
 namespace esaas::reconcile {
 namespace {
 
-constexpr std::string_view kCopyIsStalled = "copy_is_stalled";
+using command::kCopyIsStalled;
+
 constexpr std::string_view kBlocks = "Blocks the switch: ";
 constexpr Duration kRetryPause = std::chrono::seconds{5};
 constexpr Duration kProxiesMoveWithin = std::chrono::minutes{1};
@@ -302,7 +303,7 @@ class Follower {
 
   void copy() {
     // After a switch the former source catches up without an operation.
-    if (!operation_ && !next_.has_lost_writes()) {
+    if (!operation_ && state::is_first_copy(next_)) {
       return act({following_ended("The copy was cancelled.")},
                  gate::by_request(view_.cluster().revision(), "A person cancelled the copy."));
     }
@@ -325,11 +326,22 @@ class Follower {
            (report_ != nullptr && report_->result && report_->result->troubles.empty());
   }
 
+  /// Once, since such clients may go on for long.
+  bool tells_of_direct_writes() {
+    const std::string note = copy::kDirectWritesAreKept;
+    if (report_ == nullptr || !report_->result || !contains(report_->result->notes, note)) return false;
+    if (contains(next_.findings(), note)) return false;
+    next_.add_findings(note);
+    enter(model::COPY_STAGE_FOLLOWING, note);
+    return true;
+  }
+
   void follow() {
     const bool is_ready = view_.fresh() == nullptr || carry_repositories(view_, draft_);
     if (request().copy().standby() && is_ready && (accepts_differences() || has_whole_copy()))
-      return operation_->succeed("The standby follows " + next_.source() + ".");
-    if (fails_over()) return;
+      return operation_->succeed(fmt::format("The standby follows {}.{}{}", next_.source(),
+                                             next_.findings().empty() ? "" : "\n", fmt::join(next_.findings(), "\n")));
+    if (fails_over() || tells_of_direct_writes()) return;
     if (!wants_switch() || !is_ready) return order();
     enter(model::COPY_STAGE_COMPARING, "Queries run on both clusters.");
   }

@@ -48,6 +48,7 @@ class SideOperation {
   /// Says how far it is, if that is news.
   void step(std::string_view name, std::size_t done, std::size_t total);
   void hold(std::string_view rule, std::string_view why, std::vector<model::Figure> basis = {});
+  void check_at(Time moment) { draft_.check_at(moment); }
   /// Appends a change that the operation has made.
   void note(std::string action, event::Event event);
   void succeed(std::string detail);

@@ -1,5 +1,7 @@
 #include "reconcilers/operations/side_operations.h"
 
+#include <algorithm>
+
 #include "core/commands/kinds.h"
 #include "core/model/request.h"
 #include "core/state/kept.h"
@@ -25,6 +27,12 @@ bool waits(const View& view, SideOperation& operation) {
   return true;
 }
 
+bool is_answered(const View& view, const SideOperation& operation) {
+  return std::ranges::any_of(view.cluster().requests(), [&](const state::ElasticsearchRequest& request) {
+    return request.operation() == operation.record().id() && request.answered();
+  });
+}
+
 void purge(const View& view, SideOperation& operation) {
   const std::string& name = operation.request().purge_kept().name();
   const model::Kept* kept = state::find_kept(view.cluster(), name);
@@ -47,12 +55,14 @@ void reconcile_one(const View& view, Draft& draft, SideOperation& operation) {
   if (operation.request().has_purge_kept()) return purge(view, operation);
   if (model::is_about_following(operation.request())) return;  // following/ has them
   if (operation.request().has_restore_kept()) return;          // and this one
-  if (waits(view, operation)) return;
   const model::Request& request = operation.request();
+  const bool is_about_user = request.has_set_user() || request.has_remove_user();
+  // What the engine has accepted is noted, whatever has happened to the cluster since.
+  if (!(is_about_user && is_answered(view, operation)) && waits(view, operation)) return;
   const auto kind = command::find_kind(request);
   if (kind && kind->asks != nullptr) return ask_about_indices(operation, kind->asks(request));
   if (request.has_settings()) return reconcile_settings(operation);
-  if (request.has_set_user() || request.has_remove_user()) return reconcile_user(operation);
+  if (is_about_user) return reconcile_user(operation);
   if (request.has_replicas()) return reconcile_replicas(operation);
   if (request.has_register_repository()) return reconcile_repository(operation);
   if (request.has_take_snapshot()) return reconcile_take_snapshot(operation);

@@ -6,6 +6,18 @@
 #include "reconcilers/operations/side_operation.h"
 
 namespace esaas::reconcile {
+namespace {
+
+/// A request that was sent twice has a copy that may still be on its way. After the user's next change it would bring
+/// back a password that was withdrawn.
+Time last_copy_arrives(const View& view, const state::ElasticsearchRequest& request) {
+  const Time intended = from_us(request.intended_at_us());
+  const Time answered = from_us(request.answered_at_us());
+  const bool may_be_repeated = intended < view.input().started_at || answered >= intended + kRequestLasts / 2;
+  return may_be_repeated ? answered + kRequestLasts : Time{};
+}
+
+}  // namespace
 
 void reconcile_user(SideOperation& operation) {
   const state::Cluster& cluster = operation.view().cluster();
@@ -16,7 +28,8 @@ void reconcile_user(SideOperation& operation) {
   event::ClusterUserChanged& change = *event.mutable_cluster_user_changed();
   if (const auto* known = state::find_user(cluster, name)) *change.mutable_before() = *known;
   if (!removes) *change.mutable_after() = user;
-  if (removes && !change.has_before()) return operation.fail("There is no user " + name + ".");
+  if (removes && !change.has_before() && operation.find(es::kRemoveUser, name) == nullptr)
+    return operation.fail("There is no user " + name + ".");
   es::SettingRequest request = es::user_request(change, cluster.spec().version());
   const RequestAnswered answer = operation.ask({.purpose = std::string(removes ? es::kRemoveUser : es::kPutUser),
                                                 .subject = removes ? name : es::secret_subject(user),
@@ -25,7 +38,10 @@ void reconcile_user(SideOperation& operation) {
                                                 .body = std::move(request.body)});
   if (answer.progress == RequestProgress::kWaits) return;
   if (answer.progress == RequestProgress::kRefused) return operation.fail(std::string(answer.why));
-  operation.note("note_user", std::move(event));
+  const bool is_noted = change.before().SerializeAsString() == change.after().SerializeAsString();
+  if (!is_noted) operation.note("note_user", std::move(event));
+  const Time ends = last_copy_arrives(operation.view(), *answer.request);
+  if (operation.view().now() < ends) return operation.check_at(ends);
   operation.succeed("User " + name + (removes ? " is removed." : " is set."));
 }
 

@@ -15,6 +15,7 @@
 #include "core/model/upgrade_path.h"
 #include "core/state/companions.h"
 #include "core/state/fleet_state.h"
+#include "core/state/following.h"
 #include "core/state/kept.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/requests/index_replicas.h"
@@ -272,7 +273,8 @@ void add_kept(Sentences& sentences, const state::Cluster& cluster) {
   for (const model::Kept& kept : cluster.kept().items()) names.push_back(kept.name());
   if (cluster.following().stage() == model::COPY_STAGE_RESCUING)
     add_sentence(sentences,
-                 "The writes that it took just before the switch are not rescued yet, and are nowhere else.");
+                 "The writes that it took just before the switch are not rescued yet, and are nowhere else. They are "
+                 "rescued first, unless the cluster is red or silent, or the rescue stalls for a minute.");
   if (!names.empty() && !cluster.has_deleted())
     add_sentence(sentences, "What it keeps for a second chance goes with it: " + listed(names) + ".");
 }
@@ -287,6 +289,19 @@ Sentences of(const state::Cluster& cluster, const model::DeleteCluster& request)
                                        "` brings the cluster back, perhaps on other ports.");
   add_address(sentences, cluster, true);
   add_kept(sentences, cluster);
+  return sentences;
+}
+
+Sentences of(const state::Cluster& cluster, const model::UndeleteCluster& request) {
+  Sentences sentences = told("The nodes start again on their kept volumes, and are billed in full.");
+  if (!cluster.deleted().has_followed()) return sentences;
+  const std::string& source = cluster.deleted().followed().source();
+  if (request.detach() || state::following_to_resume(cluster) == nullptr) {
+    add_sentence(sentences, "It no longer follows " + source + ": clients of its proxies reach its own old data.");
+  } else {
+    add_sentence(sentences, "It follows " + source + " again, and its proxies lead there. What " + source +
+                                " has changed or deleted since is changed or deleted here too; `--detach` keeps it.");
+  }
   return sentences;
 }
 
@@ -393,7 +408,7 @@ Sentences of_active(model::ActiveKind kind, const state::Cluster& cluster, const
     case Kind::kSuspend: return of(cluster, request.suspend());
     case Kind::kDelete: return of(cluster, request.delete_());
     case Kind::kRestoreVolume: return of(cluster, request.restore_kept());
-    case Kind::kUndelete: return told("The nodes start again on their kept volumes, and are billed in full.");
+    case Kind::kUndelete: return of(cluster, request.undelete());
     case Kind::kCreate:
     case Kind::kResume:
     case Kind::kLabel:

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <span>
 
+#include "core/commands/copies.h"
 #include "core/commands/operation_holds.h"
 #include "core/events/event.pb.h"
 #include "core/model/engine.h"
@@ -452,9 +453,13 @@ Explanation explain_operation(const WhyInput& input, const Operation& operation)
     why.doing.push_back(fmt::format("The rule {} is overridden{}, by {} (event {}).", model::block_name(one.rule()),
                                     one.node().empty() ? "" : " on " + one.node(), one.by(), one.seq()));
   }
+  if (operation.status() == model::OPERATION_STATUS_QUEUED && command::waits_for_rescue(cluster, operation.request())) {
+    why.answer = "It has not started: the writes that the switch lost are rescued first.";
+    return why;
+  }
   if (operation.status() == model::OPERATION_STATUS_QUEUED) {
     why.answer = model::runs_alongside(operation.request())
-                     ? "It has not started: another " + kind_of(operation) + " is in progress."
+                     ? "It has not started: another " + kind_of(operation) + ", or its opposite, is in progress."
                      : "It has not started: " + (cluster.active_operation().empty()
                                                      ? "it begins at once."
                                                      : cluster.active_operation() + " is ahead of it.");

@@ -93,13 +93,9 @@ bool lags(const state::Cluster& cluster, const Node& node) {
   return node.task().state() == model::TASK_STATE_RUNNING && has_earlier_list(cluster, node);
 }
 
-/// The proxies of a follower that is being deleted are told nothing any more, and serve until they have stopped.
 bool has_proxy_of_deleted_follower(const state::FleetState& fleet, const state::Cluster& source) {
-  return std::ranges::any_of(source.followers().names(), [&](const std::string& name) {
-    const state::Cluster* follower = fleet.find_cluster(name);
-    return follower != nullptr && follower->phase() == state::CLUSTER_PHASE_DELETING &&
-           state::source_of(fleet, *follower) == &source && has_proxies(*follower);
-  });
+  return std::ranges::any_of(state::deleted_followers_of(fleet, source),
+                             [](const state::Cluster* follower) { return has_proxies(*follower); });
 }
 
 /// A switch waits until every proxy has moved, so one that stays silent is started anew.

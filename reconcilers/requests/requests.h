@@ -20,6 +20,9 @@ inline constexpr std::string_view kSetReplicas = "set_replicas";
 /// The rule of a request that nobody has answered for a while.
 inline constexpr std::string_view kElasticsearchDoesNotAnswer = "elasticsearch_does_not_answer";
 
+/// A request that waits longer for the master is dropped by it (master_timeout), and one on its way is not that slow.
+inline constexpr Duration kRequestLasts = std::chrono::seconds{20};
+
 /// What is to be asked. It must do no harm when it is sent twice.
 struct WantedRequest {
   std::string operation = {};  ///< empty: of the controller itself, and `purpose` begins with "policy_"

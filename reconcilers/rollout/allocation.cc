@@ -5,15 +5,13 @@
 #include "core/events/event.pb.h"
 #include "reconcilers/facts/allocation_setting.h"
 #include "reconcilers/requests/owners_settings.h"
+#include "reconcilers/requests/requests.h"
 #include "reconcilers/requests/setting_defaults.h"
 
 namespace esaas::reconcile {
 namespace {
 
 using state::Node;
-
-/// A request that waits longer for the master is dropped by it (master_timeout), and one on its way is not that slow.
-constexpr Duration kRequestLasts = std::chrono::seconds{20};
 
 /// It was told to stop long ago and is a member still: its kill was lost, and may not come again before copies that
 /// other nodes have lost meanwhile are allocated anew (recovery.h).

@@ -119,6 +119,18 @@ TEST(OpenApi, DocumentsExactlyTheRoutesThatExist) {
   for (const auto& [key, documented] : contract.operations) ADD_FAILURE() << key << " is documented and not there";
 }
 
+TEST(OpenApi, ARequestHasEveryKindOfChange) {
+  std::ifstream stream(test::source_dir() + "/api/openapi.yaml");
+  std::string line;
+  while (std::getline(stream, line) && line != "    request:") continue;
+  std::string schema;
+  while (std::getline(stream, line) && line.starts_with("      ")) schema += line + "\n";
+  const auto& fields = *model::Request::descriptor();
+  for (int i = 0; i < fields.field_count(); ++i) {
+    EXPECT_TRUE(schema.contains("\n        " + fields.field(i)->name() + ":")) << fields.field(i)->name();
+  }
+}
+
 /// The names in "...; valid parameters: a, b".
 std::set<std::string> known_parameters(const std::string& detail) {
   std::set<std::string> names;

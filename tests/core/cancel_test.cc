@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "core/commands/decide.h"
+#include "core/commands/operation_queue.h"
 #include "core/state/launch_inputs.h"
 #include "tests/core/requests.h"
 #include "tests/core/story.h"
@@ -176,6 +177,22 @@ void hold(Story& story, const std::string& operation) {
   figure.set_name("operation");
   figure.set_value(operation);
   story.fold(event);
+}
+
+TEST(Cancel, AChangeOfAUserThatWasSentIsSeenThroughAndItsOppositeWaits) {
+  Story story;
+  story.given_search();
+  story.state.clusters.at("search").mutable_spec()->set_security(true);
+  story.state.clusters.at("search").mutable_users()->add_items()->set_name("app");
+  story.accept(test::submit_json(R"({"remove_user":{"name":"app"}})"));
+  const std::string removal = story.cluster().side_operations(0);
+  model::Request opposite;
+  opposite.mutable_set_user()->set_name("app");
+  EXPECT_TRUE(command::must_wait(story.state, story.cluster(), opposite));
+  EXPECT_EQ(detail_of_cancel(story, removal), "cancelled by tok-root: no request was sent to Elasticsearch.");
+  ask(story, removal, "/_security/user/app");
+  hold(story, removal);
+  EXPECT_EQ(story.refusal(cancel_of(removal)).rule, "answer_is_awaited");
 }
 
 TEST(Cancel, AnOperationBesideOthersTellsWhatItAskedOfElasticsearch) {

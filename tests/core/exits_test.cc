@@ -174,6 +174,7 @@ std::set<std::string> all_rules() {
                            "waits_for_newest_copy",
                            "waits_for_proxies",
                            "waits_for_recovery_guard",
+                           "waits_for_rescue",
                            "waits_for_restarted_node",
                            "waits_for_snapshot"}) {
     names.emplace(name);

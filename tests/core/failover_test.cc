@@ -129,6 +129,22 @@ TEST_F(FailoverLagTest, AStandbyBeyondTheLimitWaitsForAPerson) {
   EXPECT_TRUE(has_taken_over());
 }
 
+TEST_F(FailoverLagTest, ASourceWhoseNodeRunsAgainMayHaveTakenWritesUnseen) {
+  stand_by();
+  lag_by(1);
+  note_source_health(model::HEALTH_STATUS_UNKNOWN);
+  story_.now += std::chrono::seconds{100};
+  state::Node& node = *story_.state.clusters.at("search").add_nodes();
+  node.set_group("data");
+  node.mutable_task()->set_state(model::TASK_STATE_RUNNING);
+  node.mutable_task()->set_state_since_at_us(to_us(story_.now - std::chrono::seconds{9}));
+  wait();
+  EXPECT_FALSE(has_taken_over());
+  node.mutable_task()->set_state(model::TASK_STATE_UNREACHABLE);
+  wait();
+  EXPECT_TRUE(has_taken_over());
+}
+
 TEST_F(FailoverLagTest, AStandbyThatIsNotKnownToHaveBeenCompleteDoesNotTakeOver) {
   stand_by();
   wait();

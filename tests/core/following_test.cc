@@ -1,6 +1,9 @@
 // A follower from stage to stage, with commands and the reconciler; the test answers for the copier.
 
 #include "reconcilers/following/following.h"
+#include "core/commands/operation_queue.h"
+#include "core/state/following.h"
+#include "reconcilers/effects/copy/index_names.h"
 #include "tests/core/requests.h"
 #include "tests/core/story.h"
 
@@ -78,6 +81,31 @@ class FollowingTest : public testing::Test {
     EXPECT_EQ(story_.cluster("next").following().blocked_size(), 1);
     EXPECT_EQ(story_.refusal(on("next", R"({"delete":{"confirm":"next"}})")).rule, "fits_following");
     EXPECT_EQ(answer({}), model::COPY_STAGE_FOLLOWING);
+    EXPECT_FALSE(story_.cluster().has_following());
+  }
+
+  /// Leaves `search` green and in stage rescuing.
+  void force_switch() {
+    story_.accept(on("next", R"({"copy":{"source":"search","standby":true}})"));
+    EXPECT_EQ(answer({}), model::COPY_STAGE_FOLLOWING);
+    story_.accept(on("next", R"({"switch_over":{"force":true,"confirm":"next"}})"));
+    settle();
+    set_health(model::HEALTH_STATUS_GREEN);
+  }
+
+  void set_health(model::HealthStatus status) {
+    story_.state.clusters.at("search").mutable_health()->set_status(status);
+  }
+
+  void start_queued() {
+    const command::Context context{story_.now, {}, story_.state.seq() + 1, nullptr};
+    for (const event::Event& event : command::start_next_operation(story_.state, story_.cluster(), context))
+      story_.fold(event);
+  }
+
+  void delete_and_keep() {
+    set_health(model::HEALTH_STATUS_UNKNOWN);
+    story_.accept(on("search", R"({"delete":{"confirm":"search","keep_s":60}})"));
     EXPECT_FALSE(story_.cluster().has_following());
   }
 
@@ -250,6 +278,108 @@ TEST_F(FollowingTest, TheRescueWaitsForTheProxiesOfAFollowerThatIsBeingDeleted) 
   EXPECT_EQ(settle("search").copy.value().task, CopyTask::kMark);
   after_the_switch->set_state(model::TASK_STATE_KILLED);
   EXPECT_EQ(settle("search").copy.value().task, CopyTask::kStage);
+}
+
+TEST_F(FollowingTest, ADeleteOfAFormerSourceWaitsForTheRescueAndThenTakesThePlaceOfAll) {
+  force_switch();
+  story_.accept(test::submit_delete("search"));
+  story_.accept(test::submit_scale("data", 4));
+  story_.accept(test::submit_scale("data", 5));
+  start_queued();
+  EXPECT_EQ(story_.cluster().phase(), state::CLUSTER_PHASE_RUNNING);
+  EXPECT_EQ(answer(CopyResult{.lost_writes = 31}, "search"), model::COPY_STAGE_COPYING);
+  start_queued();
+  EXPECT_EQ(story_.cluster().phase(), state::CLUSTER_PHASE_DELETING);
+  EXPECT_EQ(story_.state.operations.size(), 1U);
+}
+
+TEST_F(FollowingTest, AReleaseOfAFormerSourceWaitsForTheRescue) {
+  force_switch();
+  story_.accept(on("search", R"({"release":{"confirm":"search"}})"));
+  start_queued();
+  EXPECT_EQ(answer(CopyResult{.lost_writes = 31}, "search"), model::COPY_STAGE_COPYING);
+  start_queued();
+  settle("search");
+  EXPECT_TRUE(state::is_released(story_.cluster()));
+}
+
+TEST_F(FollowingTest, ADeleteDoesNotWaitForAFormerSourceThatFallsSilent) {
+  force_switch();
+  story_.accept(test::submit_delete("search"));
+  set_health(model::HEALTH_STATUS_UNKNOWN);
+  start_queued();
+  EXPECT_EQ(story_.cluster().phase(), state::CLUSTER_PHASE_DELETING);
+}
+
+TEST_F(FollowingTest, ADeleteWaitsAMinuteForARescueThatHasStalled) {
+  force_switch();
+  story_.accept(test::submit_delete("search"));
+  event::Event stalled;
+  stalled.set_cluster("search");
+  stalled.mutable_hold_began()->set_rule("copy_is_stalled");
+  story_.fold(stalled);
+  story_.now += std::chrono::seconds{59};
+  start_queued();
+  EXPECT_EQ(story_.cluster().phase(), state::CLUSTER_PHASE_RUNNING);
+  story_.now += std::chrono::seconds{1};
+  start_queued();
+  EXPECT_EQ(story_.cluster().phase(), state::CLUSTER_PHASE_DELETING);
+}
+
+TEST_F(FollowingTest, AnUndeleteResumesTheRescue) {
+  force_switch();
+  delete_and_keep();
+  EXPECT_EQ(state::deleted_followers_of(story_.state, story_.cluster("next")).size(), 1U);
+  story_.accept(on("search", R"({"undelete":{}})"));
+  EXPECT_EQ(state::source_of(story_.state, story_.cluster()), &story_.cluster("next"));
+  EXPECT_TRUE(story_.cluster().following().forced());
+  EXPECT_EQ(answer(CopyResult{.lost_writes = 31}, "search"), model::COPY_STAGE_COPYING);
+  EXPECT_EQ(story_.cluster().following().lost_writes(), 31U);
+}
+
+TEST_F(FollowingTest, AnUndeleteThatDetachesLiftsTheWriteBlocksOfTheSwitch) {
+  until_the_last_pass();
+  answer({});
+  delete_and_keep();
+  story_.accept(on("search", R"({"undelete":{"detach":true}})"));
+  EXPECT_FALSE(story_.cluster().has_following());
+  EXPECT_EQ(story_.cluster().write_blocks().indices(0), "books");
+}
+
+TEST_F(FollowingTest, AFollowerThatCannotFollowAgainIsUndeletedOnlyWithDetach) {
+  force_switch();
+  delete_and_keep();
+  const auto why_not = [&] { return story_.refusal(on("search", R"({"undelete":{}})")).detail; };
+  create("third", "shop");
+  story_.accept(on("third", R"({"copy":{"source":"next","standby":true}})"));
+  EXPECT_EQ(answer({}, "third"), model::COPY_STAGE_FOLLOWING);
+  EXPECT_TRUE(why_not().contains("third already follows next"));
+  story_.accept(on("third", R"({"switch_over":{"force":true,"confirm":"third"}})"));
+  settle("third");
+  EXPECT_TRUE(why_not().contains("follows third now"));
+  story_.state.clusters.erase("next");
+  create("next", "shop");
+  EXPECT_TRUE(why_not().contains("that cluster is gone. With `esaas cluster undelete search --detach`"));
+  story_.accept(on("search", R"({"undelete":{"detach":true}})"));
+  EXPECT_FALSE(story_.cluster().has_following());
+}
+
+TEST_F(FollowingTest, AnUndeleteDoesNotResumeAFirstCopy) {
+  story_.accept(on("search", R"({"copy":{"source":"next"}})"));
+  settle("search");
+  delete_and_keep();
+  story_.accept(on("search", R"({"undelete":{}})"));
+  EXPECT_FALSE(story_.cluster().has_following());
+}
+
+TEST_F(FollowingTest, DirectWritesAreToldOnce) {
+  story_.accept(on("next", R"({"copy":{"source":"search","standby":true}})"));
+  EXPECT_EQ(answer({}), model::COPY_STAGE_FOLLOWING);
+  answer(CopyResult{.notes = {copy::kDirectWritesAreKept}});
+  EXPECT_EQ(story_.cluster("next").following().findings(0), copy::kDirectWritesAreKept);
+  const std::uint64_t seq = story_.state.seq();
+  answer(CopyResult{.notes = {copy::kDirectWritesAreKept}});
+  EXPECT_EQ(story_.state.seq(), seq);
 }
 
 TEST_F(FollowingTest, AFollowersVolumeIsNotRestoredForTheCopyToOverwriteIt) {

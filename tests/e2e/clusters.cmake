@@ -3,8 +3,13 @@ story(main_job e2e main_job)
 story(elasticsearch_operations e2e elasticsearch_operations)
 story(undo_and_why e2e undo_and_why)
 story(second_chance e2e second_chance)
+story(former_source copies former_source)
 foreach(name life_cycle stale_copy restored_secrets preemptible_node repositories two_installations owners_settings)
   story(${name} stories ${name})
+endforeach()
+
+foreach(version 2.3.3 7.17.28)
+  story(failed_move_${version} faults failed_move ${version})
 endforeach()
 
 # Wrong configurations: tried beforehand, explained, and left by a way that keeps the data.

@@ -13,6 +13,7 @@
 #include "reconcilers/operations/progress.h"
 #include "reconcilers/proxies/servers.h"
 #include "reconcilers/proxies/shielding.h"
+#include "reconcilers/proxies/upstream.h"
 #include "tests/reconcilers/scene.h"
 
 namespace esaas::reconcile {
@@ -108,6 +109,23 @@ struct Beside {
 };
 
 // ---- What they follow ----
+
+TEST(Upstream, IsStaleWhenAProxyHasGotTheAddressOfANodeThatLeft) {
+  Beside beside;
+  Scene& scene = beside.scene;
+  scene.settings.companions =
+      std::make_shared<model::CompanionCatalogue>(model::CompanionCatalogue{.kinds = {{.name = "exporter"}}});
+  add_group(scene, "exporter", model::NODE_ROLE_COMPANION, 1);
+  scene.cluster.mutable_spec()->mutable_node_groups()->rbegin()->mutable_companion()->set_kind("exporter");
+  state::Node& exporter = add_node(scene, "exporter", "exporter-0", 2000);
+  const Input input = beside.input();
+  model::LaunchInputs& told = *exporter.mutable_task()->mutable_inputs();
+  told.mutable_definition()->mutable_companion()->set_kind("exporter");
+  *told.mutable_upstream() = wanted_upstream(View(input), exporter).value();
+  EXPECT_EQ(why_upstream_is_stale(View(input), exporter), "");
+  scene.node("data-2").mutable_place()->Swap(scene.node("proxy-0").mutable_place());
+  EXPECT_THAT(why_upstream_is_stale(View(input), exporter), HasSubstr("is leaving or gone"));
+}
 
 TEST(Servers, AreTheNodesThatServe) {
   Beside beside;

@@ -6,6 +6,7 @@
 
 #include "core/commands/set_aside.h"
 #include "core/model/ids.h"
+#include "core/state/kept.h"
 #include "reconcilers/loop/mesos_outcomes.h"
 #include "tests/simulation/voting_configuration.h"
 
@@ -172,7 +173,9 @@ void EffectChecks::watch_voters(Time now) {
   for (const auto& [id, process] : elasticsearch_.processes()) {
     if (process.state != ElasticsearchProcess::State::kUp || !process.launch.master_eligible) continue;
     const ElectedCluster* led = elasticsearch_.led_cluster(process.launch.cluster);
-    if (led != nullptr && led->members().contains(process.node_id)) voters_seen_[process.node_id] = now;
+    if (led == nullptr || !led->members().contains(process.node_id)) continue;
+    voters_seen_[process.node_id] = now;
+    voters_since_.emplace(process.node_id, now);
   }
 }
 
@@ -187,6 +190,10 @@ void EffectChecks::check_vote(const ElasticsearchProcess& process, const state::
   if (!ledger_.kill_is_a_restart(process.id)) {
     return journal_.violate("the node of task " + process.id + " leaves and its vote counts still");
   }
+  // No answer can have told yet that the cluster has formed.
+  const auto since = voters_since_.find(process.node_id);
+  if (!state::has_formed(cluster) && (since == voters_since_.end() || clock_.now() - since->second < kOldestAnswer))
+    return;
   std::set<std::string> others;
   for (const std::string& id : voting) {
     const auto seen = voters_seen_.find(id);

@@ -55,6 +55,7 @@ class EffectChecks {
   std::map<std::string, std::pair<std::string, mesos::wire::OperationState>> operations_;  // by uuid
   std::map<std::string, std::map<std::string, LastCopy>> last_copies_;                     // by task and shard
   std::map<std::string, Time> voters_seen_;  // by node id: when each was a member last
+  std::map<std::string, Time> voters_since_;  // and first
   Time watched_at_;
 };
 

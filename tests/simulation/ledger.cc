@@ -91,9 +91,10 @@ void Ledger::remember_kill(const event::Event& event) {
   const state::Cluster* cluster = state_.find_cluster(event.cluster());
   const state::Node* node = cluster == nullptr ? nullptr : state::find_node_by_task(*cluster, task_id);
   if (node == nullptr || node->removing()) return;
-  const bool is_suspended = cluster->phase() == state::CLUSTER_PHASE_SUSPENDED;
-  if (is_suspended) suspensions_.insert(task_id);
-  if (node->has_growth() || node->has_restart() || is_suspended) restarts_.insert(task_id);
+  const bool stops_all = cluster->phase() == state::CLUSTER_PHASE_SUSPENDED || cluster->has_full_restart();
+  if (stops_all) suspensions_.insert(task_id);
+  if (node->has_kept_volume() && node->kept_volume() != node->place().volume_id()) swaps_.insert(task_id);
+  if (node->has_growth() || node->has_restart() || stops_all) restarts_.insert(task_id);
   if (!node->has_restart()) return;
   rollouts_.insert(task_id);
   for (const state::Node& other : cluster->nodes()) {

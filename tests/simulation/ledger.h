@@ -32,7 +32,9 @@ class Ledger {
   [[nodiscard]] bool kill_is_a_restart(const std::string& task_id) const { return restarts_.contains(task_id); }
   /// The latter of the two.
   [[nodiscard]] bool kill_is_a_rollout(const std::string& task_id) const { return rollouts_.contains(task_id); }
-  /// It was stopped with its cluster, and may be overtaken by a resume.
+  /// A person sent its node to a kept volume.
+  [[nodiscard]] bool kill_is_a_swap(const std::string& task_id) const { return swaps_.contains(task_id); }
+  /// It was stopped with its cluster, and may be overtaken by a resume or a cancel.
   [[nodiscard]] bool kill_is_a_suspension(const std::string& task_id) const { return suspensions_.contains(task_id); }
   /// The task `companion` was joined, for all that the log knew, when it was intended to kill `task_id`.
   [[nodiscard]] bool was_joined_at_kill(const std::string& task_id, const std::string& companion) const {
@@ -71,6 +73,7 @@ class Ledger {
   std::set<std::string> restarts_;
   std::set<std::string> rollouts_;
   std::set<std::string> suspensions_;
+  std::set<std::string> swaps_;
   std::set<std::pair<std::string, std::string>> joined_at_kill_;
   std::set<std::string> mesos_operations_;
   std::set<std::string> ended_operations_;

@@ -71,17 +71,20 @@ void Owners::hold_allocation(const std::string& cluster, ElectedCluster& led) {
   constexpr const char* kValues[] = {"none", "primaries", "new_primaries"};
   if (!led.put_setting(true, kAllocationSetting, kValues[prng_.below(std::size(kValues))])) return;
   journal_.note("the owner of " + cluster + " holds allocation");
-  clock_.after(prng_.between(seconds{1}, seconds{60}), [this, cluster] { release_allocation(cluster); });
+  clock_.after(prng_.between(seconds{1}, seconds{60}),
+               [this, cluster, uuid = led.metadata().uuid] { release_allocation(cluster, uuid); });
 }
 
-void Owners::release_allocation(const std::string& cluster) {
+/// A cluster that has formed anew does not have the setting, but a kept volume may bring it back.
+void Owners::release_allocation(const std::string& cluster, std::uint64_t cluster_uuid) {
   if (ledger_.state().find_cluster(cluster) == nullptr) return;
   ElectedCluster* led = elasticsearch_.led_cluster(cluster);
-  const bool answers = led != nullptr && led->state_recovered();
+  const bool answers = led != nullptr && led->state_recovered() && led->metadata().uuid == cluster_uuid;
   const bool can_remove = answers && led->oldest_version().major >= 5;
   const bool is_released = answers && (can_remove ? led->remove_setting(true, kAllocationSetting)
                                                   : led->put_setting(true, kAllocationSetting, "all"));
-  if (!is_released) clock_.after(seconds{5}, [this, cluster] { release_allocation(cluster); });
+  if (!is_released)
+    clock_.after(seconds{5}, [this, cluster, cluster_uuid] { release_allocation(cluster, cluster_uuid); });
 }
 
 void Owners::check(const std::string& cluster) {

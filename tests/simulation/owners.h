@@ -42,7 +42,7 @@ class Owners {
   void exclude(const std::string& cluster, ElectedCluster& led, const std::string& name);
   void look_again(const std::string& cluster);
   void hold_allocation(const std::string& cluster, ElectedCluster& led);
-  void release_allocation(const std::string& cluster);
+  void release_allocation(const std::string& cluster, std::uint64_t cluster_uuid);
 
   test::SimulationClock& clock_;
   test::Prng prng_;

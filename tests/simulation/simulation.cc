@@ -173,7 +173,8 @@ void Simulation::check_call(const wire::scheduler::Call& call) {
   if (cluster == nullptr || !ledger_.kill_intended(task)) return effects_.check(call);
   // So does one whose only master a person sends to a kept volume.
   const state::Node* node = state::find_node_by_task(*cluster, task);
-  const bool swaps = node != nullptr && node->has_kept_volume() && node->kept_volume() != node->place().volume_id();
+  const bool swaps = ledger_.kill_is_a_swap(task) ||
+                     (node != nullptr && node->has_kept_volume() && node->kept_volume() != node->place().volume_id());
   if (!state::is_released(*cluster) && !swaps) effects_.check(call);
 }
 

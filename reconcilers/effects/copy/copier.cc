@@ -6,6 +6,7 @@
 #include "core/model/capabilities.h"
 #include "reconcilers/effects/copy/definitions.h"
 #include "reconcilers/effects/copy/leftovers.h"
+#include "reconcilers/effects/copy/lost_writes.h"
 #include "reconcilers/effects/copy/markers.h"
 #include "reconcilers/effects/copy/mirror.h"
 #include "reconcilers/effects/copy/parity.h"
@@ -22,6 +23,7 @@ struct Followed {
   Progress progress;
   Notes notes;
   std::int64_t page_max = kPageMax;
+  bool has_all_receipts = false;  ///< a document of the target that has none was written by a client
 };
 
 struct Knowledge {
@@ -45,6 +47,7 @@ namespace {
 
 constexpr std::size_t kProgressBytesMax = 128 << 20;
 constexpr std::size_t kNotesMax = 20;
+constexpr char kDirectOccasion[] = "follower";
 constexpr Duration kWrittenDownEvery = std::chrono::seconds{5};
 constexpr Duration kClosedWithin = std::chrono::seconds{30};
 /// A password can be changed through the engine's API, and the cluster state does not show it.
@@ -187,6 +190,10 @@ struct PassRun {
       ESAAS_TRY(target, define.create(source));
       ESAAS_CHECK(check_copyable(target, to.version));  // a template may have added to it
     }
+    const bool is_new = existing == nullptr || existing->uuid != target.uuid;
+    const bool was_whole = checkpoint.target_uuid == target.uuid && checkpoint.operations >= 0;
+    followed.has_all_receipts =
+        is_new || was_whole || (followed.has_all_receipts && followed.target.uuid == target.uuid);
     if (checkpoint.target_uuid != target.uuid)
       ESAAS_CHECK(write_checkpoint(receipts(), source.name, {source.uuid, target.uuid}));
     if (followed.target.uuid != target.uuid) followed.progress = {};
@@ -214,14 +221,21 @@ struct PassRun {
     // Where the target has several types, documents keep the name of theirs.
     const bool renames = object_at(followed.target.mappings).size() <= 1 || !can::kMappingTypes.contains(from.version);
     const std::string type = renames ? followed.source.sole_type() : "";
-    const Mirror mirror{
+    Mirror mirror{
         .source = {from, name, type},
         .target = {to, name,
                    renames ? definitions(followed.notes).type_for(type, followed.source, followed.target) : ""},
         .receipts = receipts(),
         .page = page_size(followed, activity),
         .bytes_max = room,
-        .update_mappings = [&] { return update_mappings(followed); }};
+        .update_mappings = [&] { return update_mappings(followed); },
+        .keep_direct_writes = {}};
+    if (followed.has_all_receipts) {
+      mirror.keep_direct_writes = [&](const Documents& direct) {
+        notes.insert(kDirectWritesAreKept);
+        return keep_lost(from, kDirectOccasion, name, direct, "index");
+      };
+    }
     const auto mirrored = mirror_documents(mirror, activity, followed.progress, pass);
     // The answer may have been too large. Pages grow back slowly, in case it was.
     if (unanswered) followed.page_max = std::max<std::int64_t>(1, mirror.page / 8);
@@ -231,6 +245,7 @@ struct PassRun {
     for (const auto& [number, shard] : activity.shards)
       copied += can::kSequenceNumbers.contains(from.version) ? shard.checkpoint + 1 : shard.operations;
     ESAAS_CHECK(write_checkpoint(receipts(), name, {followed.source.uuid, followed.target.uuid, copied}));
+    followed.has_all_receipts = true;
     ESAAS_TRY(auto after, read_activity(to, path_of(name)));
     followed.target_activity = after[name];
     return {};

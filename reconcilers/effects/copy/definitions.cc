@@ -5,9 +5,13 @@
 namespace esaas::copy {
 namespace {
 
+Result<Json> await_primaries(const Side& side, const std::string& name) {
+  return ask(side, "GET", "/_cluster/health" + path_of(name, "?wait_for_status=yellow&timeout=20s"));
+}
+
 Result<Index> create_index(const Side& side, const std::string& name, const Object& body, const char* query = "") {
   ESAAS_CHECK(ask(side, "PUT", path_of(name, query), body));
-  ESAAS_CHECK(ask(side, "GET", "/_cluster/health" + path_of(name, "?wait_for_status=yellow&timeout=20s")));
+  ESAAS_CHECK(await_primaries(side, name));
   return read_index(side, name);
 }
 
@@ -154,6 +158,14 @@ Result<Place> own_index(const Side& side, const std::string& name, const std::st
   Notes unused;
   const std::string type = Translation{side.version, side.version, unused}.type(index.sole_type());
   if (at(index.mappings, {type, "properties", keyword}).is_null()) {
+    // Documents come after the mapping, and that after the start: so one without the mapping is known to be empty.
+    if (!await_primaries(side, name)) {
+      ESAAS_CHECK(ask(side, "GET", "/"));
+      return fail(ErrorCode::kUnavailable,
+                  "index " + name +
+                      " has not started since it was created, so it is empty. If it stays red "
+                      "with all nodes joined and room on their disks, delete it: it is made anew");
+    }
     if (!object_at(index.aliases).empty()) ESAAS_CHECK(ask(side, "DELETE", path_of(name, "/_alias/_all")));
     const Object field = can::kTextAndKeyword.contains(side.version)
                              ? Object{{"type", "keyword"}}

@@ -7,6 +7,9 @@ namespace esaas::copy {
 
 inline constexpr char kReceipts[] = ".esaas-copy";
 inline constexpr char kLostWrites[] = "esaas-lost-writes";
+/// A note of a pass.
+inline constexpr char kDirectWritesAreKept[] =
+    "Clients have written to the follower's nodes directly. The source has those writes in index esaas-lost-writes.";
 
 /// Indices of the engine, its plugins and the copier.
 inline bool is_system_name(std::string_view name) {

@@ -131,9 +131,15 @@ Result<void> rescue_all(const Side& former, const Side& leader, const std::vecto
 /// The source is a string, so no mapping can reject it.
 Result<void> keep_lost(const Side& leader, const std::string& occasion, const std::string& index, const Documents& lost,
                        std::string_view operation) {
-  if (lost.empty()) return {};
+  // Records of an earlier occasion stay as they are. One that a person has deleted is no loss.
+  const bool are_records = index == kLostWrites;
+  if (lost.empty() || (are_records && operation == "delete")) return {};
   Documents records;
   for (const Document& document : lost) {
+    if (are_records) {
+      records.push_back({.id = document.id, .source = document.source});
+      continue;
+    }
     Object record{{"switch", occasion}, {"operation", operation}, {"index", index}, {"id", document.id}};
     if (!document.type.empty()) record["type"] = document.type;
     if (!document.routing.empty()) record["routing"] = document.routing;

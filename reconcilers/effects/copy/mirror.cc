@@ -41,16 +41,30 @@ struct MirrorRun {
     progress.too_large = true;
   }
 
+  Result<void> keep_direct_writes(const Documents& on_target) const {
+    if (!mirror.keep_direct_writes) return {};
+    ESAAS_TRY(const auto direct, without_receipt(mirror.receipts, mirror.source.index, on_target));
+    return direct.empty() ? Result<void>() : mirror.keep_direct_writes(direct);
+  }
+
+  /// The target's content under the source's address, by which its receipt is found.
+  static Document with_content(const Document& original, const Document& on_target) {
+    return {.type = original.type, .id = original.id, .routing = original.routing, .source = on_target.source};
+  }
+
   /// Leaves only the documents that the target lacks, and completes the receipts of the others.
   Result<void> skip_equal(Documents& documents) const {
     ESAAS_TRY(const auto found, look_up(mirror.target, documents, true));
     Documents equal;
     Documents different;
+    Documents overwritten;
     for (std::size_t i = 0; i < found.size(); ++i) {
-      const bool same =
-          found[i] && found[i]->version >= documents[i].version && found[i]->content() == documents[i].content();
+      const bool has_content = found[i] && found[i]->content() == documents[i].content();
+      if (found[i] && !has_content) overwritten.push_back(with_content(documents[i], *found[i]));
+      const bool same = has_content && found[i]->version >= documents[i].version;
       (same ? equal : different).push_back(std::move(documents[i]));
     }
+    ESAAS_CHECK(keep_direct_writes(overwritten));
     documents = std::move(different);
     ESAAS_TRY(const auto lacking, without_receipt(mirror.receipts, mirror.source.index, equal));
     return write_receipts(mirror.receipts, mirror.source.index, lacking);
@@ -64,7 +78,7 @@ struct MirrorRun {
         changed.push_back(document);
     }
     if (!changed.empty() && !std::exchange(is_mapped, true)) ESAAS_CHECK(mirror.update_mappings());
-    if (!target_was_empty && (!progress.is_checked || progress.too_large)) ESAAS_CHECK(skip_equal(changed));
+    if (!target_was_empty) ESAAS_CHECK(skip_equal(changed));
     ESAAS_CHECK(write_documents(mirror.target, changed));
     ESAAS_CHECK(write_receipts(mirror.receipts, mirror.source.index, changed));
     pass.written += changed.size();
@@ -80,11 +94,15 @@ struct MirrorRun {
       if (!on_source[i]) gone.push_back(suspects[i]);
     }
     // The id may by now belong to a document with another routing.
-    ESAAS_TRY(const auto on_target, look_up(mirror.target, gone, false));
+    ESAAS_TRY(const auto on_target, look_up(mirror.target, gone, bool{mirror.keep_direct_writes}));
     Documents present;
-    for (const auto& document : on_target) {
-      if (document) present.push_back(*document);
+    Documents contents;
+    for (std::size_t i = 0; i < gone.size(); ++i) {
+      if (!on_target[i]) continue;
+      present.push_back(*on_target[i]);
+      contents.push_back(with_content(gone[i], *on_target[i]));
     }
+    ESAAS_CHECK(keep_direct_writes(contents));
     ESAAS_CHECK(delete_receipts(mirror.receipts, mirror.source.index, gone));
     ESAAS_CHECK(delete_documents(mirror.target, present));
     pass.deleted += present.size();

@@ -122,7 +122,6 @@ def changes(link: Link) -> None:
         delete(a, f"moves?routing={routing}")
         put(a, f"moves?routing={routing + 1}", {"n": 1})
         settle(link)
-    put(b, "stray", {"n": 1})
     delete(b, "10")
     for value in (1, "text"):
         a.send("DELETE", "/again")
@@ -131,6 +130,24 @@ def changes(link: Link) -> None:
         settle(link)
     a.ask("DELETE", "/again")
     a.ask("PUT", "/shop/_alias/again")
+    settle(link)
+
+
+def direct_writes(link: Link) -> None:
+    a, b = link.source, link.target
+    assert "esaas-lost-writes" not in uuids(a), "the source's own changes are no lost writes"
+    for each in (link, Link(link.driver, a, b)):  # the second is a new controller's
+        put(b, "stray", {"n": -1})
+        put(b, "11", {"n": -2})
+        put(b, quote("a/b é+", safe="") + "?routing=r%201", {"n": -3})
+        put(a, "12", {"n": id(each)})
+        assert any("directly" in note for note in each.call("pass")["notes"])
+        settle(each)
+        records = [hit["_source"] for hit in a.ask("GET", "/esaas-lost-writes/_search?q=switch:follower")["hits"]["hits"]]
+        same({(one["index"], one["id"], one.get("routing"), one["source"]) for one in records},
+             {("shop", "stray", None, '{"n": -1}'), ("shop", "11", None, '{"n": -2}'), ("shop", "a/b é+", "r 1", '{"n": -3}')})
+        a.ask("DELETE", "/esaas-lost-writes")
+        settle(each)
     settle(link)
 
 
@@ -293,6 +310,21 @@ def index_made_anew(link: Link) -> None:
     same(link.call("rescue", indices=["anew"], switch="anew")["lost"], 1)
 
 
+def records_that_never_started(link: Link) -> None:
+    """Only then is a person told that the index can be deleted."""
+    def red(node: Node, method: str, path: str, body: str) -> tuple[int, str]:
+        return (408, "{}") if path.startswith("/_cluster/health/esaas-lost-writes") else node.send(method, path, body)
+
+    link.target.ask("DELETE", "/esaas-lost-writes")
+    for _ in range(2):
+        refusal = link.attempt("rescue", red, switch="red")
+    assert "so it is empty" in str(refusal), refusal
+    link.target.ask("DELETE", "/esaas-lost-writes")
+    same(link.call("rescue", switch="red")["lost"], 1)
+    put(link.source, "2", {"n": 2}, "anew")
+    same(link.call("rescue", red, switch="later")["lost"], 2)
+
+
 def no_pass_into_the_leader(old: Link) -> None:
     """As a controller would try whose log is from before the switch."""
     before = content(old.target)
@@ -338,7 +370,7 @@ def restored_mapping(link: Link) -> None:
 
 def story(driver: str, a: Node, b: Node) -> None:
     link = Link(driver, a, b)
-    for step in (first_copy, changes, faults, refusals, closed_indices, restored_mapping, switch):
+    for step in (first_copy, changes, direct_writes, faults, refusals, closed_indices, restored_mapping, switch):
         step(link)
     back = Link(driver, b, a)
     way_back(back)
@@ -350,6 +382,7 @@ def story(driver: str, a: Node, b: Node) -> None:
     for node in (a, b):
         clear(node)
     index_made_anew(Link(driver, a, b))
+    records_that_never_started(Link(driver, a, b))
 
 
 def clear(node: Node) -> None:

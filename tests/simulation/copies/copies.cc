@@ -157,7 +157,9 @@ void Copies::look_after(const state::Cluster& cluster, const state::Cluster& lea
   if (follows && !leads_to_own_nodes(installation_.proxies, cluster.name())) clients_.use_address(cluster.name());
   const bool is_needed = &cluster == &leader || cluster.name() == spare_ || (follows && !state::is_released(cluster));
   model::Request request;
-  if (!is_needed) {
+  if (cluster.has_deleted()) {
+    request.mutable_undelete()->set_detach(prng_.chance(1, 4));
+  } else if (!is_needed) {
     request.mutable_delete_()->set_confirm(cluster.name());
   } else if (cluster.phase() == state::CLUSTER_PHASE_SUSPENDED) {
     request.mutable_resume();
@@ -166,7 +168,7 @@ void Copies::look_after(const state::Cluster& cluster, const state::Cluster& lea
   } else {
     return;
   }
-  if (request.has_proxies() || prng_.chance(1, 4)) ask(cluster.name(), std::move(request));
+  if (request.has_proxies() || request.has_undelete() || prng_.chance(1, 4)) ask(cluster.name(), std::move(request));
 }
 
 void Copies::find_follower(const state::Cluster& leader) {
@@ -214,6 +216,10 @@ void Copies::use_follower(const state::Cluster& leader, const state::Cluster& fo
       if (kept.empty()) return;
       request.mutable_purge_kept()->set_name(kept.rbegin()->name());
       request.mutable_purge_kept()->set_confirm(follower.name());
+      break;
+    case 12:
+      request.mutable_delete_()->set_confirm(follower.name());
+      request.mutable_delete_()->set_keep_s(static_cast<std::uint32_t>(prng_.between(20, 120)));
       break;
     default: return;
   }

@@ -98,6 +98,7 @@ void Promises::check(const event::Event& event) {
   const state::Cluster* cluster = ledger_.state().find_cluster(event.cluster());
   if (cluster == nullptr) return;
   if (event.has_following_changed()) check_stage(*cluster, event);
+  if (event.has_cluster_undeleted()) check_undelete(*cluster, event);
   if (event.has_index_drop_intended()) debts_[cluster->name()].permitted.insert(event.index_drop_intended().uuid());
   if (event.has_kept_ended()) end_keeping(*cluster, event.kept_ended().name());
   const model::Kept* kept = event.has_kept_purged() ? state::find_kept(*cluster, event.kept_purged().name()) : nullptr;
@@ -117,14 +118,31 @@ void Promises::end_keeping(const state::Cluster& cluster, const std::string& ind
   });
 }
 
+const model::Request& Promises::request_of(const event::Event& event) const {
+  const state::Operation* operation = ledger_.state().find_operation(event.operation_id());
+  return operation == nullptr ? model::Request::default_instance() : operation->request();
+}
+
+void Promises::stand_alone(const state::Cluster& cluster) {
+  Debts& debts = debts_[cluster.name()];
+  debts.followed = cluster.following();
+  debts.served.merge(debts.stranded);
+  debts.stranded.clear();
+}
+
+void Promises::check_undelete(const state::Cluster& cluster, const event::Event& event) {
+  const bool follows = state::following_to_resume(cluster) != nullptr && !request_of(event).undelete().detach();
+  ++counts_[follows ? "undeleted_follows" : "undeleted_alone"];
+  if (!follows) stand_alone(cluster);
+}
+
 void Promises::check_stage(const state::Cluster& cluster, const event::Event& event) {
   check_all();
   const model::Following& after = event.following_changed().after();
+  // What only a deleted follower has is rescued after an undelete.
+  if (request_of(event).has_delete_() || (request_of(event).has_undelete() && !cluster.has_following())) return;
   if (after.source().empty()) {
-    Debts& debts = debts_[cluster.name()];
-    debts.followed = cluster.following();
-    debts.served.merge(debts.stranded);
-    debts.stranded.clear();
+    stand_alone(cluster);
   } else if (after.stage() == model::COPY_STAGE_RESCUING) {
     check_switch(cluster.name(), event);
   } else if (cluster.following().stage() == model::COPY_STAGE_RESCUING && after.stage() == model::COPY_STAGE_COPYING) {
@@ -144,10 +162,9 @@ void Promises::check_switch(const std::string& former, const event::Event& event
   }
   ++counts_[after.forced() ? "switch_forced" : "switch_planned"];
   if (after.forced()) return;
-  const state::Operation* operation = ledger_.state().find_operation(event.operation_id());
+  const model::Request& request = request_of(event);
   check_planned(former, after.source(),
-                operation != nullptr && (operation->request().copy().accept_differences() ||
-                                         operation->request().switch_over().accept_differences()));
+                request.copy().accept_differences() || request.switch_over().accept_differences());
 }
 
 /// What was blocked for the last pass is equal. Without accepted differences, nothing from before that pass is missing.
@@ -184,11 +201,14 @@ void Promises::check_rescue(const std::string& former, const model::Following& a
   std::uint64_t kept = 0;
   for (const auto& [key, write] : std::exchange(debts_[former].stranded, {})) {
     const auto record = records.find(write.serial);
-    if (serial_in(after.source(), key) >= write.serial) continue;
+    if (serial_in(after.source(), key) >= write.serial) {
+      if (key.first == copy::kLostWrites) debts_[after.source()].served[key] = write;
+      continue;
+    }
     if (record != records.end()) {
       ++kept;
       debts_[after.source()].served[{copy::kLostWrites, record->second}] = {write.serial, clock_.now()};
-    } else if (can_be_read(contents_.find(former, key.first)) && key.first != copy::kLostWrites) {
+    } else if (can_be_read(contents_.find(former, key.first))) {
       violate("the rescue from " + former + " has neither kept nor counted a document", key, write);
     } else {
       debts_[former].stranded[key] = write;

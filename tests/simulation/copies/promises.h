@@ -61,6 +61,9 @@ class Promises {
 
   /// Of the document there; 0 without one.
   [[nodiscard]] std::int64_t serial_in(const std::string& cluster, const Key& key) const;
+  [[nodiscard]] const model::Request& request_of(const event::Event& event) const;
+  void stand_alone(const state::Cluster& cluster);
+  void check_undelete(const state::Cluster& cluster, const event::Event& event);
   void check_stage(const state::Cluster& cluster, const event::Event& event);
   void check_switch(const std::string& former, const event::Event& event);
   void check_planned(const std::string& former, const std::string& leader, bool accepts_differences);

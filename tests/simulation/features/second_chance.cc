@@ -133,7 +133,11 @@ void SecondChance::check(const event::Event& event) {
   if (event.has_kept_purged()) check_purge(*cluster, event);
   if (event.place_failed().data_lost()) guard(*cluster, event.place_failed().volume_id());
   if (event.has_kept_began()) guard(*cluster, event.kept_began().kept().name());
-  if (event.has_node_declared_lost() || event.has_kept_volume_assigned()) excused_.insert(cluster->name());
+  // A person who purges the volume that a node waits for confirms the loss of its data.
+  const bool purges_a_node = event.warrant().ground() == model::GROUND_REQUEST &&
+                             state::node_assigned_to(*cluster, event.kept_purged().name()) != nullptr;
+  if (event.has_node_declared_lost() || event.has_kept_volume_assigned() || purges_a_node)
+    excused_.insert(cluster->name());
   if (event.has_cluster_deleted()) excused_.erase(cluster->name());
   const bool leaves_volume = event.has_node_declared_lost() || event.has_kept_began() || event.has_kept_purged();
   if (leaves_volume && excused_.contains(cluster->name())) installation_.elasticsearch.excuse(cluster->name());

@@ -17,6 +17,7 @@ void History::landed(std::uint64_t first, std::span<const std::string> records,
 
 void History::note_refill(std::span<const ModelKafka::Message> topic, const store::topic::Gate& gate) {
   has_loss_ = false;
+  refilled_as_ = gate.filling();
   ++counts_[gate.beginning() == gate.filling() ? "refilled_anew" : "refilled"];
   store::MemoryEventLog read;
   store::topic::Follower follower(read, gate.beginning());

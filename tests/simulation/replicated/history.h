@@ -33,6 +33,8 @@ class History {
   [[nodiscard]] std::uint64_t rank_of(std::uint64_t generation) const { return losses_ * 1'000'000 + generation; }
   /// Until a refill has ended, when the topic must hold all of the log again.
   [[nodiscard]] bool has_loss() const { return has_loss_; }
+  /// The filling is the one that has a loss, or a refill has replaced it.
+  [[nodiscard]] bool had_loss(std::uint64_t filling) const { return has_loss_ || filling < refilled_as_; }
   void note_refill(std::span<const ModelKafka::Message> topic, const store::topic::Gate& gate);
   /// The term of `generation` is made a controller whose lease ends as `ends_at` says, until `term_ended`.
   void term_began(std::uint64_t generation, const state::FleetState& state, std::function<Time()> ends_at);
@@ -72,6 +74,7 @@ class History {
   std::map<std::string, Batch> uncounted_;                                 // by the first record
   bool has_loss_ = false;
   std::uint64_t losses_ = 0;
+  std::uint64_t refilled_as_ = 0;
   std::uint64_t acting_generation_ = 0;
   std::string acting_controller_;
 };

@@ -133,7 +133,8 @@ void ModelReplica::join(const Gate& gate, bool follows) {
 
 /// The program would make a copy anew that differs, and ends at a gap in a topic that it has no copy of.
 void ModelReplica::refuse_to_follow(const Error& why) {
-  if (ground_.history.has_loss() && why.rule == store::topic::kTopicHasGap) return hooks_.writer.crash();
+  if (ground_.history.had_loss(copy_->joined().filling()) && why.rule == store::topic::kTopicHasGap)
+    return hooks_.writer.crash();
   ground_.around.journal.violate(machine_.name + " gives up its copy, or cannot follow the topic: " + why.detail);
 }
 

@@ -6,7 +6,7 @@ import { exactDuration, time } from "../../i18n/format";
 import { href } from "../../router";
 import { durationFields, DurationInput, secondsOf } from "../../ui/duration_input";
 import { Loaded, Notice } from "../../ui/feedback";
-import { useFields, type Binding } from "../../ui/fields";
+import { Checkbox, useFields, type Binding } from "../../ui/fields";
 import { isReleased, type ClusterProps } from "../cluster/model";
 import { ChangeForm } from "./change_form";
 
@@ -42,15 +42,23 @@ export function IsProtected({ cluster }: ClusterProps) {
 }
 
 export function Undelete({ cluster }: ClusterProps) {
+  const [{ detach }, bind] = useFields({ detach: false });
+  const source = cluster.deleted?.followed?.source;
   return (
     <ChangeForm
       route="undelete_cluster"
       params={{ cluster: cluster.name }}
       cluster={cluster}
-      body={{}}
+      body={detach ? { detach } : {}}
       action={t("Undelete cluster")}
     >
       <p>{t("All nodes start again with their data.")}</p>
+      {source && <Checkbox label={t("Detach: keep the data as an independent cluster")} {...bind("detach")} />}
+      {source && detach && (
+        <Notice tone="warn">
+          {t("Clients of this cluster's proxies will reach its own nodes instead of {source}.", { source })}
+        </Notice>
+      )}
     </ChangeForm>
   );
 }
