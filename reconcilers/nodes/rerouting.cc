@@ -42,24 +42,38 @@ std::optional<Time> waits_since(const View& view) {
   return oldest;
 }
 
-Time next_try(Time since, const state::ElasticsearchRequest* last) {
-  const Time tried = last == nullptr ? since : std::max(since, from_us(last->intended_at_us()));
-  return tried + std::clamp<Duration>(tried - since, kPauseMin, kPauseMax);
+/// Of the moments at doubling distances from the first try, the earliest that is not before `from`.
+Time later_try(Time first, Time from) {
+  Duration after = kPauseMin;
+  while (first + after < from) after += std::min(after, kPauseMax);
+  return first + after;
+}
+
+event::Event reroute() {
+  // 2.x ignores retry_failed. Without the filter the answer has the whole routing table.
+  return intent_of({.purpose = std::string(state::kReroute),
+                    .method = "POST",
+                    .path = "/_cluster/reroute?retry_failed=true&filter_path=acknowledged"});
 }
 
 }  // namespace
 
 void reconcile_rerouting(const View& view, Draft& draft) {
-  const auto* last = find_request(view.cluster(), {}, state::kReroute);
-  if (last != nullptr && !last->answered()) return repeat_request(view, draft, *last);
+  const auto* asked = find_request(view.cluster(), {}, state::kReroute);
+  if (asked != nullptr && !asked->answered()) return repeat_request(view, draft, *asked);
   const auto since = view.fresh() == nullptr ? std::nullopt : waits_since(view);
   if (!since) return;
-  if (const Time due = next_try(*since, last); view.now() < due) return draft.check_at(due);
+  const bool is_first = asked == nullptr || from_us(asked->intended_at_us()) < *since;
+  // A repeat stays due for as long as the controller skips further ones, so it is sent once.
+  const Time due = is_first ? *since + kPauseMin
+                            : later_try(from_us(asked->intended_at_us()), view.now() - view.settings().settings_repeat);
+  if (view.now() < due) return draft.check_at(due);
+  draft.check_soon();
   if (has_copy(view, ShardState::kInitializing) || has_copy(view, ShardState::kRelocating)) return;
-  // 2.x ignores retry_failed. Without the filter the answer has the whole routing table.
-  draft.act("ask_elasticsearch", intent_of({.purpose = std::string(state::kReroute),
-                                            .method = "POST",
-                                            .path = "/_cluster/reroute?retry_failed=true&filter_path=acknowledged"}));
+  event::Event intent = reroute();
+  if (is_first) return draft.act("ask_elasticsearch", std::move(intent));
+  intent.set_seq(asked->seq());
+  draft.repeat(std::move(intent));
 }
 
 }  // namespace esaas::reconcile

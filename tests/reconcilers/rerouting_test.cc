@@ -38,7 +38,9 @@ std::vector<int> tries_in(Scene& scene, int minutes) {
     reconcile::Draft draft(input);
     reconcile::reconcile_rerouting(reconcile::View(input), draft);
     reconcile::Plan plan = draft.take();
+    if (!plan.actions.empty() || !plan.repeats.empty()) tries.push_back(minute);
     if (plan.actions.empty()) continue;
+    EXPECT_EQ(tries.size(), 1U) << "only the first is an event";
     event::Event& intent = plan.actions.front().events.front();
     EXPECT_THAT(intent.elasticsearch_request_intended().path(), testing::StartsWith("/_cluster/reroute?retry_failed"));
     EXPECT_TRUE(loop::is_of_a_policy(intent));  // or it is given to the operation, and not found again
@@ -48,14 +50,13 @@ std::vector<int> tries_in(Scene& scene, int minutes) {
     answer.set_request_seq(intent.seq());
     answer.set_accepted(true);
     state::apply(scene.cluster, answer, intent);
-    tries.push_back(minute);
   }
   return tries;
 }
 
 TEST(Rerouting, ADrainThatStandsStillIsTriedAgainAtDoublingIntervalsOfUpToAnHour) {
   Scene scene = held_by("drain_waits_for_shards", "data-0");
-  EXPECT_THAT(tries_in(scene, 200), ElementsAre(1, 2, 4, 8, 16, 32, 64, 124, 184));
+  EXPECT_THAT(tries_in(scene, 200), ElementsAre(1, 2, 3, 5, 9, 17, 33, 65, 125, 185));
   ASSERT_EQ(scene.cluster.requests_size(), 1);
 
   event::HoldEnded ended;
