@@ -10,6 +10,7 @@ import time
 import owners
 from checker import DocumentsMissing, check_documents, demand_exit
 from cluster_story import USER
+from documents import ask
 from service import DOUBLE, SINGLE
 from world import REPOSITORY, NotNow, Refused, count_of, memory_of, need, stage_of
 
@@ -24,10 +25,10 @@ def lower_replicas(world, cluster, hold):
     return world.request("cluster", "replicas", cluster["name"], max(count_of(cluster) - 1, 0), "--confirm", cluster["name"])
 
 
-def with_many_replicas(service):
+def with_many_replicas(address):
     """Elasticsearch 2 needs a majority of the copies of these indices."""
     try:
-        settings = service.ask("/_settings")
+        settings = ask(address, "/_settings")
     except (OSError, ValueError):
         return []
     return sorted(index for index, each in settings.items() if int(each["settings"]["index"]["number_of_replicas"]) > 1)
@@ -224,8 +225,8 @@ class Settling:
         if cluster["health"]["status"] == "red" and stage_of(cluster) != "released":
             self.take_exits_of_red(service, cluster, asked, unchanged_seconds)
         for hold in cluster["holds"]:
-            if "lower the replicas at the source" in hold["why"]:
-                self.keep_one_replica(service, world.leader(service), hold["why"])
+            if "lower its replicas" in hold["why"]:
+                self.keep_one_replica(service, cluster, hold["why"])
             act, after_seconds = EXITS.get(hold["rule"], (None, 0))
             if act and unchanged_seconds >= after_seconds:
                 self.take(hold["rule"], name, hold["why"], act, world, cluster, hold)
@@ -243,5 +244,6 @@ class Settling:
             self.keep_one_replica(service, cluster, "is red with all its nodes")
 
     def keep_one_replica(self, service, cluster, why):
-        if indices := with_many_replicas(service):
+        with contextlib.suppress(NotNow):
+            indices = need(with_many_replicas(self.world.node_address(service, cluster)))
             self.take("fewer replicas", cluster["name"], why, self.world.request, "cluster", "replicas", cluster["name"], 1, *indices)

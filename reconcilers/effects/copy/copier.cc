@@ -60,9 +60,9 @@ bool is_due(const std::optional<Time>& last, const std::optional<Time>& now, Dur
 /// An index was created, deleted or given a type meanwhile.
 bool is_race(const Error& error) { return error.code == ErrorCode::kConflict || error.code == ErrorCode::kNotFound; }
 
-Result<void> check_primaries(const Index& index, const IndexActivity& activity) {
+Result<void> check_primaries(const Index& index, const IndexActivity& activity, const std::string& side) {
   if (std::to_string(activity.shards.size()) == text_at(index.settings, {"number_of_shards"})) return {};
-  return fail(ErrorCode::kUnavailable, "not all primary shards of " + index.name + " are started");
+  return fail(ErrorCode::kUnavailable, "not all primary shards of " + index.name + " are started on the " + side);
 }
 
 /// About 1 MiB on disk, which leaves room for compression below the limit of an answer.
@@ -257,12 +257,12 @@ struct PassRun {
     ESAAS_CHECK(check_copyable(source, to.version));
     if (known.target.closed.contains(source.name))
       return refuse_index(source.name, "it is closed on the target; open or delete it there");
-    ESAAS_CHECK(check_primaries(source, activity));
+    ESAAS_CHECK(check_primaries(source, activity, "source"));
     Followed& followed = known.indices[source.name];
     const auto found = known.target.indices.find(source.name);
     const Index* existing = found == known.target.indices.end() ? nullptr : &found->second;
     if (existing != nullptr) ESAAS_CHECK(leftovers().check_not_kept(*existing));
-    if (existing != nullptr) ESAAS_CHECK(check_primaries(*existing, on_target));
+    if (existing != nullptr) ESAAS_CHECK(check_primaries(*existing, on_target, "target"));
     // Somebody else wrote to the target, or a failed pass did.
     if (on_target.operations() != followed.target_activity.operations()) followed.progress = {};
     Blocks blocks;

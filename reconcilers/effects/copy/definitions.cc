@@ -1,5 +1,8 @@
 #include "reconcilers/effects/copy/definitions.h"
 
+#include <algorithm>
+#include <charconv>
+
 #include "core/model/capabilities.h"
 
 namespace esaas::copy {
@@ -44,6 +47,21 @@ bool is_set_once(std::string_view name) {
   return is_static_setting(name) ||
          is_one_of(name, {"number_of_replicas", "auto_expand_replicas", "number_of_routing_shards", "codec", "knn",
                           "mapping.coerce", "mapping.ignore_malformed"});
+}
+
+/// 2.x starts a primary, and takes a write, only with a majority of three or more copies.
+Result<void> lower_replicas(const Definitions& definitions, const std::string& index, Object& settings) {
+  const std::string text = text_at(settings, {"number_of_replicas"});
+  std::int64_t replicas = 0;
+  std::from_chars(text.data(), text.data() + text.size(), replicas);
+  if (replicas < 2 || !can::kPromoteStaleCopies.contains(definitions.to.version)) return {};
+  ESAAS_TRY(const Json health, ask(definitions.to, "GET", "/_cluster/health"));
+  const std::int64_t most = std::max<std::int64_t>(1, 2 * number_at(health, {"number_of_data_nodes"}) - 2);
+  if (replicas <= most) return {};
+  settings["number_of_replicas"] = std::to_string(most);
+  definitions.translation.notes.insert("Index " + index +
+                                       " has fewer replicas on the target, which has too few nodes.");
+  return {};
 }
 
 Result<void> update_settings(const Definitions& definitions, const Index& source, const Index& target) {
@@ -212,6 +230,7 @@ bool Definitions::fits(const Index& source, const Index& target) const {
 
 Result<Index> Definitions::create(const Index& source) const {
   Object settings = translation.settings(source.settings);
+  ESAAS_CHECK(lower_replicas(*this, source.name, settings));
   if (!can::kSplitByDefault.contains(translation.from) && can::kSplitByDefault.contains(to.version) &&
       text_at(source.settings, {"number_of_shards"}) != "1") {
     // Documents then share shards as on the source, on which scores and routed searches depend.

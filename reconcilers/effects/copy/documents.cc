@@ -107,7 +107,7 @@ struct Round {
       if (error == "unavailable_shards_exception") {
         why +=
             ": too few of its copies are started. If it is red, see cluster_is_red in the manual. If it is yellow, "
-            "add nodes to the target, or lower the replicas at the source";
+            "add nodes to the target, or lower its replicas with `esaas cluster replicas`";
       }
       return fail(ErrorCode::kUnavailable, std::move(why));
     }

@@ -151,6 +151,18 @@ def direct_writes(link: Link) -> None:
     settle(link)
 
 
+def many_replicas(link: Link) -> None:
+    """With two replicas, one node of Elasticsearch 2 would take no write."""
+    a, b = link.source, link.target
+    create(a, "spread", {})
+    put(a, "1", {"n": 1}, "spread")
+    a.ask("PUT", "/spread/_settings", {"index.number_of_replicas": 2})
+    settle(link)
+    same(b.ask("GET", "/spread/_settings")["spread"]["settings"]["index"]["number_of_replicas"], "1" if b.api < 5 else "2")
+    a.ask("DELETE", "/spread")
+    settle(link)
+
+
 def faults(link: Link) -> None:
     a, b = link.source, link.target
     turns = itertools.count()
@@ -321,6 +333,7 @@ def records_that_never_started(link: Link) -> None:
     assert "so it is empty" in str(refusal), refusal
     link.target.ask("DELETE", "/esaas-lost-writes")
     same(link.call("rescue", switch="red")["lost"], 1)
+    link.source.ask("PUT", "/anew/_settings", {"index.blocks.write": False})
     put(link.source, "2", {"n": 2}, "anew")
     same(link.call("rescue", red, switch="later")["lost"], 2)
 
@@ -370,7 +383,7 @@ def restored_mapping(link: Link) -> None:
 
 def story(driver: str, a: Node, b: Node) -> None:
     link = Link(driver, a, b)
-    for step in (first_copy, changes, direct_writes, faults, refusals, closed_indices, restored_mapping, switch):
+    for step in (first_copy, changes, direct_writes, many_replicas, faults, refusals, closed_indices, restored_mapping, switch):
         step(link)
     back = Link(driver, b, a)
     way_back(back)
