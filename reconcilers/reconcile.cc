@@ -8,6 +8,7 @@
 #include "reconcilers/facts/health.h"
 #include "reconcilers/following/following.h"
 #include "reconcilers/following/released.h"
+#include "reconcilers/following/stale_receipts.h"
 #include "reconcilers/following/write_blocks.h"
 #include "reconcilers/masters/minimum_master_nodes.h"
 #include "reconcilers/masters/voting.h"
@@ -100,6 +101,7 @@ void reconcile_running(const View& view, Draft& draft) {
   reconcile_renewal(view, draft);
   reconcile_following(view, draft);
   reconcile_write_blocks(view, draft);
+  reconcile_stale_receipts(view, draft);
   reconcile_grants(view, draft);
   reconcile_kept(view, draft);
 }

@@ -57,6 +57,7 @@ EFFECTS = [
         "reconcilers/effects/elasticsearch/requests.cc": (1, "voting exclusions"),
         "reconcilers/effects/elasticsearch/security.cc": (1, "a user"),
         "reconcilers/following/following.cc": (1, "an ElasticsearchRequestIntended"),
+        "reconcilers/following/stale_receipts.cc": (1, "an ElasticsearchRequestIntended"),
         LOOP + "copy_work.cc": (1, "only compares a method"),
         "reconcilers/operations/side_snapshots.cc": (1, "an ElasticsearchRequestIntended"),
         "reconcilers/policies/policy_snapshots.cc": (1, "an ElasticsearchRequestIntended"),
