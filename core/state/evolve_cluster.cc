@@ -167,6 +167,8 @@ void apply(Cluster& cluster, const event::ClusterResumed&, const event::Event& e
 
 void apply(Cluster& cluster, const event::ClusterDeletionBegan&, const event::Event& event) {
   cluster.set_phase(CLUSTER_PHASE_DELETING);
+  // As after an immediate delete: a rescue waits for the proxies of its source's followers.
+  if (cluster.deleted().has_followed()) *cluster.mutable_following() = cluster.deleted().followed();
   cluster.clear_deleted();
   cluster.set_revision(event.seq());
 }

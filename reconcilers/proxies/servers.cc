@@ -115,6 +115,25 @@ void restart_silent_proxies(const View& view, Draft& draft) {
   }
 }
 
+/// An empty list is not sent, so a proxy keeps its last one. After a copy has begun or ended, that may lead to the
+/// wrong cluster. It is then given the right one's data nodes, although none of them serves.
+std::vector<event::ProxyServer> servers_in_place_of_none(const View& view) {
+  const auto may_lead_elsewhere = [&](const Node& node) {
+    return node.task().state() == model::TASK_STATE_RUNNING && node.servers_applied_seq() != 0 &&
+           node.servers_applied_seq() < view.cluster().revision();
+  };
+  std::vector<event::ProxyServer> servers;
+  if (std::ranges::none_of(view.cluster().nodes(), may_lead_elsewhere)) return servers;
+  const state::Cluster& cluster = view.source() == nullptr ? view.cluster() : *view.source();
+  for (const Node& node : cluster.nodes()) {
+    const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
+    if (group == nullptr || !state::holds_data(*group) || !is_reserved(node) || servers.size() == kServersMax) continue;
+    servers.push_back(server_of(node, "elasticsearch"));
+    servers.back().set_node(server_name(view.cluster(), node.name()));
+  }
+  return servers;
+}
+
 }  // namespace
 
 std::vector<event::ProxyServer> wanted_servers(const View& view) {
@@ -143,7 +162,8 @@ void reconcile_servers(const View& view, Draft& draft) {
   const state::Cluster& cluster = view.cluster();
   // A preview of one cluster does not know the nodes of its source.
   if (!has_proxies(cluster) || (cluster.has_following() && view.source() == nullptr)) return;
-  const auto wanted = wanted_servers(view);
+  auto wanted = wanted_servers(view);
+  if (wanted.empty()) wanted = servers_in_place_of_none(view);
   if (!std::ranges::equal(wanted, cluster.servers(), is_same) || cluster.servers_seq() == 0 || is_asked_for(view)) {
     event::Event event;
     event::ServersIntended& payload = *event.mutable_servers_intended();  // with none, too

@@ -2,8 +2,10 @@
 
 #include "reconcilers/following/following.h"
 #include "core/commands/operation_queue.h"
+#include "core/gate/gate.h"
 #include "core/state/following.h"
 #include "reconcilers/effects/copy/index_names.h"
+#include "reconcilers/following/stale_receipts.h"
 #include "tests/core/requests.h"
 #include "tests/core/story.h"
 
@@ -280,6 +282,16 @@ TEST_F(FollowingTest, TheRescueWaitsForTheProxiesOfAFollowerThatIsBeingDeleted) 
   EXPECT_EQ(settle("search").copy.value().task, CopyTask::kStage);
 }
 
+TEST_F(FollowingTest, AFollowerWhoseTimeIsOverStillCountsAsADeletedOne) {
+  force_switch();
+  delete_and_keep();
+  event::Event over;
+  over.set_cluster("search");
+  over.mutable_cluster_deletion_began();
+  story_.fold(over);
+  EXPECT_EQ(state::deleted_followers_of(story_.state, story_.cluster("next")).size(), 1U);
+}
+
 TEST_F(FollowingTest, ADeleteOfAFormerSourceWaitsForTheRescueAndThenTakesThePlaceOfAll) {
   force_switch();
   story_.accept(test::submit_delete("search"));
@@ -408,6 +420,42 @@ TEST_F(FollowingTest, ProtectionGoesWithTheAddress) {
   EXPECT_FALSE(story_.cluster("next").is_protected());
   EXPECT_EQ(answer({}), model::COPY_STAGE_UNSPECIFIED);
   EXPECT_TRUE(story_.cluster("next").is_protected());
+}
+
+TEST_F(FollowingTest, RedDigestsAreDeletedOnlyWhenNoRescueCanNeedThem) {
+  const auto deletes = [&](ShardState state) {
+    story_.state.clusters.at("next").mutable_health()->set_status(model::HEALTH_STATUS_RED);
+    seen_.shards = {{.index = copy::kReceipts, .primary = true, .state = state, .node = {}, .relocating_to = {}}};
+    seen_.observed_at = story_.now;
+    const OfferSet none{std::vector<Offer>{}};
+    const Input input{.cluster = story_.cluster("next"),
+                      .fleet = &story_.state,
+                      .observation = &seen_,
+                      .offers = none,
+                      .settings = settings_,
+                      .now = story_.now};
+    Draft draft(input);
+    reconcile_stale_receipts(View(input), draft);
+    const Plan plan = draft.take();
+    if (plan.actions.empty()) return false;
+    const event::Event& intent = plan.actions.front().events.front();
+    EXPECT_EQ(intent.elasticsearch_request_intended().path(), "/.esaas-copy");
+    return gate::check(story_.state, "next", intent).has_value();
+  };
+  force_switch();
+  EXPECT_FALSE(deletes(ShardState::kUnassigned));
+
+  const state::Cluster former = story_.cluster();
+  delete_and_keep();
+  EXPECT_FALSE(deletes(ShardState::kUnassigned)) << "an undelete resumes the rescue";
+
+  story_.state.clusters.at("search") = former;
+  story_.state.clusters.at("search").mutable_following()->set_stage(model::COPY_STAGE_FOLLOWING);
+  EXPECT_FALSE(deletes(ShardState::kInitializing));
+  EXPECT_TRUE(deletes(ShardState::kUnassigned));
+
+  story_.state.clusters.at("next").mutable_following()->set_source("search");
+  EXPECT_FALSE(deletes(ShardState::kUnassigned)) << "it follows again";
 }
 
 TEST_F(FollowingTest, AnotherTenantsClusterIsNoSource) {

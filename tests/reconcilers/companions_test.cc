@@ -196,6 +196,23 @@ TEST(Servers, MayBeNone) {
   EXPECT_THAT(plan.actions[0].events[0].servers_intended().servers(), IsEmpty());
 }
 
+TEST(Servers, ReplaceAListThatMayLeadToAnotherClusterEvenIfNoNodeServes) {
+  Beside beside;
+  for (const char* node : {"data-0", "data-1", "data-2"}) beside.scene.node(node).mutable_task()->set_joined(false);
+  const auto intended = [&] {
+    return beside.plan(reconcile_servers).actions.at(0).events.at(0).servers_intended().servers_size();
+  };
+  beside.scene.cluster.clear_servers();
+  beside.scene.cluster.set_revision(950);  // it was detached
+  EXPECT_EQ(intended(), 3);
+
+  beside.scene.cluster.add_servers();
+  beside.scene.node("proxy-0").set_servers_applied_seq(960);
+  EXPECT_EQ(intended(), 3);
+  beside.scene.node("proxy-1").set_servers_applied_seq(960);
+  EXPECT_EQ(intended(), 0);
+}
+
 TEST(Servers, AProxyThatWasStartedAnewIsToldAgain) {
   Beside beside;
   EXPECT_THAT(beside.plan(reconcile_servers).repeats, IsEmpty());

@@ -140,7 +140,11 @@ void Promises::check_stage(const state::Cluster& cluster, const event::Event& ev
   check_all();
   const model::Following& after = event.following_changed().after();
   // What only a deleted follower has is rescued after an undelete.
-  if (request_of(event).has_delete_() || (request_of(event).has_undelete() && !cluster.has_following())) return;
+  // A failover, too, is an event of whatever operation is open on the standby.
+  const state::Operation* operation = ledger_.state().find_operation(event.operation_id());
+  const bool is_own = operation != nullptr && operation->cluster() == cluster.name();
+  if (is_own && (request_of(event).has_delete_() || (request_of(event).has_undelete() && !cluster.has_following())))
+    return;
   if (after.source().empty()) {
     stand_alone(cluster);
   } else if (after.stage() == model::COPY_STAGE_RESCUING) {
