@@ -31,6 +31,11 @@ void mirror_source(const state::Cluster& cluster, const state::Cluster& source, 
   if (cluster.spec().security() != source.spec().security() && source.active_operation().empty()) {
     events.emplace_back().mutable_security_changed()->set_enabled(source.spec().security());
   }
+  if (!cluster.allocation_intended().empty() || !cluster.allocation_applied().empty()) {
+    // It was released during a restart, and the setting went with its nodes.
+    events.emplace_back().mutable_allocation_intended()->set_transient(true);
+    events.emplace_back().mutable_allocation_applied();
+  }
   if (!events.empty()) draft.act("mirror_source", std::move(events));
 }
 

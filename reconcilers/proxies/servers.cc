@@ -130,6 +130,7 @@ std::vector<event::ProxyServer> servers_in_place_of_none(const View& view) {
     if (group == nullptr || !state::holds_data(*group) || !is_reserved(node) || servers.size() == kServersMax) continue;
     servers.push_back(server_of(node, "elasticsearch"));
     servers.back().set_node(server_name(view.cluster(), node.name()));
+    if (node.task().kill_intended() && may_run(node)) servers.back().set_drained(true);
   }
   return servers;
 }

@@ -6,6 +6,7 @@
 #include <array>
 
 #include "core/state/following.h"
+#include "core/state/kept.h"
 #include "reconcilers/effects/copy/index_names.h"
 #include "tests/simulation/lacks.h"
 
@@ -277,6 +278,15 @@ bool Copies::is_settled() const {
 bool Copies::is_healthy(const state::Cluster& cluster) const {
   const ElectedCluster* led = installation_.elasticsearch.led_cluster(cluster.name());
   return runs_at_rest(cluster) && led != nullptr && led->health().status() != model::HEALTH_STATUS_RED;
+}
+
+void Copies::check(const event::Event& event) {
+  promises_.check(event);
+  const state::Cluster* cluster = fleet().find_cluster(event.cluster());
+  if (cluster == nullptr || !event.has_kept_purged() || event.warrant().ground() != model::GROUND_REQUEST) return;
+  // A person who purges the volume that a node waits for confirms the loss of its data.
+  if (state::node_assigned_to(*cluster, event.kept_purged().name()) != nullptr)
+    installation_.elasticsearch.excuse(cluster->name());
 }
 
 void Copies::check_at_rest() {

@@ -16,7 +16,7 @@ class Copies final : public Feature {
   Copies(const Installation& installation, test::Prng prng);
 
   void shape(Appetite& appetite) const override;
-  void check(const event::Event& event) override { promises_.check(event); }
+  void check(const event::Event& event) override;
   [[nodiscard]] bool is_settled() const override;
   void check_at_rest() override;
 

@@ -210,7 +210,8 @@ void Promises::check_rescue(const std::string& former, const model::Following& a
       continue;
     }
     if (record != records.end()) {
-      ++kept;
+      // A record that the former source has too was counted for an earlier switch.
+      if (serial_in(former, {copy::kLostWrites, record->second}) == 0) ++kept;
       debts_[after.source()].served[{copy::kLostWrites, record->second}] = {write.serial, clock_.now()};
     } else if (can_be_read(contents_.find(former, key.first))) {
       violate("the rescue from " + former + " has neither kept nor counted a document", key, write);
