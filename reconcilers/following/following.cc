@@ -53,7 +53,7 @@ bool has_step(const SideOperation& operation, std::string_view name) {
 
 std::string summary_of(const CopyResult& result) {
   const std::size_t others = result.obstacles.size() + result.troubles.size();
-  const std::string queries =
+  std::string queries =
       fmt::format("{} of {} queries are answered differently.", result.differences.size(), result.queries);
   if (others == 0) return queries;
   return fmt::format("{} that lose documents, change answers or break writes: {}.",
