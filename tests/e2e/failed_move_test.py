@@ -30,7 +30,8 @@ def was_asked_again(cluster):
 
 
 def main():
-    with installed(sys.argv[1], "127.0.67.171", sys.argv[2]) as esaas:
+    binary, version = sys.argv[1:]
+    with installed(binary, "127.0.67.171" if version.startswith("2.") else "127.0.67.181", version) as esaas:
         esaas.start()
         esaas.run("tenant", "create", "shop")
         cluster = Side(esaas, "a").create_of(esaas.version, 2)
