@@ -23,7 +23,9 @@ struct Followed {
   Progress progress;
   Notes notes;
   std::int64_t page_max = kPageMax;
-  bool has_all_receipts = false;  ///< a document of the target that has none was written by a client
+
+  /// An answer that did not come may have been too large. Pages grow back slowly, in case it was.
+  void shrink_pages(std::int64_t page) { page_max = std::max<std::int64_t>(1, page / 8); }
 };
 
 struct Knowledge {
@@ -66,9 +68,9 @@ Result<void> check_primaries(const Index& index, const IndexActivity& activity, 
 }
 
 /// About 1 MiB on disk, which leaves room for compression below the limit of an answer.
-std::int64_t page_size(const Followed& followed, const IndexActivity& activity) {
+std::int64_t page_size(const Index& source, const Followed& followed, const IndexActivity& activity) {
   std::int64_t window = kPageMax;
-  const std::string setting = text_at(followed.source.settings, {"max_result_window"});
+  const std::string setting = text_at(source.settings, {"max_result_window"});
   std::from_chars(setting.data(), setting.data() + setting.size(), window);
   const std::int64_t by_size = std::max<std::int64_t>(50, (1 << 20) / (activity.bytes_per_document + 1));
   return std::min({window, by_size, followed.page_max});
@@ -171,8 +173,13 @@ struct PassRun {
     return {};
   }
 
+  /// Where the target has several types, documents keep the name of theirs.
+  [[nodiscard]] bool renames_type(const Index& target) const {
+    return object_at(target.mappings).size() <= 1 || !can::kMappingTypes.contains(from.version);
+  }
+
   /// Adopts, creates or replaces the target's index, and leaves it without blocks.
-  Result<void> define(const Index& source, const Index* existing, Followed& followed) const {
+  Result<void> define(const Index& source, const Index* existing, std::int64_t page, Followed& followed) const {
     followed.notes.clear();
     const Definitions define = definitions(followed.notes);
     ESAAS_TRY(const Checkpoint checkpoint, read_checkpoint(receipts(), source.name));
@@ -190,11 +197,11 @@ struct PassRun {
       ESAAS_TRY(target, define.create(source));
       ESAAS_CHECK(check_copyable(target, to.version));  // a template may have added to it
     }
-    const bool is_new = existing == nullptr || existing->uuid != target.uuid;
-    const bool was_whole = checkpoint.target_uuid == target.uuid && checkpoint.operations >= 0;
-    followed.has_all_receipts =
-        is_new || was_whole || (followed.has_all_receipts && followed.target.uuid == target.uuid);
-    if (checkpoint.target_uuid != target.uuid)
+    if (!checkpoint.saved_stamp.empty()) {
+      const auto type = renames_type(target) ? std::optional(source.sole_type()) : std::nullopt;
+      ESAAS_CHECK(adopt_documents(receipts(), target, checkpoint.saved_stamp, type, page));
+    }
+    if (checkpoint.target_uuid != target.uuid || !checkpoint.saved_stamp.empty())
       ESAAS_CHECK(write_checkpoint(receipts(), source.name, {source.uuid, target.uuid}));
     if (followed.target.uuid != target.uuid) followed.progress = {};
     ESAAS_TRY(followed.target, define.update(source, target));
@@ -218,34 +225,29 @@ struct PassRun {
     const std::string name = followed.source.name;
     std::size_t room = kProgressBytesMax + followed.progress.bytes;
     for (const auto& [other, each] : known.indices) room -= each.progress.bytes;
-    // Where the target has several types, documents keep the name of theirs.
-    const bool renames = object_at(followed.target.mappings).size() <= 1 || !can::kMappingTypes.contains(from.version);
+    const bool renames = renames_type(followed.target);
     const std::string type = renames ? followed.source.sole_type() : "";
-    Mirror mirror{
+    const Mirror mirror{
         .source = {from, name, type},
         .target = {to, name,
                    renames ? definitions(followed.notes).type_for(type, followed.source, followed.target) : ""},
         .receipts = receipts(),
-        .page = page_size(followed, activity),
+        .page = page_size(followed.source, followed, activity),
         .bytes_max = room,
         .update_mappings = [&] { return update_mappings(followed); },
-        .keep_direct_writes = {}};
-    if (followed.has_all_receipts) {
-      mirror.keep_direct_writes = [&](const Documents& direct) {
-        notes.insert(kDirectWritesAreKept);
-        return keep_lost(from, kDirectOccasion, name, direct, "index");
-      };
-    }
+        .keep_direct_writes =
+            [&](const Documents& direct) {
+              notes.insert(kDirectWritesAreKept);
+              return keep_lost(from, kDirectOccasion, name, direct, "index");
+            }};
     const auto mirrored = mirror_documents(mirror, activity, followed.progress, pass);
-    // The answer may have been too large. Pages grow back slowly, in case it was.
-    if (unanswered) followed.page_max = std::max<std::int64_t>(1, mirror.page / 8);
+    if (unanswered) followed.shrink_pages(mirror.page);
     ESAAS_CHECK(mirrored);
     followed.page_max = std::min(kPageMax, followed.page_max + followed.page_max / 8 + 1);
     std::int64_t copied = 0;
     for (const auto& [number, shard] : activity.shards)
       copied += can::kSequenceNumbers.contains(from.version) ? shard.checkpoint + 1 : shard.operations;
     ESAAS_CHECK(write_checkpoint(receipts(), name, {followed.source.uuid, followed.target.uuid, copied}));
-    followed.has_all_receipts = true;
     ESAAS_TRY(auto after, read_activity(to, path_of(name)));
     followed.target_activity = after[name];
     return {};
@@ -270,7 +272,10 @@ struct PassRun {
         is_same_definition(*existing, followed.target)) {
       blocks = Blocks::of(*existing);
     } else {
-      ESAAS_CHECK(define(source, existing, followed));
+      const std::int64_t page = page_size(source, followed, on_target);
+      const auto defined = define(source, existing, page, followed);
+      if (unanswered) followed.shrink_pages(page);
+      ESAAS_CHECK(defined);
     }
     if (!followed.progress.covers(from, activity)) {
       ESAAS_CHECK(change_blocks(to, source.name, std::exchange(blocks, {}), {}));

@@ -105,6 +105,7 @@ Result<void> restore_index(const Side& follower, const Side& leader, const std::
   ESAAS_TRY(const Index there, std::move(found));
   const bool renames = object_at(there.mappings).size() <= 1 || !can::kMappingTypes.contains(follower.version);
   const Place target{leader, name, renames ? definitions.type_for(original.sole_type(), original, there) : ""};
+  ESAAS_TRY(std::string stamp, stamp_of(follower, original));
   ESAAS_CHECK(refresh({follower, name}));
   // What clients have written to the leader since is newer.
   ESAAS_CHECK(scan({follower, name}, {.page = 200}, [&](Documents& page) -> Result<void> {
@@ -121,7 +122,8 @@ Result<void> restore_index(const Side& follower, const Side& leader, const std::
   ESAAS_CHECK(refresh(target));
   ESAAS_CHECK(restore_aliases(definitions, original));
   ESAAS_TRY(const Place receipts, open_receipts(follower));
-  return write_checkpoint(receipts, name, {there.uuid, original.uuid});
+  return write_checkpoint(receipts, name,
+                          {.source_uuid = there.uuid, .target_uuid = original.uuid, .saved_stamp = std::move(stamp)});
 }
 
 }  // namespace esaas::copy

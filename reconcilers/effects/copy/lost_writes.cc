@@ -79,8 +79,8 @@ struct Rescue {
   }
 };
 
-/// From now on these indices of the former leader are copies, which a pass may delete. If that cannot be written down,
-/// as on a full disk, they are kept instead.
+/// Tells the passes which indices of the former leader are copies that they may delete, and that the documents are
+/// saved. If that cannot be written down, as on a full disk, the passes keep both instead.
 void note_copies(const Side& former, const std::map<std::string, Checkpoint>& copies) {
   const auto receipts = open_receipts(former);
   for (const auto& [name, checkpoint] : copies) {
@@ -113,12 +113,15 @@ Result<void> rescue_all(const Side& former, const Side& leader, const std::vecto
     if (is_system_name(name) || (both.first != nullptr && !check_copyable(*both.first, former.version))) continue;
     ESAAS_TRY(const Checkpoint copied, read_checkpoint(receipts, name));
     const bool was_copied = both.first != nullptr && copied.source_uuid == both.first->uuid && copied.operations >= 0;
+    if (both.first != nullptr) {
+      Checkpoint& noted = copies[name] = was_copied ? Checkpoint{copied.target_uuid, copied.source_uuid} : Checkpoint();
+      ESAAS_TRY(noted.saved_stamp, stamp_of(former, *both.first));
+    }
     // An index of this name may have been made anew since, or its block lifted.
     if (!blocked.contains(name) || !was_copied || !Blocks::of(*both.first).write) {
       const Rescue rescue{former, receipts, switch_id, name, both.first, both.second};
       ESAAS_CHECK(rescue.run());
     }
-    if (was_copied) copies[name] = {copied.target_uuid, copied.source_uuid};
   }
   // Checkpoints from an earlier time as a follower would pass its indices off as copies.
   ESAAS_CHECK(ask_if_there(former, "DELETE", path_of(kReceipts)));

@@ -42,7 +42,6 @@ struct MirrorRun {
   }
 
   Result<void> keep_direct_writes(const Documents& on_target) const {
-    if (!mirror.keep_direct_writes) return {};
     ESAAS_TRY(const auto direct, without_receipt(mirror.receipts, mirror.source.index, on_target));
     return direct.empty() ? Result<void>() : mirror.keep_direct_writes(direct);
   }
@@ -94,7 +93,7 @@ struct MirrorRun {
       if (!on_source[i]) gone.push_back(suspects[i]);
     }
     // The id may by now belong to a document with another routing.
-    ESAAS_TRY(const auto on_target, look_up(mirror.target, gone, bool{mirror.keep_direct_writes}));
+    ESAAS_TRY(const auto on_target, look_up(mirror.target, gone, true));
     Documents present;
     Documents contents;
     for (std::size_t i = 0; i < gone.size(); ++i) {

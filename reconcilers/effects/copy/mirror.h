@@ -40,8 +40,7 @@ struct Mirror {
   std::size_t bytes_max;  ///< for the entries
   /// Called between taking a snapshot and writing from it, since its documents may have new fields.
   std::function<Result<void>()> update_mappings;
-  /// Takes documents of the target that have no receipt, before they are overwritten or deleted. Empty while the
-  /// receipts of the index are incomplete.
+  /// Takes documents of the target that have no receipt, before they are overwritten or deleted.
   std::function<Result<void>(const Documents&)> keep_direct_writes;
 };
 

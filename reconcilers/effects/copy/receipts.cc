@@ -1,5 +1,8 @@
 #include "reconcilers/effects/copy/receipts.h"
 
+#include <fmt/format.h>
+
+#include "core/model/capabilities.h"
 #include "reconcilers/effects/copy/definitions.h"
 
 namespace esaas::copy {
@@ -69,7 +72,8 @@ Result<Checkpoint> read_checkpoint(const Place& receipts, const std::string& ind
   if (!found[0]) return Checkpoint();
   ESAAS_TRY(const Json json, parse_json(found[0]->source));
   return Checkpoint{text_at(json, {"copy_source"}), text_at(json, {"copy_target"}),
-                    number_at(json, {"copy_operations"}, -1), is_true(json, {"copy_final"})};
+                    number_at(json, {"copy_operations"}, -1), is_true(json, {"copy_final"}),
+                    text_at(json, {"copy_saved"})};
 }
 
 Result<void> write_checkpoint(const Place& receipts, const std::string& index, const Checkpoint& checkpoint) {
@@ -77,8 +81,40 @@ Result<void> write_checkpoint(const Place& receipts, const std::string& index, c
   document.source = serialize(Object{{"copy_source", checkpoint.source_uuid},
                                      {"copy_target", checkpoint.target_uuid},
                                      {"copy_operations", checkpoint.operations},
-                                     {"copy_final", checkpoint.is_final}});
+                                     {"copy_final", checkpoint.is_final},
+                                     {"copy_saved", checkpoint.saved_stamp}});
   return write_documents(receipts, {document});
+}
+
+Result<std::string> stamp_of(const Side& side, const Index& index) {
+  ESAAS_TRY(auto all, read_activity(side, path_of(index.name)));
+  const IndexActivity& activity = all[index.name];
+  if (activity.in_flight > 0) return "";
+  std::string counters = index.uuid;
+  for (const auto& [number, shard] : activity.shards) {
+    // Without sequence numbers the history is the last commit, and a shard that has taken writes commits when it idles.
+    const bool may_commit = shard.operations > 0 && !can::kSequenceNumbers.contains(side.version);
+    counters += fmt::format(" {}:{}:{}", number, may_commit ? shard.node : shard.history, shard.operations);
+  }
+  return digest_of(counters);
+}
+
+Result<void> adopt_documents(const Place& receipts, const Index& index, const std::string& saved_stamp,
+                             const std::optional<std::string>& source_type, std::int64_t page) {
+  const Place place{receipts.side, index.name};
+  ESAAS_CHECK(refresh(place));
+  std::optional<bool> is_as_saved;
+  const auto scanned = scan(place, {.page = page}, [&](Documents& documents) -> Result<void> {
+    // Asked only now, so that it covers all that the scan will show.
+    if (!is_as_saved) {
+      ESAAS_TRY(const std::string stamp, stamp_of(receipts.side, index));
+      is_as_saved = stamp == saved_stamp;
+    }
+    if (!*is_as_saved) return fail(ErrorCode::kConflict, "index " + index.name + " was written to");
+    for (Document& document : documents) document.type = source_type.value_or(document.type);
+    return write_receipts(receipts, index.name, documents);
+  });
+  return is_as_saved.value_or(true) ? scanned : Result<void>();
 }
 
 Result<void> write_complete_at(const Place& receipts, Time moment) {

@@ -3,6 +3,7 @@
 // it tells lost writes from documents that the new leader has changed since, also without sequence numbers.
 
 #include <functional>
+#include <optional>
 #include <string>
 
 #include "reconcilers/effects/copy/documents.h"
@@ -27,9 +28,18 @@ struct Checkpoint {
   std::string target_uuid;
   std::int64_t operations = -1;  ///< how many of the source's are surely copied; -1 before the first whole pass
   bool is_final = false;         ///< the source's index was closed just after that
+  /// `stamp_of` the follower's index when its documents were last saved on the leader, while they lack receipts.
+  std::string saved_stamp = {};
 };
 Result<Checkpoint> read_checkpoint(const Place& receipts, const std::string& index);
 Result<void> write_checkpoint(const Place& receipts, const std::string& index, const Checkpoint& checkpoint);
+
+/// Changes with every write to the index. Empty while one is under way.
+Result<std::string> stamp_of(const Side& side, const Index& index);
+/// Gives each document of the follower's index a receipt, unless the index was written to since `saved_stamp`. Then its
+/// documents cannot be told from those of clients, and all count as theirs. `source_type` is that of the receipts.
+Result<void> adopt_documents(const Place& receipts, const Index& index, const std::string& saved_stamp,
+                             const std::optional<std::string>& source_type, std::int64_t page);
 
 /// See read_complete_at.
 Result<void> write_complete_at(const Place& receipts, Time moment);

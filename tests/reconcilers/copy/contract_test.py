@@ -271,6 +271,7 @@ def way_back(link: Link) -> None:
     # Besides the new one, only recreated documents are written: their version is higher on the new leader.
     assert 1 <= settle(link)["written"] < 210
     same(uuids(link.target), before)
+    assert "esaas-lost-writes" not in uuids(link.source), "what the former leader brought is no direct write"
     link.source.ask("PUT", "/logs-1")
     put(link.source, "1", {"tag": "a b", "text": "c"}, "logs-1")
     link.source.ask("GET", "/_cluster/health?wait_for_status=yellow")
@@ -308,6 +309,42 @@ def failover(link: Link, first: int) -> None:
     hits = leader.ask("GET", f"/esaas-lost-writes/_search?q=switch:{first}")["hits"]["hits"]
     kept = {hit["_source"]["id"]: hit["_source"].get("source") for hit in hits}
     same(kept, {deleted: None} | dict.fromkeys([changed, both, f"new{first}"], '{"n": -1}'))
+
+
+def direct_records(node: Node) -> set[tuple[str, str, str]]:
+    node.ask("POST", "/esaas-lost-writes/_refresh")
+    hits = node.ask("GET", "/esaas-lost-writes/_search?q=switch:follower&size=100")["hits"]["hits"]
+    return {(hit["_source"]["index"], hit["_source"]["id"], hit["_source"]["source"]) for hit in hits}
+
+
+def writes_before_the_first_pass(link: Link) -> None:
+    """Clients still write to the former leader after its rescue: before the pass back, and while it runs."""
+    former, leader = link.source, link.target
+    for name in ("before", "during"):
+        create(former, name, {})
+        for number in "123":
+            put(former, number, {"n": 0}, name)
+    settle(link)
+    same(link.call("rescue", switch="direct")["lost"], 0)
+    for name in ("before", "during"):
+        put(leader, "1", {"n": 1}, name)
+        put(leader, "2", {"n": 1}, name)
+    put(former, "2", {"n": -1}, "before")
+    for node, value in ((former, -2), (leader, 2)):  # the index of a new day, made by both
+        create(node, "tomorrow", {})
+        put(node, "1", {"n": value}, "tomorrow")
+    late = iter([lambda: put(former, "2", {"n": -3}, "during")])
+
+    def transport(node: Node, method: str, path: str, body: str) -> tuple[int, str]:
+        if node is leader and path.startswith("/during/_search"):
+            next(late, lambda: None)()
+        return node.send(method, path, body)
+
+    back = Link(link.driver, leader, former)
+    back.call("pass", transport)
+    settle(back)
+    same(direct_records(leader), {("before", "2", '{"n": -1}'), ("tomorrow", "1", '{"n": -2}'), ("during", "2", '{"n": -3}'),
+                                  ("before", "1", '{"n": 0}')})  # the last cannot be told from a client's write
 
 
 def index_made_anew(link: Link) -> None:
@@ -392,6 +429,9 @@ def story(driver: str, a: Node, b: Node) -> None:
     settle(link)
     failover(link, 200)
     no_pass_into_the_leader(link)
+    for node in (a, b):
+        clear(node)
+    writes_before_the_first_pass(Link(driver, a, b))
     for node in (a, b):
         clear(node)
     index_made_anew(Link(driver, a, b))
