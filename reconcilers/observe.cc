@@ -3,9 +3,11 @@
 #include <algorithm>
 
 #include "core/events/event.pb.h"
+#include "core/model/capabilities.h"
 #include "core/model/health.h"
 #include "core/state/fleet_state.h"
 #include "core/state/node_facts.h"
+#include "core/state/outage.h"
 #include "reconcilers/facts/allocation_setting.h"
 #include "reconcilers/reconcile.h"
 #include "reconcilers/requests/repository_writers.h"
@@ -87,12 +89,14 @@ bool shows_late_exclusions(const state::Cluster& cluster, const Observation& obs
          cluster.voting_exclusions_intended().empty() && cluster.voting_exclusions_applied().empty();
 }
 
-event::Event health_changed(const model::Health& before, const model::Health& after) {
+event::Event health_changed(const state::Cluster& cluster, const model::Health& after) {
   event::Event event;
-  *event.mutable_cluster_health_changed()->mutable_before() = before;
-  *event.mutable_cluster_health_changed()->mutable_after() = after;
-  if (!is_known(after))
-    event.mutable_cluster_health_changed()->mutable_after()->set_status(model::HEALTH_STATUS_UNKNOWN);
+  event::ClusterHealthChanged& changed = *event.mutable_cluster_health_changed();
+  *changed.mutable_before() = cluster.health();
+  *changed.mutable_after() = after;
+  if (!is_known(after)) changed.mutable_after()->set_status(model::HEALTH_STATUS_UNKNOWN);
+  changed.set_begins_outage(!state::has_all_primaries(after) && !cluster.has_outage() &&
+                            can::kAbandonNewShards.contains(cluster.spec().version()));
   return event;
 }
 
@@ -121,7 +125,7 @@ std::vector<event::Event> observe(const state::Cluster& cluster, const Observati
     for (const std::string& name : *observation.voting_exclusions) applied.add_nodes(name);
   }
   if (is_a_change(cluster.health(), observation.health)) {
-    events.push_back(health_changed(cluster.health(), observation.health));
+    events.push_back(health_changed(cluster, observation.health));
   }
   if (!cluster.bootstrapped() && is_known(observation.health) && is_complete(cluster, observation)) {
     events.emplace_back().mutable_cluster_bootstrapped();

@@ -12,6 +12,7 @@
 #include "reconcilers/following/write_blocks.h"
 #include "reconcilers/masters/minimum_master_nodes.h"
 #include "reconcilers/masters/voting.h"
+#include "reconcilers/nodes/abandoned_shards.h"
 #include "reconcilers/nodes/exclusions.h"
 #include "reconcilers/nodes/growth.h"
 #include "reconcilers/nodes/launching.h"
@@ -91,6 +92,7 @@ void reconcile_running(const View& view, Draft& draft) {
   reconcile_rollout(view, draft);
   reconcile_allocation(view, draft);
   reconcile_rerouting(view, draft);
+  reconcile_abandoned_shards(view, draft);
   reconcile_recovery_guard(view, draft);
   reconcile_servers(view, draft);
   reconcile_companions(view, draft);

@@ -19,6 +19,7 @@ std::string_view words_for(Act act) {
     case Act::kDestroyVolume: return "destroying a volume";
     case Act::kGiveUpVolume: return "giving up a volume";
     case Act::kDeleteIndex: return "deleting an index";
+    case Act::kEmptyShard: return "starting a shard empty";
     case Act::kDeleteSnapshot: return "deleting a snapshot";
     case Act::kDropLogCopy: return "dropping a copy of the log";
     case Act::kReplaceKey: return "replacing a key";
@@ -34,6 +35,7 @@ std::unexpected<Error> refuse_act(Act act, std::string_view why) {
 std::optional<Act> if_so(bool condition, Act act) { return condition ? std::optional(act) : std::nullopt; }
 
 std::optional<Act> act_of_request(const event::ElasticsearchRequestIntended& request) {
+  if (request.path().starts_with("/_cluster/reroute")) return if_so(!request.body().empty(), Act::kEmptyShard);
   if (request.method() != "DELETE") return std::nullopt;
   if (request.path().starts_with("/_snapshot")) return Act::kDeleteSnapshot;
   // Users, roles and templates can be made again. Whatever else is deleted counts as an index.

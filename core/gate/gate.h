@@ -15,6 +15,7 @@ enum class Act : std::uint8_t {
   kDestroyVolume,
   kGiveUpVolume,
   kDeleteIndex,
+  kEmptyShard,
   kDeleteSnapshot,
   kDropLogCopy,
   kReplaceKey,

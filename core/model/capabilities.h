@@ -32,6 +32,8 @@ inline constexpr Engines kAnswerLocally{since({9})};
 // ---- Nodes ----
 /// It does not know which copies of a shard are in sync, and makes the first that it finds the primary.
 inline constexpr Engines kPromoteStaleCopies{before({5})};
+/// If the first start of a new shard fails, it waits for ever for a copy that never existed.
+inline constexpr Engines kAbandonNewShards{before({5})};
 inline constexpr Engines kRunAsRoot{before({5})};
 inline constexpr Engines kDataTiers{since({8}), kAllVersions};
 /// TLS, users and roles, if the catalogue's build includes them.

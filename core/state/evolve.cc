@@ -19,6 +19,7 @@
 #include "core/state/kept.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/monitoring.h"
+#include "core/state/outage.h"
 #include "core/state/people.h"
 #include "core/state/security.h"
 
@@ -235,6 +236,20 @@ void apply(Cluster& cluster, const event::PlaceAdopted& payload, const event::Ev
   if (node == nullptr) return;
   apply(*node, payload, event);
   end_keeping(cluster, *node);
+}
+
+void apply(Cluster& cluster, const event::PlaceFailed& payload, const event::Event& event) {
+  Node* node = find_node(cluster, payload.node());
+  if (node == nullptr) return;
+  if (payload.data_lost()) note_volume_left(cluster, *node, event.time_at_us());
+  apply(*node, payload, event);
+}
+
+void apply(Cluster& cluster, const event::PlaceReleaseIntended& payload, const event::Event& event) {
+  Node* node = find_node(cluster, payload.node());
+  if (node == nullptr) return;
+  note_volume_left(cluster, *node, event.time_at_us());
+  apply(*node, payload, event);
 }
 
 /// What is told of the world and changes nothing that is decided on.

@@ -8,6 +8,7 @@
 #include "core/state/evolve_elasticsearch.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/outage.h"
 
 namespace esaas::state {
 namespace {
@@ -174,6 +175,13 @@ void apply(Cluster& cluster, const event::ClusterDeletionBegan&, const event::Ev
 }
 
 void apply(Cluster& cluster, const event::ClusterHealthChanged& payload, const event::Event& event) {
+  if (payload.begins_outage()) {
+    const bool was_whole = has_all_primaries(cluster.health());
+    cluster.mutable_outage()->set_since_at_us(was_whole ? event.time_at_us() : cluster.health_since_at_us());
+  } else if (cluster.has_outage() && has_all_primaries(payload.after())) {
+    cluster.clear_outage();
+    forget_own_requests(cluster, kStartAbandoned);
+  }
   if (cluster.health().status() != payload.after().status()) cluster.set_health_since_at_us(event.time_at_us());
   *cluster.mutable_health() = payload.after();
 }
@@ -228,7 +236,7 @@ void apply(Cluster& cluster, const event::HoldBegan& payload, const event::Event
 void apply(Cluster& cluster, const event::HoldEnded& payload, const event::Event&) {
   const int index = index_of_hold(cluster, payload.rule(), payload.node());
   if (has_hold_at(cluster, index, payload.rule(), payload.node())) cluster.mutable_holds()->DeleteSubrange(index, 1);
-  if (cluster.holds().empty()) forget_reroute(cluster);
+  if (cluster.holds().empty()) forget_own_requests(cluster, kReroute);
 }
 
 void apply(Cluster& cluster, const event::RepositoriesFound& payload, const event::Event& event) {

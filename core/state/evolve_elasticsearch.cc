@@ -161,7 +161,8 @@ void apply(Cluster& cluster, const event::ElasticsearchRequestAnswered& payload,
   if (found == requests.end()) return;
   if (payload.accepted()) note_companion_grant(cluster, *found);
   if (payload.accepted()) note_lifted_blocks(cluster, *found);
-  const bool stays = found->purpose() == kFlush || found->purpose() == kReroute;
+  const bool stays = found->purpose() == kFlush || found->purpose() == kReroute ||
+                     (found->purpose() == kStartAbandoned && cluster.has_outage());
   if (found->operation().empty() && payload.accepted() && !stays) {
     requests.erase(found);
     return;
@@ -178,9 +179,9 @@ void forget_requests(Cluster& cluster, const std::string& operation) {
               [&](const ElasticsearchRequest& request) { return request.operation() == operation; });
 }
 
-void forget_reroute(Cluster& cluster) {
+void forget_own_requests(Cluster& cluster, std::string_view purpose) {
   erase_where(*cluster.mutable_requests(),
-              [](const ElasticsearchRequest& request) { return request.purpose() == kReroute; });
+              [&](const ElasticsearchRequest& request) { return request.purpose() == purpose; });
 }
 
 void apply(Cluster& cluster, const event::PolicyRunBegan& payload, const event::Event& event) {

@@ -5,6 +5,7 @@
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "core/state/evolve_node.h"
+#include "core/state/outage.h"
 
 namespace esaas::state {
 namespace {
@@ -74,6 +75,7 @@ void apply(Cluster& cluster, const event::KeptBegan& payload, const event::Event
   kept.set_since_at_us(event.time_at_us());
   Node* node = find_node(cluster, payload.node());
   if (node == nullptr || node->place().volume_id() != name) return;
+  note_volume_left(cluster, *node, event.time_at_us());
   clear_place(*node);
   unassign(cluster, name);
   if (payload.returns()) node->set_kept_volume(name);

@@ -42,6 +42,7 @@ struct IndexInfo {
   std::vector<std::string> filters = {};
   std::vector<std::string> aliases = {};  ///< its other names: aliases, and the data stream that it is behind
   std::string refresh_interval = {};      ///< empty: the default
+  std::int64_t created_at_us = 0;         ///< by the clock of the master that made it; 0: not known
 };
 
 /// One member, as it tells of itself. Only when it was asked for (Questions).
@@ -61,6 +62,13 @@ struct NodeStore {
   std::map<std::string, std::uint64_t, std::less<>> indices;
 };
 
+struct ShardName {
+  std::string index;
+  std::uint32_t shard = 0;
+
+  friend auto operator<=>(const ShardName&, const ShardName&) = default;
+};
+
 /// One snapshot. Only when it was asked for.
 struct SnapshotInfo {
   std::string repository;
@@ -78,6 +86,7 @@ struct Questions {
   bool nodes = false;    ///< versions, plugins, attributes, disks
   bool explain = false;  ///< why a shard is not assigned, from 5.x on
   bool stores = false;   ///< how many bytes each member keeps
+  bool files = false;    ///< of which shards without a primary no member has files
   /// Repository and snapshot; an empty snapshot: all of the repository.
   std::vector<std::pair<std::string, std::string>> snapshots;
 
@@ -122,7 +131,8 @@ struct Observation {
   std::vector<NodeInfo> node_infos;                 ///< sorted by name
   std::vector<NodeStore> stores;                    ///< sorted by name
   std::vector<SnapshotInfo> snapshots;
-  std::string allocation_explanation;  ///< one sentence; empty when all is assigned, or it was not asked
+  std::vector<ShardName> shards_without_files = {};  ///< sorted; each of `nodes` has looked for them
+  std::string allocation_explanation;                ///< one sentence; empty when all is assigned, or it was not asked
   /// Which limit the answer exceeded, as "more than 1000 repositories". No part of it is used: the health is UNKNOWN.
   std::string excess = {};
 };

@@ -59,6 +59,7 @@ Questions questions_for(const state::Cluster& cluster, std::span<const state::Op
   Questions questions;
   questions.nodes = asks_about_nodes(cluster, operations);
   questions.explain = has_been_unassigned(cluster, now);
+  questions.files = questions.explain && cluster.has_outage();
   for (const state::Operation* operation : operations) {
     const model::Request& request = operation->request();
     if (request.has_take_snapshot())

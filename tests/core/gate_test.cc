@@ -77,6 +77,8 @@ class GateTest : public testing::Test {
         {R"(elasticsearch_request_intended { method: "DELETE" path: "/orders" })", "deleting an index"},
         {R"(elasticsearch_request_intended { method: "DELETE" path: "/_snapshot/backups/one" })",
          "deleting a snapshot"},
+        {R"(elasticsearch_request_intended { method: "POST" path: "/_cluster/reroute" body: "{}" })",
+         "starting a shard empty"},
         {"cluster_keys_replaced {}", "replacing a key"},
         {R"(following_changed { after { source: "other" } })", "moving an address"},
     };

@@ -11,6 +11,7 @@ endforeach()
 foreach(version 2.3.3 7.17.28)
   story(failed_move_${version} faults failed_move ${version})
 endforeach()
+story(abandoned_shard faults abandoned_shard)
 
 # Wrong configurations: tried beforehand, explained, and left by a way that keeps the data.
 story(rehearsal stories rehearsal)

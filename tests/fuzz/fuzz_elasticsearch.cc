@@ -34,6 +34,7 @@ extern "C" int fuzz_elasticsearch(const std::uint8_t* data, std::size_t size) {
     static_cast<void>(esaas::es::parse_disks(body, "search", *nodes).has_value());
   }
   static_cast<void>(esaas::es::parse_stores(body, "search").has_value());
+  static_cast<void>(esaas::es::parse_shards_without_files(body).has_value());
   if (const auto snapshots = esaas::es::parse_snapshots(body, "backup")) {
     for (const auto& snapshot : *snapshots) {
       ESAAS_ASSERT(!snapshot.state.empty() && snapshot.started_at_us >= 0, "a snapshot has no state or moment");

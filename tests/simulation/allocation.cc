@@ -54,6 +54,8 @@ void ElectedCluster::allocate_primary(const ShardKey& key, std::vector<RoutedCop
     if (node == nullptr) return;
     primary->node = node->id;
     primary->allocation_id = prng_.next();
+    // 2.x looks for this copy from now on, even if it never starts.
+    if (oldest_version().major < 5) set_in_sync(key, {primary->allocation_id});
   } else {
     // Also on an excluded node: what exists is better than nothing (a forced allocation).
     for (const auto& [id, member] : members_) {
@@ -68,6 +70,15 @@ void ElectedCluster::allocate_primary(const ShardKey& key, std::vector<RoutedCop
   }
   primary->state = CopyState::kInitializing;
   begin_recovery(key, primary->allocation_id, prng_.between(timings_.store_min, timings_.store_max));
+}
+
+bool ElectedCluster::start_empty(const ShardKey& key) {
+  const auto shard = routing_.find(key);
+  if (!can_publish() || !recovered_ || shard == routing_.end()) return false;
+  if (std::ranges::find_if(shard->second, &RoutedCopy::primary)->state != CopyState::kUnassigned) return false;
+  set_in_sync(key, {});
+  reroute();
+  return true;
 }
 
 void ElectedCluster::allocate_replicas(const ShardKey& key, std::vector<RoutedCopy>& copies) {

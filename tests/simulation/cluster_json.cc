@@ -242,6 +242,18 @@ std::string initial_shards_in(std::string_view body) {
   return found == settings.end() ? std::string{} : found->value;
 }
 
+std::set<ShardKey> empty_primaries_in(std::string_view body) {
+  std::set<ShardKey> shards;
+  if (body.empty()) return shards;
+  const json::value value = json::parse({body.data(), body.size()});
+  for (const json::value& command : value.at("commands").as_array()) {
+    const json::value& allocate = command.at("allocate");
+    if (!allocate.at("allow_primary").as_bool()) continue;
+    shards.insert({std::string(allocate.at("index").as_string()), allocate.at("shard").to_number<std::uint32_t>()});
+  }
+  return shards;
+}
+
 Result<Repository> parse_repository(std::string_view body) {
   json::error_code error;
   const json::value value = json::parse({body.data(), body.size()}, error);

@@ -34,6 +34,7 @@ struct IndexMetadata {
   bool closed = false;
   bool closed_is_routed = false;      ///< closed by 7.2 or later: its copies are where they were, and move like others
   std::uint32_t created_version = 0;  ///< Elasticsearch's own id: 2030399 is 2.3.3
+  Time created_at = {};
   Duration delayed_timeout = std::chrono::minutes{1};
   /// Per shard: the allocation ids of the copies that hold every acknowledged document. Empty: never allocated.
   std::vector<std::set<std::uint64_t>> in_sync;

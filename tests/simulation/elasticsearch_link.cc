@@ -94,6 +94,7 @@ void ElasticsearchLink::ask(const loop::ClusterAddress& address, const reconcile
   if (earlier_health && is_known(*earlier_health) && is_known(observation.health)) observation.health = *earlier_health;
   if (observation.health.status() != model::HEALTH_STATUS_UNKNOWN) observation.asked = questions;
   if (!questions.nodes) observation.node_infos.clear();
+  if (!questions.files) observation.shards_without_files.clear();
   if (observation.health.status() != model::HEALTH_STATUS_UNKNOWN) {
     for (const auto& [repository, name] : questions.snapshots) {
       for (auto& one : elasticsearch_.snapshots(address.cluster, repository, name)) {

@@ -135,6 +135,7 @@ bool ElectedCluster::create_index(const std::string& index, IndexMetadata settin
   if (master_.empty() || !recovered_ || metadata_->indices.contains(index)) return false;
   if (!can_publish()) return false;
   settings.in_sync.assign(settings.shards, {});
+  settings.created_at = clock_.now();
   const model::Version oldest = oldest_version();
   settings.created_version = (oldest.major * 10'000 + oldest.minor * 100 + oldest.patch) * 100 + 99;
   update_metadata([&](Metadata& metadata) { metadata.indices.emplace(index, std::move(settings)); });

@@ -104,6 +104,8 @@ class ElectedCluster : public std::enable_shared_from_this<ElectedCluster> {
   bool set_replicas(const std::string& index, std::uint32_t replicas);
   /// Of all of them or, when one is not there, of none.
   bool set_initial_shards(const std::set<std::string>& indices, const std::string& value);
+  /// A primary that is unassigned begins without documents.
+  bool start_empty(const ShardKey& key);
   /// Writes one document to every active copy of a shard. The shard and the document's number in it.
   std::optional<std::pair<ShardKey, std::uint64_t>> write_document(const std::string& index);
   /// Whether the value is taken (Elasticsearch 2.x ignores what it does not take, and says so only in its log).

@@ -184,6 +184,7 @@ class ModelElasticsearch {
   // model_http.cc
   ElasticsearchProcess* listening_on(const std::string& host, std::uint32_t port);
   HttpAnswer put_settings(ElectedCluster& cluster, std::string_view body);
+  HttpAnswer reroute(ElectedCluster& cluster, std::string_view body);
   HttpAnswer put_snapshot(ElectedCluster& cluster, const HttpRequest& request, std::string_view path);
   HttpAnswer change_votes(ElectedCluster& cluster, const HttpRequest& request);
   HttpAnswer index_request(ElectedCluster& cluster, const HttpRequest& request, std::string_view path);

@@ -20,6 +20,18 @@ HttpAnswer acknowledged(bool done) {
   return error(400, "illegal_argument_exception", "refused");
 }
 
+std::vector<reconcile::ShardName> shards_without_files(const ElectedCluster& cluster) {
+  std::vector<reconcile::ShardName> shards;
+  for (const auto& shard : cluster.routing()) {
+    const auto may_have_files = [&](const auto& member) {
+      return !cluster.responsive(member.first) || member.second.directory->copies.contains(shard.first);
+    };
+    if (active_primary(shard.second) == nullptr && std::ranges::none_of(cluster.members(), may_have_files))
+      shards.push_back({shard.first.index, shard.first.shard});
+  }
+  return shards;
+}
+
 std::string_view path_of(std::string_view target) { return target.substr(0, target.find('?')); }
 
 /// The value of a parameter in the query; empty when there is none.
@@ -122,9 +134,7 @@ std::optional<HttpAnswer> ModelElasticsearch::request(const std::string& host, s
   if ((path == "/_flush/synced" || path == "/_flush") && request.method == "POST") {
     return HttpAnswer{200, R"({"_shards":{"total":1,"successful":1,"failed":0}})"};
   }
-  if (path == "/_cluster/reroute" && request.method == "POST") {
-    return cluster->can_publish() ? acknowledged(true) : error(503, "master_not_discovered_exception");
-  }
+  if (path == "/_cluster/reroute" && request.method == "POST") return reroute(*cluster, request.body);
   if (path.starts_with(kSnapshotPath) && request.method == "PUT") return put_snapshot(*cluster, request, path);
   return index_request(*cluster, request, path);
 }
@@ -276,6 +286,18 @@ HttpAnswer ModelElasticsearch::index_request(ElectedCluster& cluster, const Http
   return error(400, "illegal_argument_exception", "no handler found");
 }
 
+HttpAnswer ModelElasticsearch::reroute(ElectedCluster& cluster, std::string_view body) {
+  if (!cluster.can_publish()) return error(503, "master_not_discovered_exception");
+  for (const ShardKey& key : empty_primaries_in(body)) {
+    if (!cluster.start_empty(key)) continue;
+    // A copy that comes back later loses against the new one.
+    for (auto& [volume, directory] : directories_) {
+      if (volume.starts_with(cluster.name() + ".")) directory.copies.erase(key);
+    }
+  }
+  return acknowledged(true);
+}
+
 std::optional<reconcile::Observation> ModelElasticsearch::observe(const std::string& host, std::uint32_t port,
                                                                   const std::string& name) {
   const ElasticsearchProcess* process = listening_on(host, port);
@@ -301,6 +323,7 @@ std::optional<reconcile::Observation> ModelElasticsearch::observe(const std::str
   std::ranges::sort(observation.node_infos, {}, &reconcile::NodeInfo::name);
   std::ranges::sort(observation.nodes);
   observe_shards(*cluster, observation);
+  observation.shards_without_files = shards_without_files(*cluster);
   for (const auto& [index, settings] : cluster->metadata().indices) {
     if (settings.closed && !settings.closed_is_routed) observation.closed_indices.push_back(index);
   }
@@ -325,7 +348,8 @@ std::optional<reconcile::Observation> ModelElasticsearch::observe(const std::str
                                    .replicas = settings.replicas,
                                    .auto_expand_replicas = {},
                                    .created_version = settings.created_version,
-                                   .initial_shards = settings.initial_shards});
+                                   .initial_shards = settings.initial_shards,
+                                   .created_at_us = to_us(settings.created_at)});
   }
   if (process->launch.version.major >= 7) {
     auto& voting = observation.voting_configuration.emplace();

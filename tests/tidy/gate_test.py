@@ -64,6 +64,9 @@ EFFECTS = [
         "reconcilers/proxies/grants.cc": (1, "an ElasticsearchRequestIntended"),
     }),
     Effect("deletes an index without the method DELETE", r"_delete_by_query|\bremove_index\b", {}),
+    Effect("starts a shard empty or from a stale copy", r"\ballow_primary\b|\ballocate_(empty|stale)_primary\b", {
+        "reconcilers/effects/elasticsearch/requests.cc": (1, "the body of an ElasticsearchRequestIntended"),
+    }),
     Effect("asks for a Permit", r"\bgate::pass\(", {
         LOOP + "parts/copies.cc": (1, "logs the warrant in IndexDropIntended"),
         "api/serve/local_copy.cc": (1, "before it renames a copy of the log"),

@@ -138,6 +138,19 @@ asio::awaitable<void> ask_about_stores(Node& node, const std::string& cluster, O
   observation.asked.stores = true;
 }
 
+asio::awaitable<void> ask_about_files(Node& node, const std::string& cluster, Observation& observation) {
+  auto body = co_await get(node, kShardStoresPath);
+  if (!body) co_return;
+  auto shards = parse_shards_without_files(*body);
+  if (!shards) co_return;
+  // The answer does not name the nodes that looked, and the one with the files may have left just before.
+  body = co_await get(node, kStatePath);
+  Observation after;
+  if (!body || !parse_cluster_state(*body, cluster, after) || after.starts != observation.starts) co_return;
+  observation.shards_without_files = std::move(*shards);
+  observation.asked.files = true;
+}
+
 asio::awaitable<void> ask_about_snapshots(Node& node, std::pair<std::string, std::string> asked,
                                           Observation& observation) {
   const auto& [repository, snapshot] = asked;
@@ -159,6 +172,7 @@ asio::awaitable<void> ask_besides(Node& node, const std::string& cluster, const 
                                   Observation& observation) {
   if (questions.nodes) co_await ask_about_nodes(node, cluster, observation);
   if (questions.stores) co_await ask_about_stores(node, cluster, observation);
+  if (questions.files) co_await ask_about_files(node, cluster, observation);
   for (const auto& asked : questions.snapshots) co_await ask_about_snapshots(node, asked, observation);
   if (!questions.explain) co_return;
   auto answer = co_await node.request("GET", kExplainPath, {});

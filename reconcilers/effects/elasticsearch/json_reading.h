@@ -13,6 +13,9 @@
 
 namespace esaas::es {
 
+/// The end of the year 9999: what is beyond it is no moment.
+inline constexpr std::int64_t kLatestMs = 253'402'300'799'000;
+
 /// kDataLoss: what of the answer is wrong.
 std::unexpected<Error> bad(std::string_view what);
 

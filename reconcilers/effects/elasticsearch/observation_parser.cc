@@ -128,6 +128,14 @@ Result<std::uint32_t> count_in(const json::object& settings, std::string_view ke
   return count;
 }
 
+/// An owner may have set any date; 0 when it is none.
+std::int64_t creation_of(const json::object& settings) {
+  const std::string_view text = string_in(settings, "creation_date");
+  std::int64_t ms = 0;
+  std::from_chars(text.data(), text.data() + text.size(), ms);
+  return ms > 0 && ms <= kLatestMs ? ms * 1000 : 0;
+}
+
 /// Its own limit of shards a node, and its filters.
 Result<void> parse_allocation(const json::object& settings, IndexInfo& index) {
   const json::object* routing = object_in(settings, "routing");
@@ -164,6 +172,7 @@ Result<IndexInfo> parse_index(std::string_view name, const json::object& object)
   ESAAS_TRY(index.replicas, count_in(*settings, "number_of_replicas"));
   index.auto_expand_replicas = string_in(*settings, "auto_expand_replicas");
   index.refresh_interval = string_in(*settings, "refresh_interval");
+  index.created_at_us = creation_of(*settings);
   if (const json::object* recovery = object_in(*settings, "recovery")) {
     index.initial_shards = string_in(*recovery, "initial_shards");
   }

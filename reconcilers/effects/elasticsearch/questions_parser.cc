@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <charconv>
 #include <set>
 
 #include "core/base/text.h"
@@ -108,7 +109,6 @@ std::string reason_of(const json::object& snapshot) {
 
 /// Microseconds since the epoch; 0 when there is none.
 std::int64_t moment_in(const json::object& object, std::string_view key) {
-  constexpr std::int64_t kLatestMs = 253'402'300'799'000;  // the year 9999: what is beyond it is no moment
   return std::min(large_number_in(object, key, 0), kLatestMs) * 1000;
 }
 
@@ -168,6 +168,27 @@ Result<std::vector<NodeStore>> parse_stores(std::string_view body, std::string_v
   ESAAS_CHECK(for_each_node(answer.get_object(), cluster, add));
   std::ranges::sort(stores, {}, &NodeStore::node);
   return stores;
+}
+
+Result<std::vector<reconcile::ShardName>> parse_shards_without_files(std::string_view body) {
+  ESAAS_TRY(const json::value answer, parse_object(body));
+  if (answer.get_object().contains("failures")) return fail(ErrorCode::kUnavailable, "A node could not be asked.");
+  const json::object* indices = object_in(answer.get_object(), "indices");
+  if (indices == nullptr) return bad("\"indices\" is missing");
+  std::vector<reconcile::ShardName> names;
+  for (const auto& [index, entry] : *indices) {
+    const json::object* shards = entry.is_object() ? object_in(entry.get_object(), "shards") : nullptr;
+    if (shards == nullptr) return bad("an index has no \"shards\"");
+    for (const auto& [number, shard] : *shards) {
+      const json::array* stores = shard.is_object() ? array_in(shard.get_object(), "stores") : nullptr;
+      std::uint32_t parsed = 0;
+      if (stores == nullptr || std::from_chars(number.begin(), number.end(), parsed).ec != std::errc{})
+        return bad("a shard has no number or no \"stores\"");
+      if (stores->empty()) names.push_back({std::string(index), parsed});
+    }
+  }
+  std::ranges::sort(names);
+  return names;
 }
 
 Result<std::vector<SnapshotInfo>> parse_snapshots(std::string_view body, std::string_view repository) {

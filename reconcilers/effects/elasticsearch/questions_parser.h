@@ -24,6 +24,8 @@ inline constexpr std::string_view kDisksPath =
 inline constexpr std::string_view kStoresPath =
     "/_nodes/stats/indices/store?level=indices&timeout=2s&filter_path="
     "cluster_name,nodes.*.name,nodes.*.indices.indices.*.store.size_in_bytes";
+/// Which nodes have files of the shards that lack a primary. A filter_path would drop the empty lists that matter.
+inline constexpr std::string_view kShardStoresPath = "/_shard_stores?status=red";
 /// Why some shard is not assigned, from 5.x on. Status 400: there is none that is not.
 inline constexpr std::string_view kExplainPath = "/_cluster/allocation/explain";
 
@@ -39,6 +41,9 @@ Result<void> parse_disks(std::string_view body, std::string_view cluster, std::v
 
 /// The body of kStoresPath, sorted by name. A node that could not be asked is not in it.
 Result<std::vector<reconcile::NodeStore>> parse_stores(std::string_view body, std::string_view cluster);
+
+/// The body of kShardStoresPath, sorted. kUnavailable when a node could not be asked.
+Result<std::vector<reconcile::ShardName>> parse_shards_without_files(std::string_view body);
 
 /// The body of snapshots_path when the status was 200, in the order of the answer. kNotFound when there is no such
 /// repository.

@@ -112,6 +112,19 @@ std::string replicas_body(std::uint32_t replicas) {
   return boost::json::serialize(boost::json::value{{"index", {{"number_of_replicas", replicas}}}});
 }
 
+std::string empty_primaries_body(const std::vector<reconcile::ShardName>& shards, std::vector<std::string> nodes) {
+  boost::json::array commands;
+  for (const reconcile::ShardName& one : shards) {
+    for (const std::string& node : nodes) {
+      commands.push_back(boost::json::object{
+          {"allocate", {{"index", one.index}, {"shard", one.shard}, {"node", node}, {"allow_primary", true}}}});
+    }
+    // So that the shards spread.
+    if (!nodes.empty()) std::ranges::rotate(nodes, nodes.begin() + 1);
+  }
+  return boost::json::serialize(boost::json::object{{"commands", std::move(commands)}});
+}
+
 std::string initial_shards_body(std::string_view value) {
   return boost::json::serialize(boost::json::value{{"index", {{"recovery", {{"initial_shards", value}}}}}});
 }

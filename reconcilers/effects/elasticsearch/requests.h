@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/events/fwd.h"
+#include "reconcilers/plan/observation.h"
 
 namespace esaas::event {
 class AllocationIntended;
@@ -48,6 +49,12 @@ std::string settings_body(const std::vector<model::Setting>& persistent, const s
 std::string replicas_body(std::uint32_t replicas);
 /// The same, of how many copies have to be found before one becomes a primary (2.x).
 std::string initial_shards_body(std::string_view value);
+
+/// With `explain`, a command that the engine's rules forbid is skipped instead of failing all.
+inline constexpr std::string_view kEmptyPrimariesPath =
+    "/_cluster/reroute?explain=true&master_timeout=2s&filter_path=acknowledged";
+/// POST (2.x): starts each shard without documents, on the first of the nodes that may take it.
+std::string empty_primaries_body(const std::vector<reconcile::ShardName>& shards, std::vector<std::string> nodes);
 
 /// PUT /_snapshot/REPOSITORY: one on a file system that all nodes share.
 std::string repository_body(const std::string& location, bool read_only = false);

@@ -185,6 +185,16 @@ TEST(QuestionsParser, ANodeWithoutShardsKeepsNothingAndASizeThatIsNoneIsRefused)
   EXPECT_FALSE(parse_stores("[]", "search").has_value());
 }
 
+TEST(QuestionsParser, AShardIsWithoutFilesOnlyIfEveryNodeHasLookedAndFoundNone) {
+  const std::string indices = R"("indices":{"b":{"shards":{"10":{"stores":[]},"2":{"stores":[]}}},
+      "a":{"shards":{"0":{"stores":[{"n":{"name":"data-0"},"version":-1,"store_exception":{}}]}}}})";
+  const std::vector<reconcile::ShardName> expected{{"b", 2}, {"b", 10}};
+  EXPECT_EQ(parse_shards_without_files("{" + indices + "}").value(), expected);
+  EXPECT_FALSE(parse_shards_without_files(R"({"failures":[{"node":"n"}],)" + indices + "}").has_value());
+  EXPECT_FALSE(parse_shards_without_files(R"({"indices":{"a":{"shards":{"0":{}}}}})").has_value());
+  EXPECT_FALSE(parse_shards_without_files("{}").has_value());
+}
+
 class EveryVersionThatExplains : public OfVersion {};
 INSTANTIATE_TEST_SUITE_P(Versions, EveryVersionThatExplains, testing::Values("5.6.16", "6.8.23", "7.17.28"), name_of);
 

@@ -1,0 +1,17 @@
+#pragma once
+// What the fold keeps of the time in which a cluster lacks primary shards or does not answer (state.proto, Outage).
+// Pure.
+
+#include <cstdint>
+
+#include "core/state/state.pb.h"
+
+namespace esaas::state {
+
+/// Green or yellow.
+bool has_all_primaries(const model::Health& health);
+
+/// The node is about to give up its volume, and with it whatever the cluster misses may go.
+void note_volume_left(Cluster& cluster, const Node& node, std::int64_t at_us);
+
+}  // namespace esaas::state

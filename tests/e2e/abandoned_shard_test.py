@@ -1,0 +1,57 @@
+"""abandoned_shard_test.py ESAAS: on Elasticsearch 2, an index whose first start failed takes documents once the cause is gone."""
+
+import os
+import pathlib
+import sys
+import time
+
+from followers import Side, installed, says
+
+HOUR_MS = 3_600_000
+
+
+def status_of(cluster, index):
+    return cluster.ask("/_cluster/health?level=indices")["indices"][index]["status"]
+
+
+def obstruct(cluster, index):
+    """A file where the shard's folder belongs, on every node."""
+    nodes = cluster.ask("/_nodes/stats/fs")["nodes"].values()
+    obstacles = [pathlib.Path(node["fs"]["data"][0]["path"], "indices", index, "0") for node in nodes]
+    for obstacle in obstacles:
+        owner = obstacle.parents[2].stat()
+        for folder in (obstacle.parents[1], obstacle.parent):
+            folder.mkdir(exist_ok=True)
+            os.chown(folder, owner.st_uid, owner.st_gid)
+        obstacle.touch()
+    return obstacles
+
+
+def has_failed(cluster, index):
+    shard = cluster.ask(f"/_cluster/state/routing_table/{index}")["routing_table"]["indices"][index]["shards"]["0"][0]
+    return shard["state"] == "UNASSIGNED" and shard["unassigned_info"]["reason"] == "ALLOCATION_FAILED"
+
+
+def main():
+    with installed(sys.argv[1], "127.0.67.191", "2.3.3") as esaas:
+        esaas.start()
+        esaas.run("tenant", "create", "shop")
+        cluster = Side(esaas, "a").create_of(esaas.version, 2)
+        cluster.fill("orders", 20)
+        obstacles = obstruct(cluster, "new") + obstruct(cluster, "old")
+        cluster.create_index("new")
+        cluster.create_index("old", creation_date=int(time.time() * 1000) - HOUR_MS)
+        esaas.wait("both fail", lambda: has_failed(cluster, "new") and has_failed(cluster, "old"))
+        for obstacle in obstacles:
+            obstacle.unlink(missing_ok=True)
+
+        esaas.wait("the new index starts", lambda: status_of(cluster, "new") == "green", timeout=240)
+        cluster.write("new", range(3))
+        assert (cluster.count("new"), cluster.count("orders")) == (3, 20)
+        assert status_of(cluster, "old") == "red", "an older index may be on a disk that is not mounted"
+        says(cluster.show("why", "cluster"), "policy_start_abandoned_shards")
+        cluster.report("the new index has started, and the old one waits for a person")
+
+
+if __name__ == "__main__":
+    main()

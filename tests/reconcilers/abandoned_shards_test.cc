@@ -1,0 +1,125 @@
+// When a shard that Elasticsearch 2 has given up on is started empty.
+
+#include "reconcilers/nodes/abandoned_shards.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "core/state/evolve_cluster.h"
+#include "core/state/evolve_elasticsearch.h"
+#include "core/state/outage.h"
+#include "reconcilers/reconcile.h"
+#include "tests/reconcilers/scene.h"
+
+namespace esaas::test {
+namespace {
+
+using std::chrono::minutes;
+using testing::ElementsAre;
+using testing::IsEmpty;
+
+/// Index "new" was created ten seconds before the cluster turned red, and no node has files of it.
+struct Abandoned : Scene {
+  Abandoned() : Scene(at_rest(2)) {
+    observation.indices = {{.name = "new", .shards = 1, .auto_expand_replicas = {}}};
+    created(-std::chrono::seconds{10});
+    observation.shards = {{.index = "new", .primary = true, .node = {}, .relocating_to = {}}};
+    observation.shards_without_files = {{"new", 0}};
+    turn(model::HEALTH_STATUS_RED);
+  }
+
+  void created(Duration from_now) { observation.indices[0].created_at_us = to_us(now + from_now); }
+
+  void turn(model::HealthStatus status) {
+    observation.health.set_status(status);
+    for (event::Event& event : reconcile::observe(cluster, observation, now)) {
+      event.set_time_at_us(to_us(now));
+      if (event.has_cluster_health_changed()) state::apply(cluster, event.cluster_health_changed(), event);
+    }
+  }
+
+  /// The minutes at which a request is made. None of them helps.
+  std::vector<int> tries_in(int count, bool are_answered = true) {
+    std::vector<int> tries;
+    for (int minute = 0; minute <= count; ++minute, now += minutes{1}) {
+      observation.observed_at = observation.arrived_at = now;
+      const reconcile::Input given = input();
+      reconcile::Draft draft(given);
+      reconcile::reconcile_abandoned_shards(reconcile::View(given), draft);
+      reconcile::Plan made = draft.take();
+      EXPECT_THAT(made.repeats, IsEmpty());
+      if (made.actions.empty()) continue;
+      event::Event& intent = made.actions.front().events.front();
+      intent.set_seq(static_cast<std::uint64_t>(1000 + minute));
+      intent.set_time_at_us(to_us(now));
+      body = intent.elasticsearch_request_intended().body();
+      state::apply(cluster, intent.elasticsearch_request_intended(), intent);
+      event::ElasticsearchRequestAnswered answer;
+      answer.set_request_seq(intent.seq());
+      answer.set_accepted(true);
+      if (are_answered) state::apply(cluster, answer, intent);
+      tries.push_back(minute);
+    }
+    return tries;
+  }
+
+  std::string body;  ///< of the last request
+};
+
+TEST(AbandonedShards, AreStartedEmptyAtGrowingIntervalsUntilTheOutageEnds) {
+  Abandoned scene;
+  EXPECT_THAT(scene.tries_in(30), ElementsAre(0, 1, 2, 3, 5, 8, 12, 18, 27));
+  ASSERT_EQ(scene.cluster.requests_size(), 1);
+  EXPECT_EQ(scene.body, R"({"commands":[{"allocate":{"index":"new","shard":0,"node":"data-0","allow_primary":true}},)"
+                        R"({"allocate":{"index":"new","shard":0,"node":"data-1","allow_primary":true}}]})");
+  scene.turn(model::HEALTH_STATUS_YELLOW);
+  EXPECT_FALSE(scene.cluster.has_outage());
+  EXPECT_EQ(scene.cluster.requests_size(), 0);
+}
+
+TEST(AbandonedShards, ARequestWithoutAnAnswerIsNotSentAgainOnceTheShardHasFiles) {
+  Abandoned scene;
+  EXPECT_THAT(scene.tries_in(0, false), ElementsAre(0));
+  scene.observation.shards_without_files.clear();
+  EXPECT_THAT(scene.tries_in(5), IsEmpty());
+}
+
+TEST(AbandonedShards, AnOutageLastsThroughSilence) {
+  Abandoned scene;
+  scene.now += minutes{10};
+  scene.turn(model::HEALTH_STATUS_UNKNOWN);
+  scene.now += minutes{10};
+  scene.turn(model::HEALTH_STATUS_RED);
+  EXPECT_THAT(scene.tries_in(0), ElementsAre(0));
+}
+
+TEST(AbandonedShards, NothingIsStartedThatMayHaveHadDocuments) {
+  state::Operation restore;
+  restore.mutable_request()->mutable_restore_snapshot();
+  const std::map<std::string, std::function<void(Abandoned&)>> doubts{
+      {"older than the outage", [](Abandoned& scene) { scene.created(-minutes{3}); }},
+      {"dated in the future", [](Abandoned& scene) { scene.created(minutes{30}); }},
+      {"without a date", [](Abandoned& scene) { scene.observation.indices[0].created_at_us = 0; }},
+      {"a day old", [](Abandoned& scene) { scene.now += std::chrono::hours{24}; }},
+      {"a node is away", [](Abandoned& scene) { std::erase(scene.observation.nodes, "data-1"); }},
+      {"a node has no volume",
+       [](Abandoned& scene) { scene.node("data-1").set_place_status(state::PLACE_STATUS_TRANSIENT); }},
+      {"a volume was given up",
+       [](Abandoned& scene) { state::note_volume_left(scene.cluster, scene.node("data-1"), to_us(scene.now)); }},
+  };
+  for (const auto& [name, doubt] : doubts) {
+    Abandoned scene;
+    doubt(scene);
+    EXPECT_THAT(scene.tries_in(5), IsEmpty()) << name;
+  }
+
+  const Abandoned scene;
+  reconcile::Input input = scene.input();
+  input.side_operations = {&restore};
+  reconcile::Draft draft(input);
+  reconcile::reconcile_abandoned_shards(reconcile::View(input), draft);
+  EXPECT_THAT(draft.take().actions, IsEmpty()) << "a restore is under way";
+}
+
+}  // namespace
+}  // namespace esaas::test
