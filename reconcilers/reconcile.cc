@@ -22,6 +22,7 @@
 #include "reconcilers/nodes/recovery.h"
 #include "reconcilers/nodes/rerouting.h"
 #include "reconcilers/nodes/restoring.h"
+#include "reconcilers/nodes/write_quorum.h"
 #include "reconcilers/operations/progress.h"
 #include "reconcilers/operations/side_operations.h"
 #include "reconcilers/placement/placement.h"
@@ -103,6 +104,7 @@ void reconcile_running(const View& view, Draft& draft) {
   reconcile_renewal(view, draft);
   reconcile_following(view, draft);
   reconcile_write_blocks(view, draft);
+  reconcile_write_quorum(view, draft);
   reconcile_stale_receipts(view, draft);
   reconcile_grants(view, draft);
   reconcile_kept(view, draft);

@@ -32,6 +32,10 @@ inline constexpr Engines kAnswerLocally{since({9})};
 // ---- Nodes ----
 /// It does not know which copies of a shard are in sync, and makes the first that it finds the primary.
 inline constexpr Engines kPromoteStaleCopies{before({5})};
+/// Its start script looks for the option -d in the text of all arguments, and so inside values too.
+inline constexpr Engines kFindDaemonOptionInValues{before({7})};
+/// A write to an index with two or more replicas waits for a majority of the copies.
+inline constexpr Engines kWriteToMajority{before({5})};
 /// If the first start of a new shard fails, it waits for ever for a copy that never existed.
 inline constexpr Engines kAbandonNewShards{before({5})};
 inline constexpr Engines kRunAsRoot{before({5})};

@@ -156,6 +156,7 @@ std::set<std::string> all_rules() {
                            "source_is_down",
                            "standby_is_behind",
                            "writes_are_blocked",
+                           "writes_lack_copies",
                            "certificates_have_expired",
                            "planning_failed",
                            "planning_hung",

@@ -1,0 +1,26 @@
+#include <gtest/gtest.h>
+
+#include "tests/reconcilers/scene.h"
+
+namespace esaas::test {
+namespace {
+
+bool is_told(std::uint32_t nodes, std::uint32_t replicas, const std::string& version = "2.3.3") {
+  Scene scene = Scene::at_rest(nodes);
+  scene.cluster.mutable_spec()->set_version(version);
+  scene.observation.health.set_unassigned_shards(1);
+  scene.observation.indices = {{.name = "logs", .shards = 1, .replicas = replicas, .auto_expand_replicas = {}}};
+  return scene.holds("writes_lack_copies", "");
+}
+
+TEST(WriteQuorum, AnIndexThatCanNeverTakeAWriteIsNamed) {
+  EXPECT_TRUE(is_told(1, 2));
+  EXPECT_TRUE(is_told(2, 3));
+  EXPECT_FALSE(is_told(1, 1)) << "of two copies one is enough";
+  EXPECT_FALSE(is_told(2, 2));
+  EXPECT_FALSE(is_told(3, 4));
+  EXPECT_FALSE(is_told(1, 2, "5.6.16"));
+}
+
+}  // namespace
+}  // namespace esaas::test
