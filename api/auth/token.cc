@@ -8,11 +8,11 @@
 
 #include "core/base/assert.h"
 #include "core/base/hash.h"
+#include "core/base/redaction.h"
 
 namespace esaas::api::auth {
 namespace {
 
-constexpr std::string_view kTokenPrefix = "esaas_";
 constexpr std::size_t kRandomBytes = 32;
 constexpr std::size_t kEncodedLength = 43;  // base64url of 32 bytes, without padding
 constexpr std::string_view kScheme = "bearer";

@@ -1,11 +1,15 @@
 #include "api/cli/cli.h"
 
+#include <unistd.h>
 #include <CLI/CLI.hpp>
 
+#include <algorithm>
+#include <array>
 #include <cstdint>
 #include <cstdlib>
 #include <iostream>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "api/cli/advice_command.h"
@@ -14,7 +18,9 @@
 #include "api/cli/import_command.h"
 #include "api/cli/output.h"
 #include "api/cli/session.h"
+#include "api/cli/terminal_filter.h"
 #include "api/config/suggestion.h"
+#include "core/base/redaction.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -114,9 +120,16 @@ std::vector<std::string> known_words(const CLI::App& app) {
   return words;
 }
 
+/// Its output is for programs and files, where every byte counts. Any other may reach a terminal through a pipe too.
+bool prints_data(const CLI::App& app, const Session& session) {
+  constexpr std::array kOfData{"audit", "usage", "bill", "export", "backup", "log", "events", "digest"};
+  return session.json || session.output == "csv" ||
+         std::ranges::any_of(kOfData, [&](const char* name) { return app.got_subcommand(name); });
+}
+
 int report(const CLI::App& app, const CLI::ParseError& error) {
   if (error.get_exit_code() == static_cast<int>(CLI::ExitCodes::Success)) return app.exit(error);  // help, version
-  std::cerr << "esaas: " << error.what();
+  std::cerr << "esaas: " << without_secrets(error.what());
   for (const auto& wrong : app.remaining(true)) std::cerr << config::suggestion(wrong, known_words(app));
   const CLI::App* last = &app;
   std::string path = "esaas";
@@ -185,6 +198,10 @@ int run(int argc, char** argv, const Programs& programs) {
   } catch (const CLI::ParseError& error) {
     return report(app, error);
   }
+  if (app.got_subcommand("serve")) return action();
+  const TerminalFilter errors(std::cerr);
+  std::optional<TerminalFilter> output;
+  if (::isatty(STDOUT_FILENO) == 1 || !prints_data(app, session)) output.emplace(std::cout);
   return action();
 }
 

@@ -161,6 +161,9 @@ Result<void> Client::Impl::prepare_tls() {
 
 http_client::Request Client::Impl::to_request(const Query& query) const {
   http_client::Request request{std::string(query.method), query.target, query.headers, query.body};
+  // A reason may have several lines, and a header only one.
+  for (auto& [name, value] : request.headers)
+    std::ranges::replace_if(value, [](unsigned char c) { return (c < ' ' && c != '\t') || c == 0x7f; }, ' ');
   request.headers.emplace_back("Connection", "close");
   if (!token_.empty()) request.headers.emplace_back("Authorization", "Bearer " + token_);
   if (!query.body.empty()) request.headers.emplace_back("Content-Type", "application/json");

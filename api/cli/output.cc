@@ -10,6 +10,7 @@
 #include <iostream>
 #include <set>
 
+#include "core/base/redaction.h"
 #include "store/export/text_record.h"
 
 namespace esaas::api::cli {
@@ -239,7 +240,7 @@ std::string error_text(const Error& error) {
 }
 
 int print_error(const Error& error) {
-  std::cerr << "esaas: " << error_text(error) << "\n";
+  std::cerr << "esaas: " << without_secrets(error_text(error)) << "\n";
   switch (error.code) {
     case ErrorCode::kUnavailable:
     case ErrorCode::kDeadlineExceeded:

@@ -9,6 +9,7 @@
 
 #include "api/cli/commands.h"
 #include "api/cli/signal_text.h"
+#include "api/cli/terminal_filter.h"
 #include "api/monitor/charted.h"
 
 namespace esaas::api::cli {
@@ -89,8 +90,8 @@ int run_top(const Session& session, const TopOptions& options) {
   }
   // It outlasts a restart of the controller.
   for (;; screen = top_screen(session, options)) {
-    std::cout << "\033[H\033[J" << (screen ? *screen : error_text(screen.error()) + "\n") << "Ctrl-C ends it\n"
-              << std::flush;
+    TerminalFilter::write_raw(std::cout, "\033[H\033[J");
+    std::cout << (screen ? *screen : error_text(screen.error()) + "\n") << "Ctrl-C ends it\n" << std::flush;
     std::this_thread::sleep_for(kRefresh);
   }
 }

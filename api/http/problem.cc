@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/redaction.h"
 #include "core/base/text.h"
 
 namespace esaas::api::http {
@@ -41,17 +42,19 @@ constexpr std::array kRuleStatuses{
     RuleRow{"outcome_unknown", 503},        // the next leader will answer
 };
 
-/// A problem may quote what a client sent, which need not be text; JSON is.
+/// A problem may quote what a client sent, which need not be text, and may be a secret.
+std::string quoted_text(std::string_view text) { return without_secrets(to_valid_utf8(text)); }
+
 std::string to_text(std::string_view type, unsigned status, std::string_view detail, std::string_view field,
                     std::string_view rule, std::string_view instance) {
   boost::json::object problem;
   problem["type"] = "urn:esaas:problem:" + std::string(type);
   problem["title"] = reason_phrase(status);
   problem["status"] = status;
-  problem["detail"] = to_valid_utf8(detail);
-  if (!field.empty()) problem["field"] = to_valid_utf8(field);
+  problem["detail"] = quoted_text(detail);
+  if (!field.empty()) problem["field"] = quoted_text(field);
   if (!rule.empty()) problem["rule"] = rule;
-  if (!instance.empty()) problem["instance"] = to_valid_utf8(instance);
+  if (!instance.empty()) problem["instance"] = quoted_text(instance);
   return boost::json::serialize(problem);
 }
 

@@ -5,8 +5,11 @@
 #include <boost/json/object.hpp>
 #include <boost/json/serialize.hpp>
 
+#include <algorithm>
 #include <atomic>
 #include <memory>
+
+#include "core/base/redaction.h"
 
 namespace esaas::api::log {
 namespace {
@@ -41,16 +44,19 @@ std::string format_line(Format format, std::string_view event, const Fields& fie
   if (format == Format::kJson) {
     boost::json::object line;
     line["event"] = event;
-    for (const auto& [name, value] : fields) line[name] = value;
+    for (const auto& [name, value] : fields) line[name] = without_secrets(value);
     return boost::json::serialize(line);
   }
   std::string line(event);
-  for (const auto& [name, value] : fields) {
+  for (const auto& [name, given] : fields) {
+    const std::string value = without_secrets(given);
     line += ' ';
     line += name;
     line += '=';
     // What is not a plain word is quoted, so that a value cannot pass for another field or another line.
-    const bool plain = !value.empty() && value.find_first_of(" =\"\\\r\n\t") == std::string::npos;
+    const bool plain = !value.empty() && std::ranges::none_of(value, [](unsigned char c) {
+      return c <= ' ' || c == '=' || c == '"' || c == '\\';
+    });
     line += plain ? value : boost::json::serialize(boost::json::string(value));
   }
   return line;

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/redaction.h"
 #include "core/base/text.h"
 #include "core/events/event.pb.h"
 
@@ -16,16 +17,20 @@ using google::protobuf::FieldDescriptor;
 using google::protobuf::Message;
 using google::protobuf::Reflection;
 
+bool is_storable(std::string_view text) { return is_valid_utf8(text) && !has_token(text); }
+
+std::string to_storable(std::string_view text) { return without_tokens(to_valid_utf8(text)); }
+
 void mend_text(Message& message, const Reflection& reflection, const FieldDescriptor& field) {
   std::string scratch;
   if (!field.is_repeated()) {
     const std::string& text = reflection.GetStringReference(message, &field, &scratch);
-    if (!is_valid_utf8(text)) reflection.SetString(&message, &field, to_valid_utf8(text));
+    if (!is_storable(text)) reflection.SetString(&message, &field, to_storable(text));
     return;
   }
   for (int i = 0; i < reflection.FieldSize(message, &field); ++i) {
     const std::string& text = reflection.GetRepeatedStringReference(message, &field, i, &scratch);
-    if (!is_valid_utf8(text)) reflection.SetRepeatedString(&message, &field, i, to_valid_utf8(text));
+    if (!is_storable(text)) reflection.SetRepeatedString(&message, &field, i, to_storable(text));
   }
 }
 

@@ -3,6 +3,7 @@
 #include <chrono>
 #include <utility>
 
+#include "core/model/ids.h"
 #include "reconcilers/facts/drained.h"
 #include "reconcilers/plan/held.h"
 
@@ -32,9 +33,15 @@ bool shows_place(const OwnOffer& own, const model::Resources& size) {
 }
 
 std::string why_nothing_is_offered(const View& view) {
-  const std::string_view refusal = view.input().role_refusal;
+  std::string refusal(view.input().role_refusal);
   if (refusal.empty()) return {};
-  return "Mesos offers nothing to tenant " + view.cluster().tenant() + ": " + std::string(refusal);
+  // The master lists all roles of the request, and so names other tenants.
+  const std::size_t list = refusal.find('{');
+  if (list != std::string::npos) {
+    const std::size_t end = std::min(refusal.find('}', list), refusal.size());
+    refusal.replace(list + 1, end - list - 1, " " + model::role_of_tenant(view.cluster().tenant()) + " ");
+  }
+  return "Mesos offers nothing to tenant " + view.cluster().tenant() + ": " + refusal;
 }
 
 void hold_for_own_agent(const View& view, Draft& draft, const state::Node& node) {

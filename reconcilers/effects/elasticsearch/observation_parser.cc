@@ -280,7 +280,7 @@ Result<std::optional<Voting>> parse_voting(const json::object& metadata, const N
 }
 
 /// An address may carry a user's password before its host, or a signature behind it. What is observed may be logged.
-std::string without_secrets(std::string_view address) {
+std::string without_credentials(std::string_view address) {
   const auto scheme = address.find("://");
   if (scheme == std::string_view::npos) return std::string(address);
   address = address.substr(0, address.find_first_of("?#", scheme));
@@ -295,7 +295,7 @@ std::string without_secrets(std::string_view address) {
 std::string location_of(const json::object& settings) {
   std::string location;
   for (const std::string_view key : {"location", "url", "bucket", "container", "base_path"}) {
-    const std::string part = without_secrets(string_in(settings, key));
+    const std::string part = without_credentials(string_in(settings, key));
     if (!part.empty()) location += (location.empty() ? "" : "/") + part;
   }
   return location;
