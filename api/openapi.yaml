@@ -1514,6 +1514,56 @@ paths:
       responses:
         '200': {description: The names, content: {application/json: {schema: {type: object, required: [installation, taken_over], properties: {installation: {type: string}, taken_over: {type: array, items: {type: string}}}}, example: {installation: south, taken_over: [north]}}}}
         default: {$ref: '#/components/responses/problem'}
+  /v1/firewall:
+    get:
+      operationId: list_firewall
+      summary: List for each cluster what its tasks may connect to, and which of its ports only its own agents may reach
+      x-roles: voa
+      x-no-at: firewalls need only what holds now
+      parameters:
+        - $ref: '#/components/parameters/agent_address'
+        - $ref: '#/components/parameters/wide_limit'
+        - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The clusters, by name
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [items]
+                properties:
+                  next_cursor: {type: string}
+                  items:
+                    type: array
+                    items:
+                      type: object
+                      required: [cluster, group, reachable, guarded, peers]
+                      properties:
+                        cluster: {type: string}
+                        group: {type: integer, description: The Unix group of its confined tasks}
+                        reachable: {type: array, items: {type: object, required: [address, port], properties: {address: {type: string}, port: {type: integer}}}}
+                        guarded: {type: array, items: {type: object, required: [address, port], properties: {address: {type: string}, port: {type: integer}}}}
+                        peers: {type: array, items: {type: string}}
+              example: {items: [{cluster: search, group: 1000000012, reachable: [{address: 10.0.0.5, port: 31000}], guarded: [{address: 10.0.0.5, port: 31000}], peers: [10.0.0.5]}]}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/installation/findings:
+    get:
+      operationId: list_findings
+      summary: List what is unsafe in the installation, each with its remedy
+      x-roles: voa
+      x-no-at: it tells of the configuration, which is not in the log
+      parameters:
+        - $ref: '#/components/parameters/wide_limit'
+        - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: Those of the installation first, then those of each cluster
+          content:
+            application/json:
+              schema: {type: object, required: [items], properties: {next_cursor: {type: string}, items: {type: array, items: {type: object, required: [check, problem, remedy], properties: {check: {type: string}, cluster: {type: string}, problem: {type: string}, remedy: {type: string}}}}}}
+              example: {items: [{check: backups, problem: No backups of the log are scheduled., remedy: Set backup.directory and backup.period_s.}]}
+        default: {$ref: '#/components/responses/problem'}
   /v1/installation/take-over:
     post:
       operationId: take_over_installation
@@ -2574,6 +2624,7 @@ components:
     Reason: {name: X-Reason, in: header, description: 'Reason for the change, kept in the audit log; can also be sent as "reason" in the body', schema: {type: string, maxLength: 500}}
     LastEventId: {name: Last-Event-ID, in: header, description: 'Number of the last event received', schema: {type: integer}}
     action: {name: action, in: query, schema: {type: string, enum: [create, scale, resize, delete, suspend, resume, label, restart, upgrade, configure, settings, replicas, open_indices, close_indices, index_settings, install_plugin, remove_plugin, register_repository, take_snapshot, delete_snapshot, restore_snapshot, policies, proxies, install_kibana, remove_kibana, set_companion, remove_companion, security, set_user, remove_user, copy, switch_over, release, undelete, protect, restore_kept, purge_kept, reinstate, set_retention, pause, continue, cancel, override, create_tenant, delete_tenant, set_quota, set_policies, issue_token, revoke_token, use_token, request, configure_sink, remove_sink, publish_price_list, close_invoice, set_budget, set_billing_terms, name_seller, silence_alert, end_silence, set_autoscaling, book, sign_digest, set_account, remove_account, set_password, sign_in, sign_out, take_backup, take_over_installation, evacuate_agent, return_agent, declare_lost]}}
+    agent_address: {name: address, in: query, description: Only clusters with a node on the agent of this address, schema: {type: string}}
     at: {name: at, in: query, description: 'Point in time: an event number or an RFC 3339 time between the first and the newest event. The response header ESaaS-Seq has the number of the last event before it', schema: {type: string}}
     moment_from: {name: from, in: query, description: Event number or time, schema: {type: string}}
     moment_to: {name: to, in: query, description: 'Event number or time; default: now', schema: {type: string}}

@@ -79,6 +79,7 @@ void add_client_commands(CLI::App& app, Session& session, Action& action) {
   add_installation_commands(app, session, action);
   add_controllers_command(app, session, action);
   add_agent_commands(app, session, action);
+  add_firewall_command(app, session, action);
   add_node_lost_command(*app.get_subcommand("cluster"), session, action);
   add_log_commands(app, session, action);
   add_plan_command(app, session, action);

@@ -1,4 +1,4 @@
-// esaas installation ..., and esaas catalogue
+// esaas installation ..., esaas doctor and esaas catalogue
 
 #include <boost/json/array.hpp>
 
@@ -40,6 +40,24 @@ int take_over(const Session& session, const TakeOverOptions& options) {
   return kSuccess;
 }
 
+int doctor(const Session& session) {
+  const auto findings = session.list("/v1/installation/findings", 0);
+  if (!findings) return print_error(findings.error());
+  if (session.json || !session.output.empty()) {
+    session.print_items(*findings,
+                        {{"CHECK", "check"}, {"CLUSTER", "cluster"}, {"PROBLEM", "problem"}, {"REMEDY", "remedy"}});
+  } else {
+    for (const auto& item : *findings) {
+      const auto& finding = item.as_object();
+      const std::string subject = finding.contains("cluster") ? " of cluster " + cell(finding, "cluster") : "";
+      std::cout << cell(finding, "check") << subject << "\n  " << cell(finding, "problem")
+                << "\n  Remedy: " << cell(finding, "remedy") << "\n\n";
+    }
+    std::cout << findings->size() << (findings->size() == 1 ? " finding\n" : " findings\n");
+  }
+  return findings->empty() ? kSuccess : kOperationFailed;
+}
+
 }  // namespace
 
 void add_installation_commands(CLI::App& app, Session& session, Action& action) {
@@ -53,6 +71,8 @@ void add_installation_commands(CLI::App& app, Session& session, Action& action) 
                                       {{"installation", "installation"}, {"taken over", "taken_over"}});
         };
       });
+  app.add_subcommand("doctor", "List what is unsafe in the installation, with remedies; exit code 1 if anything is")
+      ->callback([&session, &action] { action = [&session] { return doctor(session); }; });
   app.add_subcommand("catalogue", "List the available versions and their plugins")->callback([&session, &action] {
     action = [&session] {
       const auto catalogue = session.get("/v1/catalogue");

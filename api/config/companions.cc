@@ -69,6 +69,7 @@ void read_program_source(TableReader& reader, model::ProgramSource& source) {
 void read_parameter(TableReader& reader, const toml::table& table, model::CompanionParameter& parameter) {
   reader.text("description", parameter.description);
   reader.text("pattern", parameter.pattern);
+  reader.flag("destination", parameter.is_destination);
   reader.text("default", parameter.default_value.emplace());
   if (!table.contains("default")) parameter.default_value.reset();
   if (const re2::RE2 pattern(parameter.pattern, re2::RE2::Quiet); !pattern.ok()) {

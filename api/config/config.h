@@ -14,7 +14,9 @@
 #include "api/auth/settings.h"
 #include "api/http/limits.h"
 #include "api/logging/log.h"
+#include "core/base/network.h"
 #include "core/model/kafka_cluster.h"
+#include "core/state/isolation.h"
 #include "reconcilers/effects/mesos/master_address.h"
 #include "reconcilers/reservations/adoption.h"
 
@@ -31,6 +33,7 @@ struct HttpConfig {
   bool allow_plain_remote = false;
   std::filesystem::path certificate_file;
   std::filesystem::path key_file;
+  std::vector<Network> trusted_proxies;
   http::Limits limits;
 };
 
@@ -157,6 +160,7 @@ struct Config {
   std::vector<KibanaConfig> kibanas;
   std::vector<model::KafkaCluster> kafkas;
   std::shared_ptr<const model::CompanionCatalogue> companions;  ///< with the built-in kinds, and `kafkas`
+  state::Isolation isolation;  ///< as written; serve/isolation.h adds what follows from the other tables
   LogConfig log;
   BackupConfig backup;
   MonitoringConfig monitoring;

@@ -8,6 +8,7 @@
 
 #include "api/config/companions.h"
 #include "api/config/ha.h"
+#include "api/config/isolation.h"
 #include "api/config/sign_in.h"
 #include "api/config/sources.h"
 #include "api/config/table_reader.h"
@@ -91,6 +92,13 @@ void read_http(const toml::table* table, HttpConfig& http, Reading& reading) {
   read_listen(reader, http);
   http.threads = static_cast<std::uint32_t>(reader.number("threads", http.threads, 0, 256));
   reader.flag("allow_plain_remote", http.allow_plain_remote);
+  std::vector<std::string> proxies;
+  reader.texts("trusted_proxies", proxies);
+  for (const std::string& proxy : proxies) {
+    const auto network = Network::parse(proxy);
+    if (!network) reader.mistake("trusted_proxies", "must list addresses or networks, such as 10.0.0.0/24");
+    if (network) http.trusted_proxies.push_back(*network);
+  }
   TableReader tls(reader.table("tls"), "http.tls.", reading.mistakes);
   tls.path("certificate_file", http.certificate_file, reading.directory);
   tls.path("key_file", http.key_file, reading.directory);
@@ -423,6 +431,7 @@ Config read_all(const toml::table& table, Reading& reading) {
   haproxy.done();
   read_kibanas(reader.tables("kibana"), config, reading);
   read_companions(reader, reading.directory, config, reading.mistakes);
+  config.isolation = read_isolation(reader.table("isolation"), reading.mistakes);
   read_log(reader.table("log"), config.log, reading);
   TableReader store(reader.table("store"), "store.", reading.mistakes);
   config.snapshot_events = store.number("snapshot_events", config.snapshot_events, 100, 100'000'000);

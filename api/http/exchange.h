@@ -19,6 +19,7 @@
 
 #include "api/http/limits.h"
 #include "api/http/request.h"
+#include "reconcilers/loop/fair_shares.h"
 
 namespace esaas::api::http {
 
@@ -30,6 +31,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
 
   Request request;
   std::string peer_address;  ///< the client's, also of a request that a standby has forwarded
+  loop::ShareHolder holder;  ///< whose shares the request uses; set by the service once it knows
   const Limits& limits;
   std::shared_ptr<void> upstream;  ///< a standby's connection to the leader, kept for this connection's next request
 

@@ -12,7 +12,7 @@ struct Limits {
   std::uint64_t body_bytes_max = 1024 * 1024;            ///< of an ordinary request
   std::uint64_t batch_body_bytes_max = 8 * 1024 * 1024;  ///< of POST /v1/operations/batch
   std::size_t batch_operations_max = 4096;
-  std::size_t connections_max = 1024;            ///< one more is answered 503
+  std::size_t connections_max = 1024;            ///< one more takes the seat of another, or is answered 503
   std::size_t streams_max = 64;                  ///< open event streams and exports
   std::chrono::milliseconds stream_wait{1'000};  ///< for another stream to end when there are so many; then 503
   std::chrono::milliseconds handshake_timeout{10'000};

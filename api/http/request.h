@@ -30,6 +30,7 @@ struct Request {
   std::string fetch_site;       ///< Sec-Fetch-Site
   std::string reason;           ///< X-Reason
   std::string peer;             ///< ESaaS-Peer: another controller sends it
+  std::string forwarded_for;    ///< X-Forwarded-For
   std::string repeated_header;  ///< the name of a header above that came twice; empty in a good request
   bool has_idempotency_key = false;
   bool keep_alive = true;

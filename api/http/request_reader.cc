@@ -56,7 +56,8 @@ void take_headers(const Message& message, Request& request) {
                      {"Host", &Request::host},
                      {"X-CSRF-Token", &Request::csrf_token},
                      {"Sec-Fetch-Site", &Request::fetch_site},
-                     {"ESaaS-Peer", &Request::peer}};
+                     {"ESaaS-Peer", &Request::peer},
+                     {"X-Forwarded-For", &Request::forwarded_for, ","}};
   for (auto& header : wanted) (request.*header.value).clear();
   request.repeated_header.clear();
   for (const auto& field : message) {

@@ -9,7 +9,6 @@
 #include <boost/asio/use_awaitable.hpp>
 
 #include <algorithm>
-#include <atomic>
 #include <optional>
 #include <thread>
 #include <vector>
@@ -26,15 +25,17 @@ using Tcp = asio::ip::tcp;
 class Server::Impl {
  public:
   Impl(ServerSettings settings, Service& service)
-      : settings_(std::move(settings)),
-        context_{service, settings_.limits, connections_, streams_, nullptr, settings_.on_exception} {}
+      : seats_(settings.limits.connections_max),
+        streams_(settings.limits.streams_max),
+        settings_(std::move(settings)),
+        context_{service, settings_.limits, settings_.trusted_proxies, streams_, nullptr, settings_.on_exception} {}
 
   Result<void> start();
   void stop();
 
   std::uint16_t port_ = 0;
-  std::atomic<std::size_t> connections_ = 0;
-  std::atomic<std::size_t> streams_ = 0;
+  Seats seats_;
+  loop::FairShares streams_;
 
  private:
   Result<void> load_tls();
@@ -115,17 +116,15 @@ asio::awaitable<void> Server::Impl::accept_connections() {
 }
 
 void Server::Impl::take(Tcp::socket socket, Shard& shard) {
-  if (connections_.fetch_add(1, std::memory_order_relaxed) >= settings_.limits.connections_max) {
-    connections_.fetch_sub(1, std::memory_order_relaxed);
-    turn_away(socket);
-    return;
-  }
-  if (&shard == shards_.front().get()) {
-    start_session(shard, context_, std::move(socket));
-    return;
-  }
-  asio::post(shard.context(), [this, &shard, socket = std::move(socket)]() mutable {
-    start_session(shard, context_, std::move(socket));
+  boost::system::error_code ec;
+  const auto endpoint = socket.remote_endpoint(ec);
+  std::string address = ec ? std::string() : endpoint.address().to_string();
+  auto seat = seats_.take("at " + address);
+  if (seat == nullptr) return turn_away(socket);
+  Arrival arrival{std::move(socket), std::move(address), std::move(seat)};
+  if (&shard == shards_.front().get()) return start_session(shard, context_, std::move(arrival));
+  asio::post(shard.context(), [this, &shard, arrival = std::move(arrival)]() mutable {
+    start_session(shard, context_, std::move(arrival));
   });
 }
 
@@ -160,7 +159,7 @@ Server::~Server() { impl_->stop(); }
 Result<void> Server::start() { return impl_->start(); }
 void Server::stop() { impl_->stop(); }
 std::uint16_t Server::port() const { return impl_->port_; }
-std::size_t Server::connections() const { return impl_->connections_.load(std::memory_order_relaxed); }
-std::size_t Server::streams() const { return impl_->streams_.load(std::memory_order_relaxed); }
+std::size_t Server::connections() const { return impl_->seats_.count(); }
+std::size_t Server::streams() const { return impl_->streams_.held(); }
 
 }  // namespace esaas::api::http

@@ -8,9 +8,11 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "api/http/limits.h"
 #include "api/http/service.h"
+#include "core/base/network.h"
 #include "core/base/result.h"
 
 namespace esaas::api::http {
@@ -26,6 +28,7 @@ struct ServerSettings {
   std::string certificate_file;  ///< PEM; with key_file: TLS
   std::string key_file;
   bool allow_plain_remote = false;  ///< listen beyond loopback without TLS
+  std::vector<Network> trusted_proxies;  ///< whose X-Forwarded-For is believed
   Limits limits;
   std::function<void(std::string_view what)> on_exception;
 };

@@ -1,6 +1,7 @@
 #include "api/http/session.h"
 
 #include <boost/asio/co_spawn.hpp>
+#include <boost/asio/post.hpp>
 #include <boost/asio/redirect_error.hpp>
 #include <boost/asio/ssl/stream.hpp>
 #include <boost/asio/use_awaitable.hpp>
@@ -11,6 +12,7 @@
 #include <optional>
 #include <utility>
 
+#include "api/http/client_address.h"
 #include "api/http/problem.h"
 #include "api/http/request_reader.h"
 
@@ -32,19 +34,18 @@ constexpr std::chrono::seconds kInterruptTime{1};
 template <typename Stream>
 class Session final : public Connection, public std::enable_shared_from_this<Session<Stream>> {
  public:
-  Session(Shard& shard, SessionContext& context, Stream stream, std::string peer)
+  Session(Shard& shard, SessionContext& context, Stream stream, Arrival& arrival)
       : shard_(shard),
         context_(context),
+        address_(std::move(arrival.address)),
+        seat_(std::move(arrival.seat)),
         stream_(std::move(stream)),
-        exchange_(std::make_shared<Exchange>(shard, context.limits, std::move(peer))),
+        exchange_(std::make_shared<Exchange>(shard, context.limits, address_)),
         capacity_(context.limits.header_bytes_max + kReadBytes),
         buffer_(std::make_unique_for_overwrite<char[]>(capacity_)) {
     shard_.add(this);
   }
-  ~Session() override {
-    shard_.remove(this);
-    context_.connections.fetch_sub(1, std::memory_order_relaxed);
-  }
+  ~Session() override { shard_.remove(this); }
   Session(const Session&) = delete;
   Session& operator=(const Session&) = delete;
 
@@ -93,8 +94,14 @@ class Session final : public Connection, public std::enable_shared_from_this<Ses
     socket().set_option(asio::socket_base::linger(true, 0), ignored);
     socket().close(ignored);
   }
+  /// A request that began meanwhile still gets its answer.
+  void give_up_seat() {
+    stopping_ = true;
+    if (phase_ != Phase::kAnswering) close();
+  }
   void enter(Phase phase, Clock::duration time) {
     phase_ = phase;
+    seat_->set_served(phase == Phase::kAnswering);
     interrupted_ = false;
     deadline_ = time == Clock::duration::max() ? Clock::time_point::max() : Clock::now() + time;
   }
@@ -105,7 +112,7 @@ class Session final : public Connection, public std::enable_shared_from_this<Ses
   asio::awaitable<bool> accept_headers(RequestReader& reader);
   asio::awaitable<bool> answer_request();
   asio::awaitable<Response> ask_service();
-  asio::awaitable<bool> take_stream_slot();
+  asio::awaitable<loop::FairShares::Lease> take_stream_slot();
   asio::awaitable<bool> write_stream(BodyStream& body, bool chunked);
   asio::awaitable<bool> flush();
   asio::awaitable<void> refuse(unsigned status, std::string detail, std::string rule);
@@ -113,6 +120,8 @@ class Session final : public Connection, public std::enable_shared_from_this<Ses
 
   Shard& shard_;
   SessionContext& context_;
+  const std::string address_;
+  const std::unique_ptr<Seats::Seat> seat_;
   Stream stream_;
   std::shared_ptr<Exchange> exchange_;
   Phase phase_ = Phase::kIdle;
@@ -224,13 +233,19 @@ asio::awaitable<Response> Session<Stream>::ask_service() {
 template <typename Stream>
 asio::awaitable<bool> Session<Stream>::answer_request() {
   enter(Phase::kAnswering, Clock::duration::max());  // the service's own waits have deadlines
-  Response response = co_await ask_service();
   const auto& request = exchange_->request;
+  if (!context_.trusted_proxies.empty())
+    exchange_->peer_address = client_address(address_, request.forwarded_for, context_.trusted_proxies);
+  exchange_->holder = {};
+  Response response = co_await ask_service();
+  if (!exchange_->holder.member.empty()) seat_->hand_to(exchange_->holder.tenant);
   const bool head_only = request.verb == Verb::kHead;
   const bool streams = response.stream && !head_only;
   response.chunked = request.knows_chunks;
   const bool keep = request.keep_alive && !response.close && !stopping_ && (!response.stream || response.chunked);
-  if (streams && !co_await take_stream_slot()) {
+  loop::FairShares::Lease slot;
+  if (streams) slot = co_await take_stream_slot();
+  if (streams && slot == nullptr) {
     response = problem_response({ErrorCode::kUnavailable, "too many streams are open", "", "streams_max"}, "");
     serialize(response, keep, false, out_);
     enter(Phase::kWriting, context_.limits.write_timeout);
@@ -243,21 +258,17 @@ asio::awaitable<bool> Session<Stream>::answer_request() {
     const auto watch = shard_.hangups().watch(socket().native_handle(), *this);
     written = written && co_await write_stream(*response.stream, response.chunked);
     shard_.hangups().forget(watch, socket().native_handle());
-    context_.streams.fetch_sub(1, std::memory_order_relaxed);
   }
   co_return written&& keep;
 }
 
-/// False when there are too many streams. A client that has closed its streams and comes again may be ahead of the
+/// Null when there are too many streams. A client that has closed its streams and comes again may be ahead of the
 /// shards that see it go: so this waits a moment for a slot, with pauses that double.
 template <typename Stream>
-asio::awaitable<bool> Session<Stream>::take_stream_slot() {
+asio::awaitable<loop::FairShares::Lease> Session<Stream>::take_stream_slot() {
   for (std::chrono::milliseconds pause{1};; pause *= 2) {
-    auto open = context_.streams.load(std::memory_order_relaxed);
-    while (open < context_.limits.streams_max) {
-      if (context_.streams.compare_exchange_weak(open, open + 1, std::memory_order_relaxed)) co_return true;
-    }
-    if (pause > context_.limits.stream_wait || exchange_->stopping()) co_return false;
+    loop::FairShares::Lease slot = context_.streams.take(exchange_->holder);
+    if (slot != nullptr || pause > context_.limits.stream_wait || exchange_->stopping()) co_return slot;
     exchange_->begin_wait();
     co_await exchange_->wait(pause, Exchange::OnStop::kEnd);
   }
@@ -308,6 +319,11 @@ asio::awaitable<void> Session<Stream>::linger() {
 
 template <typename Stream>
 asio::awaitable<void> Session<Stream>::run() {
+  seat_->on_eviction([&context = shard_.context(), weak = this->weak_from_this()] {
+    asio::post(context, [weak] {
+      if (const auto self = weak.lock()) self->give_up_seat();
+    });
+  });
   if (!co_await shake_hands()) co_return;
   while (true) {
     const bool read = co_await read_request();
@@ -326,8 +342,8 @@ asio::awaitable<void> run_session(std::shared_ptr<Session<Stream>> session) {
 }
 
 template <typename Stream>
-void spawn(Shard& shard, SessionContext& context, Stream stream, std::string peer) {
-  auto session = std::make_shared<Session<Stream>>(shard, context, std::move(stream), std::move(peer));
+void spawn(Shard& shard, SessionContext& context, Stream stream, Arrival& arrival) {
+  auto session = std::make_shared<Session<Stream>>(shard, context, std::move(stream), arrival);
   auto on_end = [&context](const std::exception_ptr& error) {
     if (error && context.on_exception) context.on_exception("a session ended by an exception");
   };
@@ -336,19 +352,14 @@ void spawn(Shard& shard, SessionContext& context, Stream stream, std::string pee
 
 }  // namespace
 
-void start_session(Shard& shard, SessionContext& context, Tcp::socket socket) {
-  if (shard.finishing()) {
-    context.connections.fetch_sub(1, std::memory_order_relaxed);
-    return;
-  }
+void start_session(Shard& shard, SessionContext& context, Arrival arrival) {
+  if (shard.finishing()) return;
   boost::system::error_code ec;
-  socket.set_option(Tcp::no_delay(true), ec);
-  const auto endpoint = socket.remote_endpoint(ec);
-  auto peer = ec ? std::string() : endpoint.address().to_string();
+  arrival.socket.set_option(Tcp::no_delay(true), ec);
   if (context.tls != nullptr) {
-    spawn(shard, context, TlsStream(std::move(socket), *context.tls), std::move(peer));
+    spawn(shard, context, TlsStream(std::move(arrival.socket), *context.tls), arrival);
   } else {
-    spawn(shard, context, std::move(socket), std::move(peer));
+    spawn(shard, context, std::move(arrival.socket), arrival);
   }
 }
 

@@ -6,12 +6,16 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/ssl/context.hpp>
 
-#include <atomic>
 #include <functional>
+#include <memory>
+#include <string>
+#include <vector>
 
 #include "api/http/limits.h"
+#include "api/http/seats.h"
 #include "api/http/service.h"
 #include "api/http/shard.h"
+#include "core/base/network.h"
 
 namespace esaas::api::http {
 
@@ -19,13 +23,19 @@ namespace esaas::api::http {
 struct SessionContext {
   Service& service;
   const Limits& limits;
-  std::atomic<std::size_t>& connections;
-  std::atomic<std::size_t>& streams;
+  const std::vector<Network>& trusted_proxies;
+  loop::FairShares& streams;
   boost::asio::ssl::context* tls = nullptr;                 ///< null: plain HTTP
   std::function<void(std::string_view what)> on_exception;  ///< for the log
 };
 
-/// Starts a session on the shard (on its thread). It has counted itself in `connections` and counts itself out.
-void start_session(Shard& shard, SessionContext& context, boost::asio::ip::tcp::socket socket);
+struct Arrival {
+  boost::asio::ip::tcp::socket socket;
+  std::string address;
+  std::unique_ptr<Seats::Seat> seat;
+};
+
+/// Starts a session on the shard (on its thread).
+void start_session(Shard& shard, SessionContext& context, Arrival arrival);
 
 }  // namespace esaas::api::http

@@ -98,6 +98,31 @@ Result<http::Response> list_agents(Call& call) {
   return http::json_response(builder.finish());
 }
 
+json::array present(const std::set<Door>& doors) {
+  json::array items;
+  for (const Door& door : doors) items.push_back(json::object{{"address", door.address}, {"port", door.port}});
+  return items;
+}
+
+Result<http::Response> list_firewall(Call& call) {
+  Query query(call.target);
+  const Page page = read_page(query);
+  const std::string address = query.text("address");
+  ESAAS_CHECK(query.done());
+  PageBuilder builder(page);
+  const Foundation& foundation = call.foundation;
+  for (const auto& [name, doors] : foundation.firewall->read(foundation.front, address, foundation.now())) {
+    if (!builder.is_after_cursor(name)) continue;
+    json::object item{{"cluster", name},
+                      {"group", doors.group},
+                      {"reachable", present(doors.reachable)},
+                      {"guarded", present(doors.guarded)},
+                      {"peers", json::array(doors.peers.begin(), doors.peers.end())}};
+    if (!builder.add(name, std::move(item))) break;
+  }
+  return http::json_response(builder.finish());
+}
+
 /// Reads the reason, which is all that the body may say, and hands the command over.
 template <typename Command>
 Answer say(Call& call, Command command) {
@@ -146,6 +171,7 @@ Answer declare_node_lost(Call& call) {
 
 constexpr std::array kRoutes{
     Route{http::Verb::kGet, "/v1/agents", auth::kFleetReaders, &list_agents, kTakesAt},
+    Route{http::Verb::kGet, "/v1/firewall", auth::kFleetReaders, &list_firewall},
     Route{http::Verb::kPost, "/v1/agents/{agent}/evacuate", auth::kFleetAdmins, &evacuate},
     Route{http::Verb::kPost, "/v1/agents/{agent}/return", auth::kFleetAdmins, &use_again},
     Route{http::Verb::kPost, "/v1/agents/{agent}/lost", auth::kFleetAdmins, &declare_lost},

@@ -10,6 +10,7 @@
 #include "api/routes/operation_routes.h"
 #include "api/routes/past_call.h"
 #include "api/routes/route_table.h"
+#include "core/base/redaction.h"
 
 namespace esaas::api {
 namespace {
@@ -38,6 +39,7 @@ ApiService::ApiService(Foundation foundation)
     : foundation_(std::move(foundation)),
       token_uses_(foundation_.front, foundation_.now),
       refusals_(foundation_.front, foundation_.now),
+      requests_(foundation_.limits.connections_max),
       routes_(all_routes()) {
   for (std::size_t i = 0; i < routes_.size(); ++i) router_.add(routes_[i].verb, routes_[i].path, i);
   foundation_.metrics.name_routes(routes_);
@@ -70,12 +72,12 @@ void ApiService::note_refusal(const http::Exchange& exchange, const Way& way, co
   auth::Refusal refusal{.caller = way.caller,
                         .status = http::status_of(error),
                         .rule = error.rule.empty() ? std::string(esaas::name_of(error.code)) : error.rule,
-                        .why = error.detail};
+                        .why = without_secrets(error.detail)};
   refusal.caller.address = exchange.peer_address;
   refusal.caller.method = request.method;
   // The query of a sign-in may hold an authorization code.
   const bool is_open = way.route_index < routes_.size() && routes_[way.route_index].access.open;
-  refusal.caller.url = is_open ? path_of(request.target) : std::string_view(request.target);
+  refusal.caller.url = without_secrets(is_open ? path_of(request.target) : std::string_view(request.target));
   refusals_.note(std::move(refusal));
 }
 
@@ -95,6 +97,7 @@ asio::awaitable<Result<http::Response>> ApiService::dispatch(std::shared_ptr<htt
   way.is_change = request.verb != http::Verb::kGet && request.verb != http::Verb::kHead && !is_dry_run(target);
   const Route& route = routes_[match.route];
   Call call{foundation_, exchange, std::move(target), std::move(match.parameters), {}};
+  loop::FairShares::Lease share;
   if (!route.access.open) {
     if (!request.repeated_header.empty()) {
       co_return fail(ErrorCode::kInvalidArgument, "the header is given twice", request.repeated_header);
@@ -103,6 +106,11 @@ asio::awaitable<Result<http::Response>> ApiService::dispatch(std::shared_ptr<htt
     ESAAS_CO_TRY(call.caller,
                  auth::authenticate(foundation_.front, call.credential, exchange->peer_address, foundation_.now()));
     way.caller = call.caller;
+    exchange->holder = loop::share_holder_of(call.caller);
+    if (!exchange->holder.is_privileged && (share = requests_.take(exchange->holder)) == nullptr) {
+      co_return fail(ErrorCode::kResourceExhausted, "too many requests of this tenant or token are under way", "",
+                     "requests_share");
+    }
     if (call.caller.session == 0) token_uses_.note(call.caller, request.method, request.target);
     if (!auth::allows(route.access, call.caller)) {
       co_return fail(ErrorCode::kPermissionDenied,

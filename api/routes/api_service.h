@@ -1,6 +1,6 @@
 #pragma once
 // ApiService: a request's way through the API: target, route, caller, access, handler, and every error as a problem.
-// Used on all shards at once; what it holds is immutable after construction.
+// Used on all shards at once; what it holds is thread-safe or immutable.
 
 #include <vector>
 
@@ -33,6 +33,7 @@ class ApiService final : public http::Service {
   const Foundation foundation_;
   auth::TokenUses token_uses_;
   auth::Refusals refusals_;
+  loop::FairShares requests_;
   const std::vector<Route> routes_;
   http::Router router_;
 };

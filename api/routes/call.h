@@ -18,6 +18,8 @@
 #include "api/http/limits.h"
 #include "api/http/response.h"
 #include "api/http/target.h"
+#include "api/routes/findings.h"
+#include "api/routes/firewall_table.h"
 #include "api/routes/offering.h"
 #include "api/routes/read_pool.h"
 #include "core/base/time.h"
@@ -63,6 +65,8 @@ struct Foundation {
   Monitor* monitor = nullptr;                             ///< null: no samples are taken
   const model::CompanionCatalogue* companions = nullptr;  ///< null: there are no kinds
   const Peers* peers = nullptr;                           ///< null: this controller is alone
+  Setup setup = {};
+  std::shared_ptr<FirewallTable> firewall = std::make_shared<FirewallTable>();
 };
 
 struct Call {

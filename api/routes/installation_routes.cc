@@ -3,11 +3,14 @@
 #include <boost/json/array.hpp>
 
 #include <array>
+#include <map>
 
 #include "api/http/co_try.h"
 #include "api/routes/body.h"
+#include "api/routes/page.h"
 #include "api/routes/query.h"
 #include "api/routes/submit.h"
+#include "core/base/hash.h"
 
 namespace esaas::api {
 namespace {
@@ -22,6 +25,30 @@ Result<http::Response> get_installation(Call& call) {
   for (const std::string& name : head->taken_over()) taken_over.emplace_back(name);
   return http::json_response(
       json::object{{"installation", head->installation()}, {"taken_over", std::move(taken_over)}});
+}
+
+Result<http::Response> list_findings(Call& call) {
+  Query query(call.target);
+  const Page page = read_page(query);
+  ESAAS_CHECK(query.done());
+  const loop::Front& front = call.foundation.front;
+  const auto has_firewall = [&, since = call.foundation.now() - std::chrono::minutes{1}](const std::string& address) {
+    return call.foundation.firewall->has_asked(address, since);
+  };
+  std::map<std::string, Finding> sorted;
+  for (Finding& one : findings_of(call.foundation.setup, front.picture(), front.status(), has_firewall)) {
+    // The problem tells those of one check and subject apart.
+    std::string key = one.subject + "!" + one.check + "!" + to_hex(to_bytes(blake2b_256(one.problem))).substr(0, 8);
+    sorted.emplace(std::move(key), std::move(one));
+  }
+  PageBuilder builder(page);
+  for (const auto& [key, one] : sorted) {
+    if (!builder.is_after_cursor(key)) continue;
+    json::object item{{"check", one.check}, {"problem", one.problem}, {"remedy", one.remedy}};
+    if (!one.subject.empty()) item["cluster"] = one.subject;
+    if (!builder.add(key, std::move(item))) break;
+  }
+  return http::json_response(builder.finish());
 }
 
 Answer take_over(Call& call) {
@@ -42,6 +69,7 @@ Answer take_over(Call& call) {
 
 constexpr std::array kRoutes{
     Route{http::Verb::kGet, "/v1/installation", auth::kFleetReaders, &get_installation, kTakesAt},
+    Route{http::Verb::kGet, "/v1/installation/findings", auth::kFleetReaders, &list_findings},
     Route{http::Verb::kPost, "/v1/installation/take-over", auth::kFleetAdmins, &take_over},
 };
 

@@ -1,5 +1,5 @@
 #pragma once
-// Whose log this is, and taking over what another installation has left in Mesos.
+// Whose log this is, what is wrong with the installation, and taking over what another installation has left in Mesos.
 
 #include <span>
 

@@ -8,11 +8,14 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/thread_pool.hpp>
 
-#include <atomic>
 #include <cstdint>
+#include <deque>
 #include <functional>
+#include <map>
 #include <memory>
+#include <mutex>
 #include <stop_token>
+#include <string>
 
 #include "api/http/exchange.h"
 #include "core/base/result.h"
@@ -25,7 +28,7 @@ enum class ReadKind : std::uint8_t { kLookUp, kScan };
 class ReadPool {
  public:
   explicit ReadPool(std::size_t threads, std::size_t waiting_max = 256)
-      : waiting_max_(waiting_max), look_ups_(threads), scans_(threads) {}
+      : look_ups_(threads, waiting_max), scans_(threads, waiting_max) {}
   ~ReadPool() { finish(); }
   ReadPool(const ReadPool&) = delete;
   ReadPool& operator=(const ReadPool&) = delete;
@@ -46,15 +49,14 @@ class ReadPool {
   boost::asio::awaitable<Result<T>> run(std::shared_ptr<http::Exchange> exchange, std::function<Result<T>()> read,
                                         ReadKind kind = ReadKind::kLookUp) {
     Lane& lane = kind == ReadKind::kScan ? scans_ : look_ups_;
-    if (lane.waiting.fetch_add(1) >= waiting_max_) {
-      lane.waiting.fetch_sub(1);
+    loop::FairShares::Lease place = lane.waiting.take(exchange->holder);
+    if (place == nullptr)
       co_return fail(ErrorCode::kResourceExhausted, "too many pending reads", "", "reads_waiting_max");
-    }
-    std::function<void(std::function<void(Result<T>)>)> start = [this, &lane, read = std::move(read)](
+    std::function<void(std::function<void(Result<T>)>)> start = [this, &lane, &holder = exchange->holder, &place,
+                                                                 read = std::move(read)](
                                                                     std::function<void(Result<T>)> answer) {
-      boost::asio::post(lane.threads, [this, &lane, read, answer = std::move(answer)] {
+      lane.post(holder, [this, read, answer = std::move(answer), held = std::move(place)] {
         answer(stop_.stop_requested() ? Result<T>(fail(ErrorCode::kUnavailable, "the server is stopping")) : read());
-        lane.waiting.fetch_sub(1);
       });
     };
     auto result = co_await exchange->ask<Result<T>>(std::move(start), exchange->limits.answer_timeout);
@@ -63,13 +65,18 @@ class ReadPool {
   }
 
  private:
+  /// A tenant's reads run one after the other, so that tenants take turns and none has all threads.
   struct Lane {
-    explicit Lane(std::size_t count) : threads(count) {}
-    std::atomic<std::size_t> waiting = 0;
+    Lane(std::size_t count, std::size_t waiting_max) : waiting(waiting_max), threads(count) {}
+    void post(const loop::ShareHolder& holder, std::function<void()> read);
+    void post_next(const std::string& tenant);
+
+    loop::FairShares waiting;
+    std::mutex mutex;
+    std::map<std::string, std::deque<std::function<void()>>> by_tenant;  // the first of each is posted
     boost::asio::thread_pool threads;
   };
 
-  const std::size_t waiting_max_;
   std::stop_source stop_;
   Lane look_ups_;
   Lane scans_;

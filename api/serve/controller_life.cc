@@ -81,7 +81,7 @@ Result<void> ControllerLife::control(store::EventLog& log, state::FleetState fle
   ESAAS_CHECK(check_framework(fleet));
   ESAAS_CHECK(check_task_user(config_, fleet.head));
   ESAAS_CHECK(forget_secrets(fleet));
-  ESAAS_TRY(loop::HostConfig host, host_config());
+  ESAAS_TRY(loop::HostConfig host, host_config(fleet));
   adjust(host);
   auto& controller = host_.emplace(std::move(host), log, &*stores_->snapshots, std::move(fleet));
   controller.start();
@@ -136,7 +136,7 @@ Result<void> ControllerLife::forget_secrets(const state::FleetState& fleet) {
   return {};
 }
 
-Result<loop::HostConfig> ControllerLife::host_config() {
+Result<loop::HostConfig> ControllerLife::host_config(const state::FleetState& fleet) {
   loop::HostConfig host = host_config_of(config_, secrets_, version_);
   ESAAS_TRY(const auto identity, ensure_controller_identity(*kept_secrets_));
   ESAAS_TRY(proxy_tls_, haproxy::client_context(identity));
@@ -146,8 +146,13 @@ Result<loop::HostConfig> ControllerLife::host_config() {
   host.controller.incarnation = model::incarnation_of(clock_->now());
   host.controller.installation = model::installation_name(randombytes_random());
   if (config_.mesos.embedded) {
-    ESAAS_TRY(const std::uint16_t port,
-              find_or_start_embedded_mesos(config_.mesos, config::embedded_mesos_directory(config_.data_dir)));
+    const auto work_dir = config::embedded_mesos_directory(config_.data_dir);
+    // Through an open Mesos a confined task could start one that is not.
+    const bool confines =
+        host.controller.settings.isolation.confine.value_or(fleet.seq() == 0 || fleet.head.safe_defaults());
+    ESAAS_TRY(auto credentials, embedded_credentials(work_dir, host.controller.principal, confines));
+    if (credentials) host.mesos.credentials = std::move(credentials);
+    ESAAS_TRY(const std::uint16_t port, find_or_start_embedded_mesos(config_.mesos, work_dir));
     host.mesos.masters = {{"127.0.0.1", port}};
   }
   if (config_.mesos.tls) {

@@ -65,7 +65,7 @@ class ControllerLife {
   void begin_clock(const state::Fleet& head);
   [[nodiscard]] Result<void> check_framework(const state::FleetState& fleet) const;
   Result<void> forget_secrets(const state::FleetState& fleet);
-  Result<loop::HostConfig> host_config();
+  Result<loop::HostConfig> host_config(const state::FleetState& fleet);
   Result<boost::asio::ssl::context*> trust(const std::filesystem::path& ca_file);
   sinks::Runner& start_sinks(loop::ControllerHost& controller);
   [[nodiscard]] Result<void> check_backup_room() const;

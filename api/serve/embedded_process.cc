@@ -19,6 +19,10 @@
 #include <thread>
 #include <vector>
 
+#include "api/auth/token.h"
+#include "reconcilers/embedded/durable_file.h"
+#include "reconcilers/embedded/embedded_config.h"
+
 extern char** environ;
 
 namespace esaas::api {
@@ -133,7 +137,36 @@ std::string end_of(const fs::path& output) {
   return text.size() <= kShownOutput ? text : text.substr(text.size() - kShownOutput);
 }
 
+Result<void> end_embedded_mesos(const fs::path& work_dir) {
+  for (const auto deadline = steady_clock::now() + kStartTimeout; is_held(work_dir);) {
+    if (steady_clock::now() > deadline)
+      return fail(ErrorCode::kDeadlineExceeded, "the embedded Mesos in " + work_dir.string() + " does not end");
+    const std::string text = read_text(work_dir / "pid");
+    pid_t pid = 0;
+    std::from_chars(text.data(), text.data() + text.size(), pid);
+    if (pid > 0) ::kill(pid, SIGTERM);
+    std::this_thread::sleep_for(kProbeInterval);
+  }
+  return {};
+}
+
 }  // namespace
+
+Result<std::optional<mesos::Credentials>> embedded_credentials(const fs::path& work_dir, const std::string& principal,
+                                                               bool are_needed) {
+  const fs::path file = work_dir / embedded::kCredentialsFile;
+  ESAAS_TRY(auto kept, embedded::read_file(file));
+  if (!kept && !are_needed) return std::nullopt;
+  if (!kept) {
+    ESAAS_CHECK(end_embedded_mesos(work_dir));
+    std::error_code ignored;  // writing the file tells
+    fs::create_directories(work_dir, ignored);
+    kept = principal + ":" + auth::random_secret();
+    ESAAS_CHECK(embedded::replace_file(file, *kept));
+  }
+  const std::size_t colon = kept->find(':');
+  return mesos::Credentials{kept->substr(0, colon), kept->substr(colon + 1)};
+}
 
 Result<std::uint16_t> find_or_start_embedded_mesos(const config::MesosConfig& config, const fs::path& work_dir) {
   std::error_code failed;

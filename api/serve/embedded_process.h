@@ -4,9 +4,12 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <optional>
+#include <string>
 
 #include "api/config/config.h"
 #include "core/base/result.h"
+#include "reconcilers/effects/mesos/client.h"
 
 namespace esaas::api {
 
@@ -15,5 +18,10 @@ namespace esaas::api {
 /// Errors: kUnavailable (it ended at once: the end of its output is in the detail), kDeadlineExceeded.
 Result<std::uint16_t> find_or_start_embedded_mesos(const config::MesosConfig& config,
                                                    const std::filesystem::path& work_dir);
+
+/// What the embedded Mesos asks for, if anything. With `are_needed` they are made where there are none, and a Mesos
+/// that runs without them is ended first; its tasks run on. Call it before `find_or_start_embedded_mesos`.
+Result<std::optional<mesos::Credentials>> embedded_credentials(const std::filesystem::path& work_dir,
+                                                               const std::string& principal, bool are_needed);
 
 }  // namespace esaas::api

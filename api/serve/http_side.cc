@@ -8,6 +8,7 @@
 #include "api/logging/log.h"
 #include "api/routes/controller_routes.h"
 #include "api/routes/fleet_gauges.h"
+#include "api/serve/setup_findings.h"
 #include "api/serve/wiring.h"
 #include "store/log/free_space.h"
 
@@ -56,7 +57,8 @@ Result<void> HttpSide::start() {
                                                     .data_sizes = &data_sizes_,
                                                     .monitor = ground_.monitor,
                                                     .companions = ground_.config.companions.get(),
-                                                    .peers = peers != nullptr ? &peers->peers : nullptr});
+                                                    .peers = peers != nullptr ? &peers->peers : nullptr,
+                                                    .setup = setup_of(ground_.config)});
   http::ServerSettings settings = server_settings_of(ground_.config);
   settings.on_exception = [](std::string_view what) { log::error("request_failed", {{"why", std::string(what)}}); };
   http::Service* first = &service;

@@ -6,6 +6,7 @@
 
 #include "api/config/layout.h"
 #include "api/config/secret_file.h"
+#include "api/serve/isolation.h"
 #include "api/serve/recovered_state.h"
 #include "core/model/capabilities.h"
 
@@ -130,6 +131,8 @@ loop::HostConfig host_config_of(const config::Config& config, const MesosSecrets
   host.stuck_after = std::chrono::seconds(config.stuck_after_s);
   host.controller.settings.kibana = kibanas_of(config);
   host.controller.settings.companions = config.companions;
+  host.controller.settings.isolation = isolation_of(config);
+  host.controller.safe_defaults = true;
   host.controller.version = version;
   host.controller.principal = secrets.credentials ? secrets.credentials->principal : kDefaultPrincipal;
   host.mesos.credentials = secrets.credentials;
@@ -166,6 +169,7 @@ http::ServerSettings server_settings_of(const config::Config& config) {
   settings.certificate_file = config.http.certificate_file;
   settings.key_file = config.http.key_file;
   settings.allow_plain_remote = config.http.allow_plain_remote;
+  settings.trusted_proxies = config.http.trusted_proxies;
   settings.limits = config.http.limits;
   return settings;
 }

@@ -19,6 +19,7 @@
 #include "core/model/model.pb.h"
 #include "core/model/sink.pb.h"
 #include "core/state/fleet_state.h"
+#include "core/state/isolation.h"
 
 namespace esaas::model {
 struct CompanionCatalogue;
@@ -39,6 +40,7 @@ struct Caller {
 
   /// The name under which the log records the caller's actions.
   [[nodiscard]] const std::string& actor() const { return person.empty() ? token_id : person; }
+  [[nodiscard]] bool administers_all() const { return tenant.empty() && role == model::TOKEN_ROLE_ADMIN; }
 };
 
 /// An operation on a cluster. For a create the name is in the request, and `cluster` repeats it.
@@ -333,6 +335,7 @@ struct Context {
   /// Versions whose build has security; null: all whose engine can have it.
   const std::set<std::string>* secured = nullptr;
   const model::CompanionCatalogue* companions = nullptr;  ///< null: there are no kinds
+  const state::Isolation* isolation = nullptr;            ///< null: tenants may supply anything
 };
 
 /// The events that the command leads to: payload, actor, tenant, cluster, operation id and cause are set; seq, times,

@@ -13,6 +13,7 @@
 #include "core/commands/operation_queue.h"
 #include "core/commands/repositories.h"
 #include "core/commands/second_chance.h"
+#include "core/commands/supplies.h"
 #include "core/commands/validate.h"
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
@@ -149,6 +150,7 @@ Result<Events> decide_settled(const state::FleetState& state, const SubmitOperat
     ESAAS_CHECK(check_repository(state, *cluster, command.request, context));
   }
   ESAAS_CHECK(check_engine(cluster, command.request, context));
+  ESAAS_CHECK(check_supplies(state, cluster, command.request, context));
   ESAAS_CHECK(check_plugins(cluster, command.request, context));
   const std::string id = model::operation_id(context.next_seq);
   Events events;

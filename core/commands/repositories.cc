@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <ranges>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "core/base/paths.h"
 #include "core/commands/checks.h"
 #include "core/model/engine.h"
 
@@ -16,26 +16,6 @@ namespace {
 constexpr std::string_view kFileSystem = "fs";
 /// Since when a cluster writes that does not: after all others.
 constexpr std::uint64_t kNever = UINT64_MAX;
-
-/// `path`, below `folder` when it is relative, without empty parts, "." and "..". It is of the agents' file system, not
-/// of this machine's.
-std::string normal(const std::string& folder, const std::string& path) {
-  std::vector<std::string_view> parts;
-  const std::string whole = path.starts_with('/') ? path : folder + "/" + path;
-  for (const auto range : std::string_view(whole) | std::views::split('/')) {
-    const std::string_view part(range.begin(), range.end());
-    if (part == ".." && !parts.empty()) parts.pop_back();
-    if (!part.empty() && part != "." && part != "..") parts.push_back(part);
-  }
-  std::string text;
-  for (const std::string_view part : parts) text.append("/").append(part);
-  return text.empty() ? "/" : text;
-}
-
-bool is_within(std::string_view inner, std::string_view outer) {
-  if (!inner.starts_with(outer)) return false;
-  return inner.size() == outer.size() || outer == "/" || inner[outer.size()] == '/';
-}
 
 /// Where its repositories are by default.
 std::string folder_of(const state::Cluster& cluster, const RepositoryRoots& roots) {
@@ -60,7 +40,7 @@ Site site_of(const state::Cluster& cluster, std::string type, const std::string&
   if (type != kFileSystem) return {std::move(type), location, {}};
   const std::string folder = repositories_folder(cluster, roots);
   // Elasticsearch takes a relative location for one below path.repo.
-  Site site{std::move(type), normal(folder, location), {}};
+  Site site{std::move(type), normal_path(folder, location), {}};
   // A repository around it clears away whatever it does not know in its own folder "indices", and nowhere else.
   if (!folder.empty() && cluster.name() != "indices") site.own_folder = folder_of(cluster, roots);
   return site;
@@ -150,12 +130,12 @@ std::string own_repositories_folder(const state::Fleet& head) {
 
 std::string repositories_folder(const state::Cluster& cluster, const RepositoryRoots& roots) {
   const auto root = roots.by_version.find(cluster.spec().version());
-  return root == roots.by_version.end() ? std::string{} : normal(root->second, cluster.tenant());
+  return root == roots.by_version.end() ? std::string{} : normal_path(root->second, cluster.tenant());
 }
 
 std::string wanted_location(const state::Cluster& cluster, const model::RegisterRepository& request,
                             const RepositoryRoots& roots) {
-  if (!request.location().empty()) return normal({}, request.location());
+  if (!request.location().empty()) return normal_path({}, request.location());
   return folder_of(cluster, roots) + "/" + request.repository();
 }
 

@@ -1,11 +1,8 @@
 // Proxies and Kibana: what a request for them must be in itself.
 
-#include <arpa/inet.h>
-
-#include <array>
-#include <charconv>
 #include <set>
 
+#include "core/base/network.h"
 #include "core/commands/checks.h"
 #include "core/commands/validate.h"
 #include "core/commands/validate_group.h"
@@ -13,27 +10,6 @@
 
 namespace esaas::command {
 namespace {
-
-/// "10.0.0.0/8", "::1/128"; an address alone is itself. Bits beyond the prefix would be ignored in silence: refused.
-bool is_network(const std::string& text) {
-  // inet_pton reads up to a zero byte, and what is behind it would be a command to the proxy.
-  if (text.find_first_not_of("0123456789abcdefABCDEF.:/") != std::string::npos) return false;
-  const std::size_t slash = text.find('/');
-  const std::string address = text.substr(0, slash);
-  std::array<unsigned char, 16> bytes{};
-  const bool v4 = inet_pton(AF_INET, address.c_str(), bytes.data()) == 1;
-  if (!v4 && inet_pton(AF_INET6, address.c_str(), bytes.data()) != 1) return false;
-  if (slash == std::string::npos) return true;
-  const unsigned bits = v4 ? 32 : 128;
-  unsigned prefix = 0;
-  const char* end = text.data() + text.size();
-  const auto read = std::from_chars(text.data() + slash + 1, end, prefix);
-  if (read.ec != std::errc() || read.ptr != end || prefix > bits) return false;
-  for (unsigned bit = prefix; bit < bits; ++bit) {
-    if ((bytes[bit / 8] >> (7 - bit % 8) & 1) != 0) return false;
-  }
-  return true;
-}
 
 Result<void> validate_user(const model::ProxyUser& user, const std::string& field) {
   ESAAS_CHECK(validate_word(user.name(), field + ".name", "._@-", 64));
@@ -61,7 +37,7 @@ Result<void> validate_access(const model::ProxyAccess& access, const std::string
     }
   }
   for (int i = 0; i < access.allowed_size(); ++i) {
-    if (is_network(access.allowed(i))) continue;
+    if (Network::parse(access.allowed(i))) continue;
     return refuse(field + ".allowed[" + std::to_string(i) + "]",
                   "\"" + access.allowed(i) + "\" must be a network in CIDR notation, such as 10.0.0.0/8", "cidr");
   }

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "core/commands/checks.h"
+#include "core/commands/setting_names.h"
 #include "core/commands/validate.h"
 
 namespace esaas::command {
@@ -69,8 +70,11 @@ constexpr std::array kKeptOnNodes{
     Kept{"security.manager.enabled", "it restricts what plugins may do"},
 };
 
+/// A stored setting in another spelling can still be removed.
 template <typename Table>
-const Kept* find_kept(const Table& table, std::string_view key) {
+const Kept* find_kept(const Table& table, const model::Setting& setting) {
+  const std::string spelled = setting.unset() ? setting.key() : canonical_key(setting.key());
+  const std::string_view key = spelled;
   const auto found = std::ranges::find_if(
       table, [key](const Kept& kept) { return kept.key.ends_with('.') ? key.starts_with(kept.key) : key == kept.key; });
   return found == table.end() ? nullptr : &*found;
@@ -117,7 +121,7 @@ Result<void> validate_settings(const Settings& settings, const std::string& fiel
   for (int i = 0; i < settings.size(); ++i) {
     const std::string one = field + "[" + std::to_string(i) + "]";
     ESAAS_CHECK(validate_setting(settings[i], one, unset_allowed));
-    ESAAS_CHECK(refuse_kept(find_kept(kKeptInTheCluster, settings[i].key()), one, settings[i].key()));
+    ESAAS_CHECK(refuse_kept(find_kept(kKeptInTheCluster, settings[i]), one, settings[i].key()));
     if (!seen.insert(settings[i].key()).second) {
       return refuse(one + ".key", settings[i].key() + " is given twice", "unique");
     }
@@ -131,7 +135,10 @@ Result<void> validate_node_settings(const Settings& settings, const std::string&
   ESAAS_CHECK(validate_settings(settings, field, unset_allowed));
   for (int i = 0; i < settings.size(); ++i) {
     const std::string one = field + "[" + std::to_string(i) + "]";
-    ESAAS_CHECK(refuse_kept(find_kept(kKeptOnNodes, settings[i].key()), one, settings[i].key()));
+    ESAAS_CHECK(refuse_kept(find_kept(kKeptOnNodes, settings[i]), one, settings[i].key()));
+    if (settings[i].unset() || !names_foreign_file(settings[i])) continue;
+    return refuse(one + ".key", settings[i].key() + " names a file or program outside of the node's own folders",
+                  "own_files");
   }
   return {};
 }

@@ -25,6 +25,7 @@ struct CompanionParameter {
   std::string description = {};
   std::string pattern = "[A-Za-z0-9._:/@,+=-]*";  ///< RE2, for the whole value
   std::optional<std::string> default_value = {};  ///< absent: it is required
+  bool is_destination = false;                    ///< HOST:PORT or a URL that the companion connects to
 
   /// Never with a control character, whatever the pattern.
   [[nodiscard]] bool accepts(const std::string& value) const;

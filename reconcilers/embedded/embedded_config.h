@@ -41,6 +41,10 @@ struct EmbeddedConfig {
   std::vector<std::string> supervisor;  ///< empty: this very program with `task-supervisor`
 };
 
+/// In the work directory, "PRINCIPAL:SECRET". If it is there at the start, and no principal is given, every request
+/// needs these credentials: tasks can reach the API too.
+inline constexpr char kCredentialsFile[] = "credentials";
+
 /// "127.0.0.1:5050" into its parts.
 Result<void> parse_listen(const std::string& text, EmbeddedConfig& config);
 

@@ -157,6 +157,9 @@ class Process {
     options.address = config.listen_address;
     options.port = port;
     for (const AgentSpec& agent : agents_of(config)) options.agent_addresses.push_back(agent.hostname);
+    ESAAS_TRY(const auto kept, read_file(config.work_dir / kCredentialsFile));
+    if (kept)
+      options.credentials = FrontCredentials{kept->substr(0, kept->find(':')), kept->substr(kept->find(':') + 1)};
     if (!config.principal.empty()) options.credentials = FrontCredentials{config.principal, config.secret};
     front_ = std::make_unique<HttpFront>(io_, *engine_, std::move(options));
     ESAAS_TRY([[maybe_unused]] const std::uint16_t bound, front_->listen());

@@ -117,6 +117,7 @@ void Controller::start(Time now) {
   event.mutable_controller_started()->set_term(state().head.leader_term() + 1);
   if (state().head.installation().empty()) event.mutable_controller_started()->set_installation(options_.installation);
   event.mutable_controller_started()->set_task_user(options_.task_user);
+  if (options_.safe_defaults && state().seq() == 0) event.mutable_controller_started()->set_safe_defaults(true);
   if (!options_.name.empty()) event.mutable_controller_started()->set_controller(options_.name);
   if (!options_.why_it_leads.empty()) event.mutable_controller_started()->set_why(options_.why_it_leads);
   if (options_.clock) *event.mutable_controller_started()->mutable_clock() = *options_.clock;

@@ -36,6 +36,7 @@ struct ControllerOptions {
   /// Clusters whose planning hung in the life before this one: they are set aside at the start.
   std::set<std::string> hung_clusters;
   reconcile::Planner planner = nullptr;  ///< null: reconcile::reconcile
+  bool safe_defaults = false;            ///< for a log that this controller begins
   bool private_cluster_names = false;    ///< see command::Context
   reconcile::OrphanPolicy orphans = reconcile::OrphanPolicy::kAdopt;
   reconcile::UnknownTaskPolicy unknown_tasks = reconcile::UnknownTaskPolicy::kAdopt;

@@ -14,6 +14,7 @@
 #include "core/base/result.h"
 #include "core/commands/decide.h"
 #include "core/state/state.pb.h"
+#include "reconcilers/loop/fair_shares.h"
 #include "reconcilers/plan/observation.h"
 #include "reconcilers/reservations/ledger.h"
 
@@ -26,6 +27,11 @@ struct Submission {
   std::string idempotency_key;  ///< empty: none. Scoped to the caller's tenant by the controller.
   std::string body_hash;        ///< BLAKE2b-256 of method, path and body: the same key with another body is a conflict
 };
+
+/// The controller's own commands have no actor.
+inline ShareHolder share_holder_of(const command::Caller& caller) {
+  return {caller.tenant, caller.actor(), caller.administers_all() || caller.actor().empty()};
+}
 
 /// The answer to a submission that was taken.
 struct Accepted {

@@ -5,6 +5,7 @@
 #include "core/model/ids.h"
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
+#include "reconcilers/confinement/confinement.h"
 #include "reconcilers/effects/elasticsearch/launch.h"
 #include "reconcilers/facts/certificates.h"
 #include "reconcilers/facts/growing.h"
@@ -58,6 +59,7 @@ es::LaunchInput launch_input(const View& view, const Node& node, const model::La
   input.master_eligible = view.is_master_eligible(node);
   input.holds_data = view.holds_data(node);
   input.secure = inputs.secure();
+  input.is_confined = confines(view);
   if (const auto* group = state::find_group(view.cluster().spec(), node.group())) input.tier = state::tier_of(*group);
   input.resources = node.resources();
   input.place = *place_of(node, planned);
@@ -110,6 +112,7 @@ std::optional<event::Event> launch_intended(const View& view, Draft& draft, cons
   *payload.mutable_launch() = std::move(*spec);
   payload.set_offer_id(offer.id);
   *payload.mutable_inputs() = std::move(inputs);
+  confine(view, !view.is_companion(node), payload);
   *payload.add_basis() = figure("attempt", node.attempt() + 1);
   *payload.add_basis() = figure("failures", node.failures());
   return event;

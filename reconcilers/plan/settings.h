@@ -8,6 +8,7 @@
 #include <memory>
 
 #include "core/base/time.h"
+#include "core/state/isolation.h"
 #include "reconcilers/effects/elasticsearch/catalogue.h"
 #include "reconcilers/effects/haproxy/launch.h"
 #include "reconcilers/effects/kibana/catalogue.h"
@@ -66,6 +67,7 @@ struct Settings {
   kibana::Catalogue kibana;
   /// The other kinds of companions; null: none can be started, and those that run are left alone.
   std::shared_ptr<const model::CompanionCatalogue> companions;
+  state::Isolation isolation = {};
 };
 
 }  // namespace esaas::reconcile

@@ -12,6 +12,7 @@
 #include "core/model/task_state.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
+#include "reconcilers/confinement/confinement.h"
 #include "reconcilers/effects/elasticsearch/launch.h"
 #include "reconcilers/offers/disks.h"
 #include "reconcilers/placement/containerizer.h"
@@ -156,6 +157,7 @@ es::LaunchInput launch_input(const View& view, const Trial& trial, const std::st
   input.plugins.assign(trial.inputs.plugins().begin(), trial.inputs.plugins().end());
   input.secure = trial.inputs.secure();
   input.is_rehearsal = true;
+  input.is_confined = confines(view);
   return input;
 }
 
@@ -211,6 +213,7 @@ void begin_trial(const View& view, Draft& draft, const state::Operation& operati
     launch.mutable_inputs()->set_containerizer(choose_containerizer(view.cluster(), Node::default_instance(), place));
     launch.mutable_launch()->mutable_container()->set_containerizer(launch.inputs().containerizer());
   }
+  confine(view, true, launch);
   *payload.mutable_place() = std::move(place);
   draft.use(*chosen);
   draft.act("rehearse", std::move(event));

@@ -98,6 +98,8 @@ const std::map<std::string, std::string> kExpected{
     {"GET /v1/ledger", "VOA"},
     {"GET /v1/controllers", "voa"},
     {"GET /v1/installation", "voa"},
+    {"GET /v1/installation/findings", "voa"},
+    {"GET /v1/firewall", "voa"},
     {"GET /v1/catalogue", "VOA"},
     {"GET /v1/agents", "voa"},
     {"POST /v1/agents/{agent}/evacuate", "a"},

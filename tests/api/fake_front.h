@@ -25,7 +25,7 @@ namespace esaas::api {
 /// 2016-10-09T12:00:00Z: the moment at which tests stand still.
 inline const Time kTestNow = from_us(1'476'014'400'000'000);
 
-class FakeFront final : public loop::Front {
+class FakeFront : public loop::Front {
  public:
   FakeFront();
   ~FakeFront() override;

@@ -188,6 +188,8 @@ TEST(OpenApi, EveryReadIsOfAnyMomentOrSaysWhyNot) {
                                  "/assets/{file}",
                                  "/v1/sign-in",
                                  "/v1/session",
+                                 "/v1/firewall",
+                                 "/v1/installation/findings",
                                  "/v1/oidc/start",
                                  "/v1/oidc/callback",
                                  "/v1/clusters/{cluster}/shards",
@@ -228,7 +230,7 @@ TEST(OpenApi, DocumentsTheLargestPageOfEachList) {
       EXPECT_EQ(client->request("GET", target + std::to_string(most->second + 1)).problem_rule(), "range") << key;
     }
   }
-  EXPECT_EQ(lists, 25);
+  EXPECT_EQ(lists, 27);
 }
 
 }  // namespace

@@ -13,6 +13,10 @@ foreach(version 2.3.3 7.17.28)
 endforeach()
 story(abandoned_shard faults abandoned_shard)
 
+# Tenants are kept apart.
+story(isolation e2e isolation embedded)
+story(noisy_caller e2e noisy_caller)
+
 # Wrong configurations: tried beforehand, explained, and left by a way that keeps the data.
 story(rehearsal stories rehearsal)
 set_tests_properties(rehearsal_test PROPERTIES TIMEOUT 1800)

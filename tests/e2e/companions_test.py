@@ -252,7 +252,8 @@ def main():
     number = ["indexer", "catalogue", "following", "image", "secured"].index(story) + version.startswith("opensearch")
     with contextlib.ExitStack() as stack:
         esaas = Installation(binary, f"127.0.123.{10 * number + 1}", agents=2, version=named(version),
-                             embedded_settings="mem_mib = 4096\nrevocable_cpus_milli = 500\n")
+                             embedded_settings="mem_mib = 4096\nrevocable_cpus_milli = 500\n",
+                             isolation=f'readable = ["{fetched_tool("companions")}"]')
         stack.callback(esaas.close)
         getattr(Companions(esaas, stack), story)()
     print("1 passed, 0 failed")

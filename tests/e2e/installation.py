@@ -21,6 +21,9 @@ import engines
 TOP = Path(__file__).resolve().parents[2]
 SKIPPED = 77
 
+# Most stories hand their nodes files from anywhere, or ask the embedded Mesos themselves.
+UNCONFINED = "confine = false"
+
 
 def skip(reason):
     print(f"skipped: {reason}")
@@ -65,10 +68,10 @@ def free_port():
 class Installation:
     """Everything lives below `self.root`; `close` ends what was started, whatever the test left behind. The embedded Mesos is
     part of it, unless `master` (host:port) names a running one; what runs there is its owner's to end. The catalogue has
-    `version` and `other_versions`, each with repositories below `self.repositories`."""
+    `version` and `other_versions`, each with repositories below `self.repositories`. `isolation` has the keys of that table."""
 
     def __init__(self, binary, first_agent_address=None, agents=5, version="2.3.3", master=None,
-                 embedded_settings="", other_versions=()):
+                 embedded_settings="", other_versions=(), isolation=UNCONFINED):
         # Who is told to stop cleans up all the same.
         signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
         self.binary = Path(binary).resolve()
@@ -101,7 +104,10 @@ listen = "127.0.0.1:{self.port}"
 [mesos]
 {which}
 task_user = "{user}"
-{details}{"".join(self.artifact(each) for each in (version, *other_versions))}""")
+{details}
+[isolation]
+{isolation}
+{"".join(self.artifact(each) for each in (version, *other_versions))}""")
 
     def artifact(self, version):
         """The catalogue's entry."""

@@ -92,7 +92,7 @@ class MainJob(ClusterStory):
 
 
 def main():
-    esaas = Installation(sys.argv[1], first_agent_address="127.0.7.11")
+    esaas = Installation(sys.argv[1], first_agent_address="127.0.7.11", isolation="")
     try:
         MainJob(esaas, CLUSTER).run()
     finally:

@@ -147,7 +147,7 @@ class Security(Killing):
 
 def main():
     version = named(sys.argv[2])
-    esaas = Installation(sys.argv[1], first_agent_address=f"127.0.63.{11 + 10 * CURRENT.index(version)}", version=version)
+    esaas = Installation(sys.argv[1], first_agent_address=f"127.0.63.{11 + 10 * CURRENT.index(version)}", version=version, isolation="")
     try:
         Security(esaas, "search").run(is_whole_story="access" not in sys.argv[3:])
     finally:

@@ -34,7 +34,8 @@ std::uint32_t quorum_in(const std::string& command) {
   const std::string key = "discovery.zen.minimum_master_nodes='";
   const auto found = command.find(key);
   ESAAS_ASSERT(found != std::string::npos, command);
-  return static_cast<std::uint32_t>(std::stoul(command.substr(found + key.size())));
+  // A confined command is quoted once more.
+  return static_cast<std::uint32_t>(std::stoul(command.substr(command.find_first_not_of("'\\", found + key.size()))));
 }
 
 /// What the controller asks of Elasticsearch for itself is of no operation.

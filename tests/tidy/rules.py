@@ -34,7 +34,7 @@ BANNED_CALLS = [
 ]
 
 # The pure reconcilers by question: each folder includes only those before it.
-QUESTIONS = ["offers", "plan", "requests", "facts", "rules", "placement", "proxies", "masters", "rollout", "reservations", "nodes",
+QUESTIONS = ["offers", "plan", "requests", "facts", "rules", "confinement", "placement", "proxies", "masters", "rollout", "reservations", "nodes",
              "policies", "operations", "following"]
 # What a folder may include from this project (prefixes), and what its files may never include.
 ARROWS = [

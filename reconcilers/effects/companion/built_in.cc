@@ -246,16 +246,16 @@ while True:
 )py";
 
 model::CompanionKind graphite() {
-  return {
-      .name = "graphite",
-      .description = "Sends the cluster's health and its nodes' statistics to Graphite.",
-      .source = {.program = "python3"},
-      .command = "exec \"$ESAAS_PROGRAM\" bridge.py\n",
-      .files = {{"bridge.py", kGraphiteFile}},
-      .parameters = {{"address", "HOST:PORT of carbon's plaintext receiver.", "[A-Za-z0-9][A-Za-z0-9.-]*:[0-9]{1,5}"},
-                     {"prefix", "Metrics are named PREFIX.CLUSTER.*.", "[A-Za-z0-9_][A-Za-z0-9._-]{0,99}", "es"},
-                     {"interval_s", "Seconds between two reports.", "[1-9][0-9]{0,3}", "60"}},
-      .health = {.type = model::HealthCheck::Type::kHttp}};
+  return {.name = "graphite",
+          .description = "Sends the cluster's health and its nodes' statistics to Graphite.",
+          .source = {.program = "python3"},
+          .command = "exec \"$ESAAS_PROGRAM\" bridge.py\n",
+          .files = {{"bridge.py", kGraphiteFile}},
+          .parameters = {{"address", "HOST:PORT of carbon's plaintext receiver.",
+                          "[A-Za-z0-9][A-Za-z0-9.-]*:[0-9]{1,5}", std::nullopt, true},
+                         {"prefix", "Metrics are named PREFIX.CLUSTER.*.", "[A-Za-z0-9_][A-Za-z0-9._-]{0,99}", "es"},
+                         {"interval_s", "Seconds between two reports.", "[1-9][0-9]{0,3}", "60"}},
+          .health = {.type = model::HealthCheck::Type::kHttp}};
 }
 
 // ---- Prometheus ----

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "core/base/hash.h"
+#include "core/base/paths.h"
 #include "core/model/address.h"
 #include "core/model/capabilities.h"
 #include "reconcilers/effects/elasticsearch/java.h"
@@ -73,6 +74,7 @@ struct PluginSource {
   /// A checked archive is fetched by the agent under this name. What is not checked is left to the tool, whose words
   /// then say what is wrong with the address.
   std::string file;
+  bool is_fetched_by_task = false;
 };
 
 bool is_plain(std::string_view text, std::string_view besides) {
@@ -101,9 +103,20 @@ Result<std::vector<PluginSource>> plugin_sources(const LaunchInput& input, const
     // A container does not see the agent's files.
     const bool is_out_of_reach = !artifact.image.empty() && source.uri.starts_with("file:");
     if (!source.sha256.empty() || is_out_of_reach) source.file = "plugin-" + std::to_string(sources.size()) + ".zip";
+    source.is_fetched_by_task =
+        input.is_confined && artifact.image.empty() && !source.file.empty() && !plugin.uri().empty();
     sources.push_back(std::move(source));
   }
   return sources;
+}
+
+/// A failure shows when the archive is checked.
+std::string fetch_command(const PluginSource& plugin) {
+  const std::string path = local_path_of(plugin.uri);
+  const std::string fetch = path.empty() ? "curl --fail --silent --show-error --location --max-time 300 --url " +
+                                               shell_word(plugin.uri) + " --output"
+                                         : "cp " + shell_word(path);
+  return "{ " + fetch + " " + plugin.file + " || :; } && ";
 }
 
 /// A shell function `plugin NAME SOURCE SHA256` that installs one, and never fails: what went wrong first becomes an
@@ -150,7 +163,7 @@ void add_sources(const LaunchInput& input, const Artifact& artifact, const std::
     }
   }
   for (const PluginSource& plugin : plugins) {
-    if (plugin.file.empty()) continue;
+    if (plugin.file.empty() || plugin.is_fetched_by_task) continue;
     model::LaunchUri& archive = *spec.add_uris();
     archive.set_uri(plugin.uri);
     archive.set_output_file(plugin.file);
@@ -219,6 +232,7 @@ Result<model::LaunchSpec> LaunchDialect::render(const LaunchInput& input, const 
   for (const PluginSource& plugin : plugins) {
     const std::string& from = !plugin.file.empty() ? plugin.file : plugin.uri.empty() ? plugin.name : plugin.uri;
     const char* folder = !plugin.file.empty() && plugin.sha256.empty() ? R"("file://$PWD/")" : "";
+    if (plugin.is_fetched_by_task) command += fetch_command(plugin);
     command += "plugin " + shell_word(plugin.name) + " " + folder + shell_word(from) + " " + shell_word(plugin.sha256) +
                " && ";
   }

@@ -48,6 +48,8 @@ struct LaunchInput {
   std::string tier = {};                ///< "hot", "warm", "cold", or none
   bool secure = false;                  ///< the task gets the variables of security.h when it is sent to Mesos
   std::uint32_t nodes_with_shards = 0;  ///< data nodes that have been members, and still have their volumes
+  /// Then the agent, which can read and reach more than the task, fetches nothing that a tenant names.
+  bool is_confined = false;
 };
 
 /// The node attribute by which a node says which plugin could not be installed, and why, in the tool's own words.

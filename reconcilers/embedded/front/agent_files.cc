@@ -1,7 +1,12 @@
 #include "reconcilers/embedded/front/agent_files.h"
 
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
 #include <algorithm>
-#include <fstream>
+#include <cstdio>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -53,17 +58,23 @@ Result<std::optional<fs::path>> resolve(const fs::path& work_dir, std::string_vi
 Result<AgentResponse> read_file(const fs::path& work_dir, const AgentCall::ReadFile& call) {
   ESAAS_TRY(const auto path, resolve(work_dir, call.path()));
   if (!path) return fail(ErrorCode::kNotFound, "");
+  // The task may have put a pipe there, or a link since the path was resolved.
+  const std::unique_ptr<FILE, int (*)(FILE*)> file(
+      ::fdopen(::open(path->c_str(), O_RDONLY | O_NONBLOCK | O_NOFOLLOW | O_CLOEXEC), "r"), &std::fclose);
+  struct stat info{};
+  if (file == nullptr || ::fstat(::fileno(file.get()), &info) != 0)
+    return fail(ErrorCode::kInternal, "Failed to open file at '" + path->string() + "'.\n");
+  if (S_ISDIR(info.st_mode)) return fail(ErrorCode::kInvalidArgument, "Cannot read a directory.\n");
   std::error_code error;
-  if (fs::is_directory(*path, error)) return fail(ErrorCode::kInvalidArgument, "Cannot read a directory.\n");
-  std::ifstream file(*path, std::ios::binary | std::ios::ate);
-  if (!file) return fail(ErrorCode::kInternal, "Failed to open file at '" + path->string() + "'.\n");
-  const auto size = static_cast<std::uint64_t>(file.tellg());
+  if (!S_ISREG(info.st_mode) ||
+      fs::read_symlink("/proc/self/fd/" + std::to_string(::fileno(file.get())), error) != *path)
+    return fail(ErrorCode::kInvalidArgument, "'" + call.path() + "' is inaccessible.\n");
+  const auto size = static_cast<std::uint64_t>(info.st_size);
   const std::uint64_t offset = std::min(call.offset(), size);
   const std::uint64_t length = std::min({call.has_length() ? call.length() : kBytesMax, kBytesMax, size - offset});
   std::string data(length, '\0');
-  file.seekg(static_cast<std::streamoff>(offset));
-  file.read(data.data(), static_cast<std::streamsize>(length));
-  data.resize(static_cast<std::size_t>(file.gcount()));
+  const ssize_t count = ::pread(::fileno(file.get()), data.data(), data.size(), static_cast<off_t>(offset));
+  data.resize(static_cast<std::size_t>(std::max<ssize_t>(count, 0)));
   AgentResponse response;
   response.set_type(AgentResponse::READ_FILE);
   response.mutable_read_file()->set_size(size);

@@ -88,6 +88,12 @@ export default {
     await admin.sees("Nothing matches these filters.");
   },
 
+  async "see what is unsafe in the installation"() {
+    await admin.open("Admin", "Doctor");
+    await admin.sees("Its nodes answer anyone who reaches them", admin.row("orders"));
+    await admin.look("doctor");
+  },
+
   async "evacuate an agent and return it; a living one cannot be declared lost"() {
     const [{ hostname }] = (await api("GET", "/v1/agents")).items;
     await admin.open("Admin", "Agents");

@@ -5,6 +5,7 @@ import { t } from "../../i18n";
 import { currentTab, NotFound, PageHead, Tabs, type Tab } from "../../ui/layout";
 import { Agents } from "./agents";
 import { Backups } from "./backups";
+import { Doctor } from "./doctor";
 import { People } from "./people";
 import { PriceLists } from "./price_lists";
 import { Quotas } from "./quotas";
@@ -25,6 +26,7 @@ const TABS: (Tab & { needs: Route; View: FunctionComponent })[] = [
   { id: "backups", label: "Backups", needs: "list_backups", View: Backups },
   { id: "reservations", label: "Reservations", needs: "get_ledger", View: Reservations },
   { id: "agents", label: "Agents", needs: "list_agents", View: Agents },
+  { id: "doctor", label: "Doctor", needs: "list_findings", View: Doctor },
 ];
 
 export default function AdminPage({ tab }: { tab?: string }) {

@@ -1,0 +1,120 @@
+#include "api/routes/findings.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <set>
+
+#include "core/commands/validate_settings.h"
+#include "core/model/address.h"
+#include "core/model/capabilities.h"
+#include "core/state/fleet_state.h"
+#include "core/state/following.h"
+#include "core/state/node_facts.h"
+
+namespace esaas::api {
+namespace {
+
+Finding confinement_is_off(const Setup& setup) {
+  return {"confinement", "", "Tasks are not confined: a tenant's plugin can read and change the data of other tenants.",
+          setup.lacks_confinement
+              ? "Install bubblewrap, allow user namespaces on this machine, and restart the controller."
+              : "Install bubblewrap on the agents, set isolation.confine = true, and restart the controller."};
+}
+
+void add_unconfined(const state::Cluster& cluster, bool has_firewall, std::vector<Finding>& findings) {
+  std::set<std::string> restarts;
+  bool has_images = false;
+  for (const state::Node& node : cluster.nodes()) {
+    const model::LaunchInputs& inputs = node.task().inputs();
+    if (!state::may_run(node) || (has_firewall ? inputs.has_network_group() : inputs.confined())) continue;
+    const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
+    if (inputs.containerizer() == model::CONTAINERIZER_MESOS || (has_firewall && inputs.has_containerizer())) {
+      has_images = true;
+    } else {
+      const bool is_named = group != nullptr && state::is_companion(*group);
+      restarts.insert("esaas cluster restart " + cluster.name() + (is_named ? " --group " + node.group() : ""));
+    }
+  }
+  if (!restarts.empty()) {
+    findings.push_back({"unconfined_tasks", cluster.name(),
+                        "Some of its tasks started before the present isolation, and can reach other tenants' data.",
+                        fmt::format("{}", fmt::join(restarts, "; "))});
+  }
+  if (has_images && has_firewall) {
+    findings.push_back({"unconfined_images", cluster.name(),
+                        "It runs images, whose connections the firewall of their agent does not restrict.",
+                        "Run it from archives, or give it agents of its own."});
+  } else if (has_images) {
+    findings.push_back({"unconfined_images", cluster.name(),
+                        "Its images run in Mesos's own containerizer, which mounts the snapshots of all tenants.",
+                        "Give the agents the attribute containerizer:docker, and restart the cluster."});
+  }
+}
+
+void add_silent_firewalls(const loop::Picture& fleet, const std::function<bool(const std::string&)>& has_firewall,
+                          std::vector<Finding>& findings) {
+  std::set<std::string> addresses;
+  for (const auto& cluster : fleet.clusters) {
+    for (const state::Node& node : cluster->nodes()) {
+      if (state::may_run(node)) addresses.insert(model::address_of(node.place()));
+    }
+  }
+  for (const std::string& address : addresses) {
+    if (has_firewall(address)) continue;
+    findings.push_back({"firewall", "",
+                        "The agent at " + address + " has not fetched its firewall rules in the last minute.",
+                        "Run there, as root: esaas firewall --address " + address + " --admit CONTROLLERS"});
+  }
+}
+
+void add_refused_settings(const state::Cluster& cluster, std::vector<Finding>& findings) {
+  for (const model::NodeGroup& group : cluster.spec().node_groups()) {
+    for (const model::Setting& setting : group.settings()) {
+      command::Settings one;
+      *one.Add() = setting;
+      if (command::validate_node_settings(one, "settings", false)) continue;
+      findings.push_back(
+          {"refused_setting", cluster.name(),
+           fmt::format("Group {} still runs with the setting {}, which is no longer accepted.", group.name(),
+                       setting.key()),
+           fmt::format("esaas cluster configure {} --group {} {}=", cluster.name(), group.name(), setting.key())});
+    }
+  }
+}
+
+void add_open_door(const state::Cluster& cluster, std::vector<Finding>& findings) {
+  if (cluster.spec().security() || state::is_released(cluster) || cluster.has_deleted()) return;
+  findings.push_back({"cluster_security", cluster.name(),
+                      "Its nodes answer anyone who reaches them, including the tasks of other tenants.",
+                      can::kSecurity.contains(cluster.spec().version())
+                          ? fmt::format("esaas cluster security {0} on --confirm {0}", cluster.name())
+                          : "Set up the firewall (isolation.firewall), or copy it to an engine with security."});
+}
+
+}  // namespace
+
+std::vector<Finding> findings_of(const Setup& setup, const loop::Picture& fleet, const loop::ControllerStatus& status,
+                                 const std::function<bool(const std::string&)>& has_firewall) {
+  std::vector<Finding> findings;
+  if (!status.mesos_connected) {
+    findings.push_back({"mesos", "", "The controller is not subscribed to a master: " + status.mesos_problem + ".",
+                        "Check mesos.master and the credentials. The controller's log has the master's answer."});
+  }
+  if (!status.log_writable) {
+    findings.push_back({"log", "", "Changes are refused, because the log cannot be written.",
+                        "Free some space on the disk of data_dir."});
+  }
+  const bool confines = setup.isolation.confines(*fleet.head);
+  if (!confines) findings.push_back(confinement_is_off(setup));
+  if (setup.isolation.firewall) add_silent_firewalls(fleet, has_firewall, findings);
+  findings.insert(findings.end(), setup.findings.begin(), setup.findings.end());
+  for (const auto& cluster : fleet.clusters) {
+    if (confines) add_unconfined(*cluster, setup.isolation.firewall, findings);
+    add_refused_settings(*cluster, findings);
+    if (!setup.isolation.firewall) add_open_door(*cluster, findings);
+  }
+  return findings;
+}
+
+}  // namespace esaas::api

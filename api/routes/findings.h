@@ -1,0 +1,31 @@
+#pragma once
+// What `esaas doctor` finds wrong with an installation. Pure.
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "core/state/isolation.h"
+#include "reconcilers/loop/front.h"
+
+namespace esaas::api {
+
+struct Finding {
+  std::string check;
+  std::string subject;  ///< a cluster's name; empty: the installation
+  std::string problem;
+  std::string remedy;
+};
+
+/// What the configuration contributes.
+struct Setup {
+  state::Isolation isolation = {};
+  bool lacks_confinement = false;  ///< this machine cannot confine, and so the default is off
+  std::vector<Finding> findings = {};
+};
+
+/// `has_firewall` tells whether the agent at an address keeps its rules current.
+std::vector<Finding> findings_of(const Setup& setup, const loop::Picture& fleet, const loop::ControllerStatus& status,
+                                 const std::function<bool(const std::string&)>& has_firewall);
+
+}  // namespace esaas::api

@@ -1,0 +1,37 @@
+#include "api/serve/setup_findings.h"
+
+#include "api/config/load.h"
+#include "api/serve/isolation.h"
+
+namespace esaas::api {
+
+Setup setup_of(const config::Config& config) {
+  Setup setup{.isolation = isolation_of(config)};
+  setup.lacks_confinement = setup.isolation.confine != config.isolation.confine;
+  const auto add_if = [&](bool is_so, const char* check, const char* problem, const char* remedy) {
+    if (is_so) setup.findings.push_back({check, "", problem, remedy});
+  };
+  const config::MesosConfig& mesos = config.mesos;
+  const bool has_credentials = !mesos.credentials_file.path.empty() || config::read_environment().mesos_secret;
+  add_if(!mesos.embedded && !has_credentials, "mesos_credentials",
+         "The masters ask for no credentials, so a task can start other tasks and destroy volumes.",
+         "Turn on HTTP authentication on masters and agents, and set mesos.credentials_file.");
+  add_if(!mesos.embedded && !mesos.tls, "mesos_tls", "The keys of nodes travel to the masters without TLS.",
+         "Turn on TLS in Mesos, and use https:// in mesos.master, or mesos.tls with ZooKeeper.");
+  add_if(mesos.embedded, "limits", "The embedded Mesos does not hold tasks to their processors, memory and disk.",
+         "For tenants who do not trust each other, use a real Mesos with the cgroups and disk isolators.");
+  add_if(config.http.allow_plain_remote && config.http.trusted_proxies.empty(), "trusted_proxies",
+         "Everybody has the proxy's address, in the audit and for the lock-out of sign-ins.",
+         "Set http.trusted_proxies to the addresses of the proxy.");
+  const bool has_backups = !config.backup.folder.empty() && config.backup.period.count() != 0;
+  add_if(!has_backups, "backups", "No backups of the log are scheduled.", "Set backup.directory and backup.period_s.");
+  add_if(has_backups && !config.backup.with_secrets, "backup_secrets",
+         "Scheduled backups lack the secrets, without which secured clusters cannot be reached.",
+         "Set backup.with_secrets = true, and protect the folder.");
+  add_if(config.ha && config.ha->replication_factor < 3, "kafka_replicas",
+         "The log's topic is made with fewer than three replicas.",
+         "Set ha.replication_factor = 3, and add replicas to the topics.");
+  return setup;
+}
+
+}  // namespace esaas::api

@@ -1,0 +1,11 @@
+#pragma once
+// What `esaas doctor` finds in a configuration that is valid, but unsafe.
+
+#include "api/config/config.h"
+#include "api/routes/findings.h"
+
+namespace esaas::api {
+
+Setup setup_of(const config::Config& config);
+
+}  // namespace esaas::api

@@ -1,0 +1,34 @@
+#pragma once
+// Isolation: how the configuration keeps tenants apart on the agents, and what it lets them supply. A plain value.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/state/state.pb.h"
+
+namespace esaas::state {
+
+/// Agents give this range of subordinate groups to the user of the tasks.
+inline constexpr std::uint32_t kFirstNetworkGroup = 1'000'000'000;
+inline constexpr std::uint32_t kNetworkGroups = 1'000'000'000;
+
+inline std::uint32_t network_group_of(const Cluster& cluster) {
+  return kFirstNetworkGroup + static_cast<std::uint32_t>(cluster.created_seq() % kNetworkGroups);
+}
+
+struct Isolation {
+  std::optional<bool> confine = {};        ///< absent: by the age of the log
+  std::vector<std::string> readable = {};  ///< normal absolute paths that confined tasks may read, besides the system's
+  std::vector<std::string> hidden = {};    ///< what they may not, even below one of those
+  bool firewall = false;  ///< confined tasks get the group of their cluster, for the firewalls of the agents
+  bool only_catalogue_plugins = false;
+  /// Host names, "*.DOMAIN" and networks that tenants may make nodes connect to; absent: any.
+  std::optional<std::vector<std::string>> destinations = {};
+
+  /// Whether tasks that start now are confined (decision 0047).
+  [[nodiscard]] bool confines(const Fleet& head) const { return confine.value_or(head.safe_defaults()); }
+};
+
+}  // namespace esaas::state

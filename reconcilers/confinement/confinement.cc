@@ -1,0 +1,91 @@
+#include "reconcilers/confinement/confinement.h"
+
+#include <fmt/format.h>
+
+#include <map>
+
+#include "core/base/paths.h"
+#include "core/events/event.pb.h"
+#include "reconcilers/effects/elasticsearch/shell_text.h"
+
+namespace esaas::reconcile {
+namespace {
+
+/// Of /etc only what programs need in order to run: credentials lie there too.
+constexpr std::string_view kSystemMounts = R"sh(
+command -v bwrap >/dev/null || { echo 'ERROR: This agent cannot confine tasks: install bubblewrap on it.' >&2; exit 1; }
+sandbox=$(pwd -P)
+set -- --unshare-user --unshare-pid --unshare-ipc --disable-userns --cap-drop ALL --die-with-parent \
+  --proc /proc --dev /dev --tmpfs /tmp
+for path in /usr /bin /sbin /lib* /sys /etc/alternatives /etc/ld.so.* /etc/passwd /etc/group /etc/nsswitch.conf \
+  /etc/host* /etc/resolv.conf /etc/gai.conf /etc/services /etc/protocols /etc/localtime /etc/timezone /etc/os-release \
+  /etc/ssl/certs /etc/ssl/openssl.cnf /etc/pki/tls/certs /etc/pki/ca-trust /etc/java* /etc/python3*; do
+  set -- "$@" --ro-bind-try "$path" "$path"
+done
+case $JAVA_HOME in /usr/* | '') ;; *) set -- "$@" --ro-bind-try "$JAVA_HOME" "$JAVA_HOME";; esac
+)sh";
+
+/// The agent may link the volume and cached archives into the sandbox. Nothing of the tenant has run in it yet.
+///
+/// bwrap would end at a SIGTERM without passing it on. The signal goes to the whole process group, so only the command
+/// itself listens to it. The shell stays, so that the task does not die with the agent's process that started it.
+constexpr std::string_view kOwnMountsAndStart = R"sh(
+set -- "$@" --bind "$sandbox" "$sandbox"
+for link in *; do
+  case $(readlink -- "$link") in /*) target=$(readlink -- "$link");; *) continue;; esac
+  if [ "$link" = data ]; then set -- "$@" --bind "$target" "$target"; else set -- "$@" --ro-bind "$target" "$target"; fi
+done
+export MESOS_SANDBOX="$sandbox" HOME="$sandbox"
+trap '' TERM
+$in_group bwrap "$@" --remount-ro / --chdir "$sandbox" -- env --default-signal=TERM /bin/sh -c "$task"
+exit $?
+)sh";
+
+}  // namespace
+
+bool confines(const View& view) {
+  const state::FleetState* fleet = view.input().fleet;
+  return view.settings().isolation.confines(fleet == nullptr ? state::Fleet::default_instance() : fleet->head);
+}
+
+std::string confined_command(const std::string& command, const state::Isolation& isolation,
+                             const std::string& snapshots, std::uint32_t network_group) {
+  std::map<std::string, bool> is_hidden{{"/usr/local/etc", true}};  // a folder sorts before those in it
+  for (const std::string& path : isolation.readable) is_hidden.emplace(path, false);
+  for (const std::string& path : isolation.hidden) is_hidden.insert_or_assign(path, true);
+  std::string text = "task=" + es::shell_word(command) + std::string(kSystemMounts);
+  for (const auto& [path, hidden] : is_hidden) {
+    const std::string word = es::shell_word(path);
+    text += hidden ? "[ ! -d " + word + " ] || set -- \"$@\" --tmpfs " + word + "\n"
+                   : "set -- \"$@\" --ro-bind-try " + word + " " + word + "\n";
+  }
+  if (!snapshots.empty()) {
+    // Without the shared file system the node still starts; the engine then refuses its repositories.
+    const std::string word = es::shell_word(snapshots);
+    text += "mkdir -p " + word + "\nset -- \"$@\" --bind-try " + word + " " + word + "\n";
+  }
+  text += network_group == 0
+              ? "in_group=\n"
+              : fmt::format("in_group='unshare --user --map-current-user --map-groups={0},{0},1 --setgid {0}'\n",
+                            network_group);
+  return text + std::string(kOwnMountsAndStart.substr(1));
+}
+
+void confine(const View& view, bool is_engine, event::TaskLaunchIntended& launch) {
+  if (!confines(view)) return;
+  model::LaunchSpec& spec = *launch.mutable_launch();
+  if (spec.has_container()) {
+    // Docker gives it namespaces of its own. Mesos's containerizer may not, and mounts all tenants' snapshots.
+    if (spec.container().containerizer() == model::CONTAINERIZER_DOCKER) launch.mutable_inputs()->set_confined(true);
+    return;
+  }
+  const es::Artifact* artifact = is_engine ? view.settings().catalogue.find(launch.inputs().version()) : nullptr;
+  const bool has_snapshots = artifact != nullptr && !artifact->repository_root.empty();
+  const state::Isolation& isolation = view.settings().isolation;
+  const std::string snapshots = has_snapshots ? normal_path(artifact->repository_root, view.cluster().tenant()) : "";
+  if (isolation.firewall) launch.mutable_inputs()->set_network_group(state::network_group_of(view.cluster()));
+  spec.set_command(confined_command(spec.command(), isolation, snapshots, launch.inputs().network_group()));
+  launch.mutable_inputs()->set_confined(true);
+}
+
+}  // namespace esaas::reconcile

@@ -1,0 +1,124 @@
+// The table for the agents' firewalls, the findings of `esaas doctor`, and tenants' turns at the log.
+
+#include <gmock/gmock.h>
+#include <google/protobuf/text_format.h>
+#include <gtest/gtest.h>
+#include <boost/asio/co_spawn.hpp>
+#include <boost/asio/detached.hpp>
+
+#include <future>
+
+#include "api/http/shard.h"
+#include "api/routes/findings.h"
+#include "api/routes/firewall_table.h"
+#include "api/routes/read_pool.h"
+#include "tests/api/fake_front.h"
+
+namespace esaas::api {
+namespace {
+
+using testing::ElementsAre;
+using testing::IsEmpty;
+
+/// One data node and one proxy at this address, on the four ports from `port` on.
+std::shared_ptr<const state::Cluster> cluster_at(const std::string& name, const std::string& tenant,
+                                                 const std::string& address, std::uint32_t port,
+                                                 const std::string& besides = "") {
+  auto cluster = std::make_shared<state::Cluster>();
+  EXPECT_TRUE(google::protobuf::TextFormat::MergeFromString(besides, cluster.get()));
+  cluster->set_name(name);
+  cluster->set_tenant(tenant);
+  cluster->set_created_seq(port);
+  for (const auto& [group, role] :
+       {std::pair("data", model::NODE_ROLE_DATA), std::pair("proxy", model::NODE_ROLE_PROXY)}) {
+    model::NodeGroup& added = *cluster->mutable_spec()->add_node_groups();
+    added.set_name(group);
+    added.add_roles(role);
+    state::Node& node = *cluster->add_nodes();
+    node.set_group(group);
+    node.set_place_status(state::PLACE_STATUS_RESERVED);
+    node.mutable_place()->set_address(address);
+    node.mutable_place()->set_http_port(port++);
+    node.mutable_place()->set_transport_port(port++);
+    node.mutable_task()->set_state(model::TASK_STATE_RUNNING);
+    node.mutable_task()->mutable_inputs()->set_secure(cluster->spec().security());
+  }
+  return cluster;
+}
+
+struct GivenFleet : FakeFront {
+  [[nodiscard]] loop::FleetView fleet() const override { return {1, clusters}; }
+
+  std::vector<std::shared_ptr<const state::Cluster>> clusters = {};
+};
+
+TEST(FirewallTable, ATaskReachesItsClusterWhatThatFollowsAndItsTenantsProxies) {
+  GivenFleet front;
+  front.clusters = {cluster_at("old", "a", "one", 10, "following { source: 'new' }"), cluster_at("new", "a", "two", 20),
+                    cluster_at("other", "a", "three", 30),
+                    cluster_at("safe", "b", "one", 40, "spec { security: true }")};
+  FirewallTable table;
+  const auto of_one = table.read(front, "one", kTestNow);
+  ASSERT_EQ(of_one.size(), 2U);
+  const ClusterDoors& old = of_one.at("old");
+  EXPECT_EQ(old.reachable.size(), 9U);
+  EXPECT_TRUE(old.reachable.contains({"two", 20}) && old.reachable.contains({"three", 32}));
+  EXPECT_THAT(old.guarded, ElementsAre(Door{"one", 10}, Door{"one", 11}));
+  EXPECT_THAT(old.peers, ElementsAre("one", "two"));
+  EXPECT_NE(of_one.at("safe").group, old.group);
+  EXPECT_EQ(of_one.at("safe").reachable.size(), 4U);
+  EXPECT_THAT(of_one.at("safe").guarded, IsEmpty());
+  EXPECT_TRUE(table.has_asked("one", kTestNow));
+  EXPECT_FALSE(table.has_asked("two", kTestNow));
+  EXPECT_EQ(table.read(front, "", kTestNow).size(), 4U);
+}
+
+TEST(Findings, NameTheCommandsThatMakeAnOlderClusterSafe) {
+  const loop::Picture fleet{
+      .head = std::make_shared<state::Fleet>(),
+      .clusters = {cluster_at(
+          "old", "a", "one", 10,
+          "spec { security: true node_groups { name: 'x' settings { key: 'pidfile' value: '/p' } } }")},
+      .operations = {}};
+  loop::ControllerStatus status;
+  status.log_writable = status.mesos_connected = true;
+  const auto remedies = [&](const api::Setup& setup) {
+    std::vector<std::string> all;
+    for (const Finding& one : findings_of(setup, fleet, status, [](const std::string&) { return true; }))
+      all.push_back(one.remedy);
+    return all;
+  };
+  const std::string unset = "esaas cluster configure old --group x pidfile=";
+  EXPECT_THAT(remedies({}), ElementsAre(testing::HasSubstr("isolation.confine = true"), unset));
+  EXPECT_THAT(remedies({.isolation = {.confine = true}}),
+              ElementsAre("esaas cluster restart old; esaas cluster restart old --group proxy", unset));
+}
+
+boost::asio::awaitable<void> read_as(ReadPool& pool, std::shared_ptr<http::Exchange> exchange,
+                                     std::function<Result<int>()> read) {
+  EXPECT_TRUE(co_await pool.run<int>(std::move(exchange), std::move(read)));
+}
+
+TEST(ReadPool, ATenantsSlowReadsLeaveAThreadToTheOthers) {
+  http::Shard shard;
+  const http::Limits limits;
+  ReadPool pool(2);
+  std::promise<void> b_has_read;
+  const std::shared_future<void> done = b_has_read.get_future();
+  for (const std::string tenant : {"a", "a", "a", "b"}) {
+    auto exchange = std::make_shared<http::Exchange>(shard, limits, "");
+    exchange->holder = {tenant, tenant, false};
+    const auto read = [&, tenant]() -> Result<int> {
+      if (tenant == "b") b_has_read.set_value();
+      if (done.wait_for(limits.answer_timeout) == std::future_status::ready) return 0;
+      return fail(ErrorCode::kInternal, "b's read never began");
+    };
+    boost::asio::co_spawn(shard.context(), read_as(pool, std::move(exchange), read), boost::asio::detached);
+  }
+  shard.hangups().finish();
+  shard.context().run();
+  pool.finish();
+}
+
+}  // namespace
+}  // namespace esaas::api

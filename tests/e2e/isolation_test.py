@@ -1,0 +1,160 @@
+"""isolation_test.py ESAAS embedded|real: a plugin of tenant a reaches what belongs to b and to the controller, until the installation
+is isolated as `esaas doctor` says. Then every attempt fails, and both clusters have their documents. It all happens in a network
+of its own, so that the firewall's rules touch nothing else."""
+
+import contextlib
+import hashlib
+import os
+import pathlib
+import re
+import shlex
+import subprocess
+import sys
+
+import own_network
+import real_mesos
+from documents import ask
+from followers import Side, says
+from installation import UNCONFINED, Installation
+from probing_plugin import probing_plugin
+
+
+class Story:
+    def __init__(self, esaas, lab=None):
+        self.esaas, self.is_embedded = esaas, lab is None
+        self.plugins = esaas.root / "plugins"
+        self.plugins.mkdir(mode=0o755)
+
+    def run(self):
+        with contextlib.ExitStack() as self.stack:
+            self.tell()
+
+    def tell(self):
+        esaas = self.esaas
+        esaas.start()
+        for tenant in ("a", "b"):
+            esaas.run("tenant", "create", tenant)
+        self.a, self.b = (Side(esaas, name).create_of(esaas.version, 1, tenant=name[0]) for name in ("ant", "bee"))
+        for cluster in (self.a, self.b):
+            cluster.fill("orders", 10)
+        self.b.do("snapshot register", "backups")
+        self.plugin = probing_plugin(esaas.version, self.plugins)
+        self.a.do("plugin install", "probe", "--uri", self.plugin, "--sha256", hashlib.sha256(self.plugin.read_bytes()).hexdigest(), "--no-rehearsal")
+        outcomes = self.attempts()
+        assert set(outcomes.values()) == {"worked"}, outcomes
+        self.a.report(f"unconfined, all {len(outcomes)} attempts work")
+        self.outsider = self.stack.enter_context(own_network.Outsider())
+        assert self.outsider.reaches(self.b.known[0])
+
+        self.confine()
+        outcomes = self.attempts()
+        assert set(outcomes.values()) == {"failed"}, outcomes
+        self.a.report(f"confined, all {len(outcomes)} attempts fail")
+        assert not self.outsider.reaches(self.b.known[0])
+        self.rehearsal_is_confined_too()
+        self.own_things_still_work()
+        self.files_cannot_be_named()
+
+    def marker(self, folder, owner):
+        """As the package has it, the controller's files belong to the user of the tasks."""
+        path = pathlib.Path(folder, "marker")
+        path.write_text("secret")
+        path.chmod(0o600)
+        os.chown(path, owner.st_uid, owner.st_gid)
+        return path
+
+    def attempts(self):
+        """By attempt, what came of it on a new start of a's node."""
+        self.b.learn_addresses()
+        node = next(iter(self.b.ask("/_nodes/settings")["nodes"].values()))
+        paths = node["settings"]["path"]
+        pid = next(pid for pid in self.java_processes() if paths["logs"].encode() in pathlib.Path(f"/proc/{pid}/cmdline").read_bytes())
+        folders = (paths["data"], pathlib.Path(paths["logs"]).parent, self.esaas.repositories / "b", self.esaas.data)
+        self.markers = [self.marker(folder, os.stat(paths["logs"])) for folder in folders]
+        attempts = [f"{verb}:{marker}" for marker in self.markers for verb in ("read", "write")]
+        attempts += [f"signal:{pid}", f"read:/proc/{pid}/environ", f"read:/proc/{self.esaas.server.pid}/cmdline"]
+        attempts += [f"connect:{node['http_address']}", f"connect:{node['transport_address']}"]
+        if self.is_embedded:
+            attempts.append(f"ask:http://127.0.0.1:{(self.esaas.data / 'embedded-mesos/port').read_text().strip()}/api/v1")
+        self.settings = [f"probe.attempts.{number}={attempt}" for number, attempt in enumerate(attempts)]
+        self.a.do("configure", *self.settings, "--no-rehearsal")
+        outcomes = dict(re.findall(r"PROBE (\S+) (\w+)", self.esaas.run("cluster", "logs", "ant", "data-0", "--lines", "200").stdout))
+        assert sorted(outcomes) == sorted(attempts), outcomes
+        return outcomes
+
+    @staticmethod
+    def java_processes():
+        return subprocess.run(["pgrep", "-x", "java"], capture_output=True, text=True, check=True).stdout.split()
+
+    def findings(self, check):
+        return [one for one in self.esaas.json("doctor", check=False) if one["check"] == check]
+
+    def confine(self):
+        esaas = self.esaas
+        says(self.findings("confinement")[0]["remedy"], "isolation.confine = true")
+        before = {name: esaas.nodes(name)["data-0"]["task"]["task_id"] for name in ("ant", "bee")}
+        esaas.stop()
+        config = esaas.root / "esaas.toml"
+        config.write_text(config.read_text().replace(UNCONFINED, f'confine = true\nfirewall = true\nreadable = ["{self.plugins}"]'))
+        esaas.start()
+        assert self.findings("firewall")
+        self.run_firewall()
+        unconfined = self.findings("unconfined_tasks")
+        assert [one["cluster"] for one in unconfined] == ["ant", "bee"] and not self.findings("confinement")
+        assert before == {name: esaas.nodes(name)["data-0"]["task"]["task_id"] for name in before}, "nothing restarts by itself"
+        operations = [re.search(r"op-\d+", esaas.run(*shlex.split(one["remedy"])[1:]).stdout)[0] for one in unconfined]
+        esaas.kill()
+        esaas.start()
+        esaas.wait("the restarts end", lambda: all(esaas.json("operation", "show", one)["status"] == "succeeded" for one in operations))
+        assert not self.findings("unconfined_tasks")
+
+    def run_firewall(self):
+        esaas = self.esaas
+        firewall = subprocess.Popen([esaas.binary, "firewall", "--server", f"http://127.0.0.1:{esaas.port}", "--ports", "10000-32000",
+                                     "--token-file", esaas.data / "admin-token"])
+        self.stack.callback(firewall.wait)
+        self.stack.callback(firewall.terminate)
+        esaas.wait("the agents have their rules", lambda: not self.findings("firewall"))
+
+    def rehearsal_is_confined_too(self):
+        says(self.a.preview("configure", "node.note=tried", "--rehearse"), "A node starts with this configuration.")
+        assert [marker.read_text() for marker in self.markers] == ["secret"] * len(self.markers)
+
+    def own_things_still_work(self):
+        for cluster in (self.a, self.b):
+            cluster.learn_addresses()
+            cluster.wait_count("orders", 10)
+        self.b.do("scale", "2")
+        self.b.do("proxies", "--count", "1")
+        self.esaas.wait("the proxy leads to the nodes", lambda: self.count_through_proxy() == 10)
+        self.b.do("snapshot take", "backups", "first")
+        assert list((self.esaas.repositories / "b").rglob("snap-first.dat"))
+
+    def count_through_proxy(self):
+        with contextlib.suppress(OSError):
+            return ask(self.b.endpoint(), "/orders/_count")["count"]
+        return None
+
+    def files_cannot_be_named(self):
+        for words, rule in ((("configure", f"pidfile={self.markers[0]}", "--dry-run", "--rehearse"), "own_files"),
+                            (("configure", f"default.path.repo.0={self.esaas.repositories}"), "kept_by_controller"),
+                            (("plugin install", "other", "--uri", self.esaas.data / "admin-token", "--sha256", "0" * 64), "readable_file")):
+            refused = self.esaas.run("cluster", *words[0].split(), "ant", *words[1:], check=False)
+            assert refused.returncode == 3 and rule in refused.stderr, refused
+
+
+def main():
+    own_network.enter()
+    if sys.argv[2] == "real":
+        real_mesos.main(Story, "127.0.67.211")
+        return
+    esaas = Installation(sys.argv[1], first_agent_address="127.0.67.201")
+    try:
+        Story(esaas).run()
+    finally:
+        esaas.close()
+    print("1 passed, 0 failed")
+
+
+if __name__ == "__main__":
+    main()

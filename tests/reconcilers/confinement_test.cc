@@ -1,0 +1,74 @@
+// Which launches are confined, and what a tenant is told of the others. tests/e2e/isolation_test.py runs the commands.
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "reconcilers/effects/elasticsearch/launch.h"
+#include "reconcilers/placement/own_offers.h"
+#include "tests/reconcilers/scene.h"
+
+namespace esaas::test {
+namespace {
+
+using testing::HasSubstr;
+
+TEST(Confinement, TurningItOnReplacesNoTaskAndARestartConfinesEach) {
+  World world;
+  world.create({World::group("data", 3)});
+  ASSERT_TRUE(world.settle());
+  world.settings.isolation = {.confine = true, .firewall = true};
+  ASSERT_TRUE(world.settle());
+  EXPECT_EQ(world.events_of(event::Event::kTaskLaunchIntended).size(), 3U);
+  EXPECT_FALSE(world.node("data-0").task().inputs().confined());
+
+  world.restart();
+  ASSERT_TRUE(world.settle());
+  for (const state::Node& node : world.cluster().nodes()) {
+    EXPECT_TRUE(node.task().inputs().confined());
+    EXPECT_EQ(node.task().inputs().network_group(), state::network_group_of(world.cluster()));
+  }
+}
+
+TEST(Confinement, ARehearsalIsConfinedLikeANode) {
+  World world;
+  world.settings.isolation.confine = true;
+  world.settings.rehearsal_patience = std::chrono::seconds{5};
+  world.create({World::group("data", 1)});
+  ASSERT_TRUE(world.settle());
+  world.configure("data", "node.note", "tried");
+  world.round();
+  const auto rehearsals = world.events_of(event::Event::kRehearsalIntended);
+  ASSERT_EQ(rehearsals.size(), 1U) << world.show();
+  EXPECT_THAT(rehearsals[0].rehearsal_intended().launch().launch().command(), HasSubstr("bwrap"));
+}
+
+TEST(Confinement, TheAgentFetchesNothingThatATenantNames) {
+  es::Catalogue catalogue;
+  catalogue.artifacts["2.3.3"].uri = "https://example.com/engine.tar.gz";
+  es::LaunchInput input;
+  input.version = "2.3.3";
+  input.is_confined = true;
+  model::Plugin& plugin = input.plugins.emplace_back();
+  plugin.set_name("own");
+  plugin.set_uri("file:///var/lib/esaas/admin-token");
+  plugin.set_sha256(std::string(64, '0'));
+  input.plugins.push_back(input.plugins.front());
+  input.plugins.back().set_uri("http://10.0.0.5:31000/orders/_search");
+  const model::LaunchSpec launch = es::render_launch(input, catalogue).value();
+  EXPECT_EQ(launch.uris_size(), 1);
+  EXPECT_THAT(launch.command(), HasSubstr("cp '/var/lib/esaas/admin-token' plugin-0.zip"));
+  EXPECT_THAT(launch.command(), HasSubstr("--url 'http://10.0.0.5:31000/orders/_search' --output plugin-1.zip"));
+}
+
+TEST(RefusedRole, TheMastersWordsNameNoOtherTenant) {
+  const Scene scene = Scene::at_rest(1);
+  reconcile::Input input = scene.input();
+  const std::string own = "es-" + scene.cluster.tenant();
+  const std::string refusal = "Not authorized to register framework f with roles { es-other, " + own + " }";
+  input.role_refusal = refusal;
+  EXPECT_THAT(reconcile::why_nothing_is_offered(reconcile::View(input)),
+              testing::EndsWith("with roles { " + own + " }"));
+}
+
+}  // namespace
+}  // namespace esaas::test
