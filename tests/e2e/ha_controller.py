@@ -8,6 +8,8 @@ import ssl
 import subprocess
 from dataclasses import dataclass
 
+from installation import can_confine
+
 BROKEN = (OSError, http.client.HTTPException)  # what a request without a whole answer raises
 
 
@@ -50,6 +52,8 @@ class Controller:
             text += "[http.tls]\n" + toml({"certificate_file": str(self.certificates / "broker.pem"),
                                            "key_file": str(self.certificates / "broker.key")})
         text += "[mesos]\n" + toml({"master": f"http://{self.master}", "task_user": self.lab.task_user})
+        if not can_confine():
+            text += "[isolation]\nconfine = false\n"
         if self.ha is not None:
             text += "[ha]\n" + toml(self.ha) + "[ha.kafka]\n" + toml(self.kafka)
         self.config.write_text(text + self.catalogue + self.more)

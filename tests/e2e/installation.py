@@ -30,6 +30,12 @@ def skip(reason):
     sys.exit(SKIPPED)
 
 
+def can_confine(*prefix):
+    """Not in a chroot, nor in most containers."""
+    words = [*prefix, "bwrap", "--unshare-user", "--unshare-pid", "--ro-bind", "/", "/", "--proc", "/proc", "true"]
+    return subprocess.run(words, capture_output=True, check=False).returncode == 0
+
+
 def elasticsearch_archive(version):
     named = os.environ.get("ESAAS_ELASTICSEARCH_ARCHIVE", "")
     if Path(named).name == f"elasticsearch-{version}.tar.gz":

@@ -5,10 +5,10 @@ import subprocess
 import sys
 import tempfile
 
-from installation import skip
+from installation import can_confine, skip
 
 ENTERED = "ESAAS_TEST_HAS_OWN_NETWORK"
-CAN_CONFINE = "unshare --net --mount setpriv --reuid=nobody --regid=nogroup --clear-groups bwrap --unshare-user --unshare-pid --ro-bind / / --proc /proc true"
+AS_A_TASK = ("unshare", "--net", "--mount", "setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups")
 
 
 def shell(command, *prefix):
@@ -18,7 +18,7 @@ def shell(command, *prefix):
 def enter():
     """Runs this program anew, in namespaces that end with it."""
     if ENTERED not in os.environ:
-        if subprocess.run(CAN_CONFINE.split(), capture_output=True, check=False).returncode != 0:
+        if not can_confine(*AS_A_TASK):
             skip("it needs root and namespaces: run it as root, outside of a chroot or container")
         os.environ[ENTERED] = "1"
         os.execvp("unshare", ["unshare", "--net", "--mount", sys.executable, "-B", *sys.argv])
