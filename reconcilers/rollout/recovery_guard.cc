@@ -77,6 +77,12 @@ std::vector<std::string_view> nodes_in_step(const View& view) {
   return names;
 }
 
+/// It stopped without a warning, and is starting again with copies that have missed writes.
+bool is_returning(const View& view, const Node& node) {
+  if (!view.holds_data(node) || !node.ever_joined() || !is_reserved(node) || node.has_restart()) return false;
+  return may_run(node) && !is_joined(node) && is_recent(view, node.task().launched_at_us());
+}
+
 /// Another one follows as soon as it may: in between the guards stay, for they would be set again at once.
 bool is_next(const View& view, const Node& node) {
   if (node.removing() || !view.holds_data(node) || !may_run(node)) return false;
@@ -253,10 +259,16 @@ bool hold_red(const View& view, Draft& draft, const std::vector<std::string>& na
 
 // ---- Set, and taken away ----
 
-void set_guards(const View& view, Draft& draft, const CopiesByIndex& indices) {
+/// `exposed` is sorted. One that lacks a primary already, or has more copies than there are nodes, would wait for
+/// copies that may never have existed.
+void set_guards(const View& view, Draft& draft, const CopiesByIndex& indices, const std::vector<std::string>& exposed) {
+  const auto data_nodes =
+      std::ranges::count_if(view.cluster().nodes(), [&](const Node& node) { return view.holds_data(node); });
   std::vector<std::string> names;
   for (const IndexInfo& index : view.fresh()->indices) {
-    if (may_be_guarded(view, index, indices)) names.push_back(index.name);
+    const bool is_exposed = std::ranges::binary_search(exposed, index.name) && index.replicas < data_nodes &&
+                            !indices.at(index.name).primary_is_nowhere;
+    if (is_exposed || may_be_guarded(view, index, indices)) names.push_back(index.name);
   }
   if (names.empty()) return;
   std::string why = "A stale shard copy may become primary if another node is lost now.";
@@ -310,7 +322,7 @@ std::optional<std::vector<std::string>> unguarded_on(const View& view, const Nod
   return names;
 }
 
-/// Names of the indices that are to be guarded before all nodes stop.
+/// Names of the indices of which a data node that runs may have a stale copy.
 std::vector<std::string> exposed_to_stale_copies(const View& view) {
   struct Shard {
     std::ptrdiff_t in_sync = 0;
@@ -362,10 +374,13 @@ void reconcile_recovery_guard(const View& view, Draft& draft) {
   }
   const std::vector<std::string_view> in_step = nodes_in_step(view);
   const bool has_guards = shows_guard(*view.fresh());
-  if ((in_step.empty() && !has_guards) || !is_of_2x(view)) return;
+  const bool one_returns =
+      !view.cluster().has_full_restart() &&
+      std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) { return is_returning(view, node); });
+  if ((in_step.empty() && !has_guards && !one_returns) || !is_of_2x(view)) return;
   const CopiesByIndex indices = copies_by_index(view, in_step);
   const bool red_in_vain = hold_red(view, draft, red_ones(view, indices));
-  set_guards(view, draft, indices);
+  set_guards(view, draft, indices, one_returns ? exposed_to_stale_copies(view) : std::vector<std::string>());
   const auto names = no_longer_guarded(view, draft, indices, !in_step.empty(), red_in_vain);
   std::string why;
   ask_for(view, draft, kTakeGuardAway, default_of(view.cluster()), names, why);

@@ -10,7 +10,8 @@
 // is taken away, with the default, once all copies are started again and no further node follows at once.
 //
 // Nodes that are all told to stop do not end at the same moment, and those that are left could promote a stale copy. So
-// before that, an index has "all" too if a copy is not started and a running data node might have it on its disk.
+// before that, an index has "all" too if a copy is not started and a running data node might have it on its disk. The
+// same holds while a node starts again that had stopped without a warning, by a crash or a drain.
 //
 // An index that lacks a copy for good would stay red. So it is taken away, too, from an index
 // - with a primary on no member, a minute after every data node became a member: no copy will come any more;

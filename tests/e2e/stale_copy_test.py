@@ -1,4 +1,4 @@
-"""stale_copy_test.py ESAAS: a cluster of 2.x is resumed, and the node with the only current copy of a shard starts last."""
+"""stale_copy_test.py ESAAS: on 2.x the node with the only current copy of a shard starts last: after two crashes, and after a resume."""
 
 import os
 import signal
@@ -24,11 +24,47 @@ class StaleCopy(ClusterStory):
         self.write(range(5))
         ask(self.known[0], "/notes/_settings", {"index.routing.allocation.enable": "primaries"}, "PUT")
         holders = {copy["prirep"]: copy["node"] for copy in ask(self.known[0], "/_cat/shards/notes?format=json")}
+        before = self.esaas.nodes(self.name)[holders["r"]]["attempt"]
         os.kill(self.pids(holders["r"])[0], signal.SIGKILL)
-        self.esaas.wait("it is back", lambda: (node := self.esaas.nodes(self.name)[holders["r"]])["attempt"] == 2 and node["task"]["joined"])
+        self.esaas.wait("it is back", lambda: (node := self.esaas.nodes(self.name)[holders["r"]])["attempt"] == before + 1 and node["task"]["joined"])
         self.learn_addresses()
         self.write(range(5, 10))
         return holders["p"]
+
+    def crash_and_hold(self, node):
+        """Its next process stands still. Returns that."""
+        (old,) = self.pids(node)
+        os.kill(old, signal.SIGKILL)
+        self.esaas.wait("it has a new process", lambda: set(self.pids(node)) - {old})
+        (pid,) = self.pids(node)
+        os.kill(pid, signal.SIGSTOP)
+        return pid
+
+    def crash_the_primary_while_the_replica_returns(self):
+        ask(self.known[0], "/early", {"settings": {"number_of_shards": 1, "number_of_replicas": 1}}, "PUT")
+        ask(self.known[0], "/_cluster/health/early?wait_for_status=green&timeout=60s", timeout=70)
+        holders = {copy["prirep"]: copy["node"] for copy in ask(self.known[0], "/_cat/shards/early?format=json")}
+        (third,) = (f"{node['place']['hostname']}:{node['place']['http_port']}" for name, node in self.esaas.nodes(self.name).items()
+                    if name not in holders.values())
+
+        def has_nodes(count):
+            try:
+                return ask(third, "/_cluster/health")["number_of_nodes"] == count
+            except OSError:
+                return False
+
+        replica = self.crash_and_hold(holders["r"])
+        self.esaas.wait("two are left", lambda: has_nodes(2))
+        ask(third, "/early/note/1", {"n": 1}, "PUT")
+        self.esaas.wait("the index is guarded", lambda: "recovery" in ask(third, "/early/_settings")["early"]["settings"]["index"], timeout=50)
+        primary = self.crash_and_hold(holders["p"])
+        os.kill(replica, signal.SIGCONT)
+        self.esaas.wait("the stale copy waits", lambda: any(hold["rule"] == "waits_for_newest_copy" for hold in self.esaas.cluster(self.name)["holds"]))
+        os.kill(primary, signal.SIGCONT)
+        self.wait_whole(3, "after both crashes")
+        assert ask(third, "/early/note/1")["found"]
+        ask(third, "/early", method="DELETE")
+        self.learn_addresses()
 
     def resume_without(self, late):
         self.do("suspend")
@@ -56,6 +92,7 @@ def main():
         esaas.start()
         story = StaleCopy(esaas, "search")
         story.create_three()
+        story.crash_the_primary_while_the_replica_returns()
         story.resume_without(story.leave_a_replica_behind())
         ask(story.known[0], "/notes/_refresh", method="POST")
         count = ask(story.known[0], "/notes/_count")["count"]

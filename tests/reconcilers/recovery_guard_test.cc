@@ -112,6 +112,23 @@ void refuse(Scene& scene, std::string_view purpose, const std::string& subject) 
 
 // ---- Set ----
 
+TEST(RecoveryGuard, IsSetWhileANodeReturnsThatStoppedWithoutAWarning) {
+  Scene scene = at_rest();
+  add_index(scene, "many", {"data-0", "data-1", "data-2", ""});
+  for (reconcile::ShardCopy& copy : scene.observation.shards) {
+    if (copy.node != "data-1" && !copy.node.empty()) continue;
+    copy.state = ShardState::kUnassigned;
+    copy.node.clear();
+  }
+  std::erase(scene.observation.nodes, "data-1");
+  state::Task& task = *scene.node("data-1").mutable_task();
+  task.set_joined(false);
+  task.set_launched_at_us(to_us(scene.now));
+  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings all"));
+  task.set_state(model::TASK_STATE_FAILED);
+  EXPECT_THAT(asked(scene), IsEmpty()) << "its copy is out of reach";
+}
+
 TEST(RecoveryGuard, IsNotSetAtRest) {
   EXPECT_THAT(asked(at_rest()), IsEmpty());
   EXPECT_THAT(asked(at_rest("quorum")), IsEmpty());
