@@ -7,9 +7,12 @@
 #include <cstdint>
 #include <string>
 
-#include "core/events/fwd.h"
 #include "core/state/isolation.h"
 #include "reconcilers/plan/view.h"
+
+namespace esaas::event {
+class TaskLaunchIntended;
+}
 
 namespace esaas::reconcile {
 
