@@ -45,6 +45,7 @@
 #include "reconcilers/rollout/rollout.h"
 #include "reconcilers/rollout/take_back.h"
 #include "reconcilers/rollout/upgrade.h"
+#include "reconcilers/rollout/write_stop.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -192,6 +193,7 @@ Plan reconcile(const Input& input) {
     case state::CLUSTER_PHASE_DELETING: reconcile_deleting(view, draft); break;
     default: reconcile_running(view, draft); break;
   }
+  if (input.cluster.phase() != state::CLUSTER_PHASE_DELETING) reconcile_write_stop(view, draft);
   hold_refused_settings(view, draft);
   if (input.cluster.phase() == state::CLUSTER_PHASE_RUNNING) hold_excess(view, draft);
   if (is_under_way(view) && !waits_for_offers_alone(view, draft)) draft.check_soon();

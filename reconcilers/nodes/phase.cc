@@ -11,6 +11,7 @@
 #include "reconcilers/reservations/kept.h"
 #include "reconcilers/reservations/release.h"
 #include "reconcilers/rollout/recovery_guard.h"
+#include "reconcilers/rollout/write_stop.h"
 #include "reconcilers/rules/operation_rules.h"
 #include "reconcilers/rules/rollout_rules.h"
 #include "reconcilers/rules/stop_rules.h"
@@ -59,6 +60,10 @@ bool waits_for_restore(const View& view, Draft& draft) {
   return true;
 }
 
+bool may_stop_all(const View& view, Draft& draft) {
+  return wait_for_guard_to_stop_all(view, draft) && wait_for_writes_to_end(view, draft);
+}
+
 }  // namespace
 
 void reconcile_suspension(const View& view, Draft& draft) {
@@ -69,7 +74,7 @@ void reconcile_suspension(const View& view, Draft& draft) {
     if (auto refusal = refuse_unknown_health(view)) return draft.hold(kHealthKnown, "", std::move(*refusal));
   }
   if (waits_for_restore(view, draft)) return;
-  if (wait_for_guard_to_stop_all(view, draft)) draft.act("suspend_cluster", std::move(kills));
+  if (may_stop_all(view, draft)) draft.act("suspend_cluster", std::move(kills));
 }
 
 void reconcile_deferred_deletion(const View& view, Draft& draft) {
@@ -84,7 +89,7 @@ void reconcile_deferred_deletion(const View& view, Draft& draft) {
   draft.check_at(until);
   if (view.is_paused()) return hold_paused(view, draft);
   std::vector<event::Event> kills = kills_of_all(cluster, "The cluster is deleted.");
-  if (!kills.empty() && wait_for_guard_to_stop_all(view, draft)) draft.act("stop_cluster", std::move(kills));
+  if (!kills.empty() && may_stop_all(view, draft)) draft.act("stop_cluster", std::move(kills));
   for (const Node& node : cluster.nodes()) {
     if (!is_stopped(node) || !has_place(node)) continue;
     if (is_reserved(node) && !is_given_up(node) && !awaits_growth_answer(node)) {

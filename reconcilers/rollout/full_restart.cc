@@ -11,6 +11,7 @@
 #include "reconcilers/rollout/recovery_guard.h"
 #include "reconcilers/rollout/rehearsal.h"
 #include "reconcilers/rollout/rollout.h"
+#include "reconcilers/rollout/write_stop.h"
 #include "reconcilers/rules/operation_rules.h"
 #include "reconcilers/rules/rollout_rules.h"
 #include "reconcilers/rules/stop_rules.h"
@@ -98,6 +99,7 @@ void stop_all(const View& view, Draft& draft) {
   if (!is_stopping(view)) {
     if (auto refusal = refusal_of(view)) return draft.hold(refusal->rule, "", std::move(refusal->refusal));
     if (!leaves_2x(view) && !wait_for_guard_to_stop_all(view, draft)) return;
+    if (!wait_for_writes_to_end(view, draft)) return;
   }
   std::vector<event::Event> kills;
   for (const Node& node : view.cluster().nodes()) {

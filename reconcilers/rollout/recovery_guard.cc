@@ -20,6 +20,7 @@
 #include "reconcilers/requests/index_replicas.h"
 #include "reconcilers/requests/request_series.h"
 #include "reconcilers/rollout/allocation.h"
+#include "reconcilers/rollout/write_stop.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -412,6 +413,7 @@ bool wait_for_guard(const View& view, Draft& draft, const Node& node) {
 
 bool wait_for_guard_to_stop_all(const View& view, Draft& draft) {
   if (view.fresh() == nullptr || !is_of_2x(view) || held_for(view, kWaitsForGuard) >= kPreparationPatience) return true;
+  if (is_ending_writes(view)) return true;
   const std::vector<std::string> names = exposed_to_stale_copies(view);
   if (names.empty()) return true;
   std::string why =

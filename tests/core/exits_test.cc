@@ -177,7 +177,8 @@ std::set<std::string> all_rules() {
                            "waits_for_recovery_guard",
                            "waits_for_rescue",
                            "waits_for_restarted_node",
-                           "waits_for_snapshot"}) {
+                           "waits_for_snapshot",
+                           "waits_for_writes_to_end"}) {
     names.emplace(name);
   }
   return names;

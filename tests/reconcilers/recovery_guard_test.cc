@@ -6,6 +6,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "reconcilers/rollout/write_stop.h"
 #include "tests/reconcilers/scene.h"
 
 namespace esaas::test {
@@ -143,6 +144,10 @@ Scene suspended_without_a_replica(const std::string& value = {}) {
   return scene;
 }
 
+bool is_past_the_guard(const Scene& scene, std::string_view stop) {
+  return scene.plans(stop) || scene.holds(reconcile::kWaitsForWrites, "");
+}
+
 TEST(RecoveryGuard, IsSeenBeforeAllNodesStopWhereACopyMayBeStale) {
   for (const bool is_deleted : {false, true}) {
     const char* stop = is_deleted ? "stop_cluster" : "suspend_cluster";
@@ -150,9 +155,9 @@ TEST(RecoveryGuard, IsSeenBeforeAllNodesStopWhereACopyMayBeStale) {
     add_index(scene, "whole", {"data-1", "data-2"});
     if (is_deleted) scene.cluster.mutable_deleted()->set_until_at_us(to_us(scene.now + minutes{60}));
     EXPECT_THAT(asked(scene), ElementsAre("/books/_settings all"));
-    EXPECT_FALSE(scene.plans(stop));
+    EXPECT_FALSE(is_past_the_guard(scene, stop));
     std::ranges::find(scene.observation.indices, "books", &reconcile::IndexInfo::name)->initial_shards = "all";
-    EXPECT_TRUE(scene.plans(stop));
+    EXPECT_TRUE(is_past_the_guard(scene, stop));
   }
 }
 
@@ -164,7 +169,7 @@ TEST(RecoveryGuard, IsSeenBeforeAFullRestartAndStaysUntilAllHaveStopped) {
     scene.observation.observed_at = scene.now;
     scene.cluster.mutable_full_restart()->set_seq(900);
     scene.cluster.mutable_full_restart()->set_prepared(true);
-    EXPECT_EQ(scene.plans("stop_all_nodes"), value == "all");
+    EXPECT_EQ(is_past_the_guard(scene, "stop_all_nodes"), value == "all");
     EXPECT_EQ(asked(scene),
               value == "all" ? std::vector<std::string>{} : std::vector<std::string>{"/books/_settings all"});
   }
@@ -174,13 +179,13 @@ TEST(RecoveryGuard, KeepsNoSuspensionWaitingInVain) {
   Scene everywhere = suspended_without_a_replica();
   for (const char* node : {"data-1", "data-2"})
     everywhere.observation.shards.push_back({"books", 0, false, ShardState::kStarted, node, ""});
-  EXPECT_TRUE(everywhere.plans("suspend_cluster"));
+  EXPECT_TRUE(is_past_the_guard(everywhere, "suspend_cluster"));
   Scene refused = suspended_without_a_replica();
   refuse(refused, reconcile::kSetGuard, "books");
-  EXPECT_TRUE(refused.plans("suspend_cluster"));
+  EXPECT_TRUE(is_past_the_guard(refused, "suspend_cluster"));
   Scene unanswered = suspended_without_a_replica();
   hold(unanswered, reconcile::kWaitsForGuard, minutes{60});
-  EXPECT_TRUE(unanswered.plans("suspend_cluster"));
+  EXPECT_TRUE(is_past_the_guard(unanswered, "suspend_cluster"));
 }
 
 TEST(RecoveryGuard, IsSetOnTheIndicesOfTheNodeInStep) {

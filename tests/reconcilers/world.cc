@@ -8,6 +8,7 @@
 #include "core/events/event_kind.h"
 #include "core/model/ids.h"
 #include "core/model/task_state.h"
+#include "reconcilers/rollout/write_stop.h"
 
 namespace esaas::test {
 namespace {
@@ -261,6 +262,7 @@ void World::append_all(std::vector<event::Event> events) {
 
 void World::stop(const std::string& task_id) {
   alive_.erase(task_id);
+  if (alive_.empty()) read_only.clear();
   const auto place = transient_.find(task_id);
   if (place == transient_.end()) return;
   use(agent(place->second.agent_id()), place->second, 1);
@@ -387,6 +389,11 @@ Observation World::observe_now() const {
   seen.minimum_master_nodes = minimum_master_nodes;
   seen.allocation_enable = allocation_enable;
   seen.persistent_settings.emplace();
+  if (!read_only.empty()) {
+    model::Setting& setting = seen.transient_settings.emplace().emplace_back();
+    setting.set_key(std::string(reconcile::kReadOnly));
+    setting.set_value(read_only);
+  }
   for (const auto& [name, index] : indices) {
     seen.indices.push_back({.name = name,
                             .shards = static_cast<std::uint32_t>(index.shards.size()),
@@ -695,6 +702,8 @@ void World::perform_request(const event::Event& intent) {
     return one.purpose() == payload.purpose() && one.node() == payload.node() && one.subject() == payload.subject();
   });
   if (found == requests.rend() || found->answered()) return;
+  if (payload.purpose() == reconcile::kStopWrites) read_only = reconcile::kUntilTheStop;
+  if (payload.purpose() == reconcile::kResumeWrites) read_only = "false";
   if (payload.purpose() == "take_snapshot") snapshots.push_back(payload.subject());
   event::Event outcome;
   event::ElasticsearchRequestAnswered& answer = *outcome.mutable_elasticsearch_request_answered();
@@ -715,6 +724,7 @@ void World::perform_request(const event::Event& intent) {
       put_index_settings(names, payload.body());
     }
   }
+  observation_->transient_settings.reset();
   observation_->persistent_settings.reset();  // what it says of settings is from before
   append(std::move(outcome));
 }

@@ -127,6 +127,7 @@ class World {
   std::vector<std::string> excluded;
   std::uint32_t minimum_master_nodes = 0;  ///< the persistent setting
   std::string allocation_enable;           ///< the transient setting
+  std::string read_only;                   ///< the transient setting
   std::vector<std::string> snapshots;      ///< that were asked for: "REPOSITORY/NAME"
   std::vector<std::string> violations;
   std::vector<std::string> outcomes;  ///< of operations, in the order they ended: "succeeded"

@@ -221,6 +221,7 @@ bool ElectedCluster::set_replicas(const std::string& index, std::uint32_t replic
 std::optional<std::pair<ShardKey, std::uint64_t>> ElectedCluster::write_document(const std::string& index) {
   const auto found = metadata_->indices.find(index);
   if (!can_publish() || !recovered_ || found == metadata_->indices.end() || found->second.closed) return std::nullopt;
+  if (is_read_only()) return std::nullopt;
   const ShardKey key{index, next_shard_[index]++ % found->second.shards};
   const std::vector<RoutedCopy>& copies = routing_.at(key);
   const RoutedCopy* primary = active_primary(copies);
@@ -241,6 +242,11 @@ std::optional<std::pair<ShardKey, std::uint64_t>> ElectedCluster::write_document
   return std::pair{key, number};
 }
 
+bool ElectedCluster::is_read_only() const {
+  const auto found = transient_.find(kReadOnlySetting);
+  return found != transient_.end() && found->second != "false";
+}
+
 bool ElectedCluster::put_setting(bool persistent, const std::string& key, const std::string& value) {
   if (!can_publish()) return false;
   if (key == kQuorumSetting) {
@@ -251,7 +257,8 @@ bool ElectedCluster::put_setting(bool persistent, const std::string& key, const 
   } else if (key == kAllocationSetting) {
     constexpr std::string_view kValues[] = {"all", "primaries", "new_primaries", "none"};
     if (std::ranges::find(kValues, value) == std::end(kValues)) return false;
-  } else if (key != kExcludeSetting && (key != kRecoverySpeedSetting || oldest_version().major < 5)) {
+  } else if (key != kExcludeSetting && key != kReadOnlySetting &&
+             (key != kRecoverySpeedSetting || oldest_version().major < 5)) {
     return false;
   }
   if (persistent) {

@@ -140,6 +140,7 @@ class ElectedCluster : public std::enable_shared_from_this<ElectedCluster> {
   /// The dynamic minimum_master_nodes; 0 when none is set.
   [[nodiscard]] std::uint32_t minimum_master_nodes() const;
   [[nodiscard]] std::set<std::string> excluded_names() const;
+  [[nodiscard]] bool is_read_only() const;
   /// Transient cluster.routing.allocation.enable; empty when it is not set.
   [[nodiscard]] std::string allocation_enable() const;
   [[nodiscard]] model::Health health() const;
@@ -206,6 +207,7 @@ const RoutedCopy* active_primary(const std::vector<RoutedCopy>& copies);
 inline constexpr char kExcludeSetting[] = "cluster.routing.allocation.exclude._name";
 inline constexpr char kAllocationSetting[] = "cluster.routing.allocation.enable";
 inline constexpr char kQuorumSetting[] = "discovery.zen.minimum_master_nodes";
+inline constexpr char kReadOnlySetting[] = "cluster.blocks.read_only";
 inline constexpr char kRecoverySpeedSetting[] = "indices.recovery.max_bytes_per_sec";
 /// Before the name of a voting exclusion that is no member, and in place of the name of one that was made by its id.
 inline constexpr char kAbsent[] = "_absent_";

@@ -317,6 +317,8 @@ void Simulation::check_allocation(const state::Cluster& cluster) {
     journal_.violate("cluster " + cluster.name() + " is at rest and its allocation is held back");
   }
   const ElectedCluster* led = elasticsearch_.led_cluster(cluster.name());
+  if (led != nullptr && led->is_read_only())
+    journal_.violate("cluster " + cluster.name() + " is at rest and read-only");
   if (led == nullptr || led->allocation_enable().empty() || led->allocation_enable() == "all") return;
   journal_.violate("cluster " + cluster.name() + " is at rest and allocates " + led->allocation_enable());
 }

@@ -26,6 +26,7 @@
 #include "reconcilers/requests/owners_settings.h"
 #include "reconcilers/requests/questions.h"
 #include "reconcilers/rollout/recovery_guard.h"
+#include "reconcilers/rollout/write_stop.h"
 
 namespace esaas::loop {
 namespace {
@@ -187,7 +188,8 @@ std::pair<std::vector<event::Event>, bool> ClusterPolls::read(const state::Clust
     auto facts = reconcile::observe(cluster, observation, now);
     const auto admitted = admit_events(journal_.state(), cluster.name(), facts);
     if (admitted)
-      return {std::move(facts), reconcile::shows_guard(observation) || reconcile::shows_remains(cluster, observation)};
+      return {std::move(facts), reconcile::shows_guard(observation) || reconcile::shows_write_stop(observation) ||
+                                    reconcile::shows_remains(cluster, observation)};
     why = admitted.error().detail;
   } catch (const std::exception& thrown) {
     why = thrown.what();

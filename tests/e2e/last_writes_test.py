@@ -1,0 +1,59 @@
+"""last_writes_test.py ESAAS: on 2.x all nodes stop under writes, and every copy of a shard has what was acknowledged."""
+
+import os
+import signal
+import sys
+
+from documents import Writer, ask, has_no_master
+from followers import Side, installed, operation_in
+
+WRITERS, SHARDS = 12, 6
+
+
+def stop_one_node_first(cluster, verb, *words):
+    """Kills never arrive at the same moment. Mesos stands still, and the test ends one of the nodes that it was to stop."""
+    esaas = cluster.esaas
+    mesos = int((esaas.data / "embedded-mesos/pid").read_text())
+    pids = cluster.pids()
+    os.kill(mesos, signal.SIGSTOP)
+    try:
+        operation = operation_in(esaas.run("cluster", verb, cluster.name, *words))
+        esaas.wait("the nodes are to stop", lambda: esaas.nodes(cluster.name)["data-0"]["task"]["kill_intended"])
+        os.kill(pids["data-0"], signal.SIGKILL)
+        esaas.wait("the other has no master", lambda: any(map(has_no_master, cluster.known)))
+    finally:
+        os.kill(mesos, signal.SIGCONT)
+    esaas.run("operation", "wait", operation)
+
+
+def stop_under_writes(cluster, index, stop, start=None):
+    cluster.create_index(index, number_of_shards=SHARDS, number_of_replicas=1)
+    cluster.ask(f"/_cluster/health/{index}?wait_for_status=green&timeout=50s")
+    writers = [Writer(cluster.addresses, index, pause=0, kind=f"of{number}") for number in range(WRITERS)]
+    for writer in writers:
+        writer.start()
+    cluster.esaas.wait("documents are written", lambda: all(writer.acknowledged > 20 for writer in writers))
+    stop_one_node_first(cluster, *stop)
+    for writer in writers:
+        writer.stop()
+    if start:
+        cluster.do(start)
+    cluster.wait_whole(2, "after the start")
+    missing = [identifier for writer in writers for identifier in writer.missing(cluster.known[0])]
+    assert not missing, f"acknowledged documents are missing: {missing}"
+    cluster.report(f"{stop[0]}: all {sum(writer.acknowledged for writer in writers)} acknowledged documents are there")
+
+
+def main():
+    with installed(sys.argv[1], "127.0.67.231", "2.3.3") as esaas:
+        esaas.start()
+        esaas.run("tenant", "create", "shop")
+        cluster = Side(esaas, "search").create_of("2.3.3", 2)
+        stop_under_writes(cluster, "first", ["suspend"], "resume")
+        stop_under_writes(cluster, "second", ["restart", "--full", "--confirm", "search"])
+        stop_under_writes(cluster, "third", ["delete", "--keep", "1d", "--confirm", "search"], "undelete")
+        assert "blocks" not in ask(cluster.known[0], "/_cluster/settings")["transient"].get("cluster", {})
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,129 @@
+// Writes end before all nodes of 2.x stop, and are taken again when the stop is called off.
+
+#include "reconcilers/rollout/write_stop.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "tests/reconcilers/scene.h"
+
+namespace esaas::test {
+namespace {
+
+using std::chrono::seconds;
+using testing::ElementsAre;
+using testing::IsEmpty;
+
+void set_read_only(std::optional<std::vector<model::Setting>>& settings, std::string_view value) {
+  model::Setting& setting = settings.emplace().emplace_back();
+  setting.set_key(std::string(reconcile::kReadOnly));
+  setting.set_value(std::string(value));
+}
+
+/// Two nodes of 2.3.3, each with a copy of "books".
+Scene about_to_be_suspended() {
+  Scene scene = Scene::at_rest(2);
+  scene.cluster.set_phase(state::CLUSTER_PHASE_SUSPENDED);
+  scene.observation.indices.push_back({.name = "books", .shards = 1, .replicas = 1, .auto_expand_replicas = {}});
+  for (const char* node : {"data-0", "data-1"})
+    scene.observation.shards.push_back({"books", 0, node[5] == '0', reconcile::ShardState::kStarted, node, ""});
+  return scene;
+}
+
+Scene waiting_for(Duration time) {
+  Scene scene = about_to_be_suspended();
+  state::Hold& hold = *scene.cluster.add_holds();
+  hold.set_rule(std::string(reconcile::kWaitsForWrites));
+  hold.set_since_at_us(to_us(scene.now - time));
+  return scene;
+}
+
+Scene flushed(Duration ago, bool accepted) {
+  Scene scene = waiting_for(seconds{10});
+  set_read_only(scene.observation.transient_settings, reconcile::kUntilTheStop);
+  state::ElasticsearchRequest& flush = *scene.cluster.add_requests();
+  flush.set_purpose("flush");
+  flush.set_intended_at_us(to_us(scene.now - ago));
+  flush.set_answered_at_us(flush.intended_at_us());
+  flush.set_answered(true);
+  flush.set_accepted(accepted);
+  return scene;
+}
+
+/// The body of each request that is intended, or else its path; "stop" for each kill.
+std::vector<std::string> steps_of(const Scene& scene) {
+  std::vector<std::string> steps;
+  for (const auto& action : scene.plan().actions) {
+    for (const event::Event& event : action.events) {
+      const auto& request = event.elasticsearch_request_intended();
+      if (event.has_task_kill_intended()) steps.emplace_back("stop");
+      if (event.has_elasticsearch_request_intended())
+        steps.push_back(request.body().empty() ? request.path() : request.body());
+    }
+  }
+  return steps;
+}
+
+auto puts_read_only(const std::string& value) {
+  return testing::HasSubstr(R"("transient":{"cluster.blocks.read_only":")" + value + R"("})");
+}
+
+TEST(WriteStop, ComesBeforeEveryStopOfAllNodes) {
+  Scene deleted = about_to_be_suspended();
+  deleted.cluster.mutable_deleted()->set_until_at_us(to_us(deleted.now + seconds{3600}));
+  Scene restarted = about_to_be_suspended();
+  restarted.cluster.set_phase(state::CLUSTER_PHASE_RUNNING);
+  restarted.cluster.mutable_full_restart()->set_prepared(true);
+  for (const Scene& scene : {about_to_be_suspended(), deleted, restarted})
+    EXPECT_THAT(steps_of(scene), ElementsAre(puts_read_only("until_all_nodes_stop")));
+}
+
+TEST(WriteStop, NeedsAFlushThatSucceededUnderTheBlock) {
+  EXPECT_THAT(steps_of(flushed(seconds{5}, true)), ElementsAre("stop", "stop"));
+  EXPECT_THAT(steps_of(flushed(seconds{11}, true)), ElementsAre("/_flush/synced"));
+  EXPECT_THAT(steps_of(flushed(seconds{5}, false)), ElementsAre("/_flush/synced"));
+  EXPECT_THAT(steps_of(flushed(seconds{0}, false)), IsEmpty());
+}
+
+TEST(WriteStop, AsksForOneFlushAtATime) {
+  Scene scene = flushed(seconds{10}, false);
+  scene.cluster.mutable_requests(0)->set_answered(false);
+  EXPECT_THAT(steps_of(scene), IsEmpty());
+}
+
+TEST(WriteStop, IsNotWaitedForForEver) { EXPECT_THAT(steps_of(waiting_for(seconds{30})), ElementsAre("stop", "stop")); }
+
+TEST(WriteStop, IsOfReplicasOn2xAlone) {
+  Scene single = about_to_be_suspended();
+  single.observation.shards.pop_back();
+  EXPECT_THAT(steps_of(single), ElementsAre("stop", "stop"));
+  Scene newer = about_to_be_suspended();
+  newer.cluster.mutable_spec()->set_version("5.6.16");
+  for (auto& node : *newer.cluster.mutable_nodes()) node.mutable_task()->mutable_inputs()->set_version("5.6.16");
+  EXPECT_THAT(steps_of(newer), ElementsAre("stop", "stop"));
+}
+
+TEST(WriteStop, LeavesTheOwnersBlockAlone) {
+  Scene scene = waiting_for(seconds{1});
+  set_read_only(scene.observation.transient_settings, "true");
+  EXPECT_THAT(steps_of(scene), ElementsAre("/_flush/synced"));
+  scene.cluster.set_phase(state::CLUSTER_PHASE_RUNNING);
+  EXPECT_THAT(steps_of(scene), IsEmpty());
+}
+
+TEST(WriteStop, IsLiftedWhenTheStopIsCalledOff) {
+  Scene scene = flushed(seconds{5}, true);
+  scene.cluster.set_phase(state::CLUSTER_PHASE_RUNNING);
+  EXPECT_THAT(steps_of(scene), ElementsAre(puts_read_only("false")));
+  set_read_only(scene.observation.persistent_settings, "true");
+  EXPECT_THAT(steps_of(scene), ElementsAre(puts_read_only("true")));
+}
+
+TEST(WriteStop, StaysWhileTheNodesStop) {
+  Scene scene = flushed(seconds{5}, true);
+  for (auto& node : *scene.cluster.mutable_nodes()) node.mutable_task()->set_kill_intended(true);
+  EXPECT_THAT(steps_of(scene), IsEmpty());
+}
+
+}  // namespace
+}  // namespace esaas::test
