@@ -37,6 +37,17 @@ WantedRequest read_only_request(std::string_view purpose, std::string_view value
           .body = es::settings_body({}, {setting})};
 }
 
+bool has_hold(const state::Cluster& cluster) {
+  return std::ranges::count(cluster.holds(), kWaitsForWrites, &state::Hold::rule) != 0;
+}
+
+const state::ElasticsearchRequest* find_unanswered(const state::Cluster& cluster) {
+  const auto found = std::ranges::find_if(cluster.requests(), [](const state::ElasticsearchRequest& request) {
+    return !request.answered() && (request.purpose() == kStopWrites || request.purpose() == kResumeWrites);
+  });
+  return found == cluster.requests().end() ? nullptr : &*found;
+}
+
 bool has_replica(const Observation& seen) {
   return std::ranges::any_of(seen.shards, [](const ShardCopy& copy) { return !copy.primary && !copy.node.empty(); });
 }
@@ -68,9 +79,7 @@ bool is_stop_under_way(const View& view, const Draft& draft) {
 
 }  // namespace
 
-bool is_ending_writes(const View& view) {
-  return std::ranges::count(view.cluster().holds(), kWaitsForWrites, &state::Hold::rule) != 0;
-}
+bool is_ending_writes(const View& view) { return has_hold(view.cluster()); }
 
 bool wait_for_writes_to_end(const View& view, Draft& draft) {
   if (view.fresh() == nullptr || !is_of_2x(view) || !has_replica(*view.fresh())) return true;
@@ -87,10 +96,7 @@ bool wait_for_writes_to_end(const View& view, Draft& draft) {
 
 void reconcile_write_stop(const View& view, Draft& draft) {
   if (view.fresh() == nullptr || is_stop_under_way(view, draft)) return;
-  for (const state::ElasticsearchRequest& request : view.cluster().requests()) {
-    const bool is_ours = request.purpose() == kStopWrites || request.purpose() == kResumeWrites;
-    if (is_ours && !request.answered()) return repeat_request(view, draft, request);
-  }
+  if (const auto* request = find_unanswered(view.cluster())) return repeat_request(view, draft, *request);
   if (!shows_write_stop(*view.fresh())) return;
   // 2.x takes no transient setting away.
   const std::string_view owners = read_only_in(view.fresh()->persistent_settings);
@@ -98,6 +104,13 @@ void reconcile_write_stop(const View& view, Draft& draft) {
   if (refused == nullptr || view.now() >= from_us(refused->answered_at_us()) + kPreparationPatience)
     draft.act("ask_elasticsearch", intent_of(read_only_request(kResumeWrites, owners.empty() ? "false" : owners)));
   draft.check_soon();
+}
+
+bool is_refused_by_write_stop(const state::Cluster& cluster, std::string_view why) {
+  if (!why.contains("cluster read-only")) return false;
+  const bool stops_all = cluster.phase() != state::CLUSTER_PHASE_RUNNING ||
+                         (cluster.full_restart().prepared() && !cluster.full_restart().stopped());
+  return stops_all || has_hold(cluster) || find_unanswered(cluster) != nullptr;
 }
 
 bool shows_write_stop(const Observation& observation) {

@@ -29,6 +29,9 @@ bool wait_for_writes_to_end(const View& view, Draft& draft);
 /// After everything that stops nodes.
 void reconcile_write_stop(const View& view, Draft& draft);
 
+/// `why` is Elasticsearch's refusal of another request, which is to be sent again when our block is gone.
+bool is_refused_by_write_stop(const state::Cluster& cluster, std::string_view why);
+
 bool shows_write_stop(const Observation& observation);
 
 }  // namespace esaas::reconcile

@@ -119,6 +119,15 @@ TEST(WriteStop, IsLiftedWhenTheStopIsCalledOff) {
   EXPECT_THAT(steps_of(scene), ElementsAre(puts_read_only("true")));
 }
 
+TEST(WriteStop, FailsNoOtherRequest) {
+  constexpr std::string_view kWhy = "cluster_block_exception: blocked by: [FORBIDDEN/6/cluster read-only (api)];";
+  state::Cluster cluster = Scene::at_rest(2).cluster;
+  EXPECT_FALSE(reconcile::is_refused_by_write_stop(cluster, kWhy)) << "the block is the owner's";
+  cluster.add_requests()->set_purpose(std::string(reconcile::kResumeWrites));
+  EXPECT_TRUE(reconcile::is_refused_by_write_stop(cluster, kWhy));
+  EXPECT_FALSE(reconcile::is_refused_by_write_stop(cluster, "no such index"));
+}
+
 TEST(WriteStop, StaysWhileTheNodesStop) {
   Scene scene = flushed(seconds{5}, true);
   for (auto& node : *scene.cluster.mutable_nodes()) node.mutable_task()->set_kill_intended(true);

@@ -266,6 +266,8 @@ HttpAnswer ModelElasticsearch::index_request(ElectedCluster& cluster, const Http
     return settings ? acknowledged(cluster.create_index(index, *settings)) : error(400, settings.error().detail);
   }
   if (request.method == "PUT" && rest == "_settings") {
+    if (cluster.is_read_only())
+      return error(403, "cluster_block_exception", "blocked by: [FORBIDDEN/6/cluster read-only (api)];");
     const std::string value = initial_shards_in(request.body);
     if (value.empty()) return error(400, "illegal_argument_exception", "no such setting is modelled");
     if (!cluster.can_publish()) return error(503, "master_not_discovered_exception");

@@ -7,6 +7,7 @@
 #include "core/events/event.pb.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
 #include "reconcilers/facts/allocation_setting.h"
+#include "reconcilers/rollout/write_stop.h"
 
 namespace esaas::loop {
 namespace {
@@ -119,7 +120,7 @@ void ElasticsearchRequests::answered(const std::string& cluster_name, std::uint6
   const auto request = std::ranges::find(cluster->requests(), seq, &state::ElasticsearchRequest::seq);
   if (request == cluster->requests().end() || request->answered()) return;
   const auto verdict = answer ? es::judge(*answer, *request) : std::nullopt;
-  if (!verdict) {
+  if (!verdict || reconcile::is_refused_by_write_stop(*cluster, verdict->why)) {
     ports_.note("elasticsearch_request_unanswered",
                 {{"cluster", cluster_name},
                  {"request", request->method() + " " + request->path()},
