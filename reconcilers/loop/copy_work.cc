@@ -50,9 +50,7 @@ Result<reconcile::CopyResult> CopyWork::run() const {
       return {};
     }
     case model::COPY_STAGE_RESCUING: {
-      ESAAS_TRY(const auto lost,
-                copy::rescue_lost_writes(follower, source, following.forced() ? std::vector<std::string>{} : blocked,
-                                         std::to_string(following.seq())));
+      ESAAS_TRY(const auto lost, copy::rescue_lost_writes(follower, source, std::to_string(following.seq())));
       ESAAS_CHECK(copy::unblock_writes(follower, blocked));
       ESAAS_TRY(std::string uuid, uuid_of(follower));
       return reconcile::CopyResult{.lost_writes = lost, .source_uuid = std::move(uuid)};

@@ -64,7 +64,9 @@ bool is_race(const Error& error) { return error.code == ErrorCode::kConflict || 
 
 Result<void> check_primaries(const Index& index, const IndexActivity& activity, const std::string& side) {
   if (std::to_string(activity.shards.size()) == text_at(index.settings, {"number_of_shards"})) return {};
-  return fail(ErrorCode::kUnavailable, "not all primary shards of " + index.name + " are started on the " + side);
+  return fail(ErrorCode::kUnavailable,
+              "not all primary shards of " + index.name + " are started on the " + side +
+                  (side == "target" ? "; if one is lost for good, delete the index there, and it is copied anew" : ""));
 }
 
 /// About 1 MiB on disk, which leaves room for compression below the limit of an answer.
@@ -178,15 +180,40 @@ struct PassRun {
     return object_at(target.mappings).size() <= 1 || !can::kMappingTypes.contains(from.version);
   }
 
+  Result<void> keep_direct_writes(const std::string& name, const Documents& direct) {
+    if (!direct.empty()) notes.insert(kDirectWritesAreKept);
+    return keep_lost(from, kDirectOccasion, name, direct, "index");
+  }
+
+  /// Before a copy is replaced because its mapping conflicts, which a client's write to it may have caused.
+  Result<void> keep_all_direct_writes(const Index& source, const Index& copy, const Checkpoint& checkpoint,
+                                      std::int64_t page) {
+    ESAAS_TRY(const std::string stamp, stamp_of(to, copy));
+    if (!stamp.empty() && stamp == checkpoint.saved_stamp) return {};
+    ESAAS_CHECK(refresh({to, copy.name}));
+    return scan({to, copy.name}, {.page = page}, [&](Documents& documents) -> Result<void> {
+      for (Document& document : documents) {
+        if (renames_type(copy)) document.type = source.sole_type();
+      }
+      ESAAS_TRY(const auto direct, without_receipt(receipts(), copy.name, documents));
+      return keep_direct_writes(copy.name, direct);
+    });
+  }
+
   /// Adopts, creates or replaces the target's index, and leaves it without blocks.
-  Result<void> define(const Index& source, const Index* existing, std::int64_t page, Followed& followed) const {
+  Result<void> define(const Index& source, const Index* existing, std::int64_t page, Followed& followed) {
     followed.notes.clear();
     const Definitions define = definitions(followed.notes);
     ESAAS_TRY(const Checkpoint checkpoint, read_checkpoint(receipts(), source.name));
+    // Somebody has deleted the copy, so its receipts say what is no longer true.
+    if (!checkpoint.target_uuid.empty() && (existing == nullptr || existing->uuid != checkpoint.target_uuid))
+      ESAAS_CHECK(forget_receipts(receipts(), source.name));
     Index target;
     if (existing != nullptr) {
       const bool recreated = checkpoint.target_uuid == existing->uuid && checkpoint.source_uuid != source.uuid;
       if (recreated || !define.fits(source, *existing)) {
+        if (!recreated && checkpoint.target_uuid == existing->uuid)
+          ESAAS_CHECK(keep_all_direct_writes(source, *existing, checkpoint, page));
         ESAAS_CHECK(leftovers().make_way(*existing, checkpoint));
       } else {
         ESAAS_CHECK(change_blocks(to, source.name, Blocks::of(*existing), {}));
@@ -235,11 +262,7 @@ struct PassRun {
         .page = page_size(followed.source, followed, activity),
         .bytes_max = room,
         .update_mappings = [&] { return update_mappings(followed); },
-        .keep_direct_writes =
-            [&](const Documents& direct) {
-              notes.insert(kDirectWritesAreKept);
-              return keep_lost(from, kDirectOccasion, name, direct, "index");
-            }};
+        .keep_direct_writes = [&](const Documents& direct) { return keep_direct_writes(name, direct); }};
     const auto mirrored = mirror_documents(mirror, activity, followed.progress, pass);
     if (unanswered) followed.shrink_pages(mirror.page);
     ESAAS_CHECK(mirrored);

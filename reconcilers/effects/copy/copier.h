@@ -108,8 +108,8 @@ Result<std::vector<std::string>> compare(const Side& from, const Side& to, const
 Result<void> mark_as_leader(const Side& leader, const std::string& switch_id);
 
 /// Counts the writes that `former` took and `leader` never got, and keeps them in the leader's index kLostWrites.
-/// `complete` names indices that were blocked during the last pass. `switch_id` tells one switch from another.
-Result<std::uint64_t> rescue_lost_writes(const Side& former, const Side& leader,
-                                         const std::vector<std::string>& complete, const std::string& switch_id);
+/// It reads every index, also after a last pass, which may have left one out. `switch_id` tells one switch from
+/// another.
+Result<std::uint64_t> rescue_lost_writes(const Side& former, const Side& leader, const std::string& switch_id);
 
 }  // namespace esaas::copy

@@ -23,6 +23,7 @@ struct Rescue {
   const std::string& name;
   const Index* on_former;
   const Index* on_leader;
+  bool had_copy;  ///< at the switch; if not, the receipts are of a copy that was deleted before
 
   Result<std::vector<std::optional<Document>>> look_up_on_leader(const Documents& documents, bool with_source) const {
     if (on_leader == nullptr || object_at(on_leader->mappings).empty())
@@ -35,7 +36,7 @@ struct Rescue {
   }
 
   Result<void> keep_writes(const Documents& page) const {
-    ESAAS_TRY(const auto suspects, without_receipt(receipts, name, page));
+    ESAAS_TRY(const auto suspects, had_copy ? without_receipt(receipts, name, page) : page);
     // A pass may have ended between a document and its receipt, or the client wrote the document again.
     ESAAS_TRY(const auto found, look_up_on_leader(suspects, true));
     Documents lost;
@@ -74,7 +75,7 @@ struct Rescue {
     }
     // An index that was lost as a whole, with a disk, tells nothing of what clients deleted.
     ESAAS_TRY(const Checkpoint copied, read_checkpoint(receipts, name));
-    if (on_former == nullptr || on_former->uuid != copied.source_uuid) return {};
+    if (!had_copy || on_former == nullptr || on_former->uuid != copied.source_uuid) return {};
     return scan_receipts(receipts, name, [&](Documents& page) { return keep_deletes(page); });
   }
 };
@@ -88,17 +89,14 @@ void note_copies(const Side& former, const std::map<std::string, Checkpoint>& co
   }
 }
 
-Result<void> rescue_all(const Side& former, const Side& leader, const std::vector<std::string>& complete,
-                        const std::string& switch_id) {
+Result<void> rescue_all(const Side& former, const Side& leader, const std::string& switch_id) {
   Inventory old;
   Inventory current;
   ESAAS_CHECK(update_inventory(former, old));
   ESAAS_CHECK(update_inventory(leader, current));
-  std::set<std::string> blocked(complete.begin(), complete.end());
   // It is about to follow the leader's, which is open, and may have writes that the leader lacks.
   for (const std::string& name : old.closed) {
     if (!current.indices.contains(name)) continue;
-    blocked.erase(name);
     ESAAS_CHECK(ask(former, "POST", path_of(name, "/_open")));
     ESAAS_CHECK(ask(former, "GET", "/_cluster/health" + path_of(name, "?wait_for_status=yellow&timeout=20s")));
   }
@@ -107,21 +105,21 @@ Result<void> rescue_all(const Side& former, const Side& leader, const std::vecto
   std::map<std::string, std::pair<const Index*, const Index*>> indices;
   for (const auto& [name, index] : old.indices) indices[name].first = &index;
   for (const auto& [name, index] : current.indices) indices[name].second = &index;
+  ESAAS_TRY(const auto at_switch, read_marker(leader, kLeadsMarker));
   std::map<std::string, Checkpoint> copies;
   for (const auto& [name, both] : indices) {
     // Documents that cannot be read whole stay in their index, which the former leader then keeps.
     if (is_system_name(name) || (both.first != nullptr && !check_copyable(*both.first, former.version))) continue;
     ESAAS_TRY(const Checkpoint copied, read_checkpoint(receipts, name));
-    const bool was_copied = both.first != nullptr && copied.source_uuid == both.first->uuid && copied.operations >= 0;
+    const bool had_copy = at_switch.contains(digest_of(copied.target_uuid)) || at_switch.contains(digest_of(name));
+    const bool was_copied =
+        had_copy && both.first != nullptr && copied.source_uuid == both.first->uuid && copied.operations >= 0;
     if (both.first != nullptr) {
       Checkpoint& noted = copies[name] = was_copied ? Checkpoint{copied.target_uuid, copied.source_uuid} : Checkpoint();
       ESAAS_TRY(noted.saved_stamp, stamp_of(former, *both.first));
     }
-    // An index of this name may have been made anew since, or its block lifted.
-    if (!blocked.contains(name) || !was_copied || !Blocks::of(*both.first).write) {
-      const Rescue rescue{former, receipts, switch_id, name, both.first, both.second};
-      ESAAS_CHECK(rescue.run());
-    }
+    const Rescue rescue{former, receipts, switch_id, name, both.first, both.second, had_copy};
+    ESAAS_CHECK(rescue.run());
   }
   // Checkpoints from an earlier time as a follower would pass its indices off as copies.
   ESAAS_CHECK(ask_if_there(former, "DELETE", path_of(kReceipts)));
@@ -154,17 +152,24 @@ Result<void> keep_lost(const Side& leader, const std::string& occasion, const st
 }
 
 Result<void> mark_as_leader(const Side& leader, const std::string& switch_id) {
-  return write_marker(leader, kLeadsMarker, {digest_of(switch_id)});
+  ESAAS_TRY(const auto marked, read_marker(leader, kLeadsMarker));
+  if (marked.contains(digest_of(switch_id))) return {};
+  // What it lacks later, its clients have deleted. What it lacks now is only on the former leader.
+  Inventory inventory;
+  ESAAS_CHECK(update_inventory(leader, inventory));
+  std::set<std::string> words{digest_of(switch_id)};
+  for (const auto& [name, index] : inventory.indices) words.insert(digest_of(index.uuid));
+  for (const std::string& name : inventory.closed) words.insert(digest_of(name));
+  return write_marker(leader, kLeadsMarker, words);
 }
 
-Result<std::uint64_t> rescue_lost_writes(const Side& former, const Side& leader,
-                                         const std::vector<std::string>& complete, const std::string& switch_id) {
+Result<std::uint64_t> rescue_lost_writes(const Side& former, const Side& leader, const std::string& switch_id) {
   ESAAS_TRY(auto rescued, read_marker(leader, kRescuedMarker));
   if (rescued.insert(digest_of(switch_id)).second) {
     ESAAS_CHECK(mark_as_leader(leader, switch_id));
     // A request that a proxy sent before it moved may be waiting for the shard whose loss caused the switch.
     ESAAS_CHECK(await_running_writes(former));
-    ESAAS_CHECK(rescue_all(former, leader, complete, switch_id));
+    ESAAS_CHECK(rescue_all(former, leader, switch_id));
     ESAAS_CHECK(write_marker(former, kLeadsMarker, {}));
     ESAAS_CHECK(write_marker(leader, kRescuedMarker, rescued));
   }

@@ -175,6 +175,20 @@ struct MirrorRun {
     return delete_unseen(place, shard, checkpoint);
   }
 
+  /// The engines answer 400 when a shard has left the node that was asked for. That is no fault of the index, and no
+  /// difference that a person could accept.
+  Result<void> copy_shards(const IndexActivity& activity) {
+    for (const auto& [number, now] : activity.shards) {
+      const auto copied = copy_shard(number, now);
+      if (copied) continue;
+      if (!failed_with(copied, ErrorCode::kInvalidArgument)) return copied;
+      ESAAS_TRY(auto after, read_activity(mirror.source.side, path_of(mirror.source.index)));
+      if (after[mirror.source.index].shards[number].node == now.node) return copied;
+      return fail(ErrorCode::kConflict, "a shard of " + mirror.source.index + " moved during the pass");
+    }
+    return {};
+  }
+
   /// Finds deletes without relying on the entries, by reading every id of the target.
   Result<void> sweep() {
     ESAAS_CHECK(refresh(mirror.target));
@@ -233,7 +247,7 @@ Result<void> mirror_documents(const Mirror& mirror, const IndexActivity& activit
     run.target_was_empty = count == 0;
   }
   ESAAS_CHECK(refresh(mirror.source));
-  for (const auto& [number, now] : activity.shards) ESAAS_CHECK(run.copy_shard(number, now));
+  ESAAS_CHECK(run.copy_shards(activity));
   if (progress.is_checked ? progress.too_large && run.may_have_deletes : !run.target_was_empty)
     ESAAS_CHECK(run.sweep());
   for (const auto& [number, now] : activity.shards) progress.shards[number].copied = now;

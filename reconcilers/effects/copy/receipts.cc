@@ -59,9 +59,12 @@ Result<void> scan_receipts(const Place& receipts, const std::string& index,
               });
 }
 
+Result<void> forget_receipts(const Place& receipts, const std::string& index) {
+  return scan_receipts(receipts, index, [&](Documents& page) { return delete_receipts(receipts, index, page); });
+}
+
 Result<void> drop_index(const gate::Permit&, const Place& receipts, const Index& index) {
-  ESAAS_CHECK(scan_receipts(receipts, index.name,
-                            [&](Documents& page) { return delete_receipts(receipts, index.name, page); }));
+  ESAAS_CHECK(forget_receipts(receipts, index.name));
   ESAAS_CHECK(change_blocks(receipts.side, index.name, Blocks::of(index), {}));
   ESAAS_CHECK(ask_if_there(receipts.side, "DELETE", path_of(index.name)));
   return delete_documents(receipts, {checkpoint_address(index.name)});

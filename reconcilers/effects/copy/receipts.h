@@ -20,6 +20,7 @@ Result<void> delete_receipts(const Place& receipts, const std::string& index, co
 /// Visits the addresses of the documents that have a receipt.
 Result<void> scan_receipts(const Place& receipts, const std::string& index,
                            const std::function<Result<void>(Documents&)>& visit);
+Result<void> forget_receipts(const Place& receipts, const std::string& index);
 /// Deletes an index of the follower with its receipts.
 Result<void> drop_index(const gate::Permit& permit, const Place& receipts, const Index& index);
 

@@ -198,6 +198,22 @@ def faults(link: Link) -> None:
     settle(link)
 
 
+def moved_shard(link: Link) -> None:
+    """The statistics name a node that the shard has left by the time of the search."""
+    a = link.source
+    (own,) = a.ask("GET", "/_nodes/_local/name")["nodes"]
+    looks = itertools.count()
+
+    def outdated(node: Node, method: str, path: str, body: str) -> tuple[int, str]:
+        status, text = node.send(method, path, body)
+        is_first = node is a and path.startswith("/_stats") and next(looks) == 0
+        return status, text.replace(own, "x" * len(own)) if is_first else text
+
+    put(a, "11", {"n": 1})
+    same(link.call("pass", outdated)["troubles"], [])
+    same(content(link.target) ^ content(a), set())
+
+
 def refusals(link: Link) -> None:
     a = link.source
 
@@ -260,7 +276,7 @@ def switch(link: Link) -> None:
     put(b, "new?refresh=true", {"tag": "t1", "later": "text"})
     differences = link.call("compare", queries=QUERIES)["differences"]
     assert len(differences) == 3 and "t1" not in str(differences), differences
-    same(link.call("rescue", indices=writable, switch="planned")["lost"], 0)
+    same(link.call("rescue", switch="planned")["lost"], 0)
     link.call("unblock", indices=[*writable, "write", "gone"])
     for node in (a, b):
         same(node.send("PUT", f"/write/{type_of(node, 'write')}/2", "{}")[0], 403)
@@ -356,7 +372,56 @@ def index_made_anew(link: Link) -> None:
     create(former, "anew", {})
     put(former, "1", {"n": 1}, "anew")
     former.ask("PUT", "/anew/_settings", {"index.blocks.write": True})
-    same(link.call("rescue", indices=["anew"], switch="anew")["lost"], 1)
+    same(link.call("rescue", switch="anew")["lost"], 1)
+
+
+def left_out_of_the_last_pass(link: Link) -> None:
+    """A person accepts that a blocked index has a document which the target rejects."""
+    former, leader = link.source, link.target
+    create(former, "picky", {})
+    put(former, "1", {"n": 1}, "picky")
+    link.call("pass")
+    put(former, "2", {"n": 2}, "picky")
+    link.call("block", indices=["picky"])
+
+    def rejecting(node: Node, method: str, path: str, body: str) -> tuple[int, str]:
+        return (200, '{"items":[{"index":{"status":400}}]}') if path.startswith("/picky/_bulk") else node.send(method, path, body)
+
+    assert "rejects document 2" in str(link.call("pass", rejecting, goes_on=True)["troubles"])
+    same(link.call("rescue", switch="picky")["lost"], 1)
+
+
+def direct_write_that_breaks_the_mapping(link: Link) -> None:
+    """The copy has to be made anew, and the client's document is kept first."""
+    create(link.source, "mixed", {})
+    put(link.source, "1", {"n": 1}, "mixed")
+    settle(link)
+    put(link.target, "own", {"m": 1}, "mixed")
+    put(link.source, "2", {"m": "text"}, "mixed")
+    link.call("pass")
+    settle(link)
+    same(direct_records(link.source), {("mixed", "own", '{"m": 1}')})
+
+
+def copies_deleted_before_the_switch(link: Link) -> None:
+    """A red follower cannot take over, so a person deletes its red indices. One of them is being copied anew."""
+    former, leader = link.source, link.target
+    for name in ("again", "gone", "later"):
+        create(former, name, {})
+        put(former, "1", {"n": 1}, name)
+    settle(link)
+
+    def no_documents(node: Node, method: str, path: str, body: str) -> tuple[int, str]:
+        return (503, "{}") if path.startswith("/again/_bulk") else node.send(method, path, body)
+
+    leader.ask("DELETE", "/again")
+    assert link.call("pass", no_documents, goes_on=True)["troubles"]
+    leader.ask("DELETE", "/gone")
+    link.attempt("rescue", lambda node, *request: (503, "{}") if node is former else node.send(*request), switch="deleted")
+    leader.ask("DELETE", "/later")
+    same(link.call("rescue", switch="deleted")["lost"], 2)
+    same(set(Link(link.driver, leader, former).call("pass", goes_on=True)["to_keep"]), {"gone"})
+    assert "later" not in uuids(former), "its clients deleted it after the switch"
 
 
 def records_that_never_started(link: Link) -> None:
@@ -420,7 +485,8 @@ def restored_mapping(link: Link) -> None:
 
 def story(driver: str, a: Node, b: Node) -> None:
     link = Link(driver, a, b)
-    for step in (first_copy, changes, direct_writes, many_replicas, faults, refusals, closed_indices, restored_mapping, switch):
+    for step in (first_copy, changes, direct_writes, many_replicas, faults, moved_shard, refusals, closed_indices,
+                 restored_mapping, switch):
         step(link)
     back = Link(driver, b, a)
     way_back(back)
@@ -436,6 +502,10 @@ def story(driver: str, a: Node, b: Node) -> None:
         clear(node)
     index_made_anew(Link(driver, a, b))
     records_that_never_started(Link(driver, a, b))
+    for step in (left_out_of_the_last_pass, direct_write_that_breaks_the_mapping, copies_deleted_before_the_switch):
+        for node in (a, b):
+            clear(node)
+        step(Link(driver, a, b))
 
 
 def clear(node: Node) -> None:

@@ -89,7 +89,7 @@ Result<Object> run(Copier& copier, const Json& call) {
     return Object{{"differences", boost::json::value_from(sentences)}};
   }
   if (name == "rescue") {
-    ESAAS_TRY(const auto lost, rescue_lost_writes(from, to, indices, text_at(call, {"switch"})));
+    ESAAS_TRY(const auto lost, rescue_lost_writes(from, to, text_at(call, {"switch"})));
     return Object{{"lost", lost}};
   }
   ESAAS_CHECK(name == "block" ? block_writes(from, indices) : unblock_writes(from, indices));
