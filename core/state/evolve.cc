@@ -260,7 +260,14 @@ void apply(FleetState&, const event::MaintenanceAnswered&, const event::Event&) 
 void apply(FleetState&, const event::RequestRefused&, const event::Event&) {}
 void apply(FleetState&, const event::BookingMade&, const event::Event&) {}
 void apply(FleetState&, const event::IndexDropIntended&, const event::Event&) {}
-void apply(FleetState&, const event::ClusterKeysReplaced&, const event::Event&) {}
+
+/// The passwords of companions follow from the keys, so their users are set again.
+void apply(Cluster& cluster, const event::ClusterKeysReplaced&, const event::Event&) {
+  if (!cluster.has_companion_grants()) return;
+  auto& subjects = *cluster.mutable_companion_grants()->mutable_subjects();
+  const auto is_user = [](const std::string& subject) { return subject.starts_with("user/"); };
+  subjects.erase(std::remove_if(subjects.begin(), subjects.end(), is_user), subjects.end());
+}
 
 template <typename Payload>
 void route(FleetState& state, const Payload& payload, const event::Event& event) {

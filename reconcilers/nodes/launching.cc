@@ -16,6 +16,7 @@
 #include "reconcilers/nodes/restoring.h"
 #include "reconcilers/placement/containerizer.h"
 #include "reconcilers/placement/own_offers.h"
+#include "reconcilers/plan/kill_intent.h"
 #include "reconcilers/proxies/companions.h"
 #include "reconcilers/rollout/rehearsal.h"
 #include "reconcilers/rollout/renewal.h"
@@ -150,6 +151,18 @@ void relaunch(const View& view, Draft& draft, const Node& node, std::span<const 
   }
 }
 
+/// Companions that run trust only the former authority.
+void replace_keys(const View& view, Draft& draft) {
+  std::vector<event::Event> events(1);
+  events.front().mutable_cluster_keys_replaced();
+  *events.front().mutable_warrant() = asked_by(*view.input().operation);
+  for (const Node& node : view.cluster().nodes()) {
+    if (view.is_companion(node) && may_run(node) && !node.task().kill_intended())
+      events.push_back(kill_intent(node, "The cluster's keys are replaced."));
+  }
+  draft.act("replace_keys", std::move(events));
+}
+
 }  // namespace
 
 bool wants_launch(const View& view, const Node& node) {
@@ -176,12 +189,8 @@ void reconcile_launches(const View& view, Draft& draft, std::vector<PlannedPlace
   for (const Node& node : view.cluster().nodes()) {
     if (wants_launch(view, node) && !draft.has_action("keep_volume")) relaunch(view, draft, node, planned);
   }
-  if (has_lost_keys(view) && may_replace_keys(view) && (draft.has_action("launch_node") || !planned.empty())) {
-    event::Event event;
-    event.mutable_cluster_keys_replaced();
-    *event.mutable_warrant() = asked_by(*view.input().operation);
-    draft.act("replace_keys", std::move(event));
-  }
+  if (has_lost_keys(view) && may_replace_keys(view) && (draft.has_action("launch_node") || !planned.empty()))
+    replace_keys(view, draft);
 }
 
 }  // namespace esaas::reconcile

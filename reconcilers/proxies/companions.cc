@@ -146,9 +146,21 @@ bool is_awaited(const View& view) {
   });
 }
 
+/// It may still serve clients, so only a person restarts it.
+void hold_silent_proxy(const View& view, Draft& draft, const Node& node) {
+  const Time due = from_us(node.task().state_since_at_us()) + kIdleInterval;
+  if (view.now() < due) return draft.check_at(due);
+  draft.hold(kCompanionSilent, node.name(),
+             {"The proxy does not answer the controller, and keeps the servers that it was last given. If the secret "
+              "store was lost, it does not know the controller's new key: esaas cluster restart " +
+                  view.cluster().name() + " --group " + node.group(),
+              {}});
+}
+
 /// One that runs and does not serve for so long may ask a node that is gone: nothing is lost with it.
 void restart_silent(const View& view, Draft& draft, const Node& node) {
-  if (view.is_proxy(node) || !runs(node) || is_joined(node)) return;
+  if (!runs(node) || is_joined(node)) return;
+  if (view.is_proxy(node)) return hold_silent_proxy(view, draft, node);
   const Duration patience = kStartPatience;
   const Duration held = held_for(view, kCompanionSilent, node);
   if (held < patience) {

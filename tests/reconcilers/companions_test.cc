@@ -363,6 +363,20 @@ TEST(Companions, AKibanaThatDoesNotServeForLongIsStartedAnew) {
   EXPECT_EQ(plan.actions[0].events[0].task_kill_intended().node(), "kibana-0");
 }
 
+TEST(Companions, ASilentProxyIsNamedAndNeverRestarted) {
+  Beside beside;
+  add_group(beside.scene, "silent", model::NODE_ROLE_PROXY, 1);
+  state::Task& task = *add_node(beside.scene, "silent", "silent-0", 1002).mutable_task();
+  task.set_joined(false);
+  task.set_state_since_at_us(to_us(beside.scene.now));
+  EXPECT_TRUE(beside.plan(reconcile_companions).holds.empty());
+  beside.scene.now += 60min;
+  const auto plan = beside.plan(reconcile_companions);
+  ASSERT_EQ(plan.holds.size(), 1U);
+  EXPECT_TRUE(plan.holds[0].why.ends_with("esaas cluster restart search --group silent")) << plan.holds[0].why;
+  EXPECT_TRUE(plan.actions.empty());
+}
+
 TEST(Companions, AnOperationCountsItsOwnAndNoOthers) {
   Beside beside;
   add_group(beside.scene, "kibana", model::NODE_ROLE_KIBANA, 1);

@@ -236,7 +236,7 @@ TEST(OldLogs, KeepTheEventsOfASecondChance) {
   const std::set<std::string> kinds = kinds_below("format-1-kept/");
   for (const char* kind : {"cluster_deletion_deferred", "cluster_undeleted", "kept_began", "kept_ended",
                            "protection_changed", "tenant_retention_set", "kept_purged", "kept_volume_assigned",
-                           "index_drop_intended", "write_blocks_left", "node_resized"}) {
+                           "index_drop_intended", "write_blocks_left", "node_resized", "cluster_keys_replaced"}) {
     EXPECT_TRUE(kinds.contains(kind)) << kind;
   }
 }
