@@ -13,6 +13,7 @@
 #include "reconcilers/facts/group_members.h"
 #include "reconcilers/facts/shard_facts.h"
 #include "reconcilers/facts/shard_findings.h"
+#include "reconcilers/plan/held.h"
 #include "reconcilers/requests/index_patterns.h"
 #include "reconcilers/requests/index_replicas.h"
 
@@ -421,6 +422,19 @@ std::uint32_t copies_to_move(const View& view, const Node& node) {
   return found == copies.end() ? 0 : found->second;
 }
 
+namespace {
+
+/// After a full disk, a primary of 2.x can stay started with a closed translog. No copy of it is ever finished.
+std::string way_out_of_a_stuck_move(const View& view, const Node& node) {
+  constexpr Duration kToldAfter = std::chrono::minutes{2};
+  if (!can::kPromoteStaleCopies.contains(view.cluster().spec().version()) ||
+      held_for(view, kDrainWaits, node) < kToldAfter)
+    return {};
+  return " If a move does not advance after a disk was full, close and open its index.";
+}
+
+}  // namespace
+
 Refusal refuse_while_moving(const View& view, const Node& node) {
   constexpr std::string_view kFigure = "copies_on_the_node";
   const std::uint32_t copies = copies_to_move(view, node);
@@ -436,7 +450,8 @@ Refusal refuse_while_moving(const View& view, const Node& node) {
   if (told == 0)
     return {"Waiting for a second check that the node has no shards before it stops.",
             {figure(std::string(kFigure), told)}};
-  return {fmt::format("Moving shards to other nodes: at most {} copies are left on this one.", told),
+  return {fmt::format("Moving shards to other nodes: at most {} copies are left on this one.{}", told,
+                      way_out_of_a_stuck_move(view, node)),
           {figure(std::string(kFigure), told)}};
 }
 

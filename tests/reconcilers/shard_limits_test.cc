@@ -166,6 +166,10 @@ TEST(ShardLimits, SaysHowManyCopiesAreLeftAnewWhenHalfOfThemAreGone) {
   EXPECT_THAT(say(6), HasSubstr("at most 6 copies"));
   EXPECT_THAT(say(9), HasSubstr("at most 9 copies"));
   EXPECT_THAT(say(0), HasSubstr("at most 9 copies")) << "the hold goes on until it is seen once more";
+  for (const int minutes : {1, 2}) {
+    limits.scene.cluster.mutable_holds(0)->set_since_at_us(to_us(limits.scene.now - std::chrono::minutes{minutes}));
+    EXPECT_EQ(say(9).ends_with("close and open its index."), minutes == 2);
+  }
 }
 
 TEST(ShardLimits, AShardThatWaitsForAMajorityOfCopiesNamesTheWayOut) {

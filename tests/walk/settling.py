@@ -225,6 +225,11 @@ class Settling:
         if cluster["health"]["status"] == "red" and stage_of(cluster) != "released":
             self.take_exits_of_red(service, cluster, asked, unchanged_seconds)
         for hold in cluster["holds"]:
+            red = re.search(r"shards of (\S+) are started on the target; if one is lost for good", hold["why"])
+            if red and name in world.given_up and unchanged_seconds > 30:
+                self.take("copy anew", name, f"lost a shard of its copy of {red[1]}", self.delete_copy, service, cluster, red[1])
+            if "close and open its index" in hold["why"] and unchanged_seconds > 30:
+                self.take("reopen", name, hold["why"], self.reopen_moving_indices, service, cluster)
             if "lower its replicas" in hold["why"]:
                 self.keep_one_replica(service, cluster, hold["why"])
             act, after_seconds = EXITS.get(hold["rule"], (None, 0))
@@ -237,11 +242,24 @@ class Settling:
             if kept["name"] in service.unwanted:
                 self.take("kept purge", name, "is red with an index that its owner deleted", world.request, "kept", "purge", name,
                           kept["name"], "--confirm", name)
-            elif name in world.given_up and "restore_kept" not in asked:
+            elif name in world.given_up and "restore_kept" not in asked and not stage_of(cluster):
                 self.take("kept restore", name, "is red without a node that was given up", world.request, "kept", "restore", name, kept["name"])
         is_whole = all(node.get("task", {}).get("joined") for node in cluster["nodes"])
         if cluster["spec"]["version"].startswith("2.") and is_whole and unchanged_seconds > (20 if count_of(cluster) == 1 else 70):
             self.keep_one_replica(service, cluster, "is red with all its nodes")
+
+    def reopen_moving_indices(self, service, cluster):
+        with contextlib.suppress(OSError):
+            shards = ask(self.world.node_address(service, cluster), "/_cat/shards?format=json")
+            indices = need({shard["index"] for shard in shards if shard["state"] in ("RELOCATING", "INITIALIZING")})
+            for verb in ("close", "open"):
+                self.begun.add(self.world.request("cluster", "indices", verb, cluster["name"], *indices))
+
+    def delete_copy(self, service, follower, index):
+        """The source has the index, and the checker reads it there."""
+        need(all(node.get("task", {}).get("joined") for node in follower["nodes"]))
+        with contextlib.suppress(OSError):
+            ask(self.world.node_address(service, follower), f"/{index}", method="DELETE")
 
     def keep_one_replica(self, service, cluster, why):
         with contextlib.suppress(NotNow):
