@@ -21,7 +21,7 @@ event::Event intended(std::uint32_t value) {
 bool is_next_to_stop(const View& view, const Node& node) {
   if (!node.removing() || !is_joined(node) || !view.is_master_eligible(node)) return false;
   if (view.holds_data(node) && node.drain() != state::DRAIN_STATUS_FINISHED) return false;
-  const auto refusal = first_refusal(kStopRules, view, node);
+  const auto refusal = first_refusal(node.task().kill_intended() ? kLateStopRules : kStopRules, view, node);
   return !refusal || refusal->rule == kKeepsQuorum;
 }
 

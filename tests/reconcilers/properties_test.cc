@@ -198,6 +198,15 @@ RC_GTEST_PROP(ReconcilerProperties, EveryLifeOfMixedNodesComesToRestUnharmed, ()
   live(world, script);
 }
 
+TEST(ReconcilerProperties, AMasterLeavesWhileTheLostKillsOfASuspendAreRepeated) {
+  World world(12);
+  world.create({World::group("data", 2), World::group("more", 1, {model::NODE_ROLE_DATA})});
+  ASSERT_TRUE(world.settle());
+  world.index("first", 1, 0);
+  live(world, {{Act::kSuspend}, {Act::kScale, 0}, {Act::kLoseKills}, {Act::kWait, 3}, {Act::kResume}});
+  EXPECT_FALSE(world.has_node("data-1"));
+}
+
 RC_GTEST_PROP(ReconcilerProperties, EveryLifeWithDedicatedMastersComesToRestUnharmed, ()) {
   const auto script = *scripts();
   World world(9);

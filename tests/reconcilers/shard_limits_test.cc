@@ -166,6 +166,7 @@ TEST(ShardLimits, SaysHowManyCopiesAreLeftAnewWhenHalfOfThemAreGone) {
   EXPECT_THAT(say(6), HasSubstr("at most 6 copies"));
   EXPECT_THAT(say(9), HasSubstr("at most 9 copies"));
   EXPECT_THAT(say(0), HasSubstr("at most 9 copies")) << "the hold goes on until it is seen once more";
+  limits.scene.cluster.mutable_spec()->set_version("2.4.6");
   for (const int minutes : {1, 2}) {
     limits.scene.cluster.mutable_holds(0)->set_since_at_us(to_us(limits.scene.now - std::chrono::minutes{minutes}));
     EXPECT_EQ(say(9).ends_with("close and open its index."), minutes == 2);
