@@ -422,23 +422,14 @@ std::uint32_t copies_to_move(const View& view, const Node& node) {
   return found == copies.end() ? 0 : found->second;
 }
 
-namespace {
-
-/// After a full disk, a primary of 2.x can stay started with a closed translog. No copy of it is ever finished.
-std::string way_out_of_a_stuck_move(const View& view, const Node& node) {
-  constexpr Duration kToldAfter = std::chrono::minutes{2};
-  if (!can::kPromoteStaleCopies.contains(view.cluster().spec().version()) ||
-      held_for(view, kDrainWaits, node) < kToldAfter)
-    return {};
-  return " If a move does not advance after a disk was full, close and open its index.";
-}
-
-}  // namespace
-
 Refusal refuse_while_moving(const View& view, const Node& node) {
   constexpr std::string_view kFigure = "copies_on_the_node";
   const std::uint32_t copies = copies_to_move(view, node);
+  // After a full disk, a primary of 2.x can stay started with a closed translog. No copy of it is ever finished.
+  constexpr std::string_view kWayOut = " If a move does not advance after a disk was full, close and open its index.";
+  constexpr Duration kStandsStillAfter = std::chrono::minutes{2};
   std::uint64_t told = copies;
+  bool stands_still = false;
   for (const state::Hold& hold : view.cluster().holds()) {
     if (hold.rule() != kDrainWaits || hold.node() != node.name()) continue;
     const auto before = std::ranges::find(hold.basis(), kFigure, &model::Figure::name);
@@ -446,13 +437,17 @@ Refusal refuse_while_moving(const View& view, const Node& node) {
     std::uint64_t count = 0;
     std::from_chars(before->value().data(), before->value().data() + before->value().size(), count);
     if (copies == 0 || (copies <= count && copies > count / 2)) told = count;
+    // A new sentence begins a new hold.
+    stands_still =
+        told == count && (hold.why().contains(kWayOut) || held_for(view, kDrainWaits, node) >= kStandsStillAfter);
   }
   if (told == 0)
     return {"Waiting for a second check that the node has no shards before it stops.",
             {figure(std::string(kFigure), told)}};
-  return {fmt::format("Moving shards to other nodes: at most {} copies are left on this one.{}", told,
-                      way_out_of_a_stuck_move(view, node)),
-          {figure(std::string(kFigure), told)}};
+  return {
+      fmt::format("Moving shards to other nodes: at most {} copies are left on this one.{}", told,
+                  stands_still && can::kPromoteStaleCopies.contains(view.cluster().spec().version()) ? kWayOut : ""),
+      {figure(std::string(kFigure), told)}};
 }
 
 std::string settings_in_the_way(const View& view) {

@@ -158,6 +158,8 @@ TEST(ShardLimits, SaysHowManyCopiesAreLeftAnewWhenHalfOfThemAreGone) {
     state::Hold& hold = *limits.scene.cluster.add_holds();
     hold.set_rule(std::string(reconcile::kDrainWaits));
     hold.set_node("data-2");
+    hold.set_why(refusal.why);
+    hold.set_since_at_us(to_us(limits.scene.now));
     for (const auto& figure : refusal.basis) *hold.add_basis() = figure;
     return refusal.why;
   };
@@ -171,6 +173,8 @@ TEST(ShardLimits, SaysHowManyCopiesAreLeftAnewWhenHalfOfThemAreGone) {
     limits.scene.cluster.mutable_holds(0)->set_since_at_us(to_us(limits.scene.now - std::chrono::minutes{minutes}));
     EXPECT_EQ(say(9).ends_with("close and open its index."), minutes == 2);
   }
+  EXPECT_THAT(say(9), HasSubstr("close and open")) << "or the hold would begin anew every two minutes";
+  EXPECT_THAT(say(4), testing::Not(HasSubstr("close and open")));
 }
 
 TEST(ShardLimits, AShardThatWaitsForAMajorityOfCopiesNamesTheWayOut) {
