@@ -377,7 +377,7 @@ def index_made_anew(link: Link) -> None:
 
 def left_out_of_the_last_pass(link: Link) -> None:
     """A person accepts that a blocked index has a document which the target rejects."""
-    former, leader = link.source, link.target
+    former = link.source
     create(former, "picky", {})
     put(former, "1", {"n": 1}, "picky")
     link.call("pass")
