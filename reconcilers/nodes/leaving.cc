@@ -89,8 +89,9 @@ void leave(const View& view, Draft& draft, const Node& node) {
 }
 
 /// The cluster was asked after it was told to allocate nothing to the node, and does not list it. An answer from before
-/// has nothing of the settings any more (forget_settings).
+/// has nothing of the settings any more (forget_settings), and the exclusion may have ended with a master since.
 bool is_seen_to_stay_out(const View& view, const Node& node) {
+  if (!view.knows_of_last_change()) return false;
   return view.fresh()->excluded_nodes.has_value() && is_excluded(view, node) && !view.is_listed(node);
 }
 

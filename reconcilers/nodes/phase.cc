@@ -6,6 +6,7 @@
 #include "core/events/event.pb.h"
 #include "core/gate/warrants.h"
 #include "core/state/following.h"
+#include "reconcilers/facts/certificates.h"
 #include "reconcilers/facts/growing.h"
 #include "reconcilers/facts/master_count.h"
 #include "reconcilers/reservations/kept.h"
@@ -35,11 +36,11 @@ std::vector<event::Event> kills_of_all(const state::Cluster& cluster, const std:
 
 bool runs(const Node& node) { return may_run(node) && !node.task().kill_intended(); }
 
-/// Nobody needs to ask why it is silent: it never formed, we are stopping it, or too few masters
-/// run for an election (and none is started again while the cluster is suspended, so waiting would
+/// Nobody needs to ask why it is silent: it never formed, its keys are lost or have expired, we are stopping it, or too
+/// few masters run for an election (and none is started again while the cluster is suspended, so waiting would
 /// be for ever).
 bool may_be_silent(const View& view) {
-  if (!view.has_formed()) return true;
+  if (!view.has_formed() || has_expired_certificate(view) || has_lost_keys(view)) return true;
   const auto& nodes = view.cluster().nodes();
   const bool is_stopping =
       std::ranges::any_of(nodes, [](const Node& node) { return node.task().kill_intended() && !node.removing(); });

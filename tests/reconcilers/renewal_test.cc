@@ -25,6 +25,15 @@ TEST(Renewal, ALongerLifetimeDoesNotPostponeIt) {
   EXPECT_TRUE(scene.plans("renew_certificates"));
 }
 
+TEST(Renewal, ASuspendDoesNotWaitForNodesWhoseCertificatesHaveExpired) {
+  Scene scene = secured_scene();
+  scene.cluster.set_phase(state::CLUSTER_PHASE_SUSPENDED);
+  scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
+  EXPECT_FALSE(scene.plans("suspend_cluster"));
+  scene.now += std::chrono::days{200};
+  EXPECT_TRUE(scene.plans("suspend_cluster"));
+}
+
 TEST(Renewal, AnAdoptedTaskIsTakenForSecuredAndRenewedEarly) {
   Scene scene = secured_scene();
   scene.node("data-1").mutable_task()->clear_inputs();

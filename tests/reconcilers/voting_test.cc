@@ -97,6 +97,20 @@ TEST(Voting, ANewMasterThatMayHaveGotAVoteUnseenIsNotStoppedInSilence) {
   EXPECT_FALSE(scene.plans("stop_node"));
 }
 
+TEST(Voting, ANewDataNodeThatMayHaveJoinedARestartedMasterIsNotStopped) {
+  Scene scene = leaving_master();
+  scene.node("data-3").set_ever_joined(false);
+  scene.node("data-3").mutable_task()->set_joined(false);
+  std::erase(scene.observation.nodes, "data-3");
+  scene.cluster.clear_exclusions_intended();
+  scene.cluster.add_exclusions_intended("data-3");
+  *scene.cluster.mutable_exclusions_applied() = scene.cluster.exclusions_intended();
+  scene.observation.excluded_nodes = std::vector<std::string>{"data-3"};
+  EXPECT_TRUE(scene.plans("stop_node"));
+  scene.node("data-0").mutable_task()->set_state_since_at_us(to_us(scene.observation.observed_at) + 1);
+  EXPECT_FALSE(scene.plans("stop_node"));
+}
+
 TEST(Voting, AMasterOfAClusterThatMayHaveFormedUnseenIsWaitedFor) {
   Scene scene = leaving_master();
   scene.cluster.mutable_spec()->mutable_node_groups(0)->clear_roles();
