@@ -92,6 +92,9 @@ Result<void> write_checkpoint(const Place& receipts, const std::string& index, c
 Result<std::string> stamp_of(const Side& side, const Index& index) {
   ESAAS_TRY(auto all, read_activity(side, path_of(index.name)));
   const IndexActivity& activity = all[index.name];
+  // A shard that starts a moment later would look like a client's write.
+  if (std::to_string(activity.shards.size()) != text_at(index.settings, {"number_of_shards"}))
+    return fail(ErrorCode::kUnavailable, "not all primary shards of " + index.name + " are started");
   if (activity.in_flight > 0) return "";
   std::string counters = index.uuid;
   for (const auto& [number, shard] : activity.shards) {
