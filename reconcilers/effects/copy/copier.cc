@@ -11,6 +11,7 @@
 #include "reconcilers/effects/copy/mirror.h"
 #include "reconcilers/effects/copy/parity.h"
 #include "reconcilers/effects/copy/receipts.h"
+#include "reconcilers/effects/copy/refresh.h"
 #include "reconcilers/effects/copy/templates.h"
 #include "reconcilers/effects/copy/users.h"
 
@@ -63,7 +64,7 @@ bool is_due(const std::optional<Time>& last, const std::optional<Time>& now, Dur
 bool is_race(const Error& error) { return error.code == ErrorCode::kConflict || error.code == ErrorCode::kNotFound; }
 
 Result<void> check_primaries(const Index& index, const IndexActivity& activity, const std::string& side) {
-  if (std::to_string(activity.shards.size()) == text_at(index.settings, {"number_of_shards"})) return {};
+  if (activity.has_all_primaries(index)) return {};
   return fail(ErrorCode::kUnavailable,
               "not all primary shards of " + index.name + " are started on the " + side +
                   (side == "target" ? "; if one is lost for good, delete the index there, and it is copied anew" : ""));
@@ -120,6 +121,7 @@ struct PassRun {
 
   /// Its copy counts as complete if it was made shortly before the index was closed.
   Result<void> note_closed(const std::string& name) {
+    if (known.source.sealed.contains(name)) return note(refuse_index(name, "it has index.blocks.metadata; lift that"));
     ESAAS_TRY(Checkpoint checkpoint, read_checkpoint(receipts(), name));
     if (const auto copied = known.copied_at.find(name); copied != known.copied_at.end()) {
       checkpoint.is_final = terms.began_at.value_or(Time{}) <= copied->second + kClosedWithin;
@@ -280,6 +282,8 @@ struct PassRun {
     if (!source.data_stream.empty())
       return refuse_index(source.data_stream, "it is a data stream; reindex it into an index, or use a snapshot");
     ESAAS_CHECK(check_copyable(source, to.version));
+    if (known.target.sealed.contains(source.name))
+      return refuse_index(source.name, "it has index.blocks.metadata on the target; lift that there");
     if (known.target.closed.contains(source.name))
       return refuse_index(source.name, "it is closed on the target; open or delete it there");
     ESAAS_CHECK(check_primaries(source, activity, "source"));
@@ -342,8 +346,8 @@ struct PassRun {
     if (is_changed) {
       ESAAS_TRY(known.blocked_for_switch, read_marker(from, kBlockedMarker));
     }
-    ESAAS_TRY(auto on_source, read_activity(from, ""));
-    ESAAS_TRY(auto on_target, read_activity(to, ""));
+    ESAAS_TRY(auto on_source, read_activity(from, known.source.readable()));
+    ESAAS_TRY(auto on_target, read_activity(to, known.target.readable()));
     std::set<std::string> copied;
     for (const std::string& name : known.source.closed) ESAAS_CHECK(note_closed(name));
     for (const auto& [name, index] : known.source.indices) {

@@ -270,13 +270,4 @@ Result<std::uint64_t> count_documents(const Place& place, const Object& query) {
   return static_cast<std::uint64_t>(number_at(answer, {"count"}));
 }
 
-Result<void> refresh(const Place& place) {
-  ESAAS_TRY(const auto answer, place.side.request("POST", path_of(place.index, "/_refresh"), ""));
-  // Old engines do not refresh a read-only index on request.
-  if (answer.body.contains("index read-only (api)")) return {};
-  if (number_at(parse_json(answer.body).value_or(Json()), {"_shards", "failed"}, 1) == 0) return {};
-  return fail(answer.status == 404 ? ErrorCode::kNotFound : ErrorCode::kUnavailable,
-              "index " + place.index + " could not be refreshed");
-}
-
 }  // namespace esaas::copy

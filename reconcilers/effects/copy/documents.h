@@ -49,7 +49,6 @@ Result<std::vector<std::optional<Document>>> look_up(const Place& place, const D
 Result<void> write_documents(const Place& place, const Documents& documents);
 Result<void> delete_documents(const Place& place, const Documents& documents);
 Result<std::uint64_t> count_documents(const Place& place, const Object& query = {});
-Result<void> refresh(const Place& place);
 /// "/INDEX/ENDPOINT?preference=...".
 std::string search_path(const Place& place, std::string_view endpoint);
 

@@ -10,6 +10,7 @@ namespace {
 
 constexpr char kNotRecoveredBlock[] = "1";
 constexpr char kClosedBlock[] = "4";
+constexpr char kMetadataBlock[] = "9";
 
 Index index_from(const Side& side, const std::string& name, const Json& json) {
   Object types = object_at(json, {"mappings"});
@@ -56,6 +57,12 @@ std::string Index::sole_type() const {
   return types.size() == 1 ? std::string(types.begin()->key()) : "";
 }
 
+std::string Inventory::readable() const {
+  std::string path;
+  for (const std::string& name : sealed) path += (path.empty() ? "/*,-" : ",-") + escaped(name);
+  return path;
+}
+
 Result<void> update_inventory(const Side& side, Inventory& inventory) {
   ESAAS_TRY(const Json state, ask(side, "GET", "/_cluster/state/version,blocks"));
   Inventory fresh;
@@ -66,10 +73,13 @@ Result<void> update_inventory(const Side& side, Inventory& inventory) {
   }
   if (fresh.state == inventory.state) return {};
   for (const auto& entry : object_at(state, {"blocks", "indices"})) {
-    if (object_at(entry.value()).contains(kClosedBlock) && !is_system_name(entry.key()))
-      fresh.closed.emplace(entry.key());
+    const bool is_closed = object_at(entry.value()).contains(kClosedBlock);
+    const bool is_sealed = !is_closed && object_at(entry.value()).contains(kMetadataBlock);
+    if (is_sealed) fresh.sealed.emplace(entry.key());
+    if ((is_closed || is_sealed) && !is_system_name(entry.key())) fresh.closed.emplace(entry.key());
   }
-  ESAAS_TRY(const Json indices, ask(side, "GET", "/*?" + all_open(side) + with_types(side, "&")));
+  const std::string path = fresh.sealed.empty() ? "/*" : fresh.readable();
+  ESAAS_TRY(const Json indices, ask(side, "GET", path + "?" + all_open(side) + with_types(side, "&")));
   for (const auto& entry : object_at(indices)) {
     const std::string name(entry.key());
     fresh.indices[name] = index_from(side, name, entry.value());
@@ -84,6 +94,10 @@ Result<Index> read_index(const Side& side, const std::string& name) {
   return index_from(side, name, at(json, {name}));
 }
 
+bool IndexActivity::has_all_primaries(const Index& index) const {
+  return std::to_string(shards.size()) == text_at(index.settings, {"number_of_shards"});
+}
+
 std::int64_t IndexActivity::operations() const {
   std::int64_t sum = 0;
   for (const auto& [number, shard] : shards) sum += shard.operations;
@@ -91,7 +105,7 @@ std::int64_t IndexActivity::operations() const {
 }
 
 Result<Activities> read_activity(const Side& side, const std::string& path) {
-  const std::string query = path.empty() ? "&" + all_open(side) : "";
+  const std::string query = path.empty() || path.starts_with("/*,-") ? "&" + all_open(side) : "";
   ESAAS_TRY(const auto text, ask_text(side, "GET", path + "/_stats/docs,store,indexing?level=shards" + query, ""));
   ESAAS_TRY(const Json json, parse_json(text));
   Activities all;

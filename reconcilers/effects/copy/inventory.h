@@ -27,7 +27,11 @@ struct Index {
 struct Inventory {
   std::string state;  ///< the id of the cluster state
   std::map<std::string, Index> indices;
-  std::set<std::string> closed;
+  std::set<std::string> closed;  ///< and those of `sealed`, for neither can be read; no system indices
+  std::set<std::string> sealed;  ///< with index.blocks.metadata, which fails every request that names them
+
+  /// "/INDICES" for all that can be read; empty if that is all.
+  [[nodiscard]] std::string readable() const;
 };
 
 /// Costs one small request while the cluster state stays the same.
@@ -51,6 +55,7 @@ struct IndexActivity {
   std::int64_t in_flight = 0;
 
   [[nodiscard]] std::int64_t operations() const;
+  [[nodiscard]] bool has_all_primaries(const Index& index) const;
 };
 using Activities = std::map<std::string, IndexActivity>;
 

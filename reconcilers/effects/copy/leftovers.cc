@@ -5,6 +5,7 @@
 #include "core/model/capabilities.h"
 #include "reconcilers/effects/copy/definitions.h"
 #include "reconcilers/effects/copy/lost_writes.h"
+#include "reconcilers/effects/copy/refresh.h"
 #include "reconcilers/effects/copy/rest.h"
 
 namespace esaas::copy {

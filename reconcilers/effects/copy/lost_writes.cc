@@ -10,6 +10,7 @@
 #include "reconcilers/effects/copy/definitions.h"
 #include "reconcilers/effects/copy/markers.h"
 #include "reconcilers/effects/copy/receipts.h"
+#include "reconcilers/effects/copy/refresh.h"
 
 namespace esaas::copy {
 namespace {

@@ -4,6 +4,7 @@
 
 #include "core/model/capabilities.h"
 #include "reconcilers/effects/copy/receipts.h"
+#include "reconcilers/effects/copy/refresh.h"
 
 namespace esaas::copy {
 namespace {

@@ -5,6 +5,7 @@
 #include "reconcilers/effects/copy/documents.h"
 #include "reconcilers/effects/copy/index_names.h"
 #include "reconcilers/effects/copy/probes.h"
+#include "reconcilers/effects/copy/refresh.h"
 #include "reconcilers/effects/copy/rest.h"
 #include "reconcilers/effects/copy/templates.h"
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "reconcilers/effects/copy/documents.h"
+#include "reconcilers/effects/copy/refresh.h"
 #include "reconcilers/effects/copy/rest.h"
 
 namespace esaas::copy {

@@ -4,6 +4,7 @@
 
 #include "core/model/capabilities.h"
 #include "reconcilers/effects/copy/definitions.h"
+#include "reconcilers/effects/copy/refresh.h"
 
 namespace esaas::copy {
 namespace {
@@ -93,7 +94,7 @@ Result<std::string> stamp_of(const Side& side, const Index& index) {
   ESAAS_TRY(auto all, read_activity(side, path_of(index.name)));
   const IndexActivity& activity = all[index.name];
   // A shard that starts a moment later would look like a client's write.
-  if (std::to_string(activity.shards.size()) != text_at(index.settings, {"number_of_shards"}))
+  if (!activity.has_all_primaries(index))
     return fail(ErrorCode::kUnavailable, "not all primary shards of " + index.name + " are started");
   if (activity.in_flight > 0) return "";
   std::string counters = index.uuid;

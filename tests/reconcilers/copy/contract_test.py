@@ -244,6 +244,18 @@ def refusals(link: Link) -> None:
             refused("several types")
 
 
+def sealed_index(link: Link) -> None:
+    a, b = link.source, link.target
+    create(a, "sealed", {})
+    a.ask("PUT", "/sealed/_settings", {"index.blocks.metadata": True})
+    put(a, "11", {"n": 2})
+    assert "sealed cannot be copied" in link.attempt("pass").get("detail", "")
+    same(b.ask("GET", f"/shop/{type_of(b, 'shop')}/11")["_source"], {"n": 2})
+    a.ask("PUT", "/sealed/_settings", {"index.blocks.metadata": False})
+    a.ask("DELETE", "/sealed")
+    settle(link)
+
+
 def write_until_blocked(node: Node, writer: int, stop: threading.Event) -> None:
     chance, path = random.Random(writer), f"/shop/{type_of(node, 'shop')}/"
     while not stop.wait(0.005):
@@ -483,10 +495,29 @@ def restored_mapping(link: Link) -> None:
     settle(link)
 
 
+def read_only_before_a_refresh(link: Link) -> None:
+    """Old engines refuse to refresh such an index, and its searches find nothing."""
+    a, b = link.source, link.target
+
+    def freeze(index: str) -> None:
+        create(a, index, {}, number_of_shards=5, refresh_interval="-1")
+        a.ask("GET", f"/_cluster/health/{index}?wait_for_status=green")
+        load(a, index, range(40))
+        a.ask("PUT", f"/{index}/_settings", {"index.blocks.read_only": True})
+
+    freeze("copied")
+    same(link.call("pass")["documents"], 40)
+    same(b.ask("GET", "/copied/_count")["count"], 40)
+    freeze("stranded")
+    same(link.call("rescue", switch="frozen")["lost"], 40)
+    for node, index in ((a, "copied"), (b, "copied"), (a, "stranded")):
+        node.ask("PUT", f"/{index}/_settings", {"index.blocks.read_only": False})
+
+
 def story(driver: str, a: Node, b: Node) -> None:
     link = Link(driver, a, b)
-    for step in (first_copy, changes, direct_writes, many_replicas, faults, moved_shard, refusals, closed_indices,
-                 restored_mapping, switch):
+    for step in (first_copy, changes, direct_writes, many_replicas, faults, moved_shard, refusals, sealed_index,
+                 closed_indices, restored_mapping, switch):
         step(link)
     back = Link(driver, b, a)
     way_back(back)
@@ -502,7 +533,8 @@ def story(driver: str, a: Node, b: Node) -> None:
         clear(node)
     index_made_anew(Link(driver, a, b))
     records_that_never_started(Link(driver, a, b))
-    for step in (left_out_of_the_last_pass, direct_write_that_breaks_the_mapping, copies_deleted_before_the_switch):
+    for step in (left_out_of_the_last_pass, direct_write_that_breaks_the_mapping, read_only_before_a_refresh,
+                 copies_deleted_before_the_switch):
         for node in (a, b):
             clear(node)
         step(Link(driver, a, b))

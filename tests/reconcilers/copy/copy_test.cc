@@ -4,6 +4,7 @@
 
 #include "reconcilers/effects/copy/definitions.h"
 #include "reconcilers/effects/copy/differences.h"
+#include "reconcilers/effects/copy/receipts.h"
 
 namespace esaas::copy {
 namespace {
@@ -95,6 +96,24 @@ TEST(Copy, ComparesAggregationsUpToRounding) {
   const auto sum = [](double value) { return Object{{"aggregations", Object{{"sum", Object{{"value", value}}}}}}; };
   EXPECT_EQ(difference({}, sum(0.1 + 0.2), sum(0.3), 0), "");
   EXPECT_EQ(difference({}, sum(0.3), sum(0.31), 0), "the aggregations differ");
+}
+
+TEST(Copy, TakesNoStampWhileAPrimaryStarts) {
+  std::string state = "INITIALIZING";
+  const Side side{"2.3.3",
+                  [&](const std::string&, const std::string&, const std::string&) -> Result<es::RequestAnswer> {
+                    const auto copy = [](const std::string& its_state) {
+                      return json(R"([{"routing":{"primary":true,"state":")" + its_state + R"("}}])");
+                    };
+                    const Object books{{"shards", Object{{"0", copy("STARTED")}, {"1", copy(state)}}}};
+                    return es::RequestAnswer{200, serialize(Object{{"indices", Object{{"books", books}}}})};
+                  }};
+  Index index;
+  index.name = "books";
+  index.settings = Object{{"number_of_shards", "2"}};
+  EXPECT_TRUE(failed_with(stamp_of(side, index), ErrorCode::kUnavailable));
+  state = "STARTED";
+  EXPECT_NE(stamp_of(side, index).value(), "");
 }
 
 }  // namespace
