@@ -283,6 +283,11 @@ void restart_stranger(const View& view, Draft& draft, const Node& node) {
   const Time due = from_us(task.state_since_at_us()) + patience;
   if (view.now() < due) return draft.check_at(due);
   if (view.has_formed() && !view.answers_without(node)) return draft.check_soon();
+  // It may have formed and serve clients while only the controller cannot reach it.
+  if (!view.has_formed() && !view.has_no_master()) {
+    draft.check_soon();
+    return hold_without_master(view, draft, node);
+  }
   const Duration held = held_for(view, kNoMember, node);
   const bool is_due = held >= patience;
   if (!is_due || is_another_stopping(view, draft, node)) {

@@ -66,6 +66,21 @@ TEST(Stranger, IsLeftAloneWhileTheClusterDoesNotAnswer) {
   EXPECT_FALSE(scene.plans("restart_stranger")) << "it may be a member";
 }
 
+TEST(Stranger, OfAClusterThatNeverAnsweredIsRestartedOnlyWhenTheNodesHaveNoMaster) {
+  Scene scene = stranger();
+  scene.cluster.set_bootstrapped(false);
+  for (auto& node : *scene.cluster.mutable_nodes()) {
+    node.set_ever_joined(false);
+    node.mutable_task()->set_joined(false);
+  }
+  scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
+  scene.cluster.mutable_health()->set_status(model::HEALTH_STATUS_UNKNOWN);
+  scene.cluster.set_health_since_at_us(to_us(scene.now - minutes{4}));
+  EXPECT_FALSE(scene.plans("restart_stranger")) << "the nodes may have formed the cluster unseen";
+  scene.observation.has_no_master = true;
+  EXPECT_TRUE(scene.plans("restart_stranger"));
+}
+
 TEST(Stranger, IsNoneOnceItHasJoined) {
   Scene scene = stranger();
   scene.node("data-2").mutable_task()->set_joined(true);
