@@ -4,6 +4,7 @@
 
 #include "core/events/event.pb.h"
 #include "reconcilers/facts/votes.h"
+#include "reconcilers/proxies/shielding.h"
 #include "reconcilers/rules/stop_rules.h"
 
 namespace esaas::reconcile {
@@ -21,6 +22,8 @@ event::Event intended(std::uint32_t value) {
 bool is_next_to_stop(const View& view, const Node& node) {
   if (!node.removing() || !is_joined(node) || !view.is_master_eligible(node)) return false;
   if (view.holds_data(node) && node.drain() != state::DRAIN_STATUS_FINISHED) return false;
+  if (!node.task().kill_intended() && count_masters(view).joined == 2 && !is_drained_by_proxies(view, node))
+    return false;
   const auto refusal = first_refusal(node.task().kill_intended() ? kLateStopRules : kStopRules, view, node);
   return !refusal || refusal->rule == kKeepsQuorum;
 }

@@ -35,8 +35,8 @@
 // Removing (N to N-1). The value is lowered *after* the node's process is gone: while N may be up,
 // quorum(N) stands. The one exception is N = 2 again: with two required the one that stays would
 // have no master, so 1 is put in force just before the kill. For that moment the two could split.
-// It is as short as it can be: drained first, then the value, then the kill in the next plan;
-// Elasticsearch before 7 offers no better.
+// It is as short as it can be: drained first, also of the proxies' requests, then the value, then
+// the kill in the next plan; Elasticsearch before 7 offers no better.
 //
 // A node that leaves counts until giving its place back begins: until then it may be started again
 // (leaving.h). That begins only while all other masters are joined (rule masters_have_joined_first):

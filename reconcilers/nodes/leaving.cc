@@ -4,6 +4,7 @@
 
 #include "core/base/contains.h"
 #include "reconcilers/facts/answer_age.h"
+#include "reconcilers/facts/master_count.h"
 #include "reconcilers/facts/returning.h"
 #include "reconcilers/facts/shard_limits.h"
 #include "reconcilers/facts/votes.h"
@@ -66,6 +67,8 @@ void continue_drain(const View& view, Draft& draft, const Node& node) {
 void stop(const View& view, Draft& draft, const Node& node) {
   if (node.task().kill_intended()) return;
   if (auto refusal = first_refusal(kStopRules, view, node)) {
+    // Two masters can split from the moment when their quorum is lowered, so nothing may be left to wait for then.
+    if (refusal->rule == kKeepsQuorum && count_masters(view).joined == 2 && !shield(view, draft, node)) return;
     return draft.hold(refusal->rule, node.name(), std::move(refusal->refusal));
   }
   if (draft.has_action("stop_node") || (view.holds_data(node) && !is_recent_after_settings(view, node)))

@@ -143,6 +143,29 @@ TEST(MinimumMasterNodes, OfTwoIsNotLoweredWhileTheOtherMayNotGoYet) {
   EXPECT_FALSE(scene.plans("set_minimum_master_nodes"));
 }
 
+TEST(MinimumMasterNodes, OfTwoIsNotLoweredWhileTheProxiesAreWaitedFor) {
+  Scene scene = Scene::at_rest(2);
+  scene.cluster.mutable_spec()->mutable_node_groups(0)->set_count(1);
+  model::NodeGroup& proxies = *scene.cluster.mutable_spec()->add_node_groups();
+  proxies.set_name("proxy");
+  proxies.add_roles(model::NODE_ROLE_PROXY);
+  proxies.set_count(1);
+  scene.cluster.add_next_ordinals(1);
+  state::Node& proxy = *scene.cluster.add_nodes() = state::Node(scene.cluster.nodes(0));
+  proxy.set_name("proxy-0");
+  proxy.set_group("proxy");
+  state::Node& leaving = scene.node("data-1");
+  leaving.set_removing(true);
+  leaving.set_drain(state::DRAIN_STATUS_FINISHED);
+  scene.observation.excluded_nodes = {{"data-1"}};
+  EXPECT_TRUE(scene.plans("shield_node"));
+  EXPECT_FALSE(scene.plans("set_minimum_master_nodes"));
+  leaving.set_shielded_at_us(to_us(scene.now - std::chrono::seconds{1}));
+  EXPECT_FALSE(scene.plans("set_minimum_master_nodes"));
+  leaving.set_shielded_at_us(to_us(scene.now - std::chrono::seconds{30}));
+  EXPECT_TRUE(scene.plans("set_minimum_master_nodes"));
+}
+
 TEST(MinimumMasterNodes, IsNotRaisedOnTheVoteOfANodeThatIsBeingStopped) {
   Scene scene = Scene::at_rest(3);
   auto& waiting = *scene.cluster.add_nodes() = state::Node(scene.cluster.nodes(0));
