@@ -123,6 +123,17 @@ bool is_held(const state::Cluster& cluster, const state::Operation& operation) {
                              [&](const state::Hold& hold) { return holds_operation(hold, operation, cluster); });
 }
 
+/// The copier's requests are not in the state.
+std::string what_stays_of_switch(const state::Operation& operation, const state::Cluster& cluster) {
+  if (!cluster.has_following()) {
+    const bool has_switched = std::ranges::count(operation.steps(), "switch", &state::Step::name) != 0;
+    return has_switched ? "the switch was made already, and stays." : "nothing was copied.";
+  }
+  const bool is_blocked = !cluster.following().blocked().empty();
+  return "the address stays with " + cluster.following().source() +
+         (is_blocked ? "; its write block is being lifted." : ".");
+}
+
 Result<Events> cancel_beside(const state::Operation& operation, const state::Cluster& cluster, const Context& context) {
   const bool is_about_user = operation.request().has_set_user() || operation.request().has_remove_user();
   // The engine would have a user that the log does not list, and that nobody could remove.
@@ -139,6 +150,8 @@ Result<Events> cancel_beside(const state::Operation& operation, const state::Clu
                     " and expects the answer shortly: try to cancel it again in a moment",
                 "", "answer_is_awaited");
   }
+  if (operation.request().has_copy() || operation.request().has_switch_over())
+    return cancelled(operation, context, what_stays_of_switch(operation, cluster));
   return cancelled(operation, context, asked.told);
 }
 

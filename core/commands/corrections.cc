@@ -137,6 +137,19 @@ std::string why_brings_data_back(const state::Cluster& cluster, const state::Ope
   return std::ranges::any_of(cluster.holds(), holds) ? "because the cluster may need the volume to go on" : "";
 }
 
+std::string why_repairs_companion(const state::Cluster& cluster, const state::Operation& active,
+                                  const model::Request& request) {
+  if (!request.has_restart() || request.restart().full() || active.paused() || active.request().has_delete_())
+    return {};
+  for (const state::Hold& hold : cluster.holds()) {
+    if (hold.rule() != "companion_does_not_answer" || !holds_operation(hold, active, cluster)) continue;
+    const Node* node = state::find_node(cluster, hold.node());
+    if (node != nullptr && node->group() == request.restart().group())
+      return "because " + node->name() + " does not answer";
+  }
+  return {};
+}
+
 std::string why_corrects(const state::Operation& active, const model::Request& request) {
   if (model::runs_alongside(request)) return {};
   const Things both = in_both(active.request(), request);

@@ -60,10 +60,10 @@ void fail_to_start(Story& story, const std::string& node = "data-0") {
   story.fold(ended);
 }
 
-void hold(Story& story, const std::string& rule) {
+void hold(Story& story, const std::string& rule, const std::string& node = "data-0") {
   event::Event event = of_search();
   event.mutable_hold_began()->set_rule(rule);
-  event.mutable_hold_began()->set_node("data-0");
+  event.mutable_hold_began()->set_node(node);
   event.mutable_hold_began()->set_why("because");
   story.fold(event);
 }
@@ -248,6 +248,24 @@ TEST(Stuck, IsWhatARuleHoldsForLongerThanAnOrdinaryWait) {
           "because waits_for_offer on data-0 blocked it for too long. These changes still apply: count of group"));
   story.accept(test::submit_resize("data", 4096));
   EXPECT_THAT(start_next(story), IsEmpty()) << "the rule has not held this one for long";
+}
+
+TEST(Stuck, GivesWayAtOnceToTheRestartOfAProxyThatDoesNotAnswer) {
+  Story story;
+  story.given_search();
+  story.accept(submit_json(R"({"proxies":{"count":1}})"));
+  event::Event added = of_search();
+  added.mutable_node_added()->set_node("proxy-0");
+  added.mutable_node_added()->set_group("proxy");
+  story.fold(added);
+  story.accept(submit_json(R"({"restart":{"group":"data"}})"));
+  story.accept(submit_json(R"({"restart":{"group":"proxy"}})"));
+  EXPECT_THAT(start_next(story), IsEmpty());
+  hold(story, "companion_does_not_answer", "proxy-0");
+  const auto events = start_next(story);
+  ASSERT_THAT(test::kinds_of(events), ElementsAre("operation_finished", "operation_started", "restart_requested"));
+  EXPECT_THAT(events[0].operation_finished().detail(), HasSubstr("because proxy-0 does not answer"));
+  EXPECT_THAT(events[2].restart_requested().groups(), ElementsAre("proxy"));
 }
 
 TEST(Stuck, IsNotADrainOfMuchData) {

@@ -146,7 +146,10 @@ TEST_F(FollowingTest, ADifferenceUnderTheBlockLiftsIt) {
 
 TEST_F(FollowingTest, ACancelLiftsTheBlock) {
   until_the_last_pass();
-  story_.accept(command::ControlOperation{.operation_id = story_.cluster("next").side_operations(0)});
+  const command::ControlOperation cancel{.operation_id = story_.cluster("next").side_operations(0)};
+  const std::string told = story_.when(cancel).value().back().operation_finished().detail();
+  EXPECT_TRUE(told.ends_with("the address stays with search; its write block is being lifted.")) << told;
+  story_.accept(cancel);
   expect_unblocking();
 }
 
