@@ -52,17 +52,19 @@ void Companions::begin() {
   repeat(seconds{10}, seconds{70}, [this] { act(); });
 }
 
-/// Again and again: a broken definition may still wait in a queue.
+/// Again and again: a broken definition may still wait in a queue. The count stays, for a larger one may wait for
+/// quota.
 void Companions::end() {
   for (const auto& [name, cluster] : fleet().clusters) {
     for (const model::NodeGroup& group : cluster.spec().node_groups()) {
       const auto& parameters = group.companion().parameters();
       const bool is_broken = !parameters.empty() && parameters[0].value() != kCompanionWorks;
       const auto sets_it = [&](const std::string& id) {
-        return fleet().find_operation(id)->request().set_companion().name() == group.name();
+        const model::SetCompanion& queued = fleet().find_operation(id)->request().set_companion();
+        return queued.name() == group.name() && queued.count() <= group.count();
       };
       if (is_broken && group.count() > 0 && std::ranges::none_of(cluster.queued_operations(), sets_it))
-        set(name, group.name(), kCompanionWorks);
+        set(name, group.name(), kCompanionWorks, group.count());
     }
   }
   clock_.after(seconds{60}, [this] { end(); });
@@ -79,15 +81,17 @@ void Companions::act() {
     return;
   }
   const bool works = prng_.chance(4, 5);
-  set(cluster->name(), kind, works ? kCompanionWorks : prng_.chance(1, 2) ? kCompanionCrashes : "sick");
+  const std::string mode = works ? kCompanionWorks : prng_.chance(1, 2) ? kCompanionCrashes : "sick";
+  set(cluster->name(), kind, mode, static_cast<std::uint32_t>(prng_.between(1, 3)));
 }
 
-void Companions::set(const std::string& cluster, const std::string& kind, const std::string& mode) {
+void Companions::set(const std::string& cluster, const std::string& kind, const std::string& mode,
+                     std::uint32_t count) {
   model::Request request;
   model::SetCompanion& companion = *request.mutable_set_companion();
   companion.set_name(kind);
   companion.set_kind(kind);
-  companion.set_count(static_cast<std::uint32_t>(prng_.between(1, 3)));
+  companion.set_count(count);
   model::Label& parameter = *companion.add_parameters();
   parameter.set_key("mode");
   parameter.set_value(mode);
