@@ -15,6 +15,7 @@
 #include "reconcilers/plan/held.h"
 #include "reconcilers/plan/mesos_answer.h"
 #include "reconcilers/rollout/recovery_guard.h"
+#include "reconcilers/rollout/write_stop.h"
 #include "reconcilers/rules/operation_rules.h"
 #include "reconcilers/rules/stop_rules.h"
 
@@ -285,6 +286,7 @@ void stop(const View& view, Draft& draft, const Node& node) {
   if (!wait_for_guard(view, draft, node)) return;
   const bool asks_cluster = !view.is_companion(node);
   if ((asks_cluster && !view.knows_of_last_change()) || draft.has_action("stop_node")) return draft.check_soon();
+  if (!wait_for_writes_to_end(view, draft, node)) return;
   event::Event event;
   event::TaskKillIntended& payload = *event.mutable_task_kill_intended();
   payload.set_node(node.name());

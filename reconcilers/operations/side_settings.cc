@@ -7,16 +7,12 @@
 #include "core/commands/validate_settings.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
 #include "reconcilers/operations/side_operation.h"
+#include "reconcilers/plan/cluster_settings.h"
 #include "reconcilers/requests/owners_settings.h"
 #include "reconcilers/requests/setting_defaults.h"
 
 namespace esaas::reconcile {
 namespace {
-
-const std::string* value_in(const std::vector<model::Setting>& settings, std::string_view key) {
-  const auto found = std::ranges::find(settings, key, &model::Setting::key);
-  return found == settings.end() ? nullptr : &found->value();
-}
 
 class Changes {
  public:

@@ -182,6 +182,17 @@ Primaries primaries_of(const Observation& seen, const model::RestoreSnapshot& wa
   return primaries;
 }
 
+/// A snapshot keeps the write block of its time, also that of a switch.
+std::string told_of_blocked(const Observation& seen, const model::RestoreSnapshot& wanted) {
+  const IndexPatterns patterns(wanted.indices());
+  const auto is_blocked = [&](const IndexInfo& index) { return index.blocks_writes && patterns.match(index.name); };
+  const auto first = std::ranges::find_if(seen.indices, is_blocked);
+  if (first == seen.indices.end()) return {};
+  const auto others = std::ranges::count_if(seen.indices, is_blocked) - 1;
+  return fmt::format(" Writes to {}{} are blocked: set index.blocks.write to false to allow them.", first->name,
+                     others == 0 ? "" : fmt::format(" and {} more", others));
+}
+
 /// Elasticsearch forgets a restore when all masters restart, and gives up on a shard that fails. Both look like a wait
 /// for room, so a person decides. A pattern may also match an index that is red for another reason, and a node that is
 /// away may have shards that were restored and written to since.
@@ -319,8 +330,8 @@ void reconcile_restore(SideOperation& operation) {
     return operation.fail("Nothing is restored: " + name + " has none of these indices.");
   }
   if (primaries.started == primaries.total) {
-    return operation.succeed(fmt::format("{} is restored: {} primary shards are started.{}", name, primaries.total,
-                                         told_of_kept(answer.request->subject())));
+    return operation.succeed(fmt::format("{} is restored: {} primary shards are started.{}{}", name, primaries.total,
+                                         told_of_kept(answer.request->subject()), told_of_blocked(*seen, wanted)));
   }
   std::vector<model::Figure> basis{figure("primaries", primaries.total), figure("started", primaries.started)};
   if (!seen->allocation_explanation.empty()) basis.push_back(figure("explanation", seen->allocation_explanation));

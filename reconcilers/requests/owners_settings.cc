@@ -7,6 +7,7 @@
 #include "core/events/event.pb.h"
 #include "core/model/capabilities.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/plan/cluster_settings.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -16,12 +17,6 @@ using Settings = std::vector<model::Setting>;
 constexpr std::string_view kExclude = "cluster.routing.allocation.exclude.";
 /// What we write ends with this at least (es::mark_of).
 constexpr std::string_view kMark = ",,";
-
-const std::string* value_in(const std::optional<Settings>& settings, std::string_view key) {
-  if (!settings) return nullptr;
-  const auto found = std::ranges::find(*settings, key, &model::Setting::key);
-  return found == settings->end() ? nullptr : &found->value();
-}
 
 std::string_view trimmed(std::string_view name) {
   const auto begin = name.find_first_not_of(' ');

@@ -396,7 +396,7 @@ void reconcile_recovery_guard(const View& view, Draft& draft) {
 bool wait_for_guard(const View& view, Draft& draft, const Node& node) {
   // Whoever lets a node of a silent cluster stop has overridden the rules.
   if (view.fresh() == nullptr || !view.holds_data(node) || !is_joined(node) || !is_of_2x(view)) return true;
-  if (held_for(view, kWaitsForGuard, node) >= kPreparationPatience) return true;
+  if (held_for(view, kWaitsForGuard, node) >= kPreparationPatience || is_ending_writes(view)) return true;
   const auto names = unguarded_on(view, node);
   if (names && names->empty()) return true;
   // Mostly the answer to the flush has overtaken the observation, and the next one comes in a moment.

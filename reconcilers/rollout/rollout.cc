@@ -17,6 +17,7 @@
 #include "reconcilers/rollout/allocation.h"
 #include "reconcilers/rollout/recovery_guard.h"
 #include "reconcilers/rollout/rehearsal.h"
+#include "reconcilers/rollout/write_stop.h"
 #include "reconcilers/rules/operation_rules.h"
 #include "reconcilers/rules/rollout_rules.h"
 #include "reconcilers/rules/stop_rules.h"
@@ -146,6 +147,7 @@ void stop(const View& view, Draft& draft, const Node& node) {
   const bool asks_cluster = !view.is_companion(node) && view.has_formed() && view.fresh() != nullptr;
   const bool others_go = draft.has_action("stop_node") || draft.has_action("remove_nodes");
   if ((asks_cluster && !view.knows_of_last_change()) || others_go) return draft.check_soon();
+  if (!wait_for_writes_to_end(view, draft, node)) return;
   event::Event event;
   event::TaskKillIntended& payload = *event.mutable_task_kill_intended();
   payload.set_node(node.name());

@@ -2,9 +2,12 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
+#include <set>
 
 #include "core/events/event.pb.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/plan/cluster_settings.h"
 #include "reconcilers/plan/held.h"
 #include "reconcilers/requests/policy_requests.h"
 #include "reconcilers/rollout/allocation.h"
@@ -14,17 +17,14 @@
 namespace esaas::reconcile {
 namespace {
 
-std::string_view read_only_in(const std::optional<std::vector<model::Setting>>& settings) {
-  if (!settings) return {};
-  const auto found = std::ranges::find(*settings, kReadOnly, &model::Setting::key);
-  return found == settings->end() ? std::string_view() : found->value();
-}
+/// For a master that takes no setting. Stopping without the block may lose acknowledged writes.
+constexpr Duration kBlockPatience = std::chrono::minutes{10};
+constexpr Duration kWriteLasts = std::chrono::seconds{10};
 
 /// By us or by the owner.
 bool is_read_only(const Observation& seen) {
-  std::string_view value = read_only_in(seen.transient_settings);
-  if (value.empty()) value = read_only_in(seen.persistent_settings);
-  return !value.empty() && value != "false" && value != "0" && value != "off" && value != "no";
+  const std::string* value = value_in_force(seen, kReadOnly);
+  return value != nullptr && !value->empty() && *value != "false" && *value != "0" && *value != "off" && *value != "no";
 }
 
 WantedRequest read_only_request(std::string_view purpose, std::string_view value) {
@@ -52,15 +52,53 @@ bool has_replica(const Observation& seen) {
   return std::ranges::any_of(seen.shards, [](const ShardCopy& copy) { return !copy.primary && !copy.node.empty(); });
 }
 
-/// A synced flush fails while a write is under way. It is intended only under the block.
+/// 2.x reads the value in any letter case.
+bool is_async(std::string_view durability) {
+  return std::ranges::equal(durability, std::string_view("async"),
+                            [](char one, char lower) { return (one | 0x20) == lower; });
+}
+
+bool is_async_by_default(const state::Cluster& cluster) {
+  return std::ranges::any_of(cluster.spec().node_groups(), [](const model::NodeGroup& group) {
+    return std::ranges::any_of(group.settings(), [](const model::Setting& setting) {
+      return setting.key().ends_with("index.translog.durability") && is_async(setting.value());
+    });
+  });
+}
+
+/// Some shard acknowledges writes before they are on disk, and no started copy outlasts the stop of `node`. An empty
+/// name stands for all nodes.
+bool would_lose_unsynced_writes(const View& view, std::string_view node) {
+  const bool by_default = is_async_by_default(view.cluster());
+  std::set<std::string_view> indices;
+  for (const IndexInfo& index : view.fresh()->indices) {
+    if (index.translog_durability.empty() ? by_default : is_async(index.translog_durability))
+      indices.insert(index.name);
+  }
+  std::map<std::pair<std::string_view, std::uint32_t>, bool> outlasts;
+  for (const ShardCopy& copy : view.fresh()->shards) {
+    const bool is_started = copy.state == ShardState::kStarted || copy.state == ShardState::kRelocating;
+    if (is_started && indices.contains(copy.index))
+      outlasts[{copy.index, copy.shard}] |= !node.empty() && copy.node != node;
+  }
+  return std::ranges::any_of(outlasts, [](const auto& shard) { return !shard.second; });
+}
+
+/// A synced flush fails while a write is under way. It is intended only under the block. It also fails while a shard
+/// recovers, so the last one only shows since when the block has stood.
 bool have_writes_ended(const View& view, Draft& draft) {
   if (!is_ending_writes(view)) return false;
   const Time since = view.now() - held_for(view, kWaitsForWrites);
   const state::ElasticsearchRequest* flush = find_flush(view.cluster(), "", 0);
   if (flush != nullptr && from_us(flush->intended_at_us()) >= since) {
     if (flush->accepted()) return true;
-    if (!flush->answered() || view.now() < from_us(flush->answered_at_us()) + view.settings().poll_interval)
-      return false;
+    if (!flush->answered() && would_lose_unsynced_writes(view, {})) return false;
+    const Time ended = from_us(flush->intended_at_us()) + kWriteLasts;
+    if (!flush->answered() || ended >= since + kPreparationPatience) {
+      draft.check_soon();
+      return view.now() >= std::max(ended, since + kPreparationPatience);
+    }
+    if (view.now() < from_us(flush->answered_at_us()) + view.settings().poll_interval) return false;
   }
   draft.act("flush_all", flush_intended(view, ""));
   return false;
@@ -68,13 +106,41 @@ bool have_writes_ended(const View& view, Draft& draft) {
 
 bool is_stop_under_way(const View& view, const Draft& draft) {
   if (draft.has_hold(kWaitsForWrites, "")) return true;
-  if (std::ranges::any_of(std::array{"suspend_cluster", "stop_cluster", "stop_all_nodes"},
+  if (std::ranges::any_of(std::array{"suspend_cluster", "stop_cluster", "stop_all_nodes", "stop_node"},
                           [&](std::string_view name) { return draft.has_action(name); }))
     return true;
+  const auto is_stopping = [&](const state::Node& node) {
+    return view.holds_data(node) && node.task().kill_intended() && may_run(node) &&
+           view.now() < from_us(node.task().kill_intended_at_us()) + kWriteLasts;
+  };
+  if (std::ranges::any_of(view.cluster().nodes(), is_stopping)) return true;
   // Also while they start again, when the observation may still be of the former processes.
   return std::ranges::none_of(view.cluster().nodes(), [&](const state::Node& node) {
     return !view.is_companion(node) && is_joined(node) && !node.task().kill_intended();
   });
+}
+
+/// An idle cluster is asked seldom, so its last answer may lack an index that was created just before the request.
+bool has_seen_since_request(const View& view, Draft& draft) {
+  const state::Operation* operation = view.input().operation;
+  if (operation == nullptr || to_us(view.fresh()->observed_at) >= operation->started_at_us()) return true;
+  draft.check_soon();
+  return false;
+}
+
+bool end_writes(const View& view, Draft& draft) {
+  if (held_for(view, kWaitsForWrites) >= kBlockPatience) return true;
+  std::string refusal;
+  if (sees_all_answers(view) && !is_read_only(*view.fresh())) {
+    put_right(view, draft, read_only_request(kStopWrites, kUntilTheStop), refusal);
+  } else if (sees_all_answers(view) && have_writes_ended(view, draft)) {
+    return true;
+  }
+  // A hold whose sentence changes begins again, and with it the wait; so the refusal has a hold of its own.
+  draft.hold(kWaitsForWrites, "",
+             {"The nodes stop once the cluster has turned new writes away and finished the earlier ones.", {}});
+  if (!refusal.empty()) draft.hold(kWriteStopRefused, "", {"The cluster cannot be made read-only." + refusal, {}});
+  return false;
 }
 
 }  // namespace
@@ -82,16 +148,15 @@ bool is_stop_under_way(const View& view, const Draft& draft) {
 bool is_ending_writes(const View& view) { return has_hold(view.cluster()); }
 
 bool wait_for_writes_to_end(const View& view, Draft& draft) {
-  if (view.fresh() == nullptr || !is_of_2x(view) || !has_replica(*view.fresh())) return true;
-  if (held_for(view, kWaitsForWrites) >= kPreparationPatience) return true;
-  std::string why = "The nodes stop once the cluster has turned new writes away and finished the earlier ones.";
-  if (sees_all_answers(view) && !is_read_only(*view.fresh())) {
-    put_right(view, draft, read_only_request(kStopWrites, kUntilTheStop), why);
-  } else if (sees_all_answers(view) && have_writes_ended(view, draft)) {
-    return true;
-  }
-  draft.hold(kWaitsForWrites, "", {std::move(why), {}});
-  return false;
+  if (view.fresh() == nullptr || !is_of_2x(view)) return true;
+  if (!has_seen_since_request(view, draft)) return false;
+  return !(has_replica(*view.fresh()) || would_lose_unsynced_writes(view, {})) || end_writes(view, draft);
+}
+
+bool wait_for_writes_to_end(const View& view, Draft& draft, const state::Node& node) {
+  if (view.fresh() == nullptr || !is_of_2x(view) || !view.holds_data(node)) return true;
+  if (!has_seen_since_request(view, draft)) return false;
+  return !would_lose_unsynced_writes(view, node.name()) || end_writes(view, draft);
 }
 
 void reconcile_write_stop(const View& view, Draft& draft) {
@@ -99,10 +164,12 @@ void reconcile_write_stop(const View& view, Draft& draft) {
   if (const auto* request = find_unanswered(view.cluster())) return repeat_request(view, draft, *request);
   if (!shows_write_stop(*view.fresh())) return;
   // 2.x takes no transient setting away.
-  const std::string_view owners = read_only_in(view.fresh()->persistent_settings);
+  const std::string* owners = value_in(view.fresh()->persistent_settings, kReadOnly);
+  const std::string value = owners == nullptr || owners->empty() ? "false" : *owners;
+  // Not by put_right, whose pause of minutes would keep clients from writing for as long.
   const auto* refused = find_request(view.cluster(), "", kResumeWrites);
   if (refused == nullptr || view.now() >= from_us(refused->answered_at_us()) + kPreparationPatience)
-    draft.act("ask_elasticsearch", intent_of(read_only_request(kResumeWrites, owners.empty() ? "false" : owners)));
+    draft.act("ask_elasticsearch", intent_of(read_only_request(kResumeWrites, value)));
   draft.check_soon();
 }
 
@@ -114,7 +181,8 @@ bool is_refused_by_write_stop(const state::Cluster& cluster, std::string_view wh
 }
 
 bool shows_write_stop(const Observation& observation) {
-  return read_only_in(observation.transient_settings) == kUntilTheStop;
+  const std::string* value = value_in(observation.transient_settings, kReadOnly);
+  return value != nullptr && *value == kUntilTheStop;
 }
 
 }  // namespace esaas::reconcile

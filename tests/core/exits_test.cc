@@ -178,7 +178,8 @@ std::set<std::string> all_rules() {
                            "waits_for_rescue",
                            "waits_for_restarted_node",
                            "waits_for_snapshot",
-                           "waits_for_writes_to_end"}) {
+                           "waits_for_writes_to_end",
+                           "write_stop_is_refused"}) {
     names.emplace(name);
   }
   return names;

@@ -44,6 +44,24 @@ def stop_under_writes(cluster, index, stop, start=None):
     cluster.report(f"{stop[0]}: all {sum(writer.acknowledged for writer in writers)} acknowledged documents are there")
 
 
+def stop_with_async_translog(cluster, index, *operations):
+    """The translog is not synced during the test, and the shards have no replica."""
+    cluster.create_index(index, number_of_shards=2, **{"translog.durability": "async", "translog.sync_interval": "1h"})
+    cluster.ask(f"/_cluster/health/{index}?wait_for_status=green&timeout=50s")
+    writer = Writer(cluster.addresses, index, pause=0)
+    writer.start()
+    cluster.esaas.wait("documents are written", lambda: writer.acknowledged > 50)
+    for operation in operations:
+        cluster.do(*operation)
+    cluster.learn_addresses()
+    cluster.ask(f"/_cluster/health/{index}?wait_for_status=green&timeout=50s")
+    before = writer.acknowledged
+    cluster.esaas.wait("writes are taken again", lambda: writer.acknowledged > before)
+    writer.stop()
+    assert not writer.missing(cluster.known[0]), f"acknowledged documents of {index} are missing"
+    cluster.report(f"{operations[0][0]}, async: all {writer.acknowledged} acknowledged documents are there")
+
+
 def main():
     with installed(sys.argv[1], "127.0.67.231", "2.3.3") as esaas:
         esaas.start()
@@ -53,6 +71,13 @@ def main():
         stop_under_writes(cluster, "second", ["restart", "--full", "--confirm", "search"])
         stop_under_writes(cluster, "third", ["delete", "--keep", "1d", "--confirm", "search"], "undelete")
         assert "blocks" not in ask(cluster.known[0], "/_cluster/settings")["transient"].get("cluster", {})
+        cluster.ask("/first,second,third", method="DELETE")
+        stop_with_async_translog(cluster, "rolled", ["restart"])
+        cluster.do("delete", "--confirm", "search")
+        single = Side(esaas, "single").create_of("2.3.3", 1)
+        stop_with_async_translog(single, "suspended", ["suspend"], ["resume"])
+        stop_with_async_translog(single, "restarted", ["restart"])
+        stop_with_async_translog(single, "grown", ["resize", "--mem-mib", "640"])
 
 
 if __name__ == "__main__":

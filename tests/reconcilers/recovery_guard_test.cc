@@ -144,8 +144,20 @@ Scene suspended_without_a_replica(const std::string& value = {}) {
   return scene;
 }
 
-bool is_past_the_guard(const Scene& scene, std::string_view stop) {
-  return scene.plans(stop) || scene.holds(reconcile::kWaitsForWrites, "");
+/// The stop is planned at once, or as soon as the writes have ended if the plan waits for that.
+bool stops(Scene scene, std::string_view stop) {
+  if (!scene.holds(reconcile::kWaitsForWrites, "")) return scene.plans(stop);
+  hold(scene, reconcile::kWaitsForWrites, seconds{10});
+  model::Setting& block = scene.observation.transient_settings.emplace().emplace_back();
+  block.set_key(std::string(reconcile::kReadOnly));
+  block.set_value(std::string(reconcile::kUntilTheStop));
+  state::ElasticsearchRequest& flush = *scene.cluster.add_requests();
+  flush.set_purpose("flush");
+  flush.set_intended_at_us(to_us(scene.now - seconds{5}));
+  flush.set_answered_at_us(flush.intended_at_us());
+  flush.set_answered(true);
+  flush.set_accepted(true);
+  return scene.plans(stop);
 }
 
 TEST(RecoveryGuard, IsSeenBeforeAllNodesStopWhereACopyMayBeStale) {
@@ -155,9 +167,9 @@ TEST(RecoveryGuard, IsSeenBeforeAllNodesStopWhereACopyMayBeStale) {
     add_index(scene, "whole", {"data-1", "data-2"});
     if (is_deleted) scene.cluster.mutable_deleted()->set_until_at_us(to_us(scene.now + minutes{60}));
     EXPECT_THAT(asked(scene), ElementsAre("/books/_settings all"));
-    EXPECT_FALSE(is_past_the_guard(scene, stop));
+    EXPECT_FALSE(stops(scene, stop));
     std::ranges::find(scene.observation.indices, "books", &reconcile::IndexInfo::name)->initial_shards = "all";
-    EXPECT_TRUE(is_past_the_guard(scene, stop));
+    EXPECT_TRUE(stops(scene, stop));
   }
 }
 
@@ -169,7 +181,7 @@ TEST(RecoveryGuard, IsSeenBeforeAFullRestartAndStaysUntilAllHaveStopped) {
     scene.observation.observed_at = scene.now;
     scene.cluster.mutable_full_restart()->set_seq(900);
     scene.cluster.mutable_full_restart()->set_prepared(true);
-    EXPECT_EQ(is_past_the_guard(scene, "stop_all_nodes"), value == "all");
+    EXPECT_EQ(stops(scene, "stop_all_nodes"), value == "all");
     EXPECT_EQ(asked(scene),
               value == "all" ? std::vector<std::string>{} : std::vector<std::string>{"/books/_settings all"});
   }
@@ -179,13 +191,13 @@ TEST(RecoveryGuard, KeepsNoSuspensionWaitingInVain) {
   Scene everywhere = suspended_without_a_replica();
   for (const char* node : {"data-1", "data-2"})
     everywhere.observation.shards.push_back({"books", 0, false, ShardState::kStarted, node, ""});
-  EXPECT_TRUE(is_past_the_guard(everywhere, "suspend_cluster"));
+  EXPECT_TRUE(stops(everywhere, "suspend_cluster"));
   Scene refused = suspended_without_a_replica();
   refuse(refused, reconcile::kSetGuard, "books");
-  EXPECT_TRUE(is_past_the_guard(refused, "suspend_cluster"));
+  EXPECT_TRUE(stops(refused, "suspend_cluster"));
   Scene unanswered = suspended_without_a_replica();
   hold(unanswered, reconcile::kWaitsForGuard, minutes{60});
-  EXPECT_TRUE(is_past_the_guard(unanswered, "suspend_cluster"));
+  EXPECT_TRUE(stops(unanswered, "suspend_cluster"));
 }
 
 TEST(RecoveryGuard, IsSetOnTheIndicesOfTheNodeInStep) {

@@ -482,6 +482,23 @@ TEST(RestoreOperation, IsDoneWhenAllRestoredPrimariesAreStarted) {
   EXPECT_EQ(side.outcome(), "succeeded: backup/s1 is restored: 2 primary shards are started.");
 }
 
+TEST(RestoreOperation, NamesAWriteBlockThatCameWithTheSnapshot) {
+  SideScene side;
+  side.start(restore({"logs"}));
+  side.reconcile();
+  side.answer(true);
+  side.scene.observation.shards = {{"logs", 0, true, ShardState::kStarted, "data-0", ""}};
+  side.scene.observation.indices.clear();
+  for (const char* name : {"archive", "logs"}) {
+    reconcile::IndexInfo& index = side.scene.observation.indices.emplace_back();
+    index.name = name;
+    index.blocks_writes = true;
+  }
+  side.look();
+  side.reconcile();
+  EXPECT_THAT(side.outcome(), testing::HasSubstr("Writes to logs are blocked: set index.blocks.write to false"));
+}
+
 TEST(RestoreOperation, ThatNoNodeWorksOnNamesItsIndicesAndTheWayOut) {
   SideScene side;
   side.start(restore({"logs"}));

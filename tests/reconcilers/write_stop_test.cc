@@ -91,7 +91,46 @@ TEST(WriteStop, AsksForOneFlushAtATime) {
   EXPECT_THAT(steps_of(scene), IsEmpty());
 }
 
-TEST(WriteStop, IsNotWaitedForForEver) { EXPECT_THAT(steps_of(waiting_for(seconds{30})), ElementsAre("stop", "stop")); }
+TEST(WriteStop, WaitsLongForAFlushOnlyWhereATranslogIsAsync) {
+  Scene scene = flushed(seconds{29}, false);
+  scene.cluster.mutable_requests(0)->set_answered(false);
+  scene.cluster.mutable_holds(0)->set_since_at_us(to_us(scene.now - seconds{30}));
+  EXPECT_THAT(steps_of(scene), ElementsAre("stop", "stop"));
+  scene.observation.indices.back().translog_durability = "async";
+  EXPECT_THAT(steps_of(scene), IsEmpty());
+}
+
+TEST(WriteStop, IsWaitedForLongButNotForEver) {
+  EXPECT_THAT(steps_of(waiting_for(seconds{599})), ElementsAre(puts_read_only("until_all_nodes_stop")));
+  EXPECT_THAT(steps_of(waiting_for(seconds{600})), ElementsAre("stop", "stop"));
+}
+
+TEST(WriteStop, TellsARefusalWithoutBeginningItsWaitAgain) {
+  const auto sentence = [](const Scene& scene, std::string_view rule) {
+    const auto holds = scene.plan().holds;
+    const auto found = std::ranges::find(holds, rule, &reconcile::Hold::rule);
+    return found == holds.end() ? "" : found->why;
+  };
+  Scene scene = waiting_for(seconds{5});
+  const std::string before = sentence(scene, reconcile::kWaitsForWrites);
+  state::ElasticsearchRequest& request = *scene.cluster.add_requests();
+  request.set_purpose(std::string(reconcile::kStopWrites));
+  request.set_answered(true);
+  request.set_answered_at_us(to_us(scene.now - seconds{2}));
+  request.set_why("not today");
+  EXPECT_EQ(sentence(scene, reconcile::kWaitsForWrites), before);
+  EXPECT_THAT(sentence(scene, reconcile::kWriteStopRefused), testing::EndsWith("not today"));
+}
+
+TEST(WriteStop, EndsWithALateFlushThatFailsUnderTheBlock) {
+  Scene scene = flushed(seconds{9}, false);
+  scene.cluster.mutable_holds(0)->set_since_at_us(to_us(scene.now - seconds{60}));
+  EXPECT_THAT(steps_of(scene), IsEmpty()) << "the block may have come only just before it";
+  scene.now += seconds{1};
+  EXPECT_THAT(steps_of(scene), ElementsAre("stop", "stop"));
+  scene.observation.transient_settings.emplace();
+  EXPECT_THAT(steps_of(scene), ElementsAre(puts_read_only("until_all_nodes_stop")));
+}
 
 TEST(WriteStop, IsOfReplicasOn2xAlone) {
   Scene single = about_to_be_suspended();
@@ -101,6 +140,41 @@ TEST(WriteStop, IsOfReplicasOn2xAlone) {
   newer.cluster.mutable_spec()->set_version("5.6.16");
   for (auto& node : *newer.cluster.mutable_nodes()) node.mutable_task()->mutable_inputs()->set_version("5.6.16");
   EXPECT_THAT(steps_of(newer), ElementsAre("stop", "stop"));
+}
+
+TEST(WriteStop, ComesBeforeTheOnlyCopyOfAnAsyncShardStops) {
+  const auto blocks = ElementsAre(puts_read_only("until_all_nodes_stop"));
+  Scene scene = about_to_be_suspended();
+  scene.observation.shards.pop_back();
+  scene.observation.indices.back().replicas = 0;
+  scene.observation.indices.back().translog_durability = "ASYNC";
+  EXPECT_THAT(steps_of(scene), blocks);
+  scene.observation.indices.back().translog_durability.clear();
+  model::Setting& setting = *scene.cluster.mutable_spec()->mutable_node_groups(0)->add_settings();
+  setting.set_key("index.translog.durability");
+  setting.set_value("async");
+  EXPECT_THAT(steps_of(scene), blocks);
+
+  const auto may_stop = [&](std::string_view node) {
+    const reconcile::Input input = scene.input();
+    reconcile::Draft draft(input);
+    return reconcile::wait_for_writes_to_end(reconcile::View(input), draft, scene.node(node));
+  };
+  EXPECT_FALSE(may_stop("data-0"));
+  EXPECT_TRUE(may_stop("data-1"));
+  scene.observation.shards.push_back({"books", 0, false, reconcile::ShardState::kStarted, "data-1", ""});
+  EXPECT_TRUE(may_stop("data-0"));
+}
+
+TEST(WriteStop, IsNotSkippedOnAnAnswerFromBeforeTheRequest) {
+  Scene scene = about_to_be_suspended();
+  scene.observation.shards.clear();
+  scene.operation.set_id("op-9");
+  scene.operation.mutable_request()->mutable_suspend();
+  scene.operation.set_started_at_us(to_us(scene.observation.observed_at) + 1);
+  EXPECT_THAT(steps_of(scene), IsEmpty());
+  scene.observation.observed_at = scene.now += seconds{1};
+  EXPECT_THAT(steps_of(scene), ElementsAre("stop", "stop"));
 }
 
 TEST(WriteStop, LeavesTheOwnersBlockAlone) {

@@ -176,6 +176,12 @@ Result<IndexInfo> parse_index(std::string_view name, const json::object& object)
   if (const json::object* recovery = object_in(*settings, "recovery")) {
     index.initial_shards = string_in(*recovery, "initial_shards");
   }
+  if (const json::object* translog = object_in(*settings, "translog")) {
+    index.translog_durability = string_in(*translog, "durability");
+  }
+  if (const json::object* blocks = object_in(*settings, "blocks")) {
+    index.blocks_writes = string_in(*blocks, "write") == "true";
+  }
   if (const json::object* version = object_in(*settings, "version")) {
     ESAAS_TRY(index.created_version, count_in(*version, "created"));
   }

@@ -211,6 +211,15 @@ TEST(ObservationParser, ReadsHowManyCopiesAnIndexWaitsFor) {
   EXPECT_EQ(seen.indices[1].initial_shards, "");
 }
 
+TEST(ObservationParser, ReadsDurabilityAndTheWriteBlock) {
+  const std::string books =
+      R"("books":{"state":"close","settings":{"index":{"translog":{"durability":"async"},"blocks":{"write":"true"}}}})";
+  Observation seen;
+  ASSERT_TRUE(parse_cluster_state(state_with(R"(,"metadata":{"indices":{)" + books + "}}"), "search", seen));
+  EXPECT_EQ(seen.indices.at(0).translog_durability, "async");
+  EXPECT_TRUE(seen.indices.at(0).blocks_writes);
+}
+
 TEST(ObservationParser, KnowsIndicesByTheirAliasesAndDataStreams) {
   reconcile::Observation observation;
   const auto parsed = parse_cluster_state(
