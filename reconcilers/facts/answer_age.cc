@@ -43,6 +43,11 @@ bool is_recent_after_proxies(const View& view, const state::Node& node) {
          age(view) <= view.settings().poll_interval + slack(view, from_us(node.shielded_at_us()) + kDueAfter);
 }
 
+bool is_recent_for_replicas(const View& view, const state::Node& node, Duration waited) {
+  return !leaves_with_replicas(view, node) ||
+         age(view) <= view.settings().poll_interval + slack(view, view.now() - waited);
+}
+
 bool is_recent_for_repeat(const View& view, const state::Node& node, Time due) {
   if (view.fresh() == nullptr) return true;
   if (age(view) > std::min(view.settings().poll_interval + slack(view, due), view.settings().kill_repeat)) return false;

@@ -12,6 +12,10 @@ bool is_recent_after_settings(const View& view, const state::Node& node);
 /// After the wait for the node's requests, which the proxies or the clock end and not an answer. Needs an answer.
 bool is_recent_after_proxies(const View& view, const state::Node& node);
 
+/// Of a node that leaves with replicas: the answer may have been asked for in time and come late. `waited` is how long
+/// a newer one has been waited for. Needs an answer.
+bool is_recent_for_replicas(const View& view, const state::Node& node, Duration waited);
+
 /// For a kill that was lost and has been due again since `due`. True without an answer: the stop rules judge silence.
 bool is_recent_for_repeat(const View& view, const state::Node& node, Time due);
 

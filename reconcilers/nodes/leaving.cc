@@ -8,6 +8,7 @@
 #include "reconcilers/facts/returning.h"
 #include "reconcilers/facts/shard_limits.h"
 #include "reconcilers/facts/votes.h"
+#include "reconcilers/plan/held.h"
 #include "reconcilers/plan/kill_intent.h"
 #include "reconcilers/proxies/shielding.h"
 #include "reconcilers/rules/operation_rules.h"
@@ -75,6 +76,11 @@ void stop(const View& view, Draft& draft, const Node& node) {
     return draft.check_soon();
   if (!shield(view, draft, node)) return;
   if (view.holds_data(node) && !is_recent_after_proxies(view, node)) return draft.check_soon();
+  if (view.holds_data(node) && !is_recent_for_replicas(view, node, held_for(view, kHealthKnown, node))) {
+    draft.check_soon();
+    return draft.hold(kHealthKnown, node.name(),
+                      {"Elasticsearch answers late, so the replicas on this node may be the last copies by now.", {}});
+  }
   draft.act("stop_node", kill_intent(node, "It leaves the cluster (" + node.removal_reason() + ") and is empty."));
 }
 

@@ -336,6 +336,22 @@ TEST(Leaving, AStopThatWaitedLongForASettingWaitsForANewAnswerToo) {
   EXPECT_TRUE(scene.plans("stop_node"));
 }
 
+TEST(Leaving, ANodeWithReplicasIsNotStoppedOnALateAnswerUntilThatWasWaitedFor) {
+  using std::chrono::seconds;
+  Scene scene = leaving_with_a_replica();
+  scene.node("data-1").mutable_task()->set_kill_intended(false);
+  scene.observation.observed_at = scene.now;
+  EXPECT_TRUE(scene.plans("stop_node"));
+  scene.observation.observed_at = scene.now - seconds{2};
+  EXPECT_FALSE(scene.plans("stop_node"));
+  EXPECT_TRUE(scene.holds("health_unknown", "data-1"));
+  state::Hold& hold = *scene.cluster.add_holds();
+  hold.set_rule("health_unknown");
+  hold.set_node("data-1");
+  hold.set_since_at_us(to_us(scene.now - seconds{10}));
+  EXPECT_TRUE(scene.plans("stop_node"));
+}
+
 TEST(Leaving, AStopThatWaitedForProxiesNeedsARecentAnswerAndInTheEndTakesASlowOne) {
   using std::chrono::seconds;
   Scene scene = Scene::at_rest(5);
