@@ -52,19 +52,17 @@ void Companions::begin() {
   repeat(seconds{10}, seconds{70}, [this] { act(); });
 }
 
-/// Again and again: a broken definition may still wait in a queue. The count stays, for a larger one may wait for
-/// quota.
+/// Again and again: a broken definition may still wait in a queue.
 void Companions::end() {
   for (const auto& [name, cluster] : fleet().clusters) {
     for (const model::NodeGroup& group : cluster.spec().node_groups()) {
       const auto& parameters = group.companion().parameters();
       const bool is_broken = !parameters.empty() && parameters[0].value() != kCompanionWorks;
       const auto sets_it = [&](const std::string& id) {
-        const model::SetCompanion& queued = fleet().find_operation(id)->request().set_companion();
-        return queued.name() == group.name() && queued.count() <= group.count();
+        return fleet().find_operation(id)->request().set_companion().name() == group.name();
       };
       if (is_broken && group.count() > 0 && std::ranges::none_of(cluster.queued_operations(), sets_it))
-        set(name, group.name(), kCompanionWorks, group.count());
+        set(name, group.name(), kCompanionWorks);
     }
   }
   clock_.after(seconds{60}, [this] { end(); });
@@ -81,17 +79,15 @@ void Companions::act() {
     return;
   }
   const bool works = prng_.chance(4, 5);
-  const std::string mode = works ? kCompanionWorks : prng_.chance(1, 2) ? kCompanionCrashes : "sick";
-  set(cluster->name(), kind, mode, static_cast<std::uint32_t>(prng_.between(1, 3)));
+  set(cluster->name(), kind, works ? kCompanionWorks : prng_.chance(1, 2) ? kCompanionCrashes : "sick");
 }
 
-void Companions::set(const std::string& cluster, const std::string& kind, const std::string& mode,
-                     std::uint32_t count) {
+void Companions::set(const std::string& cluster, const std::string& kind, const std::string& mode) {
   model::Request request;
   model::SetCompanion& companion = *request.mutable_set_companion();
   companion.set_name(kind);
   companion.set_kind(kind);
-  companion.set_count(count);
+  companion.set_count(static_cast<std::uint32_t>(prng_.between(1, 3)));
   model::Label& parameter = *companion.add_parameters();
   parameter.set_key("mode");
   parameter.set_value(mode);

@@ -24,7 +24,7 @@ class Companions final : public Feature {
   void begin() override;
   void end() override;
   void act();
-  void set(const std::string& cluster, const std::string& kind, const std::string& mode, std::uint32_t count);
+  void set(const std::string& cluster, const std::string& kind, const std::string& mode);
   void check_upstream(const std::string& task_id, const CompanionLaunch& launch, const state::Cluster& serving);
 };
 
