@@ -118,7 +118,10 @@ void reconcile_deletion(const View& view, Draft& draft) {
     event::OperationFinished& finished = *events.emplace_back().mutable_operation_finished();
     finished.set_id(cluster.active_operation());
     finished.set_status(model::OPERATION_STATUS_SUCCEEDED);
-    finished.set_detail("Every task is stopped, every volume destroyed, every reservation released.");
+    finished.set_detail(
+        std::ranges::any_of(cluster.kept().items(), &model::Kept::has_volume)
+            ? "Every task is stopped. Kept volumes on agents that are away become orphans when these return."
+            : "Every task is stopped, every volume destroyed, every reservation released.");
   }
   draft.act("delete_cluster", std::move(events));
 }

@@ -258,9 +258,8 @@ RC_GTEST_PROP(ReconcilerProperties, EveryLifeOfAnyFleetComesToRestUnharmed, ()) 
   live(world, script);
 }
 
-RC_GTEST_PROP(ReconcilerProperties, EveryDeletedClusterLeavesNothing, ()) {
-  const auto script = *scripts();
-  World world(8);
+/// Lives the script, then deletes the cluster in whatever state that left it.
+void live_and_delete(World& world, const std::vector<Step>& script) {
   world.create({World::group("data", 3)});
   world.may_be_refused = true;
   for (const Step& step : script) take(world, step);
@@ -268,9 +267,38 @@ RC_GTEST_PROP(ReconcilerProperties, EveryDeletedClusterLeavesNothing, ()) {
   world.remove();
   world.kills_are_lost = false;
   world.see_agents_again();
+}
+
+RC_GTEST_PROP(ReconcilerProperties, EveryDeletedClusterLeavesNothing, ()) {
+  World world(8);
+  live_and_delete(world, *scripts());
   RC_ASSERT(world.settle(200));
   RC_ASSERT(!world.exists());
   for (const WorldAgent& agent : world.agents) RC_ASSERT(agent.places.empty() && agent.additions.empty());
+}
+
+TEST(ReconcilerProperties, ADeletedClusterLeavesNoKeptVolume) {
+  World world(8);
+  live_and_delete(world, {{Act::kRestart, 0},
+                          {Act::kRestartAll},
+                          {Act::kScale, 0},
+                          {Act::kResize, 7},
+                          {Act::kWait, 15},
+                          {Act::kSilence},
+                          {Act::kWait, 1},
+                          {Act::kFail, 1},
+                          {Act::kWait, 1},
+                          {Act::kFail, 1},
+                          {Act::kWait, 5},
+                          {Act::kResize, 0},
+                          {Act::kFail, 7},
+                          {Act::kWait, 1},
+                          {Act::kFail, 3},
+                          {Act::kWait, 1}});
+  ASSERT_EQ(world.events_of(event::Event::kKeptBegan).size(), 1U) << world.show();
+  ASSERT_TRUE(world.settle(200));
+  EXPECT_FALSE(world.exists());
+  for (const WorldAgent& agent : world.agents) EXPECT_TRUE(agent.places.empty()) << agent.id;
 }
 
 }  // namespace

@@ -8,6 +8,9 @@
 #include "core/events/event_kind.h"
 #include "core/model/ids.h"
 #include "core/model/task_state.h"
+#include "core/state/kept.h"
+#include "reconcilers/reservations/kept.h"
+#include "reconcilers/reservations/orphans.h"
 #include "reconcilers/rollout/write_stop.h"
 
 namespace esaas::test {
@@ -514,6 +517,7 @@ void World::round() {
   for (int turn = 0; turn < 20 && exists(); ++turn) {
     const auto before = state.seq();
     plan_and_act();
+    destroy_purged_volumes();
     check();
     if (state.seq() == before) break;
   }
@@ -539,6 +543,28 @@ void World::plan_and_act() {
     intents = made.repeats;
   }
   for (const event::Event& intent : intents) perform(intent);
+}
+
+void World::destroy_purged_volumes() {
+  if (!exists() || !cluster().has_kept()) return;
+  for (const Offer& offer : offers()) {
+    for (const reconcile::ReservedPart& part : offer.reserved) {
+      if (state::find_kept(cluster(), part.place) == nullptr) continue;
+      const auto fate = reconcile::fate_of(state, part, reconcile::OrphanPolicy::kAdopt, settings.keep_for);
+      if (fate.kind != reconcile::OrphanFate::kRelease) continue;
+      give_back(agent(offer.agent_id), part.place);
+      append(reconcile::kept_ended(part.place, "It is destroyed."));
+    }
+  }
+}
+
+void World::give_back(WorldAgent& where, const std::string& volume_id) {
+  use(where, where.places.at(volume_id).second, 1);
+  where.places.erase(volume_id);
+  if (const auto addition = where.additions.find(volume_id); addition != where.additions.end()) {
+    reconcile::add(where.free, addition->second);
+    where.additions.erase(addition);
+  }
 }
 
 void World::note_holds(const reconcile::Plan& made) {
@@ -614,13 +640,7 @@ void World::perform(const event::Event& intent) {
   } else if (intent.has_place_release_intended()) {
     const auto& payload = intent.place_release_intended();
     check_volume(payload.node());
-    WorldAgent& where = agent(node(payload.node()).place().agent_id());
-    use(where, where.places.at(payload.volume_id()).second, 1);
-    where.places.erase(payload.volume_id());
-    if (const auto addition = where.additions.find(payload.volume_id()); addition != where.additions.end()) {
-      reconcile::add(where.free, addition->second);
-      where.additions.erase(addition);
-    }
+    give_back(agent(node(payload.node()).place().agent_id()), payload.volume_id());
     outcome.mutable_place_released()->set_node(payload.node());
     outcome.mutable_place_released()->set_volume_id(payload.volume_id());
   } else if (intent.has_exclusions_intended()) {

@@ -138,6 +138,9 @@ class World {
   void append(event::Event event);
   void append_all(std::vector<event::Event> events);
   void plan_and_act();
+  /// What the controller does with an offer that has one. Other orphans stay, so that a test sees them.
+  void destroy_purged_volumes();
+  void give_back(WorldAgent& where, const std::string& volume_id);
   void note_holds(const reconcile::Plan& plan);
   void perform(const event::Event& intent);
   void move_shards();
