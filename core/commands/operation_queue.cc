@@ -173,8 +173,10 @@ Events start_next_operation(const state::FleetState& state, const state::Cluster
     auto begun = admitted ? begin_in_place_of(active_of(after, now), now, id, request, why_gives_way(request))
                           : std::unexpected(admitted.error());
     // What does not fit beside what the stuck one has changed may fit when that is over.
-    if (!begun && !model::runs_alongside(request) && !request.has_delete_() && !now.active_operation().empty())
-      continue;
+    if (!begun && !model::runs_alongside(request) && !request.has_delete_() && !now.active_operation().empty()) {
+      if (!has_waited_in_vain(cluster, *active, *operation, context.now)) continue;
+      begun.error().detail += ". It waited behind " + active->id() + ", which is stuck " + stuck;
+    }
     const bool ends_the_others = begun && request.has_delete_();
     Events more =
         begun ? std::move(*begun) : Events{finished(id, model::OPERATION_STATUS_FAILED, begun.error().detail)};

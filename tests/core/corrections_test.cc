@@ -321,6 +321,25 @@ TEST(Stuck, IsReplacedByTheFirstThatFits) {
   EXPECT_EQ(story.cluster().queued_operations_size(), 1);
 }
 
+TEST(Stuck, KeepsWhatDoesNotFitInTheQueueForAnOrdinaryWaitMore) {
+  Story story;
+  story.given_search();
+  launch(story);
+  story.accept(submit_json(R"({"restart":{}})"));
+  const std::string active = story.cluster().active_operation();
+  story.accept(submit_json(R"({"resume":{}})"));
+  hold(story, "waits_for_offer");
+  story.now += minutes{19};
+  EXPECT_THAT(start_next(story), IsEmpty());
+  story.now += minutes{2};
+  const auto events = start_next(story);
+  ASSERT_THAT(test::kinds_of(events), ElementsAre("operation_finished"));
+  EXPECT_EQ(events[0].operation_finished().status(), model::OPERATION_STATUS_FAILED);
+  EXPECT_THAT(events[0].operation_finished().detail(), HasSubstr("suspended. It waited behind " + active +
+                                                                 ", which is stuck because waits_for_offer on data-0"));
+  EXPECT_EQ(story.cluster().active_operation(), active);
+}
+
 TEST(Stuck, UpgradeThatHasNotChangedTheVersionSaysSo) {
   Story story;
   story.given_search();
