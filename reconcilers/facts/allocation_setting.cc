@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/events/event.pb.h"
+#include "reconcilers/plan/cluster_settings.h"
 
 namespace esaas::reconcile {
 
@@ -20,11 +21,9 @@ std::string_view seen_allocation(const View& view) {
 }
 
 std::string_view persistent_allocation(const View& view) {
-  if (view.fresh() == nullptr || !view.fresh()->persistent_settings) return {};
-  const auto& settings = *view.fresh()->persistent_settings;
-  const auto found = std::ranges::find(settings, kAllocationEnable, &model::Setting::key);
-  return found == settings.end() || found->value() == kAllocationOfAll ? std::string_view{}
-                                                                       : std::string_view(found->value());
+  if (view.fresh() == nullptr) return {};
+  const std::string* value = value_in(view.fresh()->persistent_settings, kAllocationEnable);
+  return value == nullptr || *value == kAllocationOfAll ? std::string_view{} : std::string_view(*value);
 }
 
 bool is_allocation_taken(const View& view) {

@@ -13,6 +13,7 @@
 #include "reconcilers/facts/group_members.h"
 #include "reconcilers/facts/shard_facts.h"
 #include "reconcilers/facts/shard_findings.h"
+#include "reconcilers/plan/cluster_settings.h"
 #include "reconcilers/plan/held.h"
 #include "reconcilers/requests/index_patterns.h"
 #include "reconcilers/requests/index_replicas.h"
@@ -81,20 +82,6 @@ std::uint64_t room_below(std::uint64_t limit, const std::map<std::string_view, s
 
 // ---- Settings ----
 
-/// A transient setting wins over a persistent one. Nothing: it is not set, is not known, or is no count ("-1").
-std::optional<std::uint64_t> count_of(const Observation& seen, std::string_view key) {
-  for (const auto* settings : {&seen.transient_settings, &seen.persistent_settings}) {
-    if (!*settings) continue;
-    const auto found = std::ranges::find(**settings, key, &model::Setting::key);
-    if (found == (*settings)->end()) continue;
-    std::uint64_t count = 0;
-    const std::string& text = found->value();
-    const auto end = std::from_chars(text.data(), text.data() + text.size(), count);
-    return end.ec == std::errc{} && end.ptr == text.data() + text.size() ? std::optional(count) : std::nullopt;
-  }
-  return std::nullopt;
-}
-
 IndexPatterns patterns_in(std::string_view names) {
   NamesOrPatterns patterns;
   for (const auto part : names | std::views::split(',')) patterns.Add(std::string(part.begin(), part.end()));
@@ -145,7 +132,7 @@ class Obstacles {
       const auto found = indices.find(name);
       look_at(name, places, found == indices.end() ? nullptr : found->second);
     }
-    if (const auto limit = count_of(seen, kTotalPerNode)) look_at_all(*limit);
+    if (const auto limit = count_in_force(seen, kTotalPerNode)) look_at_all(*limit);
   }
 
   /// Only too many replicas, which can be lowered meanwhile, or nothing.
@@ -285,7 +272,7 @@ Departure departure_with(const View& view, const Node& node) {
 std::optional<Refusal> refuse_open_shards(const state::Cluster& cluster, const Observation& seen,
                                           const Departure& nodes) {
   if (!can::kLimitShardsPerNode.contains(cluster.spec().version()) || nodes.staying.empty()) return std::nullopt;
-  const std::uint64_t limit = count_of(seen, kOpenPerNode).value_or(kOpenPerNodeDefault);
+  const std::uint64_t limit = count_in_force(seen, kOpenPerNode).value_or(kOpenPerNodeDefault);
   std::uint64_t open = 0;
   for (const IndexInfo& index : seen.indices) {
     if (!index.open) continue;

@@ -2,6 +2,8 @@
 // Looking up a setting among those that a cluster reports. Pure.
 
 #include <algorithm>
+#include <charconv>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -26,6 +28,15 @@ inline const std::string* value_in(const std::optional<std::vector<model::Settin
 inline const std::string* value_in_force(const Observation& seen, std::string_view key) {
   const std::string* value = value_in(seen.transient_settings, key);
   return value != nullptr ? value : value_in(seen.persistent_settings, key);
+}
+
+/// Nothing: it is not set, is not known, or is no count ("-1").
+inline std::optional<std::uint64_t> count_in_force(const Observation& seen, std::string_view key) {
+  const std::string* text = value_in_force(seen, key);
+  if (text == nullptr) return std::nullopt;
+  std::uint64_t count = 0;
+  const auto end = std::from_chars(text->data(), text->data() + text->size(), count);
+  return end.ec == std::errc{} && end.ptr == text->data() + text->size() ? std::optional(count) : std::nullopt;
 }
 
 }  // namespace esaas::reconcile

@@ -7,6 +7,7 @@
 
 #include "core/events/event.pb.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/plan/cluster_settings.h"
 #include "reconcilers/policies/policies.h"
 #include "reconcilers/policies/policy_runs.h"
 #include "reconcilers/requests/index_replicas.h"
@@ -21,8 +22,8 @@ constexpr std::string_view kGiveBackPurpose = "policy_give_back_shards_per_node"
 constexpr std::string_view kSetting = "cluster.routing.allocation.total_shards_per_node";
 
 std::string value_seen(const Observation& seen) {
-  const auto found = std::ranges::find(*seen.persistent_settings, kSetting, &model::Setting::key);
-  return found == seen.persistent_settings->end() ? std::string{} : found->value();
+  const std::string* value = value_in(seen.persistent_settings, kSetting);
+  return value == nullptr ? std::string{} : *value;
 }
 
 /// An empty value is none.

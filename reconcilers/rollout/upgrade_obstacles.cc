@@ -3,12 +3,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <map>
 
 #include "core/model/capabilities.h"
 #include "core/model/upgrade_path.h"
 #include "core/state/fleet_state.h"
+#include "reconcilers/plan/cluster_settings.h"
 #include "reconcilers/requests/index_replicas.h"
 
 namespace esaas::reconcile {
@@ -43,15 +43,7 @@ void add_old_indices(const Observation& seen, const std::string& target, std::ve
 }
 
 std::uint64_t shards_per_node(const Observation& seen) {
-  for (const auto* settings : {&seen.transient_settings, &seen.persistent_settings}) {
-    if (!settings->has_value()) continue;
-    const auto found = std::ranges::find(**settings, kShardsPerNodeSetting, &model::Setting::key);
-    std::uint64_t value = 0;
-    if (found == (*settings)->end()) continue;
-    const std::string& text = found->value();
-    if (std::from_chars(text.data(), text.data() + text.size(), value).ec == std::errc{}) return value;
-  }
-  return kShardsPerNode;
+  return count_in_force(seen, kShardsPerNodeSetting).value_or(kShardsPerNode);
 }
 
 void add_too_many_shards(const Observation& seen, const std::string& target, std::vector<std::string>& obstacles) {
