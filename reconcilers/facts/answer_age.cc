@@ -32,6 +32,12 @@ bool follows_a_quick_answer(const View& view, Time due) {
 
 }  // namespace
 
+bool is_from_before_request(const View& view) {
+  const state::Operation* operation = view.input().operation;
+  return operation != nullptr && view.fresh() != nullptr &&
+         to_us(view.fresh()->observed_at) < operation->started_at_us();
+}
+
 bool is_recent_after_settings(const View& view, const state::Node& node) {
   const bool was_asked_after_them = view.fresh()->excluded_nodes.has_value();  // see forget_settings
   return was_asked_after_them || (!leaves_with_replicas(view, node) && age(view) <= view.settings().poll_interval);

@@ -6,6 +6,9 @@
 
 namespace esaas::reconcile {
 
+/// An idle cluster is asked seldom, so its last answer may lack an index that was created just before the request.
+bool is_from_before_request(const View& view);
+
 /// Before the proxies are told that a data node leaves. Needs an answer.
 bool is_recent_after_settings(const View& view, const state::Node& node);
 

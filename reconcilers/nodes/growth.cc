@@ -7,6 +7,7 @@
 #include "core/model/ids.h"
 #include "core/model/resources.h"
 #include "core/state/fleet_state.h"
+#include "reconcilers/facts/answer_age.h"
 #include "reconcilers/facts/growing.h"
 #include "reconcilers/facts/master_count.h"
 #include "reconcilers/facts/shard_facts.h"
@@ -279,10 +280,7 @@ void stop(const View& view, Draft& draft, const Node& node) {
     }
     return;
   }
-  // An idle cluster is asked seldom: its last answer may lack the indices that were created just before the request.
-  const state::Operation* operation = view.input().operation;
-  if (operation != nullptr && view.fresh() != nullptr && to_us(view.fresh()->observed_at) < operation->started_at_us())
-    return draft.check_soon();
+  if (is_from_before_request(view)) return draft.check_soon();
   if (!wait_for_guard(view, draft, node)) return;
   const bool asks_cluster = !view.is_companion(node);
   if ((asks_cluster && !view.knows_of_last_change()) || draft.has_action("stop_node")) return draft.check_soon();

@@ -13,6 +13,7 @@
 #include "reconcilers/nodes/restoring.h"
 #include "reconcilers/plan/held.h"
 #include "reconcilers/reservations/evacuation.h"
+#include "reconcilers/rollout/write_stop.h"
 #include "reconcilers/rules/rollout_rules.h"
 #include "reconcilers/rules/stop_rules.h"
 
@@ -326,7 +327,7 @@ void repeat_kill(const View& view, Draft& draft, const Node& node) {
     draft.check_soon();
     return draft.hold(refusal->rule, node.name(), std::move(refusal->refusal));
   }
-  if (!is_recent_for_repeat(view, node, due)) return draft.check_soon();
+  if (!end_writes_for_lost_kill(view, draft, node) || !is_recent_for_repeat(view, node, due)) return draft.check_soon();
   event::Event event;
   event.mutable_task_kill_intended()->set_node(node.name());
   event.mutable_task_kill_intended()->set_task_id(node.task().task_id());

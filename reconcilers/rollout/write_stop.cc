@@ -7,6 +7,7 @@
 
 #include "core/events/event.pb.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/facts/answer_age.h"
 #include "reconcilers/plan/cluster_settings.h"
 #include "reconcilers/plan/held.h"
 #include "reconcilers/requests/policy_requests.h"
@@ -120,43 +121,62 @@ bool is_stop_under_way(const View& view, const Draft& draft) {
   });
 }
 
-/// An idle cluster is asked seldom, so its last answer may lack an index that was created just before the request.
-bool has_seen_since_request(const View& view, Draft& draft) {
-  const state::Operation* operation = view.input().operation;
-  if (operation == nullptr || to_us(view.fresh()->observed_at) >= operation->started_at_us()) return true;
-  draft.check_soon();
-  return false;
+/// Of the stop of `node`; null stands for all nodes.
+bool endangers_writes(const View& view, const state::Node* node) {
+  if (node != nullptr) return would_lose_unsynced_writes(view, node->name());
+  return has_replica(*view.fresh()) || would_lose_unsynced_writes(view, {});
+}
+
+/// A hold whose sentence changes begins again, and with it the wait; so a refusal has a hold of its own.
+void hold_for_writes(Draft& draft) {
+  draft.hold(kWaitsForWrites, "",
+             {"The nodes stop once the cluster has turned new writes away and finished the earlier ones.", {}});
 }
 
 bool end_writes(const View& view, Draft& draft) {
   if (held_for(view, kWaitsForWrites) >= kBlockPatience) return true;
+  // Another node has asked in this plan.
+  if (draft.has_hold(kWaitsForWrites, ""))
+    return std::ranges::any_of(draft.repeats(), &event::Event::has_task_kill_intended);
   std::string refusal;
   if (sees_all_answers(view) && !is_read_only(*view.fresh())) {
     put_right(view, draft, read_only_request(kStopWrites, kUntilTheStop), refusal);
   } else if (sees_all_answers(view) && have_writes_ended(view, draft)) {
     return true;
   }
-  // A hold whose sentence changes begins again, and with it the wait; so the refusal has a hold of its own.
-  draft.hold(kWaitsForWrites, "",
-             {"The nodes stop once the cluster has turned new writes away and finished the earlier ones.", {}});
+  hold_for_writes(draft);
   if (!refusal.empty()) draft.hold(kWriteStopRefused, "", {"The cluster cannot be made read-only." + refusal, {}});
   return false;
+}
+
+bool wait_to_stop(const View& view, Draft& draft, const state::Node* node) {
+  if (view.fresh() == nullptr || !is_of_2x(view)) return true;
+  if (is_from_before_request(view)) {
+    draft.check_soon();
+    return false;
+  }
+  return !endangers_writes(view, node) || end_writes(view, draft);
 }
 
 }  // namespace
 
 bool is_ending_writes(const View& view) { return has_hold(view.cluster()); }
 
-bool wait_for_writes_to_end(const View& view, Draft& draft) {
-  if (view.fresh() == nullptr || !is_of_2x(view)) return true;
-  if (!has_seen_since_request(view, draft)) return false;
-  return !(has_replica(*view.fresh()) || would_lose_unsynced_writes(view, {})) || end_writes(view, draft);
-}
+bool wait_for_writes_to_end(const View& view, Draft& draft) { return wait_to_stop(view, draft, nullptr); }
 
 bool wait_for_writes_to_end(const View& view, Draft& draft, const state::Node& node) {
-  if (view.fresh() == nullptr || !is_of_2x(view) || !view.holds_data(node)) return true;
-  if (!has_seen_since_request(view, draft)) return false;
-  return !would_lose_unsynced_writes(view, node.name()) || end_writes(view, draft);
+  return !view.holds_data(node) || wait_to_stop(view, draft, &node);
+}
+
+bool end_writes_for_lost_kill(const View& view, Draft& draft, const state::Node& node) {
+  const state::Cluster& cluster = view.cluster();
+  if (cluster.phase() == state::CLUSTER_PHASE_DELETING || view.fresh() == nullptr || !is_of_2x(view)) return true;
+  const bool stops_all = cluster.phase() != state::CLUSTER_PHASE_RUNNING || cluster.has_full_restart();
+  if (!view.holds_data(node) || !endangers_writes(view, stops_all ? nullptr : &node)) return true;
+  if (!end_writes(view, draft)) return false;
+  // A repeat is not logged, so only the hold keeps the block until the node has stopped.
+  if (!draft.has_hold(kWaitsForWrites, "")) hold_for_writes(draft);
+  return true;
 }
 
 void reconcile_write_stop(const View& view, Draft& draft) {

@@ -31,6 +31,8 @@ bool is_ending_writes(const View& view);
 bool wait_for_writes_to_end(const View& view, Draft& draft);
 /// The same for one node. Last before its kill, for the block lasts only while this is asked.
 bool wait_for_writes_to_end(const View& view, Draft& draft, const state::Node& node);
+/// The same before a kill is sent again: writes were let in when it did not arrive.
+bool end_writes_for_lost_kill(const View& view, Draft& draft, const state::Node& node);
 
 /// After everything that stops nodes.
 void reconcile_write_stop(const View& view, Draft& draft);

@@ -202,6 +202,24 @@ TEST(WriteStop, FailsNoOtherRequest) {
   EXPECT_FALSE(reconcile::is_refused_by_write_stop(cluster, "no such index"));
 }
 
+TEST(WriteStop, ComesAgainBeforeALostKillIsRepeated) {
+  const auto with_lost_kills = [](Scene scene) {
+    for (auto& node : *scene.cluster.mutable_nodes()) {
+      node.mutable_task()->set_kill_intended(true);
+      node.mutable_task()->set_kill_intended_at_us(to_us(scene.now - seconds{60}));
+    }
+    return scene;
+  };
+  const Scene writable = with_lost_kills(about_to_be_suspended());
+  EXPECT_THAT(steps_of(writable), ElementsAre(puts_read_only("until_all_nodes_stop")));
+  EXPECT_THAT(writable.plan().repeats, IsEmpty());
+
+  const Scene blocked = with_lost_kills(flushed(seconds{5}, true));
+  EXPECT_THAT(steps_of(blocked), IsEmpty()) << "the block is not lifted";
+  EXPECT_EQ(blocked.plan().repeats.size(), 2U);
+  EXPECT_EQ(std::ranges::count(blocked.plan().holds, reconcile::kWaitsForWrites, &reconcile::Hold::rule), 1);
+}
+
 TEST(WriteStop, StaysWhileTheNodesStop) {
   Scene scene = flushed(seconds{5}, true);
   for (auto& node : *scene.cluster.mutable_nodes()) node.mutable_task()->set_kill_intended(true);
