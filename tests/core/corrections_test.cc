@@ -325,6 +325,7 @@ TEST(Stuck, KeepsWhatDoesNotFitInTheQueueForAnOrdinaryWaitMore) {
   Story story;
   story.given_search();
   launch(story);
+  join(story);
   story.accept(submit_json(R"({"restart":{}})"));
   const std::string active = story.cluster().active_operation();
   story.accept(submit_json(R"({"resume":{}})"));
