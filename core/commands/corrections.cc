@@ -180,12 +180,6 @@ std::string why_stuck(const state::Cluster& cluster, const state::Operation& act
   return {};
 }
 
-bool has_waited_in_vain(const state::Cluster& cluster, const state::Operation& active, const state::Operation& queued,
-                        Time now) {
-  return has_waited(queued.requested_at_us(), active, kOrdinaryWait, now) &&
-         !why_stuck(cluster, active, now - kOrdinaryWait).empty();
-}
-
 event::Event replaced(const state::Cluster& cluster, const state::Operation& active, const std::string& successor,
                       const model::Request& request, const std::string& why) {
   std::string detail = "replaced by " + successor + " (" + std::string(model::kind_of(request)) + ")";

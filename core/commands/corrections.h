@@ -38,11 +38,6 @@ const state::Node* joining_master(const state::Cluster& cluster);
 /// ordinary wait. Empty while it makes progress, and while somebody has paused it. "because data-1 does not start"
 std::string why_stuck(const state::Cluster& cluster, const state::Operation& active, Time now);
 
-/// The queued operation has waited behind a stuck one for an ordinary wait more. If it cannot begin in its place by
-/// then, it fails: unseen in the queue, it would keep its owner from asking for what can.
-bool has_waited_in_vain(const state::Cluster& cluster, const state::Operation& active, const state::Operation& queued,
-                        Time now);
-
 /// The end of the active operation, whose place another takes: by which, why, and what of it stays wanted.
 event::Event replaced(const state::Cluster& cluster, const state::Operation& active, const std::string& successor,
                       const model::Request& request, const std::string& why);

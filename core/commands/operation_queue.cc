@@ -174,7 +174,8 @@ Events start_next_operation(const state::FleetState& state, const state::Cluster
                           : std::unexpected(admitted.error());
     // What does not fit beside what the stuck one has changed may fit when that is over.
     if (!begun && !model::runs_alongside(request) && !request.has_delete_() && !now.active_operation().empty()) {
-      if (!has_waited_in_vain(cluster, *active, *operation, context.now)) continue;
+      // The same request would be refused now. Unseen in the queue, it would keep its owner from asking for less.
+      if (stuck.empty() || begun.error().rule != "tenant_quota") continue;
       begun.error().detail += ". It waited behind " + active->id() + ", which is stuck " + stuck;
     }
     const bool ends_the_others = begun && request.has_delete_();

@@ -321,23 +321,24 @@ TEST(Stuck, IsReplacedByTheFirstThatFits) {
   EXPECT_EQ(story.cluster().queued_operations_size(), 1);
 }
 
-TEST(Stuck, KeepsWhatDoesNotFitInTheQueueForAnOrdinaryWaitMore) {
+TEST(Stuck, LetsWhatNoLongerFitsTheQuotaFail) {
   Story story;
   story.given_search();
   launch(story);
   join(story);
   story.accept(submit_json(R"({"restart":{}})"));
   const std::string active = story.cluster().active_operation();
-  story.accept(submit_json(R"({"resume":{}})"));
+  story.accept(test::submit_scale("data", 4));
+  story.state.head.mutable_tenants(0)->mutable_quota()->mutable_limit()->set_cpus_milli(3000);
   hold(story, "waits_for_offer");
-  story.now += minutes{19};
+  story.now += minutes{9};
   EXPECT_THAT(start_next(story), IsEmpty());
   story.now += minutes{2};
   const auto events = start_next(story);
   ASSERT_THAT(test::kinds_of(events), ElementsAre("operation_finished"));
   EXPECT_EQ(events[0].operation_finished().status(), model::OPERATION_STATUS_FAILED);
-  EXPECT_THAT(events[0].operation_finished().detail(), HasSubstr("suspended. It waited behind " + active +
-                                                                 ", which is stuck because waits_for_offer on data-0"));
+  EXPECT_THAT(events[0].operation_finished().detail(),
+              HasSubstr("the limit is 3000). It waited behind " + active + ", which is stuck because waits_for_offer"));
   EXPECT_EQ(story.cluster().active_operation(), active);
 }
 
