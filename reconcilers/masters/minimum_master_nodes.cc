@@ -5,6 +5,7 @@
 #include "core/events/event.pb.h"
 #include "reconcilers/facts/votes.h"
 #include "reconcilers/proxies/shielding.h"
+#include "reconcilers/rules/rollout_rules.h"
 #include "reconcilers/rules/stop_rules.h"
 
 namespace esaas::reconcile {
@@ -28,9 +29,17 @@ bool is_next_to_stop(const View& view, const Node& node) {
   return !refusal || refusal->rule == kKeepsQuorum;
 }
 
+/// Its kill was lost, and a rule keeps it from being sent again: maybe for want of a replica that only the quorum lets
+/// in.
+bool stays_for_now(const View& view, const Node& node) {
+  return !node.removing() && view.now() >= from_us(node.task().kill_intended_at_us()) + view.settings().kill_repeat &&
+         first_refusal(kRolloutStopRules, view, node);
+}
+
 std::uint32_t masters_being_stopped(const View& view) {
   return static_cast<std::uint32_t>(std::ranges::count_if(view.cluster().nodes(), [&](const Node& node) {
-    return view.is_master_eligible(node) && is_joined(node) && view.is_listed(node) && node.task().kill_intended();
+    return view.is_master_eligible(node) && is_joined(node) && view.is_listed(node) && node.task().kill_intended() &&
+           !stays_for_now(view, node);
   }));
 }
 

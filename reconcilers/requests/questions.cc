@@ -24,7 +24,9 @@ bool asks_about_nodes(const state::Cluster& cluster, std::span<const state::Oper
   const auto is_changing = [&](const state::Node& node) {
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
     const bool is_resized = group != nullptr && !equal(node.resources(), group->resources());
-    return node.removing() || node.has_restart() || node.has_growth() || is_resized ||
+    const bool is_to_stop =
+        node.task().kill_intended() && node.task().joined() && cluster.phase() == state::CLUSTER_PHASE_RUNNING;
+    return node.removing() || node.has_restart() || node.has_growth() || is_resized || is_to_stop ||
            !state::runs_as_wanted(cluster, node);
   };
   if (std::ranges::any_of(cluster.nodes(), is_changing)) return true;

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "core/events/event.pb.h"
+#include "core/state/following.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
 #include "reconcilers/facts/answer_age.h"
 #include "reconcilers/plan/cluster_settings.h"
@@ -170,7 +171,8 @@ bool wait_for_writes_to_end(const View& view, Draft& draft, const state::Node& n
 
 bool end_writes_for_lost_kill(const View& view, Draft& draft, const state::Node& node) {
   const state::Cluster& cluster = view.cluster();
-  if (cluster.phase() == state::CLUSTER_PHASE_DELETING || view.fresh() == nullptr || !is_of_2x(view)) return true;
+  const bool is_destroyed = cluster.phase() == state::CLUSTER_PHASE_DELETING || state::is_released(cluster);
+  if (is_destroyed || view.fresh() == nullptr || !is_of_2x(view)) return true;
   const bool stops_all = cluster.phase() != state::CLUSTER_PHASE_RUNNING || cluster.has_full_restart();
   if (!view.holds_data(node) || !endangers_writes(view, stops_all ? nullptr : &node)) return true;
   if (!end_writes(view, draft)) return false;
