@@ -81,6 +81,24 @@ void grown(Draft& draft, const Node& node, const model::Resources& after) {
   draft.act("note_growth", std::move(event));
 }
 
+// ---- Nodes that are too small to be drained ----
+
+/// An engine needs room to start a shard, and to write a log line about it.
+constexpr std::int64_t kFullBelowMib = 16;
+constexpr std::uint32_t kCrashesOfALoop = 2;
+
+bool is_crashing(const View& view, const Node& node) {
+  return view.holds_data(node) && !is_joined(node) && node.failures() >= kCrashesOfALoop;
+}
+
+bool is_red_and_full(const View& view, const Node& node) {
+  if (view.fresh() == nullptr || view.fresh()->health.status() != model::HEALTH_STATUS_RED) return false;
+  const auto info = std::ranges::find(view.fresh()->node_infos, node.name(), &NodeInfo::name);
+  return info != view.fresh()->node_infos.end() && info->disk_total_mib > 0 &&
+         info->disk_available_mib < kFullBelowMib &&
+         lack_of(node.place(), *wanted_size(view.cluster(), node)).disk_mib > 0;
+}
+
 // ---- What stands in the way of a restart ----
 
 enum class Passing : std::uint8_t { kPasses, kMayNeverPass, kNeverPasses };
@@ -118,7 +136,7 @@ Passing passing_of_last_copy(const View& view, const Node& node) {
 
 std::optional<Obstacle> obstacle_to_restart(const View& view, const Node& node) {
   if (view.is_companion(node)) return std::nullopt;  // one node of a cluster grows at a time anyway
-  auto refusal = first_refusal(kRestartRules, view, node);
+  auto refusal = first_refusal(is_red_and_full(view, node) ? kFullNodeRules : kRestartRules, view, node);
   if (!refusal) return std::nullopt;
   Passing passing = Passing::kPasses;
   if (refusal->rule == kKeepsLastCopy) passing = passing_of_last_copy(view, node);
@@ -178,13 +196,19 @@ void intend(const View& view, Draft& draft, const Node& node, const model::Resou
   draft.act("grow_place", std::move(event));
 }
 
-void look_for_room(const View& view, Draft& draft, const Node& node, const model::Resources& after) {
-  const Quantities lacking = lack_of(node.place(), after);
+bool take_room(const View& view, Draft& draft, const Node& node, const model::Resources& after) {
   const OfferSet& offers = view.input().offers;
   for (const std::uint32_t i : offers.of_agent(node.place().agent_id())) {
-    if (!draft.is_free(i)) continue;
-    if (covers(room_on(offers[i], node.place()), lacking)) return intend(view, draft, node, after, i);
+    if (!draft.is_free(i) || !covers(room_on(offers[i], node.place()), lack_of(node.place(), after))) continue;
+    intend(view, draft, node, after, i);
+    return true;
   }
+  return false;
+}
+
+void look_for_room(const View& view, Draft& draft, const Node& node, const model::Resources& after) {
+  if (take_room(view, draft, node, after)) return;
+  const Quantities lacking = lack_of(node.place(), after);
   const Duration patience = view.settings().growth_patience;
   const Duration waited = held_for(view, kWaitsForRoom, node);
   if (waited >= patience)
@@ -271,6 +295,7 @@ void stop(const View& view, Draft& draft, const Node& node) {
   if (!may_run(node) || is_out_of_sight(node)) return draft.check_soon();  // recovery.h holds it
   if (node.task().kill_intended()) return;
   if (view.is_paused()) return hold_paused(view, draft);
+  if (is_crashing(view, node)) return draft.check_soon();  // it grows when it has ended by itself
   if (auto obstacle = obstacle_to_restart(view, node)) {
     NamedRefusal refused = obstacle->refused;
     if (auto why = wait_or_give_up(view, draft, node, std::move(*obstacle))) {
@@ -324,6 +349,21 @@ void go_on(const View& view, Draft& draft, const Node& node) {
   }
 }
 
+/// Its replacement would wait for ever, so it grows after all. The pause keeps a refusal of Mesos from being repeated
+/// at once.
+void grow_if_undrainable(const View& view, Draft& draft, const Node& node) {
+  const model::Resources* after = wanted_size(view.cluster(), node);
+  if (after == nullptr || !equal(node.growth_refused(), *after) || node.place().disk_source().type() == kMountDisk)
+    return;
+  if (is_given_up(node) || view.is_paused() || !(is_crashing(view, node) || is_red_and_full(view, node))) return;
+  const bool is_due = held_for(view, kWaitsForRoom, node) >= view.settings().growth_patience;
+  if (is_due && !draft.has_action("grow_place") && take_room(view, draft, node, *after)) return;
+  draft.hold(kWaitsForRoom, node.name(),
+             {"The node is too small to hand its data over. It is resized in place when its agent, " +
+                  node.place().hostname() + ", offers the additional resources.",
+              figures_of(lack_of(node.place(), *after))});
+}
+
 }  // namespace
 
 bool begin_growth(const View& view, Draft& draft, const Node& node, const model::NodeGroup& group) {
@@ -336,6 +376,10 @@ bool begin_growth(const View& view, Draft& draft, const Node& node, const model:
   }
   if (lacking.disk_mib > 0 && node.place().disk_source().type() == kMountDisk) {
     refuse(draft, node, after, "It uses a whole disk, which cannot grow.");
+    return true;
+  }
+  if (is_crashing(view, node)) {
+    look_for_room(view, draft, node, after);
     return true;
   }
   if (!is_joined(node)) {
@@ -355,16 +399,21 @@ bool begin_growth(const View& view, Draft& draft, const Node& node, const model:
 }
 
 void reconcile_growth(const View& view, Draft& draft) {
+  const bool one_grows = std::ranges::any_of(view.cluster().nodes(), &Node::has_growth);
   for (const Node& node : view.cluster().nodes()) {
     // The place of one that leaves is given back as a whole (release.h).
-    if (node.has_growth() && is_reserved(node) && !node.removing()) go_on(view, draft, node);
+    if (!is_reserved(node) || node.removing()) continue;
+    if (node.has_growth()) go_on(view, draft, node);
+    if (!one_grows && node.has_growth_refused()) grow_if_undrainable(view, draft, node);
   }
 }
 
 bool wants_offer_to_grow(const state::Cluster& cluster) {
   if (cluster.phase() != state::CLUSTER_PHASE_RUNNING) return false;
-  const auto is_not_shown = [](const state::Hold& hold) { return hold.rule() == kNotShown; };
-  if (std::ranges::any_of(cluster.holds(), is_not_shown)) return true;
+  const auto lacks_offer = [](const state::Hold& hold) {
+    return hold.rule() == kNotShown || hold.rule() == kWaitsForRoom;
+  };
+  if (std::ranges::any_of(cluster.holds(), lacks_offer)) return true;
   bool busy = false;
   bool waits = false;
   for (const Node& node : cluster.nodes()) {

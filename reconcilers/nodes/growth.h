@@ -18,6 +18,9 @@
 // name; one that does not pass by itself (a smaller size, a disk that can not be divided, a shard without a replica) is
 // a reason to replace the node at once, and one that may never pass is waited for as long as Settings::growth_patience.
 //
+// A node that keeps crashing, or whose full volume makes the cluster red, cannot be drained. It grows although that
+// stops the last copy of a shard or the quorum, and also after it was given a replacement.
+//
 // A pause of the operation holds the beginning and the stop. Once the node is stopped the way forward is the way up.
 
 #include <string>

@@ -206,6 +206,7 @@ constexpr std::array kDrain{kKnown, kNotRed, kNoClosed, kRoom};
 constexpr std::array kExclusion{kKnown, kNotRed, kNoClosed, kRoomForMore, kDiskRoom};
 constexpr std::array kAbsence{kKnown, kNotRed, kQuorum};
 constexpr std::array kRestart{kKnown, kNotRed, kOne, kQuorum, kLastCopy, kAssignedRule};
+constexpr std::array kFullNode{kKnown, kOne};
 constexpr std::array kStop{kKnown, kNotRed, kNoClosed, kLastCopy, kNoCopy, kOthersAnswer, kOne, kHandsVote, kQuorum};
 constexpr std::array kLateStop{kKnown, kNotRed, kNoClosed, kLastCopy, kNoCopy, kOthersAnswer, kHandsVote, kQuorum};
 
@@ -217,6 +218,7 @@ const std::span<const NodeRule> kReleaseRules = kRelease;
 const std::span<const NodeRule> kDrainRules = kDrain;
 const std::span<const NodeRule> kExclusionRules = kExclusion;
 const std::span<const NodeRule> kRestartRules = kRestart;
+const std::span<const NodeRule> kFullNodeRules = kFullNode;
 const std::span<const NodeRule> kStopRules = kStop;
 const std::span<const NodeRule> kLateStopRules = kLateStop;
 const std::span<const NodeRule> kAbsenceRules = kAbsence;

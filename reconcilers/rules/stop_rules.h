@@ -36,6 +36,8 @@ extern const std::span<const NodeRule> kLateStopRules;
 /// Before the task of a node that has joined is killed to be launched again at once, with its data. The last is
 /// kKeepsLastCopy: some of its refusals never pass (growth.h).
 extern const std::span<const NodeRule> kRestartRules;
+/// The same when only that restart can end the cluster's red health, for the node's volume is full.
+extern const std::span<const NodeRule> kFullNodeRules;
 
 /// Before an agent with the node is taken down for a while, after which the node comes back with its data.
 extern const std::span<const NodeRule> kAbsenceRules;

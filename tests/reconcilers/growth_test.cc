@@ -34,6 +34,38 @@ Scene to_grow(std::uint32_t nodes = 3) {
   return scene;
 }
 
+Scene red_and_full(std::int64_t available_mib) {
+  Scene scene = to_grow(1);
+  scene.observation.health.set_status(model::HEALTH_STATUS_RED);
+  scene.observation.node_infos = {{"data-0", "2.3.3", {}, {}, 2048, available_mib}};
+  return scene;
+}
+
+TEST(Growth, IsTheWayOutOfAFullVolume) {
+  EXPECT_THAT(actions_of(red_and_full(0)), testing::Contains("grow_place"));
+  EXPECT_THAT(actions_of(red_and_full(100)), testing::Not(testing::Contains("grow_place")))
+      << "it is red for another reason";
+}
+
+TEST(Growth, IsTheWayOutOfTooLittleMemory) {
+  Scene scene = to_grow(1);
+  scene.node("data-0").mutable_task()->set_joined(false);
+  EXPECT_THAT(actions_of(scene), testing::Not(testing::Contains("grow_place")));
+  scene.node("data-0").set_failures(2);
+  EXPECT_THAT(actions_of(scene), testing::Contains("grow_place"));
+}
+
+TEST(Growth, BeginsAfterAllWhenTheVolumeFillsDuringItsReplacement) {
+  Scene scene = red_and_full(0);
+  *scene.node("data-0").mutable_growth_refused() = scene.cluster.spec().node_groups(0).resources();
+  EXPECT_THAT(actions_of(scene), testing::Not(testing::Contains("grow_place")));
+  state::Hold& hold = *scene.cluster.add_holds();
+  hold.set_rule(std::string(reconcile::kWaitsForRoom));
+  hold.set_node("data-0");
+  hold.set_since_at_us(to_us(scene.now - std::chrono::minutes{2}));
+  EXPECT_THAT(actions_of(scene), testing::Contains("grow_place"));
+}
+
 reconcile::Offer& offer_of(Scene& scene, std::string_view node) {
   return *std::ranges::find(scene.offers, scene.node(node).place().agent_id(), &reconcile::Offer::agent_id);
 }
