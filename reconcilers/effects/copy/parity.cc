@@ -28,6 +28,8 @@ Result<Object> read_cluster_settings(const Side& side) {
   ESAAS_TRY(const Json json, ask(side, "GET", "/_cluster/settings?flat_settings=true"));
   Object settings = object_at(json, {"persistent"});
   for (const auto& entry : object_at(json, {"transient"})) settings[entry.key()] = entry.value();
+  // 2.x removes no transient setting, so this is what a lifted block leaves.
+  if (text_at(settings, {"cluster.blocks.read_only"}) == "false") settings.erase("cluster.blocks.read_only");
   return settings;
 }
 
