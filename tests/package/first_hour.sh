@@ -43,6 +43,14 @@ start
 esaas cluster show search >/dev/null
 echo "installed anew: configuration and cluster are there"
 
-apt-get -q purge -y esaas >/apt.log 2>&1 || { tail /apt.log; exit 1; }
+apt-get -q install -y --no-install-recommends /esaas-agent.deb >/apt.log 2>&1 || { tail /apt.log; exit 1; }
+dpkg-reconfigure esaas-agent
+test "$(grep -c '^esaas:1000000000:' /etc/subgid)" = 1
+test -s /usr/lib/sysctl.d/60-esaas-agent.conf -a -s /usr/lib/systemd/system/mesos-slave.service.d/esaas.conf -a -s /etc/default/esaas-agent
+FIREWALL_OPTIONS='--address 127.0.9.241 --print' sh -c "$(sed -n 's/^ExecStart=//p' /usr/lib/systemd/system/esaas-firewall.service)" >/rules
+grep -q 'table inet esaas' /rules
+echo "the agent's package stands beside it, and its firewall gets its rules"
+
+apt-get -q purge -y esaas esaas-agent >/apt.log 2>&1 || { tail /apt.log; exit 1; }
 test -d /var/lib/esaas/log
 echo "removed: the data stays"

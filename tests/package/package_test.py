@@ -44,8 +44,8 @@ def make_system(root):
     shutil.copy("/etc/resolv.conf", root / "etc/resolv.conf")
 
 
-def build_package(build, folder):
-    subprocess.run(["cpack", "--config", build / "CPackConfig.cmake", "-B", folder], check=True, stdout=subprocess.DEVNULL)
+def build_package(config, folder):
+    subprocess.run(["cpack", "--config", config, "-B", folder], check=True, stdout=subprocess.DEVNULL)
     package, = folder.glob("*.deb")
     return package
 
@@ -68,7 +68,8 @@ def main():
         check_prefix(build, folder / "prefix")
         root = folder / "debian"
         make_system(root)
-        shutil.copy(build_package(build, folder / "packages"), root / "esaas.deb")
+        shutil.copy(build_package(build / "CPackConfig.cmake", folder / "packages"), root / "esaas.deb")
+        shutil.copy(build_package(build / "CPackAgentConfig.cmake", folder / "agent"), root / "esaas-agent.deb")
         shutil.copy(elasticsearch_archive(VERSION), root / f"elasticsearch-{VERSION}.tar.gz")
         shutil.copy(Path(__file__).with_name("first_hour.sh"), root)
         subprocess.run(["unshare", "--mount", "--pid", "--fork", "--kill-child", "/bin/sh", "-c", ENTER, root, VERSION,
