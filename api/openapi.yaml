@@ -2850,6 +2850,8 @@ components:
         reserved: {$ref: '#/components/schemas/quantities'}
         nodes: {type: array, items: {type: object, properties: {cluster: {type: string}, node: {type: string}, task: {type: string}, leaves: {type: boolean}}}}
         kept: {type: array, description: 'Kept volumes; absent when there are none', items: {type: object, properties: {cluster: {type: string}, name: {type: string}, until_at: {type: string, format: date-time}}}}
+        not_enforced: {type: array, description: 'Limits and boundaries that its tasks can exceed; absent when no task runs there, and in the past', items: {type: string, enum: [cpu, memory, disk, processes, files, network]}}
+        limits_unknown: {type: string, description: 'Why it is not known whether cpu, memory and disk are limited'}
         evacuations:
           type: array
           description: Why it is to be left
@@ -3614,6 +3616,7 @@ components:
         group: {type: string, description: Only this one; empty, every group of Elasticsearch}
         full: {type: boolean, description: All at once}
         confirm: {type: string, description: "The cluster's name, for a full restart"}
+        authority: {type: string, enum: [add, use, drop], description: 'The next step in replacing the certificate authority: trust a new one too, sign with it, stop trusting the old one'}
         reason: {type: string, maxLength: 500}
     upgrade:
       type: object
@@ -3888,7 +3891,8 @@ components:
       required: [enabled, users]
       properties:
         enabled: {type: boolean}
-        ca_certificate: {type: string, description: PEM; absent before the first node starts}
+        ca_certificate: {type: string, description: 'PEM; two certificates while the authority is being replaced. Absent before the first node starts'}
+        next_authority_step: {type: string, enum: [add, use, drop], description: 'What a restart may name as its authority'}
         users:
           type: array
           items:

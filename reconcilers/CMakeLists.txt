@@ -9,7 +9,8 @@ esaas_proto_library(esaas_mesos_proto
 set(task_clients effects/companion/probe.cc effects/elasticsearch/client.cc effects/haproxy/client.cc
     effects/haproxy/identity.cc)
 set(mesos_client effects/mesos/call_channel.cc effects/mesos/client.cc effects/mesos/http_transport.cc
-    effects/mesos/operator_client.cc effects/mesos/sandbox_reader.cc effects/mesos/zookeeper_detector.cc)
+    effects/mesos/operator_client.cc effects/mesos/sandbox_reader.cc effects/mesos/surveyor.cc
+    effects/mesos/zookeeper_detector.cc)
 # What gives the controller a thread, a clock and sockets.
 set(host loop/cluster_keys.cc loop/companion_secrets.cc loop/controller_host.cc loop/copy_runner.cc loop/copy_work.cc
     loop/live_reads.cc loop/proxy_calls.cc loop/proxy_orders.cc loop/sinks/*.cc loop/watchdog.cc)

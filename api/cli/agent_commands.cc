@@ -61,6 +61,13 @@ std::string evacuations_of(const json::object& agent) {
   return text;
 }
 
+std::string gaps_of(const json::object& agent) {
+  const bool has_gaps = agent.contains("not_enforced") && !agent.at("not_enforced").as_array().empty();
+  const std::string unknown = text_of(agent, "limits_unknown");
+  return (has_gaps ? "  not enforced: " + cell(agent, "not_enforced") + " (see esaas doctor)\n" : "") +
+         (unknown.empty() ? "" : "  its limits are not known: " + unknown + "\n");
+}
+
 Result<json::array> list_agents(const Session& session) { return session.list("/v1/agents", 0); }
 
 int print_agents(const Session& session, const std::string& only) {
@@ -77,7 +84,8 @@ int print_agents(const Session& session, const std::string& only) {
     const std::string host = text_of(agent, "hostname");
     if (!only.empty() && only != id && only != host) continue;
     is_known = true;
-    std::cout << id << " (" << host << ")\n" << evacuations_of(agent) << nodes_of(agent) << kept_of(agent);
+    std::cout << id << " (" << host << ")\n"
+              << evacuations_of(agent) << gaps_of(agent) << nodes_of(agent) << kept_of(agent);
   }
   if (is_known) return kSuccess;
   return print_error(

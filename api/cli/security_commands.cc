@@ -1,4 +1,4 @@
-// esaas cluster security|ca|user
+// esaas cluster security|ca|replace-ca|user
 
 #include <iostream>
 #include <memory>
@@ -41,6 +41,11 @@ int print_authority(const Session& session, const SecurityOptions& options) {
   return kSuccess;
 }
 
+int replace_authority(const Session& session, const SecurityOptions& options) {
+  return run_change(session, options.change, "POST", cluster_path(options.cluster, "/restart"),
+                    {{"authority", options.state}});
+}
+
 int list_users(const Session& session, const SecurityOptions& options) {
   const auto security = session.get(cluster_path(options.cluster, "/security"));
   if (!security) return print_error(security.error());
@@ -80,6 +85,11 @@ void add_security_commands(CLI::App& cluster, Session& session, Action& action) 
       ->transform(CLI::IsMember({"on", "off"}, CLI::ignore_case));
   security->add_option("--confirm", options->confirm, "The cluster's name again");
   offer(cluster, "ca", "Print the certificate authority that clients of a secured cluster must trust", print_authority);
+  auto* replace =
+      offer(cluster, "replace-ca", "Replace the certificate authority, by three rolling restarts", replace_authority);
+  replace->add_option("step", options->state, "add a new one; use it, once clients trust it; drop the old one")
+      ->required()
+      ->transform(CLI::IsMember({"add", "use", "drop"}, CLI::ignore_case));
   auto* user = cluster.add_subcommand("user", "Manage the users of a secured cluster")->require_subcommand(1);
   offer(*user, "list", "List the users and their roles", list_users);
   auto* set = offer(*user, "set", "Add a user, or change a role or password", set_user);
@@ -88,7 +98,7 @@ void add_security_commands(CLI::App& cluster, Session& session, Action& action) 
                   "File with the password in its first line; - for standard input");
   auto* remove = offer(*user, "remove", "Remove a user", remove_user);
   for (CLI::App* command : {set, remove}) command->add_option("user", options->user, "The user's name")->required();
-  for (CLI::App* command : {security, set, remove}) add_change_options(*command, options->change);
+  for (CLI::App* command : {security, replace, set, remove}) add_change_options(*command, options->change);
 }
 
 }  // namespace esaas::api::cli

@@ -51,6 +51,7 @@ struct EmbeddedMesosConfig {
   std::uint32_t ports = 1'000;
   std::uint32_t racks = 3;
   std::uint32_t zones = 0;  ///< 0: agents have no fault domain
+  std::optional<bool> limits = {};  ///< tasks are held to their resources; absent: if the log has the safe defaults
 };
 
 /// A file that holds a secret, and the line that names it, for a mistake that is found only when it is read.

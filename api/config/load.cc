@@ -130,6 +130,7 @@ void read_embedded(const toml::table* table, EmbeddedMesosConfig& embedded, Read
   embedded.ports = number("ports", embedded.ports, 2, 60'000);
   embedded.racks = number("racks", embedded.racks, 1, 100);
   embedded.zones = number("zones", embedded.zones, 0, 100);
+  if (table != nullptr && table->contains("limits")) reader.flag("limits", embedded.limits.emplace());
   reader.done();
   if (embedded.first_port + embedded.ports > 65'536) reader.mistake("ports", "must not go beyond port 65535");
   if (!embedded.first_agent_address.starts_with("127.")) {
@@ -285,6 +286,7 @@ void read_artifacts(const toml::array* array, const std::string& product, Config
     reader.text("java_uri", artifact.java_uri);
     reader.text("java_sha256", artifact.java_sha256);
     reader.flag("security", artifact.security);
+    const bool tells_of_security = node.is_table() && node.as_table()->contains("security");
     std::string profile = "production";
     reader.text("profile", profile);
     reader.flag("allow_root", artifact.allow_root);
@@ -295,6 +297,8 @@ void read_artifacts(const toml::array* array, const std::string& product, Config
     artifact.version = model::engine_name(artifact.version);
     if (model::engine_product(artifact.version) != product)
       reader.mistake("version", "must be three numbers of a release of " + product);
+    if (!tells_of_security) artifact.security = can::kSecurityByDefault.contains(artifact.version);
+    if (can::kPaidSecurity.contains(artifact.version)) artifact.security = false;
     if (artifact.allow_root && !can::kRunAsRoot.contains(artifact.version)) {
       reader.mistake("allow_root", "applies only to 2.x: later versions never run as root");
     }

@@ -25,12 +25,26 @@ constexpr std::chrono::milliseconds kCatchUpLookMax{16};
 
 constexpr auto kAboutItself =
     std::to_array<std::string_view>({"/healthz", "/readyz", "/metrics", "/v1/controllers", "/v1/metrics/targets"});
-constexpr auto kOfTheLeader = std::to_array<std::string_view>(
-    {"/v1/agents", "/v1/backups", "/v1/exports/usage", "/v1/fleet", "/v1/ledger", "/v1/oidc/start", "/v1/signals",
-     "/v1/sinks", "/v1/sinks/{sink}", "/v1/clusters/{cluster}/advice", "/v1/clusters/{cluster}/advice/history",
-     "/v1/clusters/{cluster}/autoscaling", "/v1/clusters/{cluster}/metrics", "/v1/clusters/{cluster}/nodes/{node}/log",
-     "/v1/clusters/{cluster}/repositories", "/v1/clusters/{cluster}/settings", "/v1/clusters/{cluster}/shards",
-     "/v1/clusters/{cluster}/signals", "/v1/clusters/{cluster}/snapshots"});
+constexpr auto kOfTheLeader = std::to_array<std::string_view>({"/v1/agents",
+                                                               "/v1/backups",
+                                                               "/v1/exports/usage",
+                                                               "/v1/fleet",
+                                                               "/v1/installation/findings",
+                                                               "/v1/ledger",
+                                                               "/v1/oidc/start",
+                                                               "/v1/signals",
+                                                               "/v1/sinks",
+                                                               "/v1/sinks/{sink}",
+                                                               "/v1/clusters/{cluster}/advice",
+                                                               "/v1/clusters/{cluster}/advice/history",
+                                                               "/v1/clusters/{cluster}/autoscaling",
+                                                               "/v1/clusters/{cluster}/metrics",
+                                                               "/v1/clusters/{cluster}/nodes/{node}/log",
+                                                               "/v1/clusters/{cluster}/repositories",
+                                                               "/v1/clusters/{cluster}/settings",
+                                                               "/v1/clusters/{cluster}/shards",
+                                                               "/v1/clusters/{cluster}/signals",
+                                                               "/v1/clusters/{cluster}/snapshots"});
 
 http::Response problem_for(const http::Request& request, const Error& error) {
   return http::problem_response(error, std::string_view(request.target).substr(0, request.target.find('?')));

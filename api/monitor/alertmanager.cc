@@ -3,7 +3,10 @@
 #include <fmt/format.h>
 #include <boost/json/serialize.hpp>
 
+#include <fmt/ranges.h>
+#include <re2/re2.h>
 #include <map>
+#include <set>
 
 #include "api/http/target.h"
 #include "core/base/hash.h"
@@ -35,6 +38,18 @@ Result<Time> parse_go_time(std::string text) {
 
 json::object matcher(std::string_view name, std::string_view value) {
   return {{"name", name}, {"value", value}, {"isRegex", false}, {"isEqual", true}};
+}
+
+/// Keeps a silence of the controller from muting other systems' alerts of that name. Rules that sum have no job.
+json::object own_jobs(const state::Monitoring& monitoring, const std::string& alert) {
+  std::set<std::string> jobs{"", "esaas", "esaas-clusters"};
+  for (const model::Alert& firing : monitoring.alerts()) {
+    const auto job = std::ranges::find(firing.labels(), "job", &model::Label::key);
+    if (firing.name() == alert && job != firing.labels().end()) jobs.insert(re2::RE2::QuoteMeta(job->value()));
+  }
+  json::object object = matcher("job", fmt::format("{}", fmt::join(jobs, "|")));
+  object["isRegex"] = true;
+  return object;
 }
 
 }  // namespace
@@ -87,6 +102,7 @@ std::vector<http_client::Request> silence_requests(const loop::Picture& fleet, c
       // The tenant keeps a cluster's name from muting another system that has the label `cluster`.
       json::array matchers{matcher("alertname", silence.alert())};
       if (!cluster.empty()) matchers.insert(matchers.end(), {matcher("cluster", cluster), matcher("tenant", tenant)});
+      if (cluster.empty()) matchers.push_back(own_jobs(monitoring, silence.alert()));
       wanted[comment] = {{"matchers", std::move(matchers)},
                          {"startsAt", to_rfc3339(now)},
                          {"endsAt", to_rfc3339(from_us(silence.expires_at_us()))},

@@ -80,12 +80,25 @@ Agents agents_of(const loop::Picture& fleet) {
   return agents;
 }
 
+void add_gaps(const Gaps& gaps, json::object& agent) {
+  json::array& kinds = agent["not_enforced"].emplace_array();
+  for (const std::string_view kind : kGapKinds) {
+    if (gaps.kinds.contains(kind)) kinds.emplace_back(kind);
+  }
+  if (!gaps.why_unknown.empty()) agent["limits_unknown"] = gaps.why_unknown;
+}
+
 Result<http::Response> list_agents(Call& call) {
   Query query(call.target);
   const Page page = read_page(query);
   ESAAS_CHECK(query.done());
   PageBuilder builder(page);
-  for (auto& [id, agent] : agents_of(call.foundation.front.picture())) {
+  const Foundation& foundation = call.foundation;
+  const loop::Picture fleet = foundation.front.picture();
+  const auto survey = foundation.front.status().survey;
+  std::map<std::string, Gaps> gaps;
+  if (survey) gaps = gaps_by_agent(fleet, *survey, foundation.firewall->current_at(foundation.now()));
+  for (auto& [id, agent] : agents_of(fleet)) {
     if (!builder.is_after_cursor(id)) continue;
     json::object item{{"agent_id", id},
                       {"hostname", agent.hostname},
@@ -93,6 +106,7 @@ Result<http::Response> list_agents(Call& call) {
                       {"nodes", std::move(agent.nodes)},
                       {"evacuations", std::move(agent.evacuations)}};
     if (!agent.kept.empty()) item["kept"] = std::move(agent.kept);
+    if (const auto found = gaps.find(id); found != gaps.end()) add_gaps(found->second, item);
     if (!builder.add(id, std::move(item))) break;
   }
   return http::json_response(builder.finish());

@@ -42,7 +42,7 @@ Result<loop::Submission> read_item(const Call& call, json::value& value) {
   ESAAS_TRY(submission.idempotency_key, take_text(*object, "idempotency_key"));
   if (has_key) {
     ESAAS_CHECK(check_idempotency_key(submission.idempotency_key, "idempotency_key"));
-    submission.body_hash = to_bytes(blake2b_256("batch\n" + json::serialize(*object)));
+    submission.body_hash = to_bytes(blake2b_256("batch\n" + without_secrets(json::serialize(*object))));
   }
   ESAAS_TRY(auto if_match, take_number(*object, "if_match"));
   ESAAS_TRY(auto reason, take_text(*object, "reason", kReasonLengthMax));

@@ -10,7 +10,10 @@
 #include "api/routes/read_pool.h"
 #include "api/routes/recent_event.h"
 #include "core/events/event_kind.h"
+#include "core/model/predecessor.h"
+#include "core/state/isolation.h"
 #include "store/log/event_log.h"
+#include "store/log/renaming_log.h"
 #include "store/views/event_reader.h"
 
 namespace esaas::api {
@@ -59,7 +62,12 @@ Result<EventStream::Read> EventStream::read_piece(const store::EventLog& log, co
   const std::string& tenant = scope.filter.tenant.empty() ? scope.caller.tenant : scope.filter.tenant;
   const store::EventFilter filter{.tenant = tenant, .cluster = scope.filter.cluster};
   const auto take = [&](const event::Event& event) {
-    if (is_wanted(event, scope)) append_event(event, read.text);
+    if (!is_wanted(event, scope)) return true;
+    if (event.tenant().contains(model::kOwnedUntil)) {
+      append_event(store::with_logged_names(event), read.text);  // so that its hash can be checked
+    } else {
+      append_event(event, read.text);
+    }
     return read.text.size() < kPieceBytes;
   };
   ESAAS_TRY(read.seq, store::read_events(log, after_seq, filter, kPieceEventsMax, take));
@@ -68,13 +76,18 @@ Result<EventStream::Read> EventStream::read_piece(const store::EventLog& log, co
 
 bool EventStream::take_recent(std::string& text) {
   const EventFeed::Recents events = foundation_.feed.after(seq_);
+  if (events.empty()) return false;
+  // The feed has the names that events were logged with.
+  const std::string& tenant = scope_->caller.tenant.empty() ? scope_->filter.tenant : scope_->caller.tenant;
+  if (tenant.contains(model::kOwnedUntil) && seq_ < model::ownership_of(tenant).until) return false;
+  const std::uint64_t first_seq = tenant.empty() ? 0 : state::first_own_seq(foundation_.front.tenant(tenant).get());
   for (const auto& recent : events) {
     seq_ = recent->event.seq();
-    if (!is_wanted(recent->event, *scope_)) continue;
+    if (seq_ < first_seq || !is_wanted(recent->event, *scope_)) continue;
     std::call_once(recent->rendered, [&] { append_event(recent->event, recent->text); });
     if (text.append(recent->text).size() >= kPieceBytes) break;
   }
-  return !events.empty();
+  return true;
 }
 
 asio::awaitable<Result<bool>> EventStream::next(std::string& piece) {

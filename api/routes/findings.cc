@@ -11,6 +11,9 @@
 #include "core/state/fleet_state.h"
 #include "core/state/following.h"
 #include "core/state/node_facts.h"
+#include "core/state/security.h"
+#include "reconcilers/facts/certificates.h"
+#include "reconcilers/requests/policy_requests.h"
 
 namespace esaas::api {
 namespace {
@@ -83,13 +86,30 @@ void add_refused_settings(const state::Cluster& cluster, std::vector<Finding>& f
   }
 }
 
-void add_open_door(const state::Cluster& cluster, std::vector<Finding>& findings) {
+void add_open_door(const Setup& setup, const state::Cluster& cluster, std::vector<Finding>& findings) {
   if (cluster.spec().security() || state::is_released(cluster) || cluster.has_deleted()) return;
   findings.push_back({"cluster_security", cluster.name(),
                       "Its nodes answer anyone who reaches them, including the tasks of other tenants.",
-                      can::kSecurity.contains(cluster.spec().version())
+                      setup.secured.contains(cluster.spec().version())
                           ? fmt::format("esaas cluster security {0} on --confirm {0}", cluster.name())
+                      : can::kSecurity.contains(cluster.spec().version())
+                          ? "If its build has a security module, set security = true in its entry of the catalogue; "
+                            "otherwise set up the firewall."
                           : "Set up the firewall (isolation.firewall), or copy it to an engine with security."});
+}
+
+void add_worrying_holds(const state::Cluster& cluster, std::vector<Finding>& findings) {
+  for (const state::Hold& hold : cluster.holds()) {
+    const bool is_of_keys =
+        hold.rule() == reconcile::kCertificatesHaveExpired || hold.rule() == reconcile::kKeysAreMissing;
+    if (!is_of_keys && hold.rule() != reconcile::kPolicySnapshots) continue;
+    findings.push_back({is_of_keys ? "certificates" : "repositories", cluster.name(), hold.why(),
+                        "esaas why cluster " + cluster.name()});
+  }
+  if (!cluster.spec().security() || state::next_authority_step(cluster) == model::AUTHORITY_STEP_ADD) return;
+  findings.push_back({"certificates", cluster.name(), "The replacement of its certificate authority is not finished.",
+                      "esaas cluster replace-ca " + cluster.name() + " " +
+                          std::string(state::name_of(state::next_authority_step(cluster)))});
 }
 
 }  // namespace
@@ -112,7 +132,8 @@ std::vector<Finding> findings_of(const Setup& setup, const loop::Picture& fleet,
   for (const auto& cluster : fleet.clusters) {
     if (confines) add_unconfined(*cluster, setup.isolation.firewall, findings);
     add_refused_settings(*cluster, findings);
-    if (!setup.isolation.firewall) add_open_door(*cluster, findings);
+    add_worrying_holds(*cluster, findings);
+    if (!setup.isolation.firewall) add_open_door(setup, *cluster, findings);
   }
   return findings;
 }

@@ -2,6 +2,8 @@
 // What `esaas doctor` finds wrong with an installation. Pure.
 
 #include <functional>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -21,6 +23,9 @@ struct Finding {
 struct Setup {
   state::Isolation isolation = {};
   bool lacks_confinement = false;  ///< this machine cannot confine, and so the default is off
+  bool is_embedded = false;
+  std::set<std::string> secured = {};               ///< the engines of the catalogue that have security
+  std::optional<Time> certificate_expires_at = {};  ///< of the API
   std::vector<Finding> findings = {};
 };
 

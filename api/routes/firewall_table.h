@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "api/routes/gaps.h"
 #include "core/base/time.h"
 #include "reconcilers/loop/front.h"
 
@@ -38,6 +39,10 @@ class FirewallTable {
   std::map<std::string, ClusterDoors> read(const loop::Front& front, const std::string& address, Time now);
   /// Whether the agent at this address has asked since.
   [[nodiscard]] bool has_asked(const std::string& address, Time since) const;
+  /// Whether it has within the last minute. The table outlives the answer.
+  [[nodiscard]] HasFirewall current_at(Time now) const {
+    return [this, now](const std::string& address) { return has_asked(address, now - std::chrono::minutes{1}); };
+  }
 
  private:
   struct Index;

@@ -51,7 +51,26 @@ Samples tenant_resources(const loop::Front& front) {
   return samples;
 }
 
+Samples agents_with_gaps(const loop::Front& front, const HasFirewall& has_firewall) {
+  const auto survey = front.status().survey;
+  if (!survey) return {};
+  std::map<std::string_view, double> counts{{"unknown", 0}};
+  for (const std::string_view kind : kGapKinds) counts[kind] = 0;
+  for (const auto& [agent, gaps] : gaps_by_agent(front.picture(), *survey, has_firewall)) {
+    for (const std::string_view kind : gaps.kinds) ++counts[kind];
+    if (!gaps.why_unknown.empty()) ++counts["unknown"];
+  }
+  Samples samples;
+  for (const auto& [kind, count] : counts) samples.push_back({{{"what", std::string(kind)}}, count});
+  return samples;
+}
+
 }  // namespace
+
+void add_gap_gauges(Metrics& metrics, const loop::Front& front, std::function<HasFirewall()> firewalls) {
+  metrics.add_gauges("esaas_agents_not_enforcing", "Agents whose tasks can exceed a limit or a boundary",
+                     [&front, firewalls = std::move(firewalls)] { return agents_with_gaps(front, firewalls()); });
+}
 
 void add_fleet_gauges(Metrics& metrics, const loop::Front& front) {
   metrics.add_gauges("esaas_ledger_lines", "Reservations by status in the latest comparison with the Mesos master",

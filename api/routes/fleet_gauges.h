@@ -2,6 +2,7 @@
 // Gauges of the fleet: the ledger's lines by status, and each tenant's quota beside what it uses. They are read from
 // what the controller publishes, at each scrape; nothing is counted in between.
 
+#include "api/routes/gaps.h"
 #include "api/routes/metrics.h"
 #include "reconcilers/loop/front.h"
 
@@ -9,5 +10,7 @@ namespace esaas::api {
 
 /// `front` outlives the last scrape.
 void add_fleet_gauges(Metrics& metrics, const loop::Front& front);
+
+void add_gap_gauges(Metrics& metrics, const loop::Front& front, std::function<HasFirewall()> firewalls);
 
 }  // namespace esaas::api

@@ -9,6 +9,7 @@
 #include "api/routes/body.h"
 #include "api/routes/page.h"
 #include "api/routes/query.h"
+#include "api/routes/service_findings.h"
 #include "api/routes/submit.h"
 #include "core/base/hash.h"
 
@@ -27,16 +28,32 @@ Result<http::Response> get_installation(Call& call) {
       json::object{{"installation", head->installation()}, {"taken_over", std::move(taken_over)}});
 }
 
-Result<http::Response> list_findings(Call& call) {
+std::vector<Finding> all_findings(const Foundation& foundation) {
+  const Time now = foundation.now();
+  const loop::ControllerStatus status = foundation.front.status();
+  auto findings =
+      findings_of(foundation.setup, foundation.front.picture(), status, foundation.firewall->current_at(now));
+  if (status.survey) add_mesos_findings(foundation.setup, *status.survey, findings);
+  add_certificate_finding(foundation.setup, now, findings);
+  if (foundation.backups != nullptr) add_backup_finding(foundation.backups->status(), findings);
+  if (foundation.peers != nullptr) add_kafka_findings(foundation.peers->all(), findings);
+  return findings;
+}
+
+Answer list_findings(Call& call) {
   Query query(call.target);
   const Page page = read_page(query);
-  ESAAS_CHECK(query.done());
-  const loop::Front& front = call.foundation.front;
-  const auto has_firewall = [&, since = call.foundation.now() - std::chrono::minutes{1}](const std::string& address) {
-    return call.foundation.firewall->has_asked(address, since);
-  };
+  ESAAS_CO_CHECK(query.done());
+  if (page.cursor.empty()) {
+    // An agent that was just put right is no finding. If the survey takes too long, the last one serves.
+    std::function<void(std::function<void(bool)>)> start = [&front =
+                                                                call.foundation.front](std::function<void(bool)> done) {
+      front.refresh_survey([done = std::move(done)] { done(true); });
+    };
+    co_await call.exchange->ask<bool>(std::move(start), call.foundation.limits.answer_timeout);
+  }
   std::map<std::string, Finding> sorted;
-  for (Finding& one : findings_of(call.foundation.setup, front.picture(), front.status(), has_firewall)) {
+  for (Finding& one : all_findings(call.foundation)) {
     // The problem tells those of one check and subject apart.
     std::string key = one.subject + "!" + one.check + "!" + to_hex(to_bytes(blake2b_256(one.problem))).substr(0, 8);
     sorted.emplace(std::move(key), std::move(one));
@@ -48,7 +65,7 @@ Result<http::Response> list_findings(Call& call) {
     if (!one.subject.empty()) item["cluster"] = one.subject;
     if (!builder.add(key, std::move(item))) break;
   }
-  return http::json_response(builder.finish());
+  co_return http::json_response(builder.finish());
 }
 
 Answer take_over(Call& call) {

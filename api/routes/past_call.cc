@@ -5,6 +5,7 @@
 
 #include "api/auth/credential.h"
 #include "api/http/co_try.h"
+#include "api/routes/visible.h"
 #include "core/events/event.pb.h"
 #include "store/snapshots/past_states.h"
 
@@ -72,8 +73,9 @@ asio::awaitable<Result<std::shared_ptr<Past>>> look_back(const Call& call, std::
   const Foundation& now = call.foundation;
   if (now.past_states == nullptr) co_return only_now();
   std::function<Result<Found>()> read = [&log = now.log, states = now.past_states, at = std::move(at),
-                                         time = now.now()]() -> Result<Found> {
+                                         first = first_visible_seq(call), time = now.now()]() -> Result<Found> {
     ESAAS_TRY(const store::Moment moment, store::find_moment(log, at, "at", time));
+    ESAAS_CHECK(check_is_visible(first, moment.seq, "at"));
     ESAAS_TRY(auto state, states->at(moment.seq));
     return std::make_shared<Past>(log, moment, std::move(state));
   };

@@ -112,13 +112,15 @@ Answer get_diff(Call& call) {
   }
   const bool is_allowed = bind_tenant(call, request.query.tenant);
   std::function<Result<DiffAnswer>()> read = [&log = foundation.log, states = foundation.past_states, request,
-                                              is_allowed, caller = call.caller,
+                                              is_allowed, caller = call.caller, first = first_visible_seq(call),
                                               now = foundation.now()]() -> Result<DiffAnswer> {
     DiffAnswer answer;
     ESAAS_TRY(answer.from, store::find_moment(log, request.from, "from", now));
     const std::string to = request.to.empty() ? std::to_string(log.last_seq()) : request.to;
     ESAAS_TRY(answer.to, store::find_moment(log, to, "to", now));
     if (!is_allowed) return answer;
+    ESAAS_CHECK(check_is_visible(first, answer.from.seq, "from"));
+    ESAAS_CHECK(check_is_visible(first, answer.to.seq, "to"));
     ESAAS_TRY(const auto before, states->at(answer.from.seq));
     ESAAS_TRY(const auto after, states->at(answer.to.seq));
     answer.diff = store::diff(*before, *after, request.query);

@@ -32,9 +32,10 @@ Result<http::Response> get_security(Call& call) {
     users.push_back(json::object{{"name", user.name()}, {"role", esaas::to_json(user)["role"]}});
   json::object object{{"enabled", cluster->spec().security()}, {"users", std::move(users)}};
   if (cluster->spec().security() && call.foundation.secrets != nullptr) {
-    const auto secret = store::get_cluster_secret(*call.foundation.secrets, state::keys_id(*cluster));
-    if (!secret && secret.error().code != ErrorCode::kNotFound) return std::unexpected(secret.error());
-    if (secret) object["ca_certificate"] = secret->authority;
+    const auto trusted = store::trusted_authorities(*call.foundation.secrets, state::keys_of(*cluster));
+    if (!trusted && trusted.error().code != ErrorCode::kNotFound) return std::unexpected(trusted.error());
+    if (trusted) object["ca_certificate"] = *trusted;
+    if (trusted) object["next_authority_step"] = state::name_of(state::next_authority_step(*cluster));
   }
   return http::json_response(object);
 }

@@ -3,6 +3,8 @@
 #include <boost/json/array.hpp>
 
 #include <algorithm>
+#include <boost/json/parse.hpp>
+#include <boost/json/serialize.hpp>
 
 #include "api/http/co_try.h"
 #include "api/routes/body.h"
@@ -31,11 +33,25 @@ std::unexpected<Error> no_answer() {
               "", "answer_timeout");
 }
 
+bool erase_secrets(boost::json::value& value) {
+  bool has_erased = false;
+  if (auto* items = value.if_array()) {
+    for (auto& item : *items) has_erased = erase_secrets(item) || has_erased;
+  } else if (auto* members = value.if_object()) {
+    for (auto& [name, member] : *members) {
+      const bool is_secret = name == "password" || name == "sasl_password" || name == "secret";
+      if (is_secret) member = nullptr;
+      has_erased = is_secret || erase_secrets(member) || has_erased;
+    }
+  }
+  return has_erased;
+}
+
 /// The same key with another method, path or body is another request.
 std::string body_hash_of(const http::Request& request, std::string_view path) {
   std::string text;
   text.reserve(request.method.size() + path.size() + request.body.size() + 2);
-  text.append(request.method).append("\n").append(path).append("\n").append(request.body);
+  text.append(request.method).append("\n").append(path).append("\n").append(without_secrets(request.body));
   return to_bytes(blake2b_256(text));
 }
 
@@ -149,6 +165,13 @@ Result<ChangeOptions> read_change_options(const Call& call, std::string_view als
   ESAAS_TRY(options.idempotency_key, idempotency_key_of(call.request()));
   ESAAS_TRY(options.if_match, if_match_of(call.request()));
   return options;
+}
+
+std::string without_secrets(const std::string& body) {
+  if (!body.contains("password") && !body.contains("secret")) return body;
+  boost::json::error_code error;
+  boost::json::value value = boost::json::parse(body, error);
+  return erase_secrets(value) ? boost::json::serialize(value) : body;
 }
 
 loop::Submission make_submission(const Call& call, command::Command command, const ChangeOptions& options) {

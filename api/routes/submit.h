@@ -57,4 +57,7 @@ boost::asio::awaitable<Result<http::Response>> answer_change(Call& call, command
 /// The command's answer for a dry run: 200 with what would be appended.
 boost::asio::awaitable<Result<http::Response>> answer_preview(const Call& call, loop::Submission submission);
 
+/// For the hash that is stored with an idempotency key: a fast hash of a password could be cracked.
+std::string without_secrets(const std::string& body);
+
 }  // namespace esaas::api

@@ -15,4 +15,8 @@ bool bind_tenant(const Call& call, std::string& tenant);
 /// kNotFound when there is none of that name that the caller may see.
 Result<std::shared_ptr<const state::Tenant>> find_visible_tenant(const Call& call, const std::string& name);
 
+/// The states of the past have the names of their time, so a tenant gets none from before its name was its own.
+std::uint64_t first_visible_seq(const Call& call);
+Result<void> check_is_visible(std::uint64_t first_visible, std::uint64_t seq, const std::string& field);
+
 }  // namespace esaas::api

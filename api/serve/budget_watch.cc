@@ -5,7 +5,7 @@
 
 namespace esaas::api {
 
-BudgetWatch::BudgetWatch(loop::Front& front, const store::EventLog& log, std::chrono::seconds period,
+BudgetWatch::BudgetWatch(loop::Front& front, store::EventLog& log, std::chrono::seconds period,
                          std::function<Time()> now)
     : front_(front), log_(log), now_(std::move(now)), thread_([this, period](const std::stop_token& stop) {
         std::unique_lock lock(mutex_);

@@ -11,14 +11,14 @@
 
 #include "core/base/time.h"
 #include "reconcilers/loop/front.h"
-#include "store/log/event_log.h"
+#include "store/log/renaming_log.h"
 
 namespace esaas::api {
 
 class BudgetWatch {
  public:
   /// Begins at once. `front` and `log` outlive the watch. `now` is called on the watch's thread.
-  BudgetWatch(loop::Front& front, const store::EventLog& log, std::chrono::seconds period, std::function<Time()> now);
+  BudgetWatch(loop::Front& front, store::EventLog& log, std::chrono::seconds period, std::function<Time()> now);
   BudgetWatch(const BudgetWatch&) = delete;
   BudgetWatch& operator=(const BudgetWatch&) = delete;
 
@@ -26,7 +26,7 @@ class BudgetWatch {
   void look();
 
   loop::Front& front_;
-  const store::EventLog& log_;
+  const store::RenamingLog log_;
   const std::function<Time()> now_;
   std::mutex mutex_;
   std::condition_variable_any ended_;

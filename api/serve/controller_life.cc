@@ -148,10 +148,11 @@ Result<loop::HostConfig> ControllerLife::host_config(const state::FleetState& fl
   if (config_.mesos.embedded) {
     const auto work_dir = config::embedded_mesos_directory(config_.data_dir);
     // Through an open Mesos a confined task could start one that is not.
-    const bool confines =
-        host.controller.settings.isolation.confine.value_or(fleet.seq() == 0 || fleet.head.safe_defaults());
+    const bool is_new = fleet.seq() == 0 || fleet.head.safe_defaults();
+    const bool confines = host.controller.settings.isolation.confine.value_or(is_new);
     ESAAS_TRY(auto credentials, embedded_credentials(work_dir, host.controller.principal, confines));
     if (credentials) host.mesos.credentials = std::move(credentials);
+    ESAAS_CHECK(set_embedded_limits(work_dir, config_.mesos.embedded_mesos.limits.value_or(is_new && confines)));
     ESAAS_TRY(const std::uint16_t port, find_or_start_embedded_mesos(config_.mesos, work_dir));
     host.mesos.masters = {{"127.0.0.1", port}};
   }

@@ -22,6 +22,7 @@
 #include "api/auth/token.h"
 #include "reconcilers/embedded/durable_file.h"
 #include "reconcilers/embedded/embedded_config.h"
+#include "reconcilers/embedded/runner/work_folders.h"
 
 extern char** environ;
 
@@ -166,6 +167,19 @@ Result<std::optional<mesos::Credentials>> embedded_credentials(const fs::path& w
   }
   const std::size_t colon = kept->find(':');
   return mesos::Credentials{kept->substr(0, colon), kept->substr(colon + 1)};
+}
+
+Result<void> set_embedded_limits(const fs::path& work_dir, bool are_wanted) {
+  const fs::path file = embedded::WorkFolders(work_dir).limits();
+  std::error_code error;
+  if (fs::exists(file, error) == are_wanted) return {};
+  if (!are_wanted) {
+    if (fs::remove(file, error)) return {};
+    return fail(ErrorCode::kInternal, "cannot remove " + file.string() + ": " + error.message());
+  }
+  ESAAS_CHECK(end_embedded_mesos(work_dir));
+  fs::create_directories(work_dir, error);  // writing the file tells
+  return embedded::replace_file(file, "");
 }
 
 Result<std::uint16_t> find_or_start_embedded_mesos(const config::MesosConfig& config, const fs::path& work_dir) {

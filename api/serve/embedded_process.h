@@ -24,4 +24,8 @@ Result<std::uint16_t> find_or_start_embedded_mesos(const config::MesosConfig& co
 Result<std::optional<mesos::Credentials>> embedded_credentials(const std::filesystem::path& work_dir,
                                                                const std::string& principal, bool are_needed);
 
+/// For the tasks that start from now on. An embedded Mesos that runs without limits may be of a version that has none,
+/// so it is ended too.
+Result<void> set_embedded_limits(const std::filesystem::path& work_dir, bool are_wanted);
+
 }  // namespace esaas::api

@@ -22,7 +22,8 @@ constexpr std::size_t kReadThreads = 2;
 HttpSide::HttpSide(HttpGround ground)
     : ground_(std::move(ground)),
       reads_(kReadThreads),
-      read_log_(ground_.log, reads_.stop()),
+      renaming_log_(ground_.log),
+      read_log_(renaming_log_, reads_.stop()),
       feed_(ground_.log),
       metrics_(std::make_shared<prometheus::Registry>()),
       sign_ins_(ground_.config.sign_in),
@@ -58,7 +59,8 @@ Result<void> HttpSide::start() {
                                                     .monitor = ground_.monitor,
                                                     .companions = ground_.config.companions.get(),
                                                     .peers = peers != nullptr ? &peers->peers : nullptr,
-                                                    .setup = setup_of(ground_.config)});
+                                                    .setup = setup_of(ground_.config),
+                                                    .firewall = firewall_});
   http::ServerSettings settings = server_settings_of(ground_.config);
   settings.on_exception = [](std::string_view what) { log::error("request_failed", {{"why", std::string(what)}}); };
   http::Service* first = &service;
@@ -114,6 +116,7 @@ void HttpSide::add_leader_gauges() {
         [](const Host& host) { return host.status().leader_term; });
   gauge("esaas_fleet_clusters", "Clusters that exist", [](const Host& host) { return host.fleet().clusters.size(); });
   add_fleet_gauges(metrics_, ground_.controller);
+  add_gap_gauges(metrics_, ground_.controller, [this] { return firewall_->current_at(ground_.now()); });
   add_sink_gauges(metrics_, ground_.controller, ground_.log, ground_.sink_progress);
 }
 

@@ -19,6 +19,7 @@
 #include "api/routes/sink_status.h"
 #include "core/base/time.h"
 #include "reconcilers/loop/front.h"
+#include "store/log/renaming_log.h"
 #include "store/log/rocksdb_event_log.h"
 #include "store/log/stoppable_log.h"
 #include "store/secrets/secret_store.h"
@@ -68,8 +69,10 @@ class HttpSide {
 
   HttpGround ground_;
   ReadPool reads_;
+  store::RenamingLog renaming_log_;
   store::StoppableLog read_log_;
   EventFeed feed_;
+  std::shared_ptr<FirewallTable> firewall_ = std::make_shared<FirewallTable>();
   Metrics metrics_;
   SignIns sign_ins_;
   DataSizes data_sizes_;

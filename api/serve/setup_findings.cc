@@ -1,13 +1,39 @@
 #include "api/serve/setup_findings.h"
 
+#include <openssl/err.h>
+#include <openssl/pem.h>
+
+#include <algorithm>
+#include <ctime>
+#include <memory>
+
 #include "api/config/load.h"
 #include "api/serve/isolation.h"
+#include "core/model/capabilities.h"
 
 namespace esaas::api {
+namespace {
+
+std::optional<Time> expiry_of(const std::filesystem::path& certificate_file) {
+  const std::unique_ptr<BIO, decltype(&BIO_free)> file(BIO_new_file(certificate_file.c_str(), "r"), &BIO_free);
+  const std::unique_ptr<X509, decltype(&X509_free)> certificate(
+      file ? PEM_read_bio_X509(file.get(), nullptr, nullptr, nullptr) : nullptr, &X509_free);
+  ERR_clear_error();
+  std::tm end{};
+  if (!certificate || ASN1_TIME_to_tm(X509_get0_notAfter(certificate.get()), &end) != 1) return std::nullopt;
+  return Time{std::chrono::seconds{::timegm(&end)}};
+}
+
+}  // namespace
 
 Setup setup_of(const config::Config& config) {
   Setup setup{.isolation = isolation_of(config)};
   setup.lacks_confinement = setup.isolation.confine != config.isolation.confine;
+  setup.is_embedded = config.mesos.embedded;
+  setup.certificate_expires_at = expiry_of(config.http.certificate_file);
+  for (const config::ArtifactConfig& artifact : config.artifacts) {
+    if (artifact.security && can::kSecurity.contains(artifact.version)) setup.secured.insert(artifact.version);
+  }
   const auto add_if = [&](bool is_so, const char* check, const char* problem, const char* remedy) {
     if (is_so) setup.findings.push_back({check, "", problem, remedy});
   };
@@ -18,8 +44,9 @@ Setup setup_of(const config::Config& config) {
          "Turn on HTTP authentication on masters and agents, and set mesos.credentials_file.");
   add_if(!mesos.embedded && !mesos.tls, "mesos_tls", "The keys of nodes travel to the masters without TLS.",
          "Turn on TLS in Mesos, and use https:// in mesos.master, or mesos.tls with ZooKeeper.");
-  add_if(mesos.embedded, "limits", "The embedded Mesos does not hold tasks to their processors, memory and disk.",
-         "For tenants who do not trust each other, use a real Mesos with the cgroups and disk isolators.");
+  add_if(std::ranges::any_of(config.artifacts, [](const auto& one) { return one.repository_root.empty(); }),
+         "repositories", "Clusters of some engines of the catalogue cannot take snapshots.",
+         "Set repository_root in each entry to a folder that all agents share.");
   add_if(config.http.allow_plain_remote && config.http.trusted_proxies.empty(), "trusted_proxies",
          "Everybody has the proxy's address, in the audit and for the lock-out of sign-ins.",
          "Set http.trusted_proxies to the addresses of the proxy.");

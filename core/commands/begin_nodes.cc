@@ -4,10 +4,12 @@
 
 #include "core/commands/begin.h"
 #include "core/commands/checks.h"
+#include "core/commands/cluster_security.h"
 #include "core/commands/companions.h"
 #include "core/commands/validate.h"
 #include "core/commands/validate_settings.h"
 #include "core/events/event.pb.h"
+#include "core/gate/warrants.h"
 #include "core/model/task_state.h"
 #include "core/model/upgrade_path.h"
 
@@ -125,6 +127,12 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
   }
   event::Event event;
   auto& payload = *event.mutable_restart_requested();
+  if (request.has_authority()) {
+    ESAAS_CHECK(check_authority_step(cluster, request.authority()));
+    payload.set_authority(request.authority());
+    if (request.authority() != model::AUTHORITY_STEP_ADD)
+      *event.mutable_warrant() = gate::by_request(0, "A person replaces the certificate authority.");
+  }
   if (request.group().empty()) {
     for (const model::NodeGroup& group : cluster.spec().node_groups()) {
       if (!state::is_companion(group)) payload.add_groups(group.name());

@@ -6,6 +6,7 @@
 #include "core/commands/checks.h"
 #include "core/commands/validate.h"
 #include "core/events/event.pb.h"
+#include "core/state/node_facts.h"
 #include "core/state/security.h"
 
 namespace esaas::command {
@@ -38,6 +39,17 @@ Result<void> check_user(const state::Cluster& cluster, const model::ClusterUser&
   const bool is_kept = known != nullptr && known->secret_id() == user.secret_id();
   if (is_kept || user.secret_id().starts_with(state::user_secrets_prefix(cluster))) return {};
   return refuse("secret_id", "is not a secret of cluster " + cluster.name(), "secret_of_the_cluster");
+}
+
+/// A proxy gets its certificates with each list of servers, and needs no restart for them.
+bool lacks_last_step(const state::Cluster& cluster, const state::Node& node) {
+  const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
+  if (group == nullptr || !state::may_run(node) || !node.task().has_inputs() || !cluster.has_authority_steps())
+    return false;
+  if (state::is_proxy(*group)) return node.servers_applied_seq() < cluster.servers_seq();
+  const model::LaunchInputs& inputs = node.task().inputs();
+  if (!state::is_companion(*group)) return inputs.authority_steps() != cluster.authority_steps();
+  return inputs.upstream().cluster() == cluster.name() && inputs.upstream().keys() != state::keys_of(cluster);
 }
 
 }  // namespace
@@ -80,6 +92,29 @@ Result<void> check_security(const state::Cluster& cluster, const model::Request&
     return fail(ErrorCode::kNotFound, "cluster " + cluster.name() + " has no user " + request.remove_user().name());
   }
   return {};
+}
+
+Result<void> check_authority_step(const state::Cluster& cluster, model::AuthorityStep step) {
+  const std::string& name = cluster.name();
+  if (!cluster.spec().security() || !state::has_used_keys(cluster))
+    return fail(ErrorCode::kConflict, "cluster " + name + " has no certificate authority in use", "authority",
+                kFitsSecurity);
+  const model::AuthorityStep next = state::next_authority_step(cluster);
+  if (step != next) {
+    return fail(ErrorCode::kConflict,
+                "the steps are add, use and drop, and the next one is " + std::string(state::name_of(next)),
+                "authority", "steps_in_order");
+  }
+  const auto behind =
+      std::ranges::find_if(cluster.nodes(), [&](const auto& node) { return lacks_last_step(cluster, node); });
+  if (behind == cluster.nodes().end()) return {};
+  const bool is_companion = state::is_companion(*state::find_group(cluster.spec(), behind->group()));
+  return fail(
+      ErrorCode::kConflict,
+      behind->name() +
+          " has not taken the step before yet, and would be cut off. Wait for it, or run: esaas cluster restart " +
+          name + (is_companion ? " --group " + behind->group() : ""),
+      "authority", "step_is_complete");
 }
 
 /// The reconcilers rehearse it, and then find that it needs a full restart.

@@ -16,6 +16,9 @@ Result<void> check_fits_security(const model::ClusterSpec& spec);
 /// Whether a request of any kind fits the cluster's security.
 Result<void> check_security(const state::Cluster& cluster, const model::Request& request);
 
+/// The step is the next one, and all that runs has taken the one before.
+Result<void> check_authority_step(const state::Cluster& cluster, model::AuthorityStep step);
+
 Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::SetSecurity& request);
 
 }  // namespace esaas::command

@@ -20,6 +20,7 @@
 #include "core/commands/tenants.h"
 #include "core/commands/validate.h"
 #include "core/events/event.pb.h"
+#include "core/model/predecessor.h"
 
 namespace esaas::command {
 namespace {
@@ -49,10 +50,21 @@ Result<Events> decide(const state::FleetState& state, const CreateTenant& comman
     return fail(ErrorCode::kResourceExhausted, "there are " + std::to_string(kTenantsMax) + " tenants", "",
                 "tenants_max");
   }
-  event::Event event;
-  event.mutable_tenant_created()->set_name(command.name);
-  attribute(event, command.name, context);
-  return Events{std::move(event)};
+  const bool has_predecessor = command.was_used || state.find_former_tenant(command.name) != nullptr;
+  Events events;
+  // They would send the new tenant's events to the former one.
+  for (const state::SinkState& sink : state.head.sinks()) {
+    if (!has_predecessor || sink.sink().tenant() != command.name) continue;
+    event::SinkRemoved& removed = *events.emplace_back().mutable_sink_removed();
+    removed.set_name(sink.sink().name());
+    removed.set_reason("The name of its tenant has passed to a new one.");
+  }
+  const std::uint64_t seq = context.next_seq + events.size();
+  event::TenantCreated& created = *events.emplace_back().mutable_tenant_created();
+  created.set_name(command.name);
+  if (has_predecessor) created.set_predecessor(model::predecessor_name(command.name, seq));
+  for (event::Event& event : events) attribute(event, command.name, context);
+  return events;
 }
 
 Result<void> check_issue(const state::FleetState& state, const IssueToken& command, const Context& context) {

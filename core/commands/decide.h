@@ -66,6 +66,7 @@ struct ControlOperation {
 
 struct CreateTenant {
   std::string name;
+  bool was_used = false;  ///< the log has events of a tenant of this name, which the state may have forgotten
 };
 /// One that has no clusters. Its tokens are void at once; its last months can still be closed.
 struct DeleteTenant {

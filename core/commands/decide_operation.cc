@@ -218,7 +218,7 @@ Result<Events> decide(const state::FleetState& state, const SubmitOperation& com
   }
   if (!command.request.has_create() && !command.request.has_upgrade()) return decide_settled(state, command, context);
   SubmitOperation settled = command;
-  settle_engine(settled.request, context);
+  settle_engine(state.head, settled.request, context);
   return decide_settled(state, settled, context);
 }
 

@@ -10,17 +10,18 @@ namespace esaas::command {
 namespace {
 
 bool has_security(const std::string& version, const Context& context) {
-  return context.secured == nullptr ? can::kSecurity.contains(version) : context.secured->contains(version);
+  return context.secured == nullptr ? can::kSecurityByDefault.contains(version) : context.secured->contains(version);
 }
 
 Result<void> check_has_security(const std::string& version, std::string_view field, const Context& context) {
   if (has_security(version, context)) return {};
   const std::string title = model::engine_title(version);
-  return refuse(field,
-                can::kSecurity.contains(version)
-                    ? "the catalogue's build of " + title + " has no security module"
-                    : "security needs Elasticsearch 8 or OpenSearch 2 or later, not " + title,
-                "engine_has_security");
+  return refuse(
+      field,
+      can::kSecurity.contains(version)
+          ? "the catalogue's build of " + title + " has no security module, or its entry lacks security = true"
+          : "security needs Elasticsearch 6.8 or OpenSearch 2 or later, not " + title,
+      "engine_has_security");
 }
 
 Result<void> check_tiers(const model::ClusterSpec& spec) {
@@ -38,12 +39,13 @@ Result<void> check_tiers(const model::ClusterSpec& spec) {
 
 }  // namespace
 
-void settle_engine(model::Request& request, const Context& context) {
+void settle_engine(const state::Fleet& head, model::Request& request, const Context& context) {
   if (request.has_upgrade()) request.mutable_upgrade()->set_version(model::engine_name(request.upgrade().version()));
   if (!request.create().has_spec()) return;
   model::ClusterSpec& spec = *request.mutable_create()->mutable_spec();
   spec.set_version(model::engine_name(spec.version()));
-  if (!spec.has_security() && has_security(spec.version(), context)) spec.set_security(true);
+  const bool is_usual = head.safe_defaults() || can::kSecurityByDefault.contains(spec.version());
+  if (!spec.has_security() && is_usual && has_security(spec.version(), context)) spec.set_security(true);
 }
 
 Result<void> check_engine(const state::Cluster* cluster, const model::Request& request, const Context& context) {

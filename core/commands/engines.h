@@ -6,7 +6,7 @@
 namespace esaas::command {
 
 /// Names the engine of a create or an upgrade as it is stored, and turns security on where that is the default.
-void settle_engine(model::Request& request, const Context& context);
+void settle_engine(const state::Fleet& head, model::Request& request, const Context& context);
 
 /// `cluster` is null for a create.
 Result<void> check_engine(const state::Cluster* cluster, const model::Request& request, const Context& context);

@@ -9,6 +9,7 @@
 #include "core/base/paths.h"
 #include "core/commands/checks.h"
 #include "core/model/engine.h"
+#include "core/state/isolation.h"
 
 namespace esaas::command {
 namespace {
@@ -130,7 +131,7 @@ std::string own_repositories_folder(const state::Fleet& head) {
 
 std::string repositories_folder(const state::Cluster& cluster, const RepositoryRoots& roots) {
   const auto root = roots.by_version.find(cluster.spec().version());
-  return root == roots.by_version.end() ? std::string{} : normal_path(root->second, cluster.tenant());
+  return root == roots.by_version.end() ? std::string{} : normal_path(root->second, state::snapshot_folder_of(cluster));
 }
 
 std::string wanted_location(const state::Cluster& cluster, const model::RegisterRepository& request,

@@ -10,6 +10,7 @@
 #include "core/commands/validate.h"
 #include "core/events/event.pb.h"
 #include "core/model/web_url.h"
+#include "core/state/isolation.h"
 
 namespace esaas::command {
 namespace {
@@ -100,6 +101,7 @@ Result<Events> decide(const state::FleetState& state, const ConfigureSink& comma
     return fail(ErrorCode::kResourceExhausted, "there are " + std::to_string(kSinksMax) + " sinks", "", "sinks_max");
   }
   if (sink.from_seq() == 0) sink.set_from_seq(before == nullptr ? context.next_seq : before->sink().from_seq());
+  sink.set_from_seq(std::max(sink.from_seq(), state::first_own_seq(state.find_tenant(sink.tenant()))));
   if (sink.from_seq() > context.next_seq) {
     return refuse("from_seq", "the next event will be " + std::to_string(context.next_seq), "within_the_log");
   }

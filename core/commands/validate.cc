@@ -83,6 +83,9 @@ Result<void> validate(const model::LabelCluster& request) {
 
 Result<void> validate(const model::RestartCluster& request) {
   if (request.group().empty()) return {};
+  if (request.has_authority())
+    return refuse("group", "a step of the certificate authority restarts all Elasticsearch nodes: leave it empty",
+                  "authority_restarts_all");
   if (request.full()) {
     return refuse("group", "a full restart stops all Elasticsearch nodes: leave it empty", "full_restarts_all");
   }

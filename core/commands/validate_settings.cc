@@ -50,7 +50,7 @@ constexpr std::array kKeptOnNodes{
     Kept{"http.publish_port", "the ports are assigned when the node is placed"},
     Kept{"http.enabled", "a node that cannot be queried is never restarted, not even to revert this setting"},
     Kept{"http.type", "the controller and the proxies speak plain HTTP"},
-    Kept{"xpack.security.", "use esaas cluster security, or users of the proxies before Elasticsearch 8"},
+    Kept{"xpack.security.", "use esaas cluster security, or users of the proxies where the engine has none"},
     Kept{"plugins.security.", "use esaas cluster security"},
     Kept{"cluster.initial_cluster_manager_nodes", "it is set only once, when the cluster is created"},
     Kept{"transport.port", "the ports are assigned when the node is placed"},

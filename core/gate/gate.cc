@@ -65,6 +65,11 @@ bool shows_request(const state::FleetState& state, const state::Cluster* cluster
     const state::Operation* operation = state.find_operation(event.operation_id());
     return operation != nullptr && operation->request().has_delete_() && operation->cluster() == event.cluster();
   }
+  if (event.has_restart_requested()) {
+    const state::Operation* operation = state.find_operation(event.operation_id());
+    return operation != nullptr && operation->cluster() == event.cluster() &&
+           operation->request().restart().authority() == event.restart_requested().authority();
+  }
   const Volume volume = volume_of(event);
   if (volume.id.empty()) return false;
   if (state::is_of_a_deleted_cluster(cluster, volume.id)) return true;
@@ -136,6 +141,8 @@ std::optional<Act> act_of(const state::Fleet& head, const state::Cluster* cluste
     case Event::kClusterDeletionBegan: return Act::kDestroyVolume;
     case Event::kIndexDropIntended: return Act::kDeleteIndex;
     case Event::kElasticsearchRequestIntended: return act_of_request(event.elasticsearch_request_intended());
+    case Event::kRestartRequested:
+      return if_so(event.restart_requested().authority() > model::AUTHORITY_STEP_ADD, Act::kReplaceKey);
     case Event::kClusterKeysReplaced: return Act::kReplaceKey;
     case Event::kSigningKeyCreated: return if_so(!head.signing_key_id().empty(), Act::kReplaceKey);
     case Event::kFollowingChanged: {

@@ -41,7 +41,11 @@ inline constexpr Engines kAbandonNewShards{before({5})};
 inline constexpr Engines kRunAsRoot{before({5})};
 inline constexpr Engines kDataTiers{since({8}), kAllVersions};
 /// TLS, users and roles, if the catalogue's build includes them.
-inline constexpr Engines kSecurity{since({8}), since({2})};
+inline constexpr Engines kSecurity{since({6, 8}), since({2})};
+/// Before that, builds without it are common, so the catalogue has to say that one has it.
+inline constexpr Engines kSecurityByDefault{since({8}), since({2})};
+/// It needs a paid licence for security.
+inline constexpr Engines kPaidSecurity{{{7}, {7, 1}}};
 /// Security comes as a plugin with an API of its own.
 inline constexpr Engines kSecurityPlugin{{}, kAllVersions};
 /// It reads the cluster state of a build with X-Pack.

@@ -68,11 +68,26 @@ void apply(FleetState& state, const event::FrameworkStopped& payload, const even
   state.head.set_framework_stopped(payload.reason());
 }
 
-/// One of the name of a former tenant goes on with its books: no month is closed twice.
+void rename_predecessor(Fleet& head, const event::TenantCreated& payload) {
+  for (model::PriceList& list : *head.mutable_price_lists()) {
+    if (list.tenant() == payload.name()) list.set_tenant(payload.predecessor());
+  }
+  std::ranges::stable_sort(*head.mutable_price_lists(), {}, &model::PriceList::tenant);
+  for (FormerTenant& former : *head.mutable_former_tenants()) {
+    if (former.name() == payload.name()) former.set_name(payload.predecessor());
+  }
+  std::ranges::sort(*head.mutable_former_tenants(), {}, &FormerTenant::name);
+}
+
+/// In older logs, one of the name of a former tenant has no predecessor and goes on with its books.
 void apply(FleetState& state, const event::TenantCreated& payload, const event::Event& event) {
   Tenant tenant;
   tenant.set_name(payload.name());
   tenant.set_created_seq(event.seq());
+  if (payload.has_predecessor()) {
+    tenant.set_predecessor(payload.predecessor());
+    rename_predecessor(state.head, payload);
+  }
   auto& former = *state.head.mutable_former_tenants();
   const auto before = std::ranges::find(former, payload.name(), &FormerTenant::name);
   if (before != former.end()) {
@@ -186,7 +201,10 @@ void remove_cluster(FleetState& state, const std::string& name) {
 
 void apply(FleetState& state, const event::ClusterCreated& payload, const event::Event& event) {
   remove_cluster(state, payload.name());
-  state.clusters.emplace(payload.name(), begin_cluster(payload, event));
+  Cluster& cluster = state.clusters.emplace(payload.name(), begin_cluster(payload, event)).first->second;
+  // The folder with the tenant's name holds the snapshots of its first owner.
+  if (const Tenant* tenant = state.find_tenant(payload.tenant()); tenant != nullptr && tenant->has_predecessor())
+    cluster.set_snapshot_folder(tenant->name() + ".from-" + std::to_string(tenant->created_seq()));
   state.cluster_names_by_tenant[payload.tenant()].insert(payload.name());
 }
 

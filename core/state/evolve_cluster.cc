@@ -124,6 +124,7 @@ void apply(Cluster& cluster, const event::CompanionChanged& payload, const event
 
 void apply(Cluster& cluster, const event::RestartRequested& payload, const event::Event& event) {
   settle_inputs(cluster);
+  if (payload.has_authority()) cluster.set_authority_steps(cluster.authority_steps() + 1);
   cluster.mutable_restart_seqs()->Resize(cluster.spec().node_groups_size(), 0);
   for (const std::string& group : payload.groups()) {
     const int index = index_of_group(cluster, group);

@@ -14,8 +14,21 @@ namespace esaas::state {
 inline constexpr std::uint32_t kFirstNetworkGroup = 1'000'000'000;
 inline constexpr std::uint32_t kNetworkGroups = 1'000'000'000;
 
+/// Processes and threads of one confined task. Elasticsearch's bootstrap checks demand this many.
+inline constexpr std::uint32_t kTaskProcessesMax = 4096;
+
 inline std::uint32_t network_group_of(const Cluster& cluster) {
   return kFirstNetworkGroup + static_cast<std::uint32_t>(cluster.created_seq() % kNetworkGroups);
+}
+
+/// Below the root of the repositories. Its tenant's other clusters have the same.
+inline const std::string& snapshot_folder_of(const Cluster& cluster) {
+  return cluster.has_snapshot_folder() ? cluster.snapshot_folder() : cluster.tenant();
+}
+
+/// The first event that a tenant may know of.
+inline std::uint64_t first_own_seq(const Tenant* tenant) {
+  return tenant != nullptr && tenant->has_predecessor() ? tenant->created_seq() : 0;
 }
 
 struct Isolation {

@@ -52,6 +52,7 @@ model::LaunchInputs wanted_inputs(const Cluster& cluster, const Node& node) {
   *inputs.mutable_plugins() = wanted.plugins;
   inputs.set_restart_seq(wanted.restart_seq);
   if (cluster.spec().security()) inputs.set_secure(true);
+  if (cluster.has_authority_steps()) inputs.set_authority_steps(cluster.authority_steps());
   if (wanted.group.has_companion()) *inputs.mutable_definition() = companion_definition(wanted.group);
   return inputs;
 }

@@ -1,14 +1,47 @@
 #include "core/state/security.h"
 
 #include <algorithm>
+#include <charconv>
 
 #include "core/events/event.pb.h"
 #include "core/state/launch_inputs.h"
 
 namespace esaas::state {
+namespace {
+
+constexpr std::uint32_t kAuthoritySteps = 3;
+
+}  // namespace
 
 std::string keys_id(const Cluster& cluster) {
   return "keys/" + cluster.name() + "/" + std::to_string(cluster.created_seq());
+}
+
+std::string keys_of(const Cluster& cluster) {
+  return keys_id(cluster) + (cluster.authority_steps() == 0 ? "" : "@" + std::to_string(cluster.authority_steps()));
+}
+
+Authorities authorities_of(std::string_view keys) {
+  const std::size_t at = keys.find('@');
+  std::uint32_t steps = 0;
+  if (at != std::string_view::npos) std::from_chars(keys.data() + at + 1, keys.data() + keys.size(), steps);
+  const auto id = [&](std::uint32_t generation) {
+    return std::string(keys.substr(0, at)) + (generation == 0 ? "" : "/" + std::to_string(generation));
+  };
+  const std::uint32_t older = steps / kAuthoritySteps;
+  switch (steps % kAuthoritySteps) {
+    case model::AUTHORITY_STEP_ADD: return {id(older), id(older + 1)};
+    case model::AUTHORITY_STEP_USE: return {id(older + 1), id(older)};
+    default: return {id(older)};
+  }
+}
+
+model::AuthorityStep next_authority_step(const Cluster& cluster) {
+  return static_cast<model::AuthorityStep>(cluster.authority_steps() % kAuthoritySteps + 1);
+}
+
+std::string_view name_of(model::AuthorityStep step) {
+  return step == model::AUTHORITY_STEP_ADD ? "add" : step == model::AUTHORITY_STEP_USE ? "use" : "drop";
 }
 
 std::string user_secrets_prefix(const Cluster& cluster) {

@@ -25,6 +25,13 @@ done
 case $JAVA_HOME in /usr/* | '') ;; *) set -- "$@" --ro-bind-try "$JAVA_HOME" "$JAVA_HOME";; esac
 )sh";
 
+/// From Linux 5.14 on the limit counts within a user namespace; before, it counted all tasks of the user. An agent's
+/// own limit that is lower stays.
+constexpr std::string_view kProcessLimit = R"sh(limited='prlimit --nproc={}'
+case $(uname -r) in [1-4].* | 5.[0-9].* | 5.1[0-3].*) limited=;; esac
+$limited true 2>/dev/null || limited=
+)sh";
+
 /// The agent may link the volume and cached archives into the sandbox. Nothing of the tenant has run in it yet.
 ///
 /// bwrap would end at a SIGTERM without passing it on. The signal goes to the whole process group, so only the command
@@ -37,7 +44,7 @@ for link in *; do
 done
 export MESOS_SANDBOX="$sandbox" HOME="$sandbox"
 trap '' TERM
-$in_group bwrap "$@" --remount-ro / --chdir "$sandbox" -- env --default-signal=TERM /bin/sh -c "$task"
+$in_group bwrap "$@" --remount-ro / --chdir "$sandbox" -- $limited env --default-signal=TERM /bin/sh -c "$task"
 exit $?
 )sh";
 
@@ -68,6 +75,7 @@ std::string confined_command(const std::string& command, const state::Isolation&
               ? "in_group=\n"
               : fmt::format("in_group='unshare --user --map-current-user --map-groups={0},{0},1 --setgid {0}'\n",
                             network_group);
+  text += fmt::format(kProcessLimit, state::kTaskProcessesMax);
   return text + std::string(kOwnMountsAndStart.substr(1));
 }
 
@@ -82,7 +90,8 @@ void confine(const View& view, bool is_engine, event::TaskLaunchIntended& launch
   const es::Artifact* artifact = is_engine ? view.settings().catalogue.find(launch.inputs().version()) : nullptr;
   const bool has_snapshots = artifact != nullptr && !artifact->repository_root.empty();
   const state::Isolation& isolation = view.settings().isolation;
-  const std::string snapshots = has_snapshots ? normal_path(artifact->repository_root, view.cluster().tenant()) : "";
+  const std::string snapshots =
+      has_snapshots ? normal_path(artifact->repository_root, state::snapshot_folder_of(view.cluster())) : "";
   if (isolation.firewall) launch.mutable_inputs()->set_network_group(state::network_group_of(view.cluster()));
   spec.set_command(confined_command(spec.command(), isolation, snapshots, launch.inputs().network_group()));
   launch.mutable_inputs()->set_confined(true);

@@ -327,7 +327,7 @@ reconcile::Input Controller::input_of(const state::FleetState& state, const stat
           .claims = &offers_.claims(),
           .fleet_proxies = &companions_.all(),
           .copy = copies_.report_of(cluster.name()),
-          .lacks_keys = cluster.spec().security() && !ports_.has_keys(state::keys_id(cluster))};
+          .lacks_keys = cluster.spec().security() && !ports_.has_keys(state::keys_of(cluster))};
 }
 
 reconcile::Plan Controller::plan_of(const reconcile::Input& input) const {

@@ -19,10 +19,13 @@
 #include "reconcilers/effects/companion/probe.h"
 #include "reconcilers/effects/elasticsearch/client.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/effects/elasticsearch/security.h"
 #include "reconcilers/effects/mesos/operator_client.h"
 #include "reconcilers/effects/mesos/sandbox_reader.h"
+#include "reconcilers/effects/mesos/surveyor.h"
 #include "reconcilers/loop/command_inbox.h"
 #include "reconcilers/loop/companion_secrets.h"
+#include "reconcilers/loop/controller_status.h"
 #include "reconcilers/loop/copy_runner.h"
 #include "reconcilers/loop/dropped_secrets.h"
 #include "reconcilers/loop/live_reads.h"
@@ -208,12 +211,16 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
       controller_.requests().answered(name, seq, answer, config_.now());
       turn_soon();
     };
-    es::SettingRequest request{payload.method(), payload.path(), payload.body()};
-    if (!keys_.add_hash(address.keys, payload, request.body)) {
-      return post([answered] { answered(es::RequestAnswer{400, "The password is not in the secret store."}); });
-    }
-    elasticsearch_.request(keys_.target_of(std::move(address)), std::move(request),
-                           config_.elasticsearch_request_timeout, answered);
+    auto hash = keys_.hash_for(address.keys, payload);
+    auto send = [this, target = keys_.target_of(std::move(address)), payload,
+                 answered](const Result<std::string>& made) {
+      if (!made)
+        return post([answered] { answered(es::RequestAnswer{400, "The password is not in the secret store."}); });
+      elasticsearch_.request(target, es::with_hash(payload, *made), config_.elasticsearch_request_timeout, answered);
+    };
+    if (!hash) return send(std::string());
+    asio::post(snapshot_pool_,
+               [this, hash = std::move(hash), send = std::move(send)] { post([send, made = hash()] { send(made); }); });
   }
 
   void proxy_follow(CompanionAddress address, model::ProxyAccess access, event::Event intent) override {
@@ -300,6 +307,7 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
     config_.framework.id = event.framework_id().value();
     controller_.mesos_subscribed(event, confirmation_needed, config_.now());
     controller_.failures().explain_recent(config_.now());
+    surveyor_.refresh(nullptr);
     turn_soon();
   }
   void event(const mesos::Client::Event& event) override {
@@ -394,6 +402,10 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
     });
   }
 
+  void refresh_survey(std::function<void()> done) {
+    asio::post(io_, [this, done = std::move(done)]() mutable { surveyor_.refresh(std::move(done)); });
+  }
+
   [[nodiscard]] const PublishedState& published() const { return published_; }
 
   [[nodiscard]] ControllerStatus status() const {
@@ -405,10 +417,6 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
   }
 
  private:
-  [[nodiscard]] std::optional<mesos::MasterAccess> leading_master() const {
-    return client_ ? client_->leading_master() : std::nullopt;
-  }
-
   /// On the thread that writes snapshots too: erasing writes files anew. What a crash leaves is erased at the next
   /// start.
   void erase_dropped_secrets(const PublishedState::Change& replaced) {
@@ -452,28 +460,25 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
     });
   }
 
+  void publish_survey(std::shared_ptr<const mesos::Survey> survey) {
+    const std::lock_guard lock(status_mutex_);
+    status_.survey = std::move(survey);
+  }
+
   void publish_status() {
     const std::lock_guard lock(status_mutex_);
     status_.log_writable = writable_;
-    status_.mesos_connected = controller_.mesos_connected();
+    note_status(controller_, status_);
     // What keeps a reader from Mesos is its disk.
     status_.mesos_problem = config_.only_reads ? store::kDiskFull
                             : client_          ? name_of(client_->problem())
                                                : "not_started";
-    status_.framework_id = controller_.state().head.framework_id();
     if (status_.mesos_connected == status_.mesos_host.empty()) {
       const mesos::Endpoint master =
-          status_.mesos_connected ? leading_master().value_or(mesos::MasterAccess{}).master : mesos::Endpoint{};
+          status_.mesos_connected ? leading_master_().value_or(mesos::MasterAccess{}).master : mesos::Endpoint{};
       status_.mesos_host = master.host;
       status_.mesos_port = master.port;
     }
-    status_.stopped_reason = controller_.stopped_reason();
-    status_.durable_seq = controller_.durable_seq();
-    status_.sequenced_seq = controller_.state().seq();
-    status_.use_known_until = controller_.use_known_until();
-    status_.leader_term = controller_.state().head.leader_term();
-    status_.ledger_lines = controller_.audit().newest().by_status;
-    status_.copies_complete_at = controller_.copies().complete_times();
   }
 
   /// Commands come in groups that are committed together, and a group may be large: what was taken since the last look
@@ -539,8 +544,10 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
   ProxyCalls proxies_{io_, config_, keys_};
   CopyRunner copies_{keys_};
   std::optional<mesos::Client> client_;
-  mesos::OperatorClient operator_{io_, [this] { return leading_master(); }};
-  mesos::SandboxReader sandboxes_{io_, operator_, [this] { return leading_master(); }};
+  mesos::OperatorClient::Leader leading_master_ = [this] { return client_ ? client_->leading_master() : std::nullopt; };
+  mesos::OperatorClient operator_{io_, leading_master_};
+  mesos::SandboxReader sandboxes_{io_, operator_, leading_master_};
+  mesos::Surveyor surveyor_{io_, operator_, leading_master_, config_.now, std::bind_front(&Impl::publish_survey, this)};
   LiveReads live_reads_{config_, published_, keys_, elasticsearch_, sandboxes_};
   Controller controller_;
   bool turn_planned_ = false;
@@ -577,6 +584,7 @@ void ControllerHost::observe(std::string cluster, reconcile::Questions questions
 void ControllerHost::read_log(std::string cluster, std::string node, std::function<void(Result<TaskLog>)> answer) {
   if (auto owed = impl_->owe(std::move(answer))) impl_->read_log(std::move(cluster), std::move(node), std::move(owed));
 }
+void ControllerHost::refresh_survey(std::function<void()> done) { impl_->refresh_survey(std::move(done)); }
 void ControllerHost::sign_digest(command::Caller caller, std::function<void(Result<std::uint64_t>)> answer) {
   if (auto owed = impl_->owe(std::move(answer))) impl_->sign_digest(std::move(caller), std::move(owed));
 }

@@ -10,6 +10,7 @@
 #include "core/base/assert.h"
 #include "core/base/text.h"
 #include "reconcilers/effects/elasticsearch/security.h"
+#include "reconcilers/effects/elasticsearch/shell_text.h"
 #include "reconcilers/loop/copy_work.h"
 
 namespace esaas::loop {
@@ -85,10 +86,13 @@ std::function<void(CopyJob)> CopyRunner::prepare(const std::string& follower, As
               side_of(keys_.target_of(job.follower), job.follower.version, link->is_stopped), ask};
     for (const event::ClusterUserChanged& change : job.order.users) {
       es::SettingRequest& request = task.users.emplace_back(es::user_request(change, job.follower.version));
-      if (change.has_after() && !keys_.add_hash(es::secret_subject(change.after()), request.body)) {
+      if (!change.has_after()) continue;
+      const auto hash = keys_.stored_hash(es::secret_subject(change.after()));
+      if (!hash) {
         return done(fail(ErrorCode::kNotFound, "The password of user " + change.after().name() +
                                                    " is not in the secret store: set it again."));
       }
+      request.body = es::replaced(std::move(request.body), es::kHashPlaceholder, *hash);
     }
     boost::asio::post(pool_for(job.following.stage()), [task = std::move(task), done] {
       Result<reconcile::CopyResult> result;

@@ -14,6 +14,7 @@
 #include "core/base/result.h"
 #include "core/commands/decide.h"
 #include "core/state/state.pb.h"
+#include "reconcilers/effects/mesos/survey.h"
 #include "reconcilers/loop/fair_shares.h"
 #include "reconcilers/plan/observation.h"
 #include "reconcilers/reservations/ledger.h"
@@ -100,6 +101,7 @@ struct ControllerStatus {
   bool is_stuck = false;  ///< the controller's thread has not come round for a while: all else here is old
   /// Copies::complete_times; null: not known here.
   std::shared_ptr<const std::map<std::string, Time>> copies_complete_at = {};
+  std::shared_ptr<const mesos::Survey> survey = {};  ///< the newest; null: there is none here
 };
 
 /// The ends of what a task wrote.
@@ -141,6 +143,10 @@ class Front {
     static_cast<void>(node);
     answer(fail(ErrorCode::kUnavailable, "There is no agent to read logs from."));
   }
+
+  /// Calls `done` when the status has a survey of Mesos that is as new as can be had.
+  // NOLINTNEXTLINE(performance-unnecessary-value-param): who overrides it keeps it
+  virtual void refresh_survey(std::function<void()> done) { done(); }
 
   /// Signs the log up to now; answers the seq of the digest that is over all that was durable, which is the newest one
   /// when nothing was logged since. Errors: kUnavailable (below the reserve of free space), kResourceExhausted, and

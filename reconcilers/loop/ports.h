@@ -24,7 +24,7 @@ struct ClusterAddress {
   std::string cluster;
   std::string version;  ///< the oldest that runs: what it takes the others take too
   std::vector<std::pair<std::string, std::uint32_t>> nodes;
-  std::string keys = {};                ///< state::keys_id; empty: its nodes speak plain HTTP
+  std::string keys = {};                ///< state::keys_of; empty: its nodes speak plain HTTP
   std::vector<std::string> names = {};  ///< as in es::Target
 };
 
@@ -36,7 +36,7 @@ struct CompanionAddress {
   std::string host;
   std::uint32_t port = 0;
   std::string hostname = {};      ///< of its agent
-  std::string keys = {};          ///< state::keys_id of a secure proxy
+  std::string keys = {};          ///< state::keys_of of a secure proxy
   std::string servers_keys = {};  ///< and of the cluster that it sends requests to
   bool may_make_keys = false;     ///< no node trusts an authority of its cluster yet
 };

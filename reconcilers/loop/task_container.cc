@@ -1,4 +1,5 @@
 #include "reconcilers/loop/task_container.h"
+#include "core/state/isolation.h"
 
 #include <string>
 #include <utility>
@@ -60,6 +61,7 @@ wire::ContainerInfo docker_container_of(const model::LaunchSpec& launch) {
   option("workdir", "/");  // the image's may be closed to a root without its capabilities
   option("security-opt", "no-new-privileges");
   option("cap-drop", "ALL");
+  option("pids-limit", std::to_string(state::kTaskProcessesMax).c_str());
   // For kRunAsSandboxOwner, and for init to forward signals. The command itself has none.
   for (const char* capability : {"CHOWN", "KILL", "SETGID", "SETUID", "SYS_CHROOT"}) option("cap-add", capability);
   mount_host_folder(container, snapshot_folder_of(launch));

@@ -4,6 +4,7 @@
 #include "core/model/address.h"
 #include "core/model/ids.h"
 #include "core/state/following.h"
+#include "core/state/isolation.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/confinement/confinement.h"
 #include "reconcilers/effects/elasticsearch/launch.h"
@@ -54,7 +55,7 @@ es::LaunchInput launch_input(const View& view, const Node& node, const model::La
                              std::span<const PlannedPlace> planned) {
   es::LaunchInput input;
   input.cluster = view.cluster().name();
-  input.tenant = view.cluster().tenant();
+  input.tenant = state::snapshot_folder_of(view.cluster());
   input.node = node.name();
   input.version = inputs.version();
   input.master_eligible = view.is_master_eligible(node);

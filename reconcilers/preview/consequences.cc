@@ -142,7 +142,16 @@ Sentences of(const state::Cluster& cluster, const model::ResizeNodeGroup& reques
 }
 
 Sentences of(const state::Cluster& cluster, const model::RestartCluster& request) {
-  return request.full() ? all_at_once(nodes_of(cluster)) : rolling(cluster, request.group());
+  Sentences sentences = request.full() ? all_at_once(nodes_of(cluster)) : rolling(cluster, request.group());
+  if (!request.has_authority()) return sentences;
+  add_sentence(
+      sentences,
+      request.authority() == model::AUTHORITY_STEP_ADD
+          ? "A new certificate authority is trusted beside the old one. Give both to all clients before the next step."
+      : request.authority() == model::AUTHORITY_STEP_USE
+          ? "Nodes and proxies get certificates of the new authority. Clients that do not trust it are cut off."
+          : "The old certificate authority is no longer trusted, and its key is erased.");
+  return sentences;
 }
 
 /// What the upgrade would fail with, or that it is looked at first.

@@ -76,10 +76,11 @@ bool all_follow(const state::Cluster& cluster) {
   });
 }
 
-/// An operation that changes the proxies has started since they were last told anything.
+/// An operation that changes the proxies or their certificates has started since they were last told anything.
 bool is_asked_for(const View& view) {
   const state::Operation* operation = view.input().operation;
-  return operation != nullptr && operation->request().has_proxies() &&
+  return operation != nullptr &&
+         (operation->request().has_proxies() || operation->request().restart().has_authority()) &&
          operation->started_seq() > view.cluster().servers_seq();
 }
 

@@ -69,7 +69,7 @@ Result<model::Upstream> wanted_upstream(const View& view, const state::Node& nod
     upstream.add_addresses(host_and_port(*serving[(node.added_seq() + i) % serving.size()]));
   }
   if (!cluster->spec().security()) return upstream;
-  upstream.set_keys(state::keys_id(*cluster));
+  upstream.set_keys(state::keys_of(*cluster));
   ESAAS_TRY(*upstream.mutable_user(),
             granted_user(view, *state::find_group(view.cluster().spec(), node.group()), *cluster));
   return upstream;

@@ -11,6 +11,7 @@
 #include "core/model/ids.h"
 #include "core/model/task_state.h"
 #include "core/state/fleet_state.h"
+#include "core/state/isolation.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/confinement/confinement.h"
 #include "reconcilers/effects/elasticsearch/launch.h"
@@ -144,7 +145,7 @@ std::optional<std::size_t> choose_offer(const View& view, const Draft& draft, co
 es::LaunchInput launch_input(const View& view, const Trial& trial, const std::string& name, const model::Place& place) {
   es::LaunchInput input;
   input.cluster = view.cluster().name() + "-rehearsal";
-  input.tenant = view.cluster().tenant();
+  input.tenant = state::snapshot_folder_of(view.cluster());
   input.node = name;
   input.version = trial.inputs.version();
   input.master_eligible = true;

@@ -9,12 +9,14 @@
 #include "core/base/hash.h"
 #include "core/billing/money.h"
 #include "core/billing/month.h"
+#include "core/model/predecessor.h"
 #include "store/billing/invoice.h"
 #include "store/billing/minor_sums.h"
 #include "store/digests/digest.h"
 #include "store/digests/digest_view.h"
 #include "store/digests/merkle.h"
 #include "store/log/past_log.h"
+#include "store/log/renaming_log.h"
 #include "store/views/index_walk.h"
 
 namespace esaas::store {
@@ -142,7 +144,8 @@ Result<void> check_range(const EventLog& log, const model::Invoice& invoice, Mon
 Result<model::Invoice> derive(const EventLog& log, std::uint64_t stored_seq, const model::Invoice& invoice,
                               Month month) {
   ESAAS_TRY(const event::Event before, log.read_one(stored_seq - 1));
-  const PastLog past(log, before.seq(), before.time_at_us());
+  PastLog logged(log, before.seq(), before.time_at_us());
+  const RenamingLog past(logged);
   ESAAS_TRY(const billing::PriceBook prices, price_book_at(past, invoice.last_seq()));
   return month_bill(past, prices, invoice.tenant(), month, Time::max());
 }
@@ -213,7 +216,8 @@ Result<void> check_derivation(const EventLog& log, std::uint64_t stored_seq, Bil
   ESAAS_TRY(const model::Invoice derived, derive(log, stored_seq, invoice, month));
   model::Invoice billed = invoice;
   if (!invoice.corrects().empty()) {
-    ESAAS_TRY(billed, billed_up_to(log, invoice));
+    PastLog logged(log, stored_seq, log.last_time_at_us());
+    ESAAS_TRY(billed, billed_up_to(RenamingLog(logged), invoice));
   }
   check.derived_minor = derived.total_minor();
   compare_lines(billed, derived, check);
@@ -228,6 +232,9 @@ Result<BillCheck> check_bill(const EventLog& log, const BillClaim& claim) {
   ESAAS_TRY(const Stored stored, find_stored(log, claim.id));
   BillCheck check;
   check.invoice = claim.copy == nullptr ? stored.invoice : *claim.copy;
+  // The API shows an invoice under the name that its tenant has now.
+  const auto [name, until] = model::ownership_of(check.invoice.tenant());
+  if (name == stored.invoice.tenant() && stored.seq < until) check.invoice.set_tenant(stored.invoice.tenant());
   if (stored.invoice.id() != "inv-" + std::to_string(stored.seq)) {
     check.findings.push_back(event_text(stored.seq) + " holds an invoice with another event's id");
   }

@@ -9,6 +9,7 @@
 #include "store/digests/merkle.h"
 #include "store/digests/record_hashes.h"
 #include "store/log/record_codec.h"
+#include "store/log/renaming_log.h"
 
 namespace esaas::store {
 namespace {
@@ -44,7 +45,7 @@ Result<Proof> prove(const EventLog& log, std::uint64_t seq) {
   Proof proof{.seq = seq, .record = {}, .path = {}, .under = {}};
   ESAAS_TRY(const event::Event event, log.read_one(seq));
   ESAAS_TRY(proof.record_hash, log.hash_of(seq));
-  ESAAS_TRY(proof.record, record_of(event, proof.record_hash));
+  ESAAS_TRY(proof.record, record_of(with_logged_names(event), proof.record_hash));
   ESAAS_TRY(proof.under, DigestView(log).over(seq));
   const event::DigestSigned& digest = proof.under.digest;
   InclusionPath path(seq - digest.first_seq(), digest.through_seq() - digest.first_seq() + 1);

@@ -6,6 +6,8 @@
 #include <array>
 #include <utility>
 
+#include "core/state/security.h"
+
 namespace esaas::store {
 namespace {
 
@@ -33,6 +35,15 @@ Result<ClusterSecret> get_cluster_secret(const SecretStore& secrets, const std::
     secret.*member = std::string_view(found->get_string());
   }
   return secret;
+}
+
+Result<std::string> trusted_authorities(const SecretStore& secrets, std::string_view keys) {
+  const state::Authorities ids = state::authorities_of(keys);
+  ESAAS_TRY(const ClusterSecret signing, get_cluster_secret(secrets, ids.signing));
+  if (ids.also_trusted.empty()) return signing.authority;
+  const auto other = get_cluster_secret(secrets, ids.also_trusted);
+  if (!other && other.error().code != ErrorCode::kNotFound) return std::unexpected(other.error());
+  return signing.authority + (other ? other->authority : "");
 }
 
 }  // namespace esaas::store

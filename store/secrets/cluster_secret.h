@@ -1,5 +1,5 @@
 #pragma once
-// The secret of a secured cluster, stored under state::keys_id as a JSON object with these members.
+// The secret of a secured cluster, stored under an id of state::authorities_of as a JSON object with these members.
 
 #include <string>
 
@@ -17,5 +17,8 @@ struct ClusterSecret {
 Result<void> put_cluster_secret(SecretStore& secrets, const std::string& id, const ClusterSecret& secret);
 /// Errors: kNotFound before the first launch, kDataLoss.
 Result<ClusterSecret> get_cluster_secret(const SecretStore& secrets, const std::string& id);
+
+/// The certificates that `keys` trusts, in PEM, the signing one first. One that is not made yet is left out.
+Result<std::string> trusted_authorities(const SecretStore& secrets, std::string_view keys);
 
 }  // namespace esaas::store

@@ -26,7 +26,11 @@ std::string proxy_certificate_id(std::string_view task_id) { return "proxy-certi
 void add_secrets_of(const state::Cluster& cluster, SecretReferences& references) {
   add(cluster.spec().access(), references);
   add_certificates(cluster, references);
-  if (cluster.spec().has_security()) references.emplace(state::keys_id(cluster), 1);
+  if (cluster.spec().has_security()) {
+    const auto [signing, also_trusted] = state::authorities_of(state::keys_of(cluster));
+    references.emplace(signing, 1);
+    if (!also_trusted.empty()) references.emplace(also_trusted, 1);
+  }
   for (const model::ClusterUser& user : cluster.users().items())
     references.emplace(user.secret_id(), user.secret_version());
 }

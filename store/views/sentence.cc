@@ -5,6 +5,7 @@
 #include "core/model/engine.h"
 #include "core/model/rule_names.h"
 #include "core/model/task_state.h"
+#include "core/state/security.h"
 #include "store/views/operation_view.h"
 
 namespace esaas::store {
@@ -402,7 +403,10 @@ std::string say(const event::NodeGroupConfigured& e) {
 std::string say(const event::NodeGroupAdded& e) { return "Group " + e.group().name() + " was added."; }
 std::string say(const event::CompanionChanged& e) { return "Companion " + e.group() + " has a new definition."; }
 std::string say(const event::RestartRequested& e) {
-  return "Nodes of " + list(e.groups()) + " should be restarted" + because(e.why());
+  const std::string restarted = "Nodes of " + list(e.groups()) + " should be restarted";
+  if (!e.has_authority()) return restarted + because(e.why());
+  return restarted + " to " + std::string(state::name_of(e.authority())) +
+         (e.authority() == model::AUTHORITY_STEP_DROP ? " the old" : " a new") + " certificate authority.";
 }
 std::string say(const event::FullRestartBegan& e) { return "All nodes are to be restarted at once" + because(e.why()); }
 std::string say(const event::FullRestartPrepared&) { return "The cluster is ready to be stopped."; }

@@ -12,6 +12,8 @@
 #include "api/routes/findings.h"
 #include "api/routes/firewall_table.h"
 #include "api/routes/read_pool.h"
+#include "api/routes/service_findings.h"
+#include "api/routes/submit.h"
 #include "tests/api/fake_front.h"
 
 namespace esaas::api {
@@ -92,6 +94,74 @@ TEST(Findings, NameTheCommandsThatMakeAnOlderClusterSafe) {
   EXPECT_THAT(remedies({}), ElementsAre(testing::HasSubstr("isolation.confine = true"), unset));
   EXPECT_THAT(remedies({.isolation = {.confine = true}}),
               ElementsAre("esaas cluster restart old; esaas cluster restart old --group proxy", unset));
+}
+
+std::vector<std::string> checks_of(const std::vector<Finding>& findings) {
+  std::vector<std::string> checks;
+  for (const Finding& one : findings) checks.push_back(one.check);
+  return checks;
+}
+
+mesos::AgentSetup safe_agent(const char* hostname) {
+  return {.hostname = hostname, .limits_cpu = true, .limits_memory = true, .limits_disk = true, .authenticates = true};
+}
+
+TEST(Findings, NameTheAgentsWithEachFault) {
+  mesos::Survey survey{.master = mesos::MasterSetup{true, true},
+                       .agents = {{"1", safe_agent("one")}, {"2", safe_agent("two")}}};
+  std::vector<Finding> findings;
+  add_mesos_findings({}, survey, findings);
+  EXPECT_THAT(findings, IsEmpty());
+  survey.agents["2"].limits_disk = false;
+  survey.agents["2"].clock_ahead = std::chrono::seconds{-11};
+  survey.agents["3"] = {.hostname = "three", .why_unknown = "it is silent"};
+  survey.master->has_access_lists = false;
+  add_mesos_findings({}, survey, findings);
+  ASSERT_THAT(checks_of(findings), ElementsAre("disk_limit", "agents", "clocks", "access_lists"));
+  EXPECT_THAT(findings[0].problem, testing::EndsWith(" on two."));
+  EXPECT_THAT(findings[1].problem, testing::HasSubstr("three: it is silent"));
+}
+
+TEST(Findings, TellOfCertificatesBackupsAndKafka) {
+  std::vector<Finding> findings;
+  const ControllerView standby{.name = "b", .url = {}, .version = {}};
+  add_certificate_finding({.certificate_expires_at = kTestNow + std::chrono::days{31}}, kTestNow, findings);
+  add_backup_finding({}, findings);
+  add_kafka_findings({standby}, findings);
+  EXPECT_THAT(findings, IsEmpty());
+  add_certificate_finding({.certificate_expires_at = kTestNow + std::chrono::days{29}}, kTestNow, findings);
+  BackupStatus backups;
+  backups.failed = "nightly";
+  add_backup_finding(backups, findings);
+  add_kafka_findings({{.name = "b", .url = {}, .version = {}, .problem = "the topic is shorter", .is_halted = true}},
+                     findings);
+  EXPECT_THAT(checks_of(findings), ElementsAre("certificates", "backups", "kafka", "standby"));
+}
+
+TEST(Gaps, AreWhatAnyTaskOfTheAgentCanExceed) {
+  auto cluster = std::make_shared<state::Cluster>(*cluster_at("old", "a", "one", 10));
+  mesos::Survey survey;
+  const auto gaps = [&](bool has_firewall) {
+    return gaps_by_agent({.head = {}, .clusters = {cluster}, .operations = {}}, survey,
+                         [&](const std::string&) { return has_firewall; })
+        .at("");
+  };
+  EXPECT_THAT(gaps(true).kinds, ElementsAre("files", "network", "processes"));
+  EXPECT_THAT(gaps(true).why_unknown, testing::Not(IsEmpty()));
+  survey.agents[""] = safe_agent("one");
+  for (state::Node& node : *cluster->mutable_nodes()) {
+    node.mutable_task()->mutable_inputs()->set_confined(true);
+    node.mutable_task()->mutable_inputs()->set_network_group(1);
+  }
+  EXPECT_THAT(gaps(true), testing::FieldsAre(IsEmpty(), ""));
+  survey.agents[""].limits_cpu = false;
+  EXPECT_THAT(gaps(false).kinds, ElementsAre("cpu", "network"));
+}
+
+TEST(IdempotencyRecord, HasNoHashOfAPassword) {
+  EXPECT_EQ(without_secrets(R"({"users":[{"name":"a","password":"one"}],"kafka":{"sasl_password":"two"}})"),
+            R"({"users":[{"name":"a","password":null}],"kafka":{"sasl_password":null}})");
+  for (const char* body : {R"({ "reason": "a new password" })", "password"}) EXPECT_EQ(without_secrets(body), body);
 }
 
 boost::asio::awaitable<void> read_as(ReadPool& pool, std::shared_ptr<http::Exchange> exchange,

@@ -129,6 +129,14 @@ TEST_F(MonitoringRoutes, AlertmanagerGetsOurSilencesAndKeepsThoseOfOthers) {
   EXPECT_EQ(requests()[0].target, "/api/v2/silence/ours");
 }
 
+TEST_F(MonitoringRoutes, ASilenceOfTheControllerMutesNoOtherSystemsJob) {
+  ASSERT_LT(client_->request("PUT", "/v1/silences/InstanceDown", R"({"for_s":"10m","reason":"reboot"})").status, 300U);
+  const auto requests = silence_requests(api_.front.picture(), json::array(), kTestNow);
+  ASSERT_EQ(requests.size(), 1U);
+  EXPECT_EQ(json::parse(requests[0].body).at("matchers").at(1),
+            json::parse(R"({"name":"job","value":"|esaas|esaas-clusters","isRegex":true,"isEqual":true})"));
+}
+
 TEST_F(MonitoringRoutes, ABadPolicyIsRefusedByItsField) {
   const std::map<std::string, std::string> bad{
       {"cpu_percent", ""},

@@ -12,7 +12,7 @@ TestApi::TestApi(http::Limits limits, std::size_t threads, BackupService* backup
   admin_token = make_token(model::TOKEN_ROLE_ADMIN, "");
   service_ = std::make_unique<ApiService>(
       Foundation{.front = front,
-                 .log = front.log,
+                 .log = renaming_log_,
                  .reads = reads_,
                  .feed = feed_,
                  .metrics = metrics_,

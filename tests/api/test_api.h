@@ -14,6 +14,7 @@
 #include "api/routes/metrics.h"
 #include "api/routes/read_pool.h"
 #include "api/routes/sign_ins.h"
+#include "store/log/renaming_log.h"
 #include "store/snapshots/past_states.h"
 #include "tests/api/fake_front.h"
 #include "tests/api/fake_secrets.h"
@@ -53,6 +54,7 @@ class TestApi {
   void stop() { server_->stop(); }
 
  private:
+  store::RenamingLog renaming_log_{front.log};
   ReadPool reads_{1};
   SignIns sign_ins_{auth::SignInSettings{}};
   DataSizes data_sizes_{front};

@@ -152,12 +152,24 @@ TEST(DecideTenants, ADeletedOneTakesItsTokensAlongAndItsBooksAreClosed) {
   EXPECT_EQ(story.state.head.former_tenants_size(), 0) << "its books are complete";
 }
 
-TEST(DecideTenants, OneOfTheSameNameGoesOnWithTheBooks) {
+TEST(DecideTenants, OneOfTheSameNameLeavesTheBooksToItsPredecessor) {
   Story story;
   story.accept(command::CreateTenant{"games"});
   story.state.head.mutable_tenants(0)->set_closed_month("2016-09");
   story.accept(command::DeleteTenant{.name = "games", .method = "", .url = "", .reason = ""});
   story.accept(command::CreateTenant{"games"});
+  EXPECT_EQ(story.state.find_tenant("games")->closed_month(), "");
+  EXPECT_EQ(story.state.find_former_tenant("games.until-3")->closed_month(), "2016-09");
+}
+
+TEST(DecideTenants, OneOfTheSameNameInAnOlderLogGoesOnWithTheBooks) {
+  Story story;
+  story.accept(command::CreateTenant{"games"});
+  story.state.head.mutable_tenants(0)->set_closed_month("2016-09");
+  story.accept(command::DeleteTenant{.name = "games", .method = "", .url = "", .reason = ""});
+  event::Event created;
+  created.mutable_tenant_created()->set_name("games");
+  story.fold(created);
   EXPECT_EQ(story.state.find_tenant("games")->closed_month(), "2016-09");
   EXPECT_EQ(story.state.head.former_tenants_size(), 0);
 }

@@ -71,6 +71,8 @@ class GateTest : public testing::Test {
         {kRelease, "destroying a volume"},
         {kReleaseOrphan, "destroying a volume"},
         {R"(kept_purged { name: "VOLUME" })", "destroying a volume"},
+        {"restart_requested { authority: AUTHORITY_STEP_USE }", "replacing a key"},
+        {"restart_requested { authority: AUTHORITY_STEP_DROP }", "replacing a key"},
         {"cluster_deletion_began {}", "destroying a volume"},
         {R"(kept_purged { name: "orders" })", "deleting an index"},
         {R"(index_drop_intended { index: "orders" })", "deleting an index"},

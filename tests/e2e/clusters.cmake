@@ -16,6 +16,7 @@ story(abandoned_shard faults abandoned_shard)
 # Tenants are kept apart.
 story(isolation e2e isolation embedded)
 story(noisy_caller e2e noisy_caller)
+story(limits stories limits)
 
 # Wrong configurations: tried beforehand, explained, and left by a way that keeps the data.
 story(rehearsal stories rehearsal)

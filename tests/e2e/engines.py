@@ -8,6 +8,8 @@ LOSE_PRIMARY_TERMS = ["opensearch 2.19.4", "opensearch 3.3.2"]
 ROLL_REPLICAS_BACK = {"6.8.23": "discovery.zen.no_master_block", **dict.fromkeys(["7.17.28", *CURRENT], "cluster.no_master_block")}
 # Maven has OpenSearch's security plugin for this version only.
 HAS_SECURITY_PLUGIN = "opensearch 2.19.4"
+# Of those before 8, Maven's build has the security modules in this version only.
+HAS_X_PACK = "7.17.28"
 
 
 def named(argument):

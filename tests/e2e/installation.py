@@ -77,11 +77,11 @@ class Installation:
     `version` and `other_versions`, each with repositories below `self.repositories`. `isolation` has the keys of that table."""
 
     def __init__(self, binary, first_agent_address=None, agents=5, version="2.3.3", master=None,
-                 embedded_settings="", other_versions=(), isolation=UNCONFINED):
+                 embedded_settings="", other_versions=(), isolation=UNCONFINED, limits=False, x_pack=False):
         # Who is told to stop cleans up all the same.
         signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
         self.binary = Path(binary).resolve()
-        self.version = version
+        self.version, self.x_pack = version, x_pack
         # Tasks run as a user that is not root, and have to reach their sandboxes.
         self.root = Path(tempfile.mkdtemp(prefix="esaas-e2e-"))
         self.root.chmod(0o755)
@@ -102,6 +102,7 @@ class Installation:
 port = 0
 agents = {agents}
 first_agent_address = "{first_agent_address}"
+limits = {str(limits).lower()}
 {embedded_settings}"""
         (self.root / "esaas.toml").write_text(f"""
 data_dir = "{self.data}"
@@ -117,14 +118,16 @@ task_user = "{user}"
 
     def artifact(self, version):
         """The catalogue's entry."""
-        security = ""
-        if version == engines.HAS_SECURITY_PLUGIN:
+        security, archive = "", elasticsearch_archive(version)
+        if self.x_pack and version == engines.HAS_X_PACK:
+            security, archive = "security = true\n", fetched_tool("elasticsearch", version, "x-pack")
+        elif version == engines.HAS_SECURITY_PLUGIN:
             security = f'[[opensearch.plugins]]\nname = "opensearch-security"\nuri = "file://{fetched_tool("plugin", version)}"\n'
         elif engines.product(version) == "opensearch":
             security = "security = false\n"
         return f"""[[{engines.product(version)}]]
 version = "{engines.number(version)}"
-uri = "file://{elasticsearch_archive(version)}"
+uri = "file://{archive}"
 java_home = "{java_home(version)}"
 profile = "small"
 repository_root = "{self.repositories}"

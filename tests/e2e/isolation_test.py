@@ -46,6 +46,7 @@ class Story:
         self.outsider = self.stack.enter_context(own_network.Outsider())
         assert self.outsider.reaches(self.b.known[0])
 
+        self.agents_tell_their_limits()
         self.confine()
         outcomes = self.attempts()
         assert set(outcomes.values()) == {"failed"}, outcomes
@@ -88,6 +89,13 @@ class Story:
 
     def findings(self, check):
         return [one for one in self.esaas.json("doctor", check=False) if one["check"] == check]
+
+    def agents_tell_their_limits(self):
+        """These have no isolators and ask for no credentials, and their clocks are this machine's."""
+        checks = {one["check"] for one in self.esaas.json("doctor", check=False)}
+        expected = {"cpu_limit", "memory_limit", "disk_limit"} | (set() if self.is_embedded else {"masters", "access_lists", "agent_credentials"})
+        assert expected <= checks and not {"agents", "clocks"} & checks, checks
+        says(self.esaas.run("agent", "list").stdout, "not enforced: cpu, memory, disk, processes, files, network")
 
     def confine(self):
         esaas = self.esaas

@@ -22,13 +22,39 @@ public class Probe extends org.elasticsearch.plugins.Plugin {
       System.out.println("PROBE " + attempt + (worked ? " worked" : " failed"));
     }
   }
+  static boolean starts(int count, Runnable work) {
+    var threads = new java.util.ArrayList<Thread>();
+    try {
+      while (threads.size() < count) {
+        threads.add(new Thread(null, work, "probe", 1));
+        threads.get(threads.size() - 1).start();
+      }
+      return true;
+    } catch (OutOfMemoryError refused) {
+      for (Thread thread : threads) try { thread.interrupt(); thread.join(); } catch (InterruptedException never) {}
+      return false;
+    }
+  }
+  static boolean hoards(int mib) throws java.io.IOException {
+    try {
+      var field = sun.misc.Unsafe.class.getDeclaredField("theUnsafe");
+      field.setAccessible(true);
+      var unsafe = (sun.misc.Unsafe) field.get(null);
+      unsafe.setMemory(unsafe.allocateMemory(mib << 20), mib << 20, (byte) 1);
+      return true;
+    } catch (ReflectiveOperationException missing) { throw new java.io.IOException(missing); }
+  }
   static boolean works(String verb, String target) throws java.io.IOException {
     switch (verb) {
       case "read": return Files.readAllBytes(Paths.get(target)).length > 0;
       case "write": Files.write(Paths.get(target), "!".getBytes(), StandardOpenOption.APPEND); return true;
+      case "fill": return new ProcessBuilder("dd", "if=/dev/zero", "of=data/filler", "bs=1M", "count=" + target).start().onExit().join().exitValue() == 0;
+      case "hoard": return hoards(Integer.parseInt(target));
       case "signal": return ProcessHandle.of(Long.parseLong(target)).map(ProcessHandle::destroy).orElse(false);
       case "connect": new Socket(target.split(":")[0], Integer.parseInt(target.split(":")[1])).close(); return true;
       case "ask": return ((HttpURLConnection) new URL(target).openConnection()).getResponseCode() != 401;
+      case "spin": return starts(Integer.parseInt(target), () -> { while (true) {} });
+      case "threads": return starts(Integer.parseInt(target), () -> java.util.concurrent.locks.LockSupport.park());
       default: throw new IllegalArgumentException(verb);
     }
   }

@@ -1,7 +1,8 @@
 """security_test.py ESAAS VERSION [access]: a secured cluster with three hot nodes and a warm one, beside another tenant's.
 
 Nodes and proxies refuse whoever is not a user of this cluster, roles limit users, and the log holds no secret. An index moves
-to the warm tier. Certificates are renewed while a client writes through the proxy, and no request fails.
+to the warm tier. Certificates are renewed while a client writes through the proxy, then their authority is replaced, and
+no request fails.
 With `access` the cluster has one node, and the story ends before the tiers.
 """
 
@@ -14,7 +15,7 @@ import urllib.error
 
 from cluster_story import PASSWORD, USER
 from documents import Secured, Writer, ask
-from engines import CURRENT, named, product
+from engines import CURRENT, HAS_X_PACK, named, product
 from installation import Installation
 from killing import Killing
 
@@ -126,6 +127,36 @@ class Security(Killing):
         assert writer.failed == 0 and not writer.missing(endpoint), writer.failed
         self.report(f"certificates renewed during {writer.acknowledged} writes through the proxy; none failed")
 
+    def replacement(self):
+        """A client gets the new authority after the first step."""
+        old = self.authority
+        self.do("replace-ca", "add")
+        self.authority = self.esaas.run("cluster", "ca", self.name).stdout
+        assert self.authority.startswith(old) and self.authority.count("BEGIN") == 2
+        endpoint = self.endpoint()
+        assert status(Secured(endpoint, old, USER, PASSWORD)) == 200
+        writer = Writer(lambda: [endpoint], kind="_doc", pause=0.1)
+        writer.start()
+        self.esaas.run("cluster", "replace-ca", self.name, "use")
+        self.kill_controller(away=0)
+        self.do("replace-ca", "drop")
+        writer.stop()
+        new = self.esaas.run("cluster", "ca", self.name).stdout
+        assert self.authority == old + new
+        for address in (*self.known, endpoint):
+            self.esaas.wait("it has a new certificate", lambda address=address: status(Secured(address, new, USER, PASSWORD)) == 200)
+            assert status(Secured(address, old, USER, PASSWORD)) is None
+        assert self.attempts()["proxy-0"] == 1 and writer.failed == 0 and not writer.missing(endpoint), writer.failed
+        self.report(f"the authority was replaced during {writer.acknowledged} writes through the proxy; none failed")
+
+    def plugins_indices(self):
+        self.set_user("writer", "writer")
+        writer = self.as_user(self.endpoint(), "writer")
+        assert status(writer, "/.own/_doc/1", {"a": 1}, "PUT") == 200
+        assert status(writer, "/.opensearch-notifications-config/_doc/1", {"a": 1}, "PUT") == 403
+        ask(writer, "/.own", method="DELETE", timeout=30)
+        self.report("a writer cannot change the indices of plugins")
+
     def run(self, is_whole_story):
         self.esaas.start()
         for tenant in ("shop", "bank"):
@@ -137,9 +168,12 @@ class Security(Killing):
         other.delete()
         self.wrong_certificates()
         self.roles()
+        if product(self.esaas.version) == "opensearch":
+            self.plugins_indices()
         if is_whole_story:
             self.tiers()
             self.renewal()
+            self.replacement()
         log = self.esaas.run("--at", str(self.esaas.cluster(self.name)["revision"]), "events", "--json").stdout
         log += (self.esaas.root / "esaas.log").read_text()
         assert "cluster_user_changed" in log and not any(secret in log for secret in (PASSWORD, "PRIVATE KEY", "$2a$"))
@@ -147,7 +181,8 @@ class Security(Killing):
 
 def main():
     version = named(sys.argv[2])
-    esaas = Installation(sys.argv[1], first_agent_address=f"127.0.63.{11 + 10 * CURRENT.index(version)}", version=version, isolation="")
+    esaas = Installation(sys.argv[1], first_agent_address=f"127.0.63.{11 + 10 * [*CURRENT, HAS_X_PACK].index(version)}", version=version, isolation="",
+                         x_pack=version == HAS_X_PACK)
     try:
         Security(esaas, "search").run(is_whole_story="access" not in sys.argv[3:])
     finally:

@@ -533,6 +533,21 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'esaas_agents_not_enforcing{what="disk"}', values: 3x90}
+    alert_rule_test:
+      - alertname: EsaasIsolationNotEnforced
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: warning, what: disk}
+            exp_annotations: {summary: 'Agents that do not keep tenants apart (disk): 3. Run `esaas doctor`.'}
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_agents_not_enforcing{what="disk"}', values: 3x89 0}
+    alert_rule_test:
+      - {alertname: EsaasIsolationNotEnforced, eval_time: 90m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
       - {series: 'esaas_controller_queued_commands', values: 12x90}
     alert_rule_test:
       - alertname: EsaasCommandsQueued

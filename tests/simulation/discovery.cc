@@ -52,7 +52,7 @@ bool has_quorum(const Component& component, const std::set<std::string>& voting)
 }  // namespace
 
 bool ModelElasticsearch::reaches(const ElasticsearchProcess& from, const ElasticsearchProcess& to) const {
-  if (from.launch.authority != to.launch.authority) return false;
+  if (!trust_each_other(from.launch.authority, to.launch.authority)) return false;
   if (std::min(from.launch.expires_at, to.launch.expires_at) <= clock_.now()) {
     // A certificate is checked when a connection is made: those between members stay.
     const ElectedCluster* cluster = cluster_of(from.launch.cluster, from.node_id);

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/base/contains.h"
+#include "core/state/security.h"
 #include "reconcilers/effects/elasticsearch/security.h"
 
 namespace esaas::simulation {
@@ -254,6 +255,16 @@ Result<ElasticsearchLaunch> parse_launch(const model::LaunchSpec& spec) {
   std::map<std::string, std::string> environment;
   for (const auto& variable : spec.environment()) environment[variable.name()] = variable.value();
   return parse_launch(spec.command(), environment);
+}
+
+bool trust_each_other(const std::string& one, const std::string& other) {
+  if (one == other || one.empty() || other.empty()) return one == other;
+  const auto trusts = [](const state::Authorities& judge, const state::Authorities& peer) {
+    return peer.signing == judge.signing || peer.signing == judge.also_trusted;
+  };
+  const state::Authorities first = state::authorities_of(one);
+  const state::Authorities second = state::authorities_of(other);
+  return trusts(first, second) && trusts(second, first);
 }
 
 }  // namespace esaas::simulation

@@ -60,4 +60,7 @@ Result<ElasticsearchLaunch> parse_launch(const model::LaunchSpec& spec);
 /// What a throwaway node is started with, without what judges it; nothing for any other command.
 std::optional<std::string_view> command_of_rehearsal(std::string_view command);
 
+/// Each trusts the authority that signed the other's certificate. Both are a state::keys_of, or empty for plain HTTP.
+bool trust_each_other(const std::string& one, const std::string& other);
+
 }  // namespace esaas::simulation

@@ -52,7 +52,8 @@ int main(int argc, char** argv) {
                "Mesos drains agents, indices lack replicas, and Elasticsearch answers late or with an old state");
   app.add_flag("--copies", range.options.has_copies, "copies and standbys under writes; 10 minutes unless told");
   app.add_flag("--security", range.options.has_security,
-               "security is turned on, users change, certificates are renewed or expire; 10 minutes unless told");
+               "security is turned on, users change, certificates are renewed or expire, authorities replaced; 10 "
+               "minutes unless told");
   app.add_flag("--companions", range.options.has_companions, "exporters and indexers, some of them broken");
   app.add_flag("--second-chance", range.options.has_second_chance,
                "retention, undelete, protection, and kept volumes that are restored or purged");

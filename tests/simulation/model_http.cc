@@ -101,7 +101,8 @@ ElasticsearchProcess* ModelElasticsearch::listening_on(const std::string& host, 
 
 bool ModelElasticsearch::shakes_hands(const std::string& host, std::uint32_t port, const std::string& authority) {
   const ElasticsearchProcess* process = listening_on(host, port);
-  return process == nullptr || (process->launch.authority == authority && clock_.now() < process->launch.expires_at);
+  return process == nullptr ||
+         (trust_each_other(process->launch.authority, authority) && clock_.now() < process->launch.expires_at);
 }
 
 ElectedCluster* ModelElasticsearch::serving(const std::string& host, std::uint32_t port) {

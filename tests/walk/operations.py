@@ -279,6 +279,15 @@ def security(world, service, dice):
     world.change("security", leader, "off" if leader["spec"].get("security") else "on", *confirmed(leader))
 
 
+def replace_authority(world, service, dice):
+    cluster = some_cluster(world, service, dice)
+    need(cluster["spec"].get("security") and not cluster["queued_operations"])
+    step = ("add", "use", "drop")[cluster.get("authority_steps", 0) % 3]
+    if step == "use":
+        world.renew_authority(cluster)
+    world.change("replace-ca", cluster, step)
+
+
 def users(world, service, dice):
     cluster = some_cluster(world, service, dice)
     need(cluster["spec"].get("security"))

@@ -149,13 +149,19 @@ class World:
                     raise Violation(f"{cluster['name']} is set aside: {hold['why']}")
 
     def reach(self, service, cluster, endpoint):
-        """Clients keep the authority that they were given first."""
+        """Clients keep the authority that they were given."""
         def authority():
             if cluster["name"] not in self._authorities:
                 need(not self.is_faulty("controller") and not self.is_faulty("log disk"))
                 self._authorities[cluster["name"]] = self.esaas.run("cluster", "ca", cluster["name"]).stdout
             return self._authorities[cluster["name"]]
         return service.reach(endpoint, authority)
+
+    def renew_authority(self, cluster):
+        """Clients get the file with both authorities, if there is one."""
+        trusted = self.esaas.run("cluster", "ca", cluster["name"], check=False).stdout
+        need(trusted.count("BEGIN") == 2)
+        self._authorities[cluster["name"]] = trusted
 
     def node_address(self, service, cluster):
         """Of a node that has joined, past the proxies."""

@@ -267,6 +267,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: 'The controller has had no Mesos master for 2 minutes. Failed nodes are not replaced.'
+      - alert: EsaasIsolationNotEnforced
+        expr: esaas_agents_not_enforcing > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Agents that do not keep tenants apart ({{ $labels.what }}): {{ $value | printf "%.0f" }}. Run `esaas doctor`.'
       - alert: EsaasNoLeader
         expr: max(esaas_ha_has_leader) == 0
         for: 1m

@@ -24,7 +24,7 @@ namespace esaas::es {
 /// One node, as the reconcilers know it.
 struct LaunchInput {
   std::string cluster;
-  std::string tenant;  ///< whose snapshot repositories the node may reach, and no other's
+  std::string tenant;  ///< as its folder of snapshot repositories is called: the node reaches no other
   std::string node;
   std::string version;
   bool master_eligible = false;

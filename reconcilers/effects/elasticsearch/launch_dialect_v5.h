@@ -33,6 +33,8 @@ class LaunchDialectV5 : public LaunchDialect {
   [[nodiscard]] virtual NodeSettings role_settings(const LaunchInput& input) const;
   /// Where the masters are, and how one is elected.
   [[nodiscard]] virtual NodeSettings discovery_settings(const LaunchInput& input, const Artifact& artifact) const;
+  /// Of a node that is secured.
+  [[nodiscard]] virtual NodeSettings security_settings() const { return {}; }
   /// Of the port between nodes.
   [[nodiscard]] virtual std::string_view transport_port_key() const { return "transport.tcp.port"; }
 };
@@ -43,6 +45,8 @@ class LaunchDialectV6 : public LaunchDialectV5 {
   NodeSettings configuration_settings() const override { return {}; }
   std::string_view exports() const override;
   bool follows_links() const override { return true; }
+  NodeSettings security_settings() const override;
+  std::string security(const LaunchInput& input) const override;
   std::string arrange_volume(const LaunchInput& input) const override;
 };
 

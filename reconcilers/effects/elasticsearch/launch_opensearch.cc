@@ -50,6 +50,14 @@ esaas_admin:
     SecurityFile{"whitelist", "whitelist", "config: {enabled: false}"},
 };
 
+/// Where the plugins of OpenSearch keep their state and credentials. Only they and the controller get at them.
+constexpr const char* kPluginsIndices =
+    ".plugins-*,.opendistro-alerting-config,.opendistro-alerting-alert*,.opendistro-anomaly-*,.opendistro-reports-*,"
+    ".opendistro-ism-config,.opendistro-asynchronous-search-response*,.opensearch-notifications-*,.opensearch-"
+    "notebooks,"
+    ".opensearch-observability,.opensearch-knn-models,.ql-datasources,.replication-metadata-store,.geospatial-ip2geo-"
+    "data*";
+
 class LaunchDialectOpenSearch final : public LaunchDialectAfter7 {
  protected:
   std::vector<std::string> roles(const LaunchInput& input) const override {
@@ -66,7 +74,12 @@ class LaunchDialectOpenSearch final : public LaunchDialectAfter7 {
       if (key == "cluster.initial_master_nodes" && can::kClusterManager.contains(input.version))
         key = "cluster.initial_cluster_manager_nodes";
     }
-    if (!input.secure) return settings;
+    return settings;
+  }
+
+  NodeSettings security_settings() const override {
+    NodeSettings settings{{"plugins.security.system_indices.enabled", "true"},
+                          {"plugins.security.system_indices.indices", kPluginsIndices}};
     for (const std::string_view layer : {"http", "transport"}) {
       const std::string prefix = fmt::format("plugins.security.ssl.{}.", layer);
       settings.insert(settings.end(), {{prefix + "pemkey_filepath", "node.key"},

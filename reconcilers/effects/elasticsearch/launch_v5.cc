@@ -53,6 +53,8 @@ NodeSettings LaunchDialectV5::settings(const LaunchInput& input, const Artifact&
   const NodeSettings discovery = discovery_settings(input, artifact);
   settings.insert(settings.end(), discovery.begin(), discovery.end());
   settings.emplace_back(transport_port_key(), std::to_string(input.place.transport_port()));
+  const NodeSettings secured = input.secure ? security_settings() : NodeSettings();
+  settings.insert(settings.end(), secured.begin(), secured.end());
   return settings;
 }
 

@@ -2,7 +2,9 @@
 
 #include <fmt/format.h>
 
+#include "core/events/event.pb.h"
 #include "core/model/capabilities.h"
+#include "reconcilers/effects/elasticsearch/shell_text.h"
 
 namespace esaas::es {
 namespace {
@@ -24,6 +26,11 @@ std::string write_credentials() {
 
 std::string secret_subject(const model::ClusterUser& user) {
   return fmt::format("{}@{}", user.secret_id(), user.secret_version());
+}
+
+SettingRequest with_hash(const event::ElasticsearchRequestIntended& request, const std::string& hash) {
+  return {request.method(), request.path(),
+          hash.empty() ? request.body() : replaced(request.body(), kHashPlaceholder, hash)};
 }
 
 SettingRequest user_request(const event::ClusterUserChanged& change, std::string_view version) {

@@ -7,6 +7,10 @@
 #include "core/events/fwd.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
 
+namespace esaas::event {
+class ElasticsearchRequestIntended;
+}  // namespace esaas::event
+
 namespace esaas::es {
 
 /// Environment variables that are added when a launch is sent to Mesos, so that the log holds no secret.
@@ -30,6 +34,9 @@ inline constexpr std::string_view kPutUser = "put_user";
 /// Stands for that hash in the body.
 inline constexpr std::string_view kHashPlaceholder = "(password hash)";
 std::string secret_subject(const model::ClusterUser& user);
+
+/// With an empty `hash` the request is as it was logged.
+SettingRequest with_hash(const event::ElasticsearchRequestIntended& request, const std::string& hash);
 
 SettingRequest user_request(const event::ClusterUserChanged& change, std::string_view version);
 

@@ -88,7 +88,7 @@ asio::awaitable<Result<HttpAnswer>> HttpTransport::exchange(HttpRequest request)
 asio::awaitable<Result<HttpAnswer>> HttpTransport::exchange_whole(HttpRequest request, std::size_t bytes_max) {
   auto answer = co_await connection_.exchange(std::move(request), bytes_max);
   if (!answer) co_return broken(doing(answer.error().step, {}), answer.error());
-  co_return HttpAnswer{answer->head.status, std::move(answer->body)};
+  co_return HttpAnswer{answer->head.status, std::move(answer->body), std::string(answer->head.header("Date"))};
 }
 
 asio::awaitable<Result<ResponseHead>> HttpTransport::open_stream(HttpRequest request) {

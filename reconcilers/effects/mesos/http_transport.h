@@ -35,6 +35,7 @@ HttpRequest make_request(std::string_view path, std::string body, const std::opt
 struct HttpAnswer {
   int status = 0;
   std::string text;
+  std::string date = {};  ///< the header Date
 };
 
 class HttpTransport {

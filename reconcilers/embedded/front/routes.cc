@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "reconcilers/embedded/front/agent_files.h"
+#include "reconcilers/embedded/front/agent_flags.h"
 
 namespace esaas::embedded {
 namespace {
@@ -115,7 +116,7 @@ RoutedAnswer Routes::answer(const HttpRequest& request) const {
   }
   if (path == "/api/v1/scheduler") return scheduler(request);
   if (path == "/api/v1") return {operate(request)};
-  if (is_of_agent(path)) return {ask_agent(request)};
+  if (is_of_agent(path)) return {ask_agent(request, path.substr(1, path.size() - 1 - kAgentPath.size()))};
   return {empty_response(request, 404)};
 }
 
@@ -152,9 +153,12 @@ HttpResponse Routes::operate(const HttpRequest& request) const {
                                          [this](const auto& call) { return engine_.operate(call, principal_); });
 }
 
-HttpResponse Routes::ask_agent(const HttpRequest& request) const {
-  return answer_call<wire::agent::Call>(
-      request, [this](const auto& call) { return embedded::ask_agent(engine_.work_dir(), call); });
+HttpResponse Routes::ask_agent(const HttpRequest& request, std::string_view agent) const {
+  return answer_call<wire::agent::Call>(request, [&](const auto& call) -> Result<wire::agent::Response> {
+    if (call.type() == wire::agent::Call::GET_FLAGS)
+      return flags_of_agent(engine_.work_dir(), agent, principal_.has_value());
+    return embedded::ask_agent(engine_.work_dir(), call);
+  });
 }
 
 bool Routes::is_of_agent(std::string_view path) const {

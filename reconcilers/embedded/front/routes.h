@@ -31,7 +31,7 @@ class Routes {
  private:
   RoutedAnswer scheduler(const HttpRequest& request) const;
   HttpResponse operate(const HttpRequest& request) const;
-  HttpResponse ask_agent(const HttpRequest& request) const;
+  HttpResponse ask_agent(const HttpRequest& request, std::string_view agent) const;
   /// "/NAME/api/v1" of an agent that there is.
   bool is_of_agent(std::string_view path) const;
 

@@ -7,9 +7,10 @@
 #include <cstdlib>
 
 #include "reconcilers/embedded/durable_file.h"
+#include "reconcilers/embedded/runner/cgroup.h"
+#include "reconcilers/embedded/runner/child_program.h"
 #include "reconcilers/embedded/runner/command_start.h"
 #include "reconcilers/embedded/runner/container_plan.h"
-#include "reconcilers/embedded/runner/docker_client.h"
 #include "reconcilers/embedded/runner/process_identity.h"
 
 namespace esaas::embedded {
@@ -32,7 +33,7 @@ Result<void> make_host_folder(const std::string& path, const TaskUser& user, con
 }
 
 Result<std::string> container_state(const std::string& container, const std::string& field) {
-  return run_docker({"container", "inspect", "--format={{.State." + field + "}}", container});
+  return run_program({"docker", "container", "inspect", "--format={{.State." + field + "}}", container});
 }
 
 int leading_number(const std::string& text) { return static_cast<int>(std::strtol(text.c_str(), nullptr, 10)); }
@@ -43,7 +44,7 @@ Result<std::optional<ProcessId>> first_process_of(const std::string& id) {
   // The number is the daemon's: in another PID namespace it belongs to an unrelated process.
   const auto groups = read_file("/proc/" + pid + "/cgroup");
   if (process && groups && *groups && (*groups)->contains(id)) return process;
-  if (run_docker({"wait", id})) return std::nullopt;
+  if (run_program({"docker", "wait", id})) return std::nullopt;
   return fail(ErrorCode::kUnavailable, "the container's process is not visible: Docker must run on this machine");
 }
 
@@ -60,19 +61,20 @@ Result<std::optional<ProcessId>> start_container(const TaskSpec& spec, const Tas
   const auto explained = [&](const char* what, const Error& error) {
     return fail(ErrorCode::kUnavailable, "the image " + image_of(spec) + what + error.detail);
   };
-  const auto id = run_docker(create_arguments(spec, user, task_folder), is_killed);
+  const auto id = run_program(create_arguments(spec, user, task_folder), is_killed);
   if (is_killed()) return fail(ErrorCode::kConflict, "killed before it started");
   if (!id && id.error().detail.contains("Unable to find image")) {
     return explained(" is not on this machine and cannot be pulled: ", id.error());
   }
   if (!id) return explained(" cannot be run: ", id.error());
-  if (const auto started = run_docker({"start", *id}); !started) return explained(" does not start: ", started.error());
+  if (const auto started = run_program({"docker", "start", *id}); !started)
+    return explained(" does not start: ", started.error());
   return first_process_of(*id);
 }
 
 void read_container_end(const TaskSpec& spec, SupervisorStatus& status) {
   // The daemon learns of the end a moment later than the supervisor.
-  const auto answer = run_docker({"wait", status.container()});
+  const auto answer = run_program({"docker", "wait", status.container()});
   if (!answer) {
     status.set_end_unknown("Docker cannot say how: " + answer.error().detail);
     return;
@@ -85,13 +87,13 @@ void read_container_end(const TaskSpec& spec, SupervisorStatus& status) {
     status.set_exit_code(code);
   }
   if (code != 0 && container_state(status.container(), "OOMKilled").value_or("") == "true") {
-    status.set_exceeded_mem_mib(memory_limit_mib(spec));
+    status.set_exceeded_mem_mib(bounds_of(spec).mem_mib);
   }
 }
 
 void remove_container(const std::string& name, const fs::path& task_folder) {
   // --volumes: the anonymous ones that an image declares. Bind mounts stay.
-  const auto removed = run_docker({"rm", "--force", "--volumes", name});
+  const auto removed = run_program({"docker", "rm", "--force", "--volumes", name});
   if (!removed) std::fprintf(stderr, "cannot remove container %s: %s\n", name.c_str(), removed.error().detail.c_str());
   std::error_code ignored;
   fs::remove(task_folder / kContainerScript, ignored);

@@ -4,6 +4,8 @@
 #include <cctype>
 
 #include "core/base/hash.h"
+#include "core/state/isolation.h"
+#include "reconcilers/embedded/runner/cgroup.h"
 #include "reconcilers/embedded/runner/work_folders.h"
 
 namespace esaas::embedded {
@@ -42,15 +44,6 @@ const std::string& image_of(const TaskSpec& spec) {
                                                          : container.mesos().image().docker().name();
 }
 
-std::uint64_t memory_limit_mib(const TaskSpec& spec) {
-  double mib = 0;
-  for (const wire::Resource& resource : spec.info().resources()) {
-    if (resource.name() == "mem") mib += resource.scalar().value();
-  }
-  constexpr double kMesosMinimumMib = 32;
-  return mib > 0 ? static_cast<std::uint64_t>(std::max(mib, kMesosMinimumMib)) : 0;
-}
-
 std::string container_name(const fs::path& task_folder) {
   return "esaas-" + to_hex(to_bytes(blake2b_256(task_folder.string()))).substr(0, 24);
 }
@@ -73,21 +66,25 @@ std::string container_script(const TaskSpec& spec, const TaskUser& user, const f
 std::vector<std::string> create_arguments(const TaskSpec& spec, const TaskUser& user, const fs::path& task_folder) {
   const fs::path sandbox = task_folder / "sandbox";
   const fs::path script = task_folder / kContainerScript;
-  std::vector<std::string> arguments{"create",
+  std::vector<std::string> arguments{"docker",
+                                     "create",
                                      "--name=" + container_name(task_folder),
                                      "--label=esaas.task=" + spec.info().task_id().value(),
                                      "--network=host",
                                      "--init",  // as process 1, a shell would ignore SIGTERM
                                      "--no-healthcheck",
                                      "--cap-drop=ALL",
+                                     "--pids-limit=" + std::to_string(state::kTaskProcessesMax),
                                      "--security-opt=no-new-privileges",
                                      "--user=" + std::to_string(user.uid) + ":" + std::to_string(user.gid),
                                      "--workdir=" + sandbox.string(),
                                      bind_option(sandbox, sandbox, true),
                                      bind_option(script, script, false)};
-  if (const std::uint64_t mib = memory_limit_mib(spec); mib > 0) {
+  if (const std::uint64_t mib = bounds_of(spec).mem_mib; mib > 0) {
     for (const char* option : {"--memory=", "--memory-swap="}) arguments.push_back(option + std::to_string(mib) + "m");
   }
+  if (const std::uint64_t quota = cpu_quota_us(bounds_of(spec)); spec.is_limited() && quota > 0)
+    arguments.push_back("--cpu-quota=" + std::to_string(quota));
   for (const wire::Resource& resource : spec.info().resources()) {
     if (!resource.disk().has_persistence() || resource.reservations().empty()) continue;
     const std::string& role = resource.reservations().rbegin()->role();

@@ -19,9 +19,6 @@ inline constexpr const char* kContainerScript = "container.sh";
 /// The image, for either containerizer; empty: the task runs on the host.
 const std::string& image_of(const TaskSpec& spec);
 
-/// 0: the task has no memory resource, and so no limit.
-std::uint64_t memory_limit_mib(const TaskSpec& spec);
-
 /// Differs between work directories that share a daemon.
 std::string container_name(const std::filesystem::path& task_folder);
 
@@ -29,7 +26,7 @@ std::string container_name(const std::filesystem::path& task_folder);
 /// lines and `docker inspect`, and unlike --env-file it can hold values of several lines.
 std::string container_script(const TaskSpec& spec, const TaskUser& user, const std::filesystem::path& sandbox);
 
-/// The client's arguments, starting with "create".
+/// The command line of `docker create`.
 std::vector<std::string> create_arguments(const TaskSpec& spec, const TaskUser& user,
                                           const std::filesystem::path& task_folder);
 

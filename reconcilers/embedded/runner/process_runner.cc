@@ -97,6 +97,7 @@ Result<void> ProcessRunner::Impl::write_spec(const LaunchCommand& command, const
   *spec.mutable_info() = command.info;
   spec.set_volumes_folder(options_.folders.volumes(command.agent_name).string());
   spec.set_cache_folder(options_.folders.cache().string());
+  spec.set_is_limited(fs::exists(options_.folders.limits(), error));
   return replace_file(folder / "spec", spec.SerializeAsString());
 }
 

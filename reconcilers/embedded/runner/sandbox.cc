@@ -9,6 +9,8 @@
 #include <cstring>
 #include <map>
 
+#include "reconcilers/embedded/runner/container_plan.h"
+#include "reconcilers/embedded/runner/volume_image.h"
 #include "reconcilers/embedded/runner/work_folders.h"
 
 namespace esaas::embedded {
@@ -37,22 +39,47 @@ Result<fs::path> container_path(const Resource& volume) {
   return path.lexically_normal();
 }
 
-Result<void> link_volume(const TaskSpec& spec, const TaskUser& user, const Resource& volume, const fs::path& sandbox) {
+/// True: it is an image, and is mounted at `target`. A new volume that cannot be one becomes a folder.
+Result<bool> mount_if_image(const TaskSpec& spec, const fs::path& stored, std::uint64_t mib, const fs::path& target) {
+  std::error_code error;
+  const bool is_container = !image_of(spec).empty();
+  if (fs::is_regular_file(stored, error)) {
+    if (is_container)
+      return refuse("Docker cannot mount the size-limited volume " + stored.string() +
+                    ": run the node from an archive");
+    ESAAS_CHECK(make_folder(target));
+    ESAAS_CHECK(mount_image(stored, mib, target));
+    return true;
+  }
+  if (fs::status(stored, error).type() != fs::file_type::not_found) return false;
+  if (!spec.is_limited() || is_container || !may_mount_images()) return false;
+  ESAAS_CHECK(make_folder(stored.parent_path()));
+  ESAAS_CHECK(make_folder(target));
+  return create_image(stored, mib, target).has_value();
+}
+
+/// True: it is limited to its size.
+Result<bool> attach_volume(const TaskSpec& spec, const TaskUser& user, const Resource& volume,
+                           const fs::path& sandbox) {
   if (volume.reservations().empty()) return refuse("a persistent volume is not reserved");
   const std::string& role = volume.reservations(volume.reservations_size() - 1).role();
-  const fs::path folder = volume_folder(spec.volumes_folder(), role, volume.disk().persistence().id());
+  const fs::path stored = volume_folder(spec.volumes_folder(), role, volume.disk().persistence().id());
+  ESAAS_TRY(const fs::path relative, container_path(volume));
+  const fs::path target = sandbox / relative;
+  ESAAS_TRY(const bool is_image,
+            mount_if_image(spec, stored, static_cast<std::uint64_t>(volume.scalar().value()), target));
+  const fs::path& folder = is_image ? target : stored;
   ESAAS_CHECK(make_folder(folder));
   struct stat info{};
   // Its owner is only changed as a whole: a volume of millions of files is not walked at every start.
   if (::stat(folder.c_str(), &info) == 0 && info.st_uid != user.uid) hand_over(folder, user);
-  ESAAS_TRY(const fs::path relative, container_path(volume));
-  const fs::path link = sandbox / relative;
-  ESAAS_CHECK(make_folder(link.parent_path()));
+  if (is_image) return true;
+  ESAAS_CHECK(make_folder(target.parent_path()));
   std::error_code error;
-  fs::remove(link, error);
-  fs::create_symlink(folder, link, error);
-  if (error) return refuse("cannot link the volume to " + link.string() + ": " + error.message());
-  return {};
+  fs::remove(target, error);
+  fs::create_symlink(stored, target, error);
+  if (error) return refuse("cannot link the volume to " + target.string() + ": " + error.message());
+  return false;
 }
 
 }  // namespace
@@ -84,14 +111,20 @@ Result<TaskUser> find_user(const std::string& name) {
   return user;
 }
 
-Result<void> prepare_sandbox(const TaskSpec& spec, const TaskUser& user, const fs::path& sandbox) {
+Result<void> prepare_sandbox(const TaskUser& user, const fs::path& sandbox) {
   ESAAS_CHECK(make_folder(sandbox));
   hand_over(sandbox, user);
+  return {};
+}
+
+Result<bool> attach_volumes(const TaskSpec& spec, const TaskUser& user, const fs::path& sandbox) {
+  bool are_limited = true;
   for (const Resource& resource : spec.info().resources()) {
     if (!resource.disk().has_persistence()) continue;
-    ESAAS_CHECK(link_volume(spec, user, resource, sandbox));
+    ESAAS_TRY(const bool is_limited, attach_volume(spec, user, resource, sandbox));
+    are_limited = are_limited && is_limited;
   }
-  return {};
+  return are_limited;
 }
 
 void hand_over(const fs::path& tree, const TaskUser& user) {

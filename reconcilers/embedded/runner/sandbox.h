@@ -24,8 +24,12 @@ struct TaskUser {
 /// Root looks the user up and refuses root itself; anybody else can only start tasks as themselves.
 Result<TaskUser> find_user(const std::string& name);
 
-/// Makes the sandbox and the volumes, hands them to the user, and links the volumes to their container paths.
-Result<void> prepare_sandbox(const TaskSpec& spec, const TaskUser& user, const std::filesystem::path& sandbox);
+/// Makes the sandbox and hands it to the user.
+Result<void> prepare_sandbox(const TaskUser& user, const std::filesystem::path& sandbox);
+
+/// Makes the volumes, hands them to the user, and links or mounts them at their container paths. True: none of them can
+/// outgrow its size.
+Result<bool> attach_volumes(const TaskSpec& spec, const TaskUser& user, const std::filesystem::path& sandbox);
 
 /// Hands a tree to the user; links are not followed. Nothing happens unless the user changes.
 void hand_over(const std::filesystem::path& tree, const TaskUser& user);

@@ -21,6 +21,7 @@
 #include <string>
 
 #include "reconcilers/embedded/durable_file.h"
+#include "reconcilers/embedded/runner/cgroup.h"
 #include "reconcilers/embedded/runner/command_start.h"
 #include "reconcilers/embedded/runner/container.h"
 #include "reconcilers/embedded/runner/container_plan.h"
@@ -56,6 +57,7 @@ class Supervisor {
   std::optional<siginfo_t> ended(pid_t pid);
   siginfo_t wait_for(pid_t pid, bool polite);
   void sweep(pid_t group);
+  int run_command();
   int run_container();
   void wait_for_container();
   int end_container();
@@ -228,6 +230,8 @@ int Supervisor::end_container() {
 
 int Supervisor::run_container() {
   status_.set_container(container_name(folder_));
+  status_.mutable_enforced()->set_cpu(spec_.is_limited());
+  status_.mutable_enforced()->set_memory(true);
   if (!write_status()) return 1;
   const auto process = start_container(spec_, user_, folder_, [this] {
     read_signals();
@@ -255,15 +259,29 @@ int Supervisor::run() {
   auto user = find_user(spec_.user());
   if (!user) return end_with(user.error().detail);
   user_ = std::move(*user);
-  if (const auto made = prepare_sandbox(spec_, user_, sandbox_); !made) return end_with(made.error().detail);
+  if (const auto made = prepare_sandbox(user_, sandbox_); !made) return end_with(made.error().detail);
   if (spec_.info().command().uris_size() > 0) {
     if (const auto fetched = fetch_all(); !fetched) return end_with(fetched.error().detail);
   }
+  const auto limits_disk = attach_volumes(spec_, user_, sandbox_);
+  if (!limits_disk) return end_with(limits_disk.error().detail);
+  status_.mutable_enforced()->set_disk(*limits_disk);
   read_signals();
   if (status_.killed()) return end_with("killed before it started");
-  if (!image_of(spec_).empty()) return run_container();
+  return image_of(spec_).empty() ? run_command() : run_container();
+}
+
+int Supervisor::run_command() {
+  const auto home = [&](std::string_view controller) {
+    return spec_.is_limited() ? find_cgroup_home(controller) : CgroupHome{};
+  };
+  const Bounds bounds = bounds_of(spec_);
+  const Cgroup cgroup(home("cpu"), home("memory"), container_name(folder_), bounds);
   const auto pid = start_command(spec_, user_, sandbox_);
+  cgroup.leave();
   if (!pid) return end_with(pid.error().detail);
+  status_.mutable_enforced()->set_cpu(cgroup.limits_cpu());
+  status_.mutable_enforced()->set_memory(cgroup.limits_memory());
   if (const auto command = identify(*pid)) *status_.mutable_command() = *command;
   status_.set_phase(SupervisorStatus::RUNNING);
   const bool written = write_status().has_value();
@@ -272,6 +290,7 @@ int Supervisor::run() {
   const siginfo_t info = wait_for(*pid, true);
   sweep(*pid);
   status_.set_phase(SupervisorStatus::ENDED);
+  if (cgroup.ran_out_of_memory()) status_.set_exceeded_mem_mib(bounds.mem_mib);
   if (info.si_code == CLD_EXITED) {
     status_.set_exit_code(info.si_status);
   } else {

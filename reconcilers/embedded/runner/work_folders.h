@@ -20,6 +20,8 @@ class WorkFolders {
 
   [[nodiscard]] const std::filesystem::path& root() const { return root_; }
   [[nodiscard]] std::filesystem::path cache() const { return root_ / "cache"; }
+  /// While this file is there, tasks that start are held to their resources.
+  [[nodiscard]] std::filesystem::path limits() const { return root_ / "limits"; }
   [[nodiscard]] std::filesystem::path trash() const { return root_ / "trash"; }
   /// One folder per framework, one per task in it.
   [[nodiscard]] std::filesystem::path tasks() const { return root_ / "tasks"; }

@@ -90,7 +90,7 @@ ClusterAddress address_of(const state::Cluster& cluster) {
     for (const state::Node& node : cluster.nodes()) {
       if (node.task().state() != model::TASK_STATE_RUNNING || node.task().joined() != joined) continue;
       if (is_companion(cluster, node)) continue;
-      if (address.nodes.empty() && state::runs_secured(cluster, node)) address.keys = state::keys_id(cluster);
+      if (address.nodes.empty() && state::runs_secured(cluster, node)) address.keys = state::keys_of(cluster);
       address.nodes.emplace_back(model::address_of(node.place()), node.place().http_port());
       if (needs_master) address.names.push_back(node.name());
     }

@@ -34,9 +34,9 @@ CompanionAddress control_address(const state::FleetState& fleet, const state::Cl
   if (!state::runs_secured(cluster, proxy)) return address;
   const state::Cluster* source = state::source_of(fleet, cluster);
   address.hostname = proxy.place().hostname();
-  address.keys = state::keys_id(cluster);
+  address.keys = state::keys_of(cluster);
   address.may_make_keys = !state::has_used_keys(cluster);
-  address.servers_keys = state::keys_id(source == nullptr ? cluster : *source);
+  address.servers_keys = state::keys_of(source == nullptr ? cluster : *source);
   return address;
 }
 

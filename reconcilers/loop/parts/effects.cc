@@ -43,15 +43,15 @@ std::vector<event::Event> with_credentials(Ports& ports, const state::Cluster* c
   if (cluster == nullptr) return intents;
   for (event::Event& intent : intents) {
     if (intent.task_launch_intended().inputs().has_renew_at_us()) {
-      ports.add_credentials(state::keys_id(*cluster), place, *intent.mutable_task_launch_intended()->mutable_launch());
+      ports.add_credentials(state::keys_of(*cluster), place, *intent.mutable_task_launch_intended()->mutable_launch());
     } else if (intent.task_launch_intended().inputs().has_upstream()) {
       event::TaskLaunchIntended& task = *intent.mutable_task_launch_intended();
       ports.add_companion_secrets(task.inputs(), *task.mutable_launch());
     } else if (intent.rehearsal_intended().launch().inputs().secure()) {
       // Lost keys are not replaced for a trial.
-      if (state::has_used_keys(*cluster) && !ports.has_keys(state::keys_id(*cluster))) continue;
+      if (state::has_used_keys(*cluster) && !ports.has_keys(state::keys_of(*cluster))) continue;
       event::RehearsalIntended& rehearsal = *intent.mutable_rehearsal_intended();
-      ports.add_credentials(state::keys_id(*cluster), rehearsal.place(), *rehearsal.mutable_launch()->mutable_launch());
+      ports.add_credentials(state::keys_of(*cluster), rehearsal.place(), *rehearsal.mutable_launch()->mutable_launch());
     }
   }
   return intents;

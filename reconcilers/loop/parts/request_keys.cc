@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "core/state/isolation.h"
+
 namespace esaas::loop {
 namespace {
 
@@ -29,6 +31,7 @@ std::optional<Result<Accepted>> RequestKeys::find(const Submission& submission) 
   if (!stored) return std::unexpected(stored.error());
   if (!stored->has_value()) return std::nullopt;
   const store::IdempotencyEntry& entry = **stored;
+  if (entry.seq < state::first_own_seq(journal_.state().find_tenant(submission.caller.tenant))) return std::nullopt;
   if (entry.body_hash != submission.body_hash) return std::unexpected(another_body());
   return Accepted{.operation_id = entry.operation_id, .seq = entry.seq, .revision = entry.revision, .replayed = true};
 }

@@ -2,11 +2,8 @@ package missing;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.apache.lucene.analysis.TokenStream;
-import org.apache.lucene.analysis.standard.StandardTokenizer;
 import org.elasticsearch.Build;
 import org.elasticsearch.client.internal.node.NodeClient;
 import org.elasticsearch.cluster.metadata.IndexNameExpressionResolver;
@@ -14,21 +11,10 @@ import org.elasticsearch.cluster.node.DiscoveryNodes;
 import org.elasticsearch.common.io.stream.NamedWriteableRegistry;
 import org.elasticsearch.common.settings.*;
 import org.elasticsearch.features.NodeFeature;
-import org.elasticsearch.index.analysis.TokenFilterFactory;
-import org.elasticsearch.index.analysis.TokenizerFactory;
-import org.elasticsearch.indices.analysis.AnalysisModule.AnalysisProvider;
 import org.elasticsearch.plugins.*;
 import org.elasticsearch.rest.*;
 
-public class Missing extends Plugin implements AnalysisPlugin, ActionPlugin {
-  /** The security index uses its filters only to search users by e-mail address. */
-  record Unchanged(String name) implements TokenFilterFactory {
-    @Override
-    public TokenStream create(TokenStream tokens) {
-      return tokens;
-    }
-  }
-
+public class Missing extends Analysis implements ActionPlugin {
   record Root(String cluster) implements RestHandler {
     @Override
     public List<Route> routes() {
@@ -40,18 +26,6 @@ public class Missing extends Plugin implements AnalysisPlugin, ActionPlugin {
       String body = "{\"cluster_name\":\"%s\",\"version\":{\"number\":\"%s\"}}".formatted(cluster, Build.current().version());
       channel.sendResponse(new RestResponse(RestStatus.OK, "application/json", body));
     }
-  }
-
-  @Override
-  public Map<String, AnalysisProvider<TokenFilterFactory>> getTokenFilters() {
-    AnalysisProvider<TokenFilterFactory> unchanged = (index, environment, name, settings) -> new Unchanged(name);
-    return Map.of("pattern_capture", unchanged, "unique", unchanged);
-  }
-
-  /** The same holds for this tokenizer. */
-  @Override
-  public Map<String, AnalysisProvider<TokenizerFactory>> getTokenizers() {
-    return Map.of("uax_url_email", (index, environment, name, settings) -> TokenizerFactory.newFactory(name, StandardTokenizer::new));
   }
 
   @Override

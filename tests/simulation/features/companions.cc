@@ -126,7 +126,7 @@ void Companions::check_at_rest() {
 void Companions::check_upstream(const std::string& task_id, const CompanionLaunch& launch,
                                 const state::Cluster& serving) {
   ++counts_["companion_at_rest"];
-  if (launch.authority != (serving.spec().security() ? state::keys_id(serving) : ""))
+  if (launch.authority != (serving.spec().security() ? state::keys_of(serving) : ""))
     journal_.violate(
         fmt::format("companion {} trusts \"{}\" and cannot reach {}", task_id, launch.authority, serving.name()));
   for (const std::string& address : launch.addresses) {

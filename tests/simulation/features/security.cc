@@ -61,6 +61,8 @@ void Security::act() {
   if (!cluster->spec().security() || prng_.chance(1, 10)) {
     request.mutable_security()->set_enabled(!cluster->spec().security());
     request.mutable_security()->set_confirm(cluster->name());
+  } else if (prng_.chance(1, 3)) {
+    request.mutable_restart()->set_authority(state::next_authority_step(*cluster));
   } else if (state::find_user(*cluster, user) != nullptr && prng_.chance(1, 2)) {
     request.mutable_remove_user()->set_name(user);
   } else {
@@ -100,8 +102,9 @@ void Security::check_at_rest() {
     const state::Cluster* cluster = fleet().find_cluster(process.launch.cluster);
     if (cluster == nullptr) continue;
     if (process.launch.expires_at <= clock_.now()) journal_.violate("task " + id + " keeps an expired certificate");
-    const std::string wanted = cluster->spec().security() ? state::keys_id(*cluster) : "";
-    if (runs_at_rest(*cluster) && process.launch.authority != wanted)
+    const std::string wanted = cluster->spec().security() ? state::keys_of(*cluster) : "";
+    // A step that was cancelled leaves nodes one behind.
+    if (runs_at_rest(*cluster) && !trust_each_other(process.launch.authority, wanted))
       journal_.violate(fmt::format("task {} trusts \"{}\", and not \"{}\"", id, process.launch.authority, wanted));
   }
   for (const auto& [name, cluster] : fleet().clusters) {

@@ -18,6 +18,19 @@ function stateOf({ evacuations, nodes }: Agent): string {
   return nodes.length > 0 ? t("Evacuating") : t("Evacuated");
 }
 
+function gapsOf({ not_enforced = [], limits_unknown }: Agent): string {
+  const names = {
+    cpu: t("CPU"),
+    memory: t("Memory"),
+    disk: t("Disk"),
+    processes: t("Processes"),
+    files: t("Files"),
+    network: t("Network"),
+  };
+  const gaps = [...not_enforced.map((kind) => names[kind]), ...(limits_unknown ? [t("Limits are not known")] : [])];
+  return gaps.length > 0 ? list(gaps) : NONE;
+}
+
 const columns = (): Column<Agent>[] => [
   { label: t("Agent"), view: (agent) => <strong title={agent.agent_id}>{agent.hostname}</strong> },
   {
@@ -45,6 +58,7 @@ const columns = (): Column<Agent>[] => [
         </div>
       ),
   },
+  { label: t("Not enforced"), wrap: true, text: gapsOf },
   { label: t("Reserved"), minor: true, text: (agent) => resources(agent.reserved) },
 ];
 

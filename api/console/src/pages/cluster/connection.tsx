@@ -7,11 +7,27 @@ import { list, NONE } from "../../i18n/format";
 import { href } from "../../router";
 import { Copyable } from "../../ui/copy";
 import { Problem } from "../../ui/feedback";
+import { ConfirmButton } from "../../ui/confirm";
 import { Section } from "../../ui/layout";
 import { Facts, type Column } from "../../ui/table";
 import { clientUrls, elasticsearchNodes, isReleased, isSecured, usersOf, type ClusterProps } from "./model";
 
 const authorityFile = ({ name }: Cluster) => `${name}-ca.pem`;
+
+const authoritySteps = () => ({
+  add: {
+    label: t("Add a new CA"),
+    consequence: t("The nodes restart one at a time. Then give the new file to all clients."),
+  },
+  use: {
+    label: t("Use the new CA"),
+    consequence: t("The nodes restart one at a time. Clients without the new file are cut off."),
+  },
+  drop: {
+    label: t("Drop the old CA"),
+    consequence: t("The nodes restart one at a time, and the old key is erased."),
+  },
+});
 
 function Authority({ cluster }: ClusterProps) {
   const { data, error, unrecorded } = useObservation("get_security", { cluster: cluster.name });
@@ -19,10 +35,21 @@ function Authority({ cluster }: ClusterProps) {
   if (!data) return <Problem error={error} />;
   if (!data.ca_certificate) return <>{t("Available when the first node starts.")}</>;
   const file = authorityFile(cluster);
+  const authority = data.next_authority_step ?? "add";
   return (
-    <a href={`data:application/x-pem-file,${encodeURIComponent(data.ca_certificate)}`} download={file}>
-      {t("Download {file}", { file })}
-    </a>
+    <div class="row">
+      <a href={`data:application/x-pem-file,${encodeURIComponent(data.ca_certificate)}`} download={file}>
+        {t("Download {file}", { file })}
+      </a>
+      <ConfirmButton
+        key={authority}
+        {...authoritySteps()[authority]}
+        route="restart_cluster"
+        subject={cluster.name}
+        params={{ cluster: cluster.name }}
+        body={(reason: string) => ({ authority, reason })}
+      />
+    </div>
   );
 }
 

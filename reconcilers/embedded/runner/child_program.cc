@@ -1,4 +1,4 @@
-#include "reconcilers/embedded/runner/docker_client.h"
+#include "reconcilers/embedded/runner/child_program.h"
 
 #include <signal.h>
 #include <spawn.h>
@@ -14,8 +14,8 @@
 namespace esaas::embedded {
 namespace {
 
-constexpr std::chrono::seconds kDockerDeadline{60};
-constexpr std::chrono::milliseconds kDockerPollInterval{20};
+constexpr std::chrono::seconds kProgramDeadline{60};
+constexpr std::chrono::milliseconds kProgramPollInterval{20};
 
 /// A file in memory: unlike a pipe, it never blocks the writer.
 class CapturedOutput {
@@ -40,13 +40,12 @@ class CapturedOutput {
   }
 
  private:
-  int fd_ = ::memfd_create("docker", MFD_CLOEXEC);
+  int fd_ = ::memfd_create("output", MFD_CLOEXEC);
 };
 
-Result<pid_t> spawn_docker(std::vector<std::string> arguments, int output, int errors) {
-  arguments.insert(arguments.begin(), "docker");
+Result<pid_t> spawn_program(std::vector<std::string> words, int output, int errors) {
   std::vector<char*> argv;
-  for (std::string& argument : arguments) argv.push_back(argument.data());
+  for (std::string& word : words) argv.push_back(word.data());
   argv.push_back(nullptr);
   posix_spawn_file_actions_t actions;
   ::posix_spawn_file_actions_init(&actions);
@@ -56,31 +55,31 @@ Result<pid_t> spawn_docker(std::vector<std::string> arguments, int output, int e
   if (error == 0) error = ::posix_spawnp(&pid, argv[0], &actions, nullptr, argv.data(), ::environ);
   ::posix_spawn_file_actions_destroy(&actions);
   if (error == 0) return pid;
-  return fail(ErrorCode::kUnavailable, std::string("cannot run docker (is it installed?): ") + std::strerror(error));
+  return fail(ErrorCode::kUnavailable, "cannot run " + words.front() + " (is it installed?): " + std::strerror(error));
 }
 
 }  // namespace
 
-Result<std::string> run_docker(std::vector<std::string> arguments, const std::function<bool()>& gives_up) {
+Result<std::string> run_program(const std::vector<std::string>& words, const std::function<bool()>& gives_up) {
   const CapturedOutput output;
   const CapturedOutput errors;
-  ESAAS_TRY(const pid_t pid, spawn_docker(std::move(arguments), output.fd(), errors.fd()));
+  ESAAS_TRY(const pid_t pid, spawn_program(words, output.fd(), errors.fd()));
   int status = -1;
   while (::waitpid(pid, &status, WNOHANG) == 0) {
     if (gives_up()) {
       ::kill(pid, SIGKILL);
       ::waitpid(pid, nullptr, 0);
-      return fail(ErrorCode::kUnavailable, "Docker did not answer in time");
+      return fail(ErrorCode::kUnavailable, words.front() + " did not end in time");
     }
-    std::this_thread::sleep_for(kDockerPollInterval);
+    std::this_thread::sleep_for(kProgramPollInterval);
   }
   if (status == 0) return output.tail();
   return fail(ErrorCode::kUnavailable, errors.tail());
 }
 
-Result<std::string> run_docker(std::vector<std::string> arguments) {
-  const auto deadline = std::chrono::steady_clock::now() + kDockerDeadline;
-  return run_docker(std::move(arguments), [&] { return std::chrono::steady_clock::now() > deadline; });
+Result<std::string> run_program(const std::vector<std::string>& words) {
+  const auto deadline = std::chrono::steady_clock::now() + kProgramDeadline;
+  return run_program(words, [&] { return std::chrono::steady_clock::now() > deadline; });
 }
 
 }  // namespace esaas::embedded

@@ -1,0 +1,39 @@
+#include "api/routes/gaps.h"
+
+#include "core/model/address.h"
+#include "core/state/node_facts.h"
+
+namespace esaas::api {
+namespace {
+
+void add_limit_gaps(const mesos::Survey& survey, const std::string& agent, Gaps& gaps) {
+  const auto found = survey.agents.find(agent);
+  gaps.why_unknown =
+      found == survey.agents.end() ? "the master has not listed it as active" : found->second.why_unknown;
+  if (!gaps.why_unknown.empty()) return;
+  if (!found->second.limits_cpu) gaps.kinds.insert("cpu");
+  if (!found->second.limits_memory) gaps.kinds.insert("memory");
+  if (!found->second.limits_disk) gaps.kinds.insert("disk");
+}
+
+}  // namespace
+
+std::map<std::string, Gaps> gaps_by_agent(const loop::Picture& fleet, const mesos::Survey& survey,
+                                          const HasFirewall& has_firewall) {
+  std::map<std::string, Gaps> by_agent;
+  for (const auto& cluster : fleet.clusters) {
+    for (const state::Node& node : cluster->nodes()) {
+      if (!state::may_run(node)) continue;
+      const auto [entry, is_new] = by_agent.try_emplace(node.place().agent_id());
+      Gaps& gaps = entry->second;
+      if (is_new) add_limit_gaps(survey, entry->first, gaps);
+      const model::LaunchInputs& inputs = node.task().inputs();
+      if (!inputs.confined()) gaps.kinds.insert({"processes", "files"});
+      const bool is_fenced = inputs.has_network_group() && has_firewall(model::address_of(node.place()));
+      if (!is_fenced && !cluster->spec().security()) gaps.kinds.insert("network");
+    }
+  }
+  return by_agent;
+}
+
+}  // namespace esaas::api

@@ -1,0 +1,29 @@
+#pragma once
+// Gaps: the limits and boundaries between tenants that an agent does not enforce. Pure.
+
+#include <array>
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "reconcilers/loop/front.h"
+
+namespace esaas::api {
+
+inline constexpr std::array<std::string_view, 6> kGapKinds{"cpu", "memory", "disk", "processes", "files", "network"};
+
+struct Gaps {
+  std::set<std::string_view> kinds = {};
+  std::string why_unknown = {};  ///< whether it limits the first three is not known
+};
+
+/// Tells whether the agent at an address keeps its firewall's rules current.
+using HasFirewall = std::function<bool(const std::string&)>;
+
+/// By id, of the agents on which tasks run.
+std::map<std::string, Gaps> gaps_by_agent(const loop::Picture& fleet, const mesos::Survey& survey,
+                                          const HasFirewall& has_firewall);
+
+}  // namespace esaas::api

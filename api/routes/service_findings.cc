@@ -1,0 +1,128 @@
+#include "api/routes/service_findings.h"
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+
+#include "reconcilers/requests/index_replicas.h"
+
+namespace esaas::api {
+namespace {
+
+using mesos::AgentSetup;
+
+/// The header Date has whole seconds, and an answer takes its time.
+constexpr Duration kClockSkewMax = std::chrono::seconds{10};
+constexpr Duration kCertificateNotice = std::chrono::days{30};
+
+struct AgentCheck {
+  const char* check;
+  bool (*is_wrong)(const AgentSetup&);
+  const char* problem;
+  const char* remedy;
+};
+
+constexpr std::array kLimitChecks{
+    AgentCheck{"cpu_limit", [](const AgentSetup& agent) { return !agent.limits_cpu; },
+               "Tasks can use more processor time than is billed",
+               "Add cgroups/cpu to their --isolation, and set --cgroups_enable_cfs."},
+    AgentCheck{"memory_limit", [](const AgentSetup& agent) { return !agent.limits_memory; },
+               "Tasks can use more memory than is billed", "Add cgroups/mem to their --isolation."},
+    AgentCheck{"disk_limit", [](const AgentSetup& agent) { return !agent.limits_disk; },
+               "A volume can outgrow its size and fill the disk of others",
+               "Add disk/xfs to their --isolation, and set --enforce_container_disk_quota; or offer only MOUNT disks."},
+};
+constexpr const char* kEmbeddedLimits =
+    "Run the embedded Mesos as root with mesos.embedded_mesos.limits = true, and restart the clusters. Older volumes "
+    "stay "
+    "unlimited until their agents are evacuated.";
+
+constexpr std::array kAgentChecks{
+    AgentCheck{"agent_credentials", [](const AgentSetup& agent) { return !agent.authenticates; },
+               "Anyone can start a container that is not confined",
+               "Set --authenticate_http_readwrite there, and add the controller's credentials to --http_credentials."},
+    AgentCheck{"clocks", [](const AgentSetup& agent) { return std::chrono::abs(agent.clock_ahead) > kClockSkewMax; },
+               "The clock differs from the controller's by more than 10 s",
+               "Run NTP on all machines: certificates and the times of snapshots depend on it."},
+};
+
+void check_agents(const mesos::Survey& survey, const AgentCheck& check, const char* remedy,
+                  std::vector<Finding>& findings) {
+  std::vector<std::string> hosts;
+  for (const auto& [id, agent] : survey.agents) {
+    if (agent.why_unknown.empty() && check.is_wrong(agent)) hosts.push_back(agent.hostname);
+  }
+  std::ranges::sort(hosts);
+  if (hosts.empty()) return;
+  findings.push_back({check.check, "", std::string(check.problem) + " on " + reconcile::listed(hosts) + ".", remedy});
+}
+
+void add_unknown_agents(const mesos::Survey& survey, std::vector<Finding>& findings) {
+  std::vector<std::string> hosts;
+  std::string why;
+  for (const auto& [id, agent] : survey.agents) {
+    if (agent.why_unknown.empty()) continue;
+    if (hosts.empty()) why = agent.why_unknown;
+    hosts.push_back(agent.hostname);
+  }
+  if (hosts.empty()) return;
+  findings.push_back({"agents", "",
+                      "The flags of " + reconcile::listed(hosts) + " cannot be read, so their limits are not known (" +
+                          hosts.front() + ": " + why + ").",
+                      "Let the controller reach the agents' port, and allow its principal view_flags there."});
+}
+
+}  // namespace
+
+void add_mesos_findings(const Setup& setup, const mesos::Survey& survey, std::vector<Finding>& findings) {
+  for (const AgentCheck& check : kLimitChecks)
+    check_agents(survey, check, setup.is_embedded ? kEmbeddedLimits : check.remedy, findings);
+  add_unknown_agents(survey, findings);
+  if (setup.is_embedded) return;
+  for (const AgentCheck& check : kAgentChecks) check_agents(survey, check, check.remedy, findings);
+  if (!survey.master) {
+    findings.push_back({"masters", "", "The master does not show its flags, so its set-up cannot be checked.",
+                        "Allow the controller's principal view_flags in the masters' --acls."});
+    return;
+  }
+  if (!survey.master->authenticates) {
+    findings.push_back(
+        {"masters", "", "The master serves frameworks or operators that have no credentials.",
+         "Set --authenticate_frameworks, --authenticate_http_frameworks and --authenticate_http_readwrite."});
+  }
+  if (!survey.master->has_access_lists) {
+    findings.push_back(
+        {"access_lists", "", "The master has no access lists: any principal can destroy the volumes of ESaaS.",
+         "Set --acls so that only the controller's principal may use its roles and destroy its volumes."});
+  }
+}
+
+void add_certificate_finding(const Setup& setup, Time now, std::vector<Finding>& findings) {
+  if (!setup.certificate_expires_at || now + kCertificateNotice < *setup.certificate_expires_at) return;
+  findings.push_back(
+      {"certificates", "",
+       "The certificate of the API is valid only until " + to_rfc3339(*setup.certificate_expires_at) + ".",
+       "Renew http.certificate_file, and restart the controller."});
+}
+
+void add_backup_finding(const BackupStatus& backups, std::vector<Finding>& findings) {
+  if (backups.failed.empty()) return;
+  findings.push_back({"backups", "", "The newest backup of the log has failed: " + backups.why,
+                      "Remove the cause, and run: esaas backup take"});
+}
+
+void add_kafka_findings(const std::vector<ControllerView>& controllers, std::vector<Finding>& findings) {
+  bool has_standby = false;
+  for (const ControllerView& one : controllers) {
+    if (one.role == ControllerView::Role::kGone) continue;
+    has_standby = has_standby || (one.role == ControllerView::Role::kStandby && one.problem.empty());
+    if (one.problem.empty()) continue;
+    findings.push_back({"kafka", "", "Controller " + one.name + " cannot lead: " + one.problem,
+                        one.is_halted ? "esaas log refill" : "esaas controllers"});
+  }
+  if (!has_standby)
+    findings.push_back({"standby", "", "No standby could take over from the leader.",
+                        "Start a second controller with the same [ha]."});
+}
+
+}  // namespace esaas::api

@@ -1,0 +1,48 @@
+#include "reconcilers/effects/mesos/flags.h"
+
+#include <algorithm>
+#include <string_view>
+
+namespace esaas::mesos {
+namespace {
+
+std::string flag_value(const Flags& flags, std::string_view name) {
+  const auto found = std::ranges::find(flags, name, &wire::Flag::name);
+  return found == flags.end() ? std::string() : found->value();
+}
+
+bool is_flag_on(const Flags& flags, std::string_view name) { return flag_value(flags, name) == "true"; }
+
+}  // namespace
+
+MasterSetup master_setup(const Flags& flags) {
+  const std::string authorizers = flag_value(flags, "authorizers");
+  return {.authenticates = is_flag_on(flags, "authenticate_frameworks") &&
+                           is_flag_on(flags, "authenticate_http_frameworks") &&
+                           is_flag_on(flags, "authenticate_http_readwrite"),
+          .has_access_lists = !flag_value(flags, "acls").empty() || (!authorizers.empty() && authorizers != "local")};
+}
+
+AgentSetup agent_setup(const Flags& flags) {
+  const std::string isolators = "," + flag_value(flags, "isolation") + ",";
+  const auto has = [&](const std::string& name) { return isolators.contains("," + name + ","); };
+  const bool has_all = has("cgroups/all") || has("cgroups");
+  const bool counts_disk = has("disk/xfs") || has("disk/du") || has("posix/disk");
+  // Without the two flags the isolators only weigh and count.
+  return {.limits_cpu = (has_all || has("cgroups/cpu")) && is_flag_on(flags, "cgroups_enable_cfs"),
+          .limits_memory = has_all || has("cgroups/mem"),
+          .limits_disk = counts_disk && is_flag_on(flags, "enforce_container_disk_quota"),
+          .authenticates = is_flag_on(flags, "authenticate_http_readwrite")};
+}
+
+bool has_only_mount_volumes(const wire::master::Response::GetAgents::Agent& agent) {
+  bool has_one = false;
+  for (const wire::Resource& resource : agent.total_resources()) {
+    if (!resource.disk().has_persistence()) continue;
+    if (resource.disk().source().type() != wire::Resource::DiskInfo::Source::MOUNT) return false;
+    has_one = true;
+  }
+  return has_one;
+}
+
+}  // namespace esaas::mesos

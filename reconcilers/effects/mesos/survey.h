@@ -1,0 +1,32 @@
+#pragma once
+// Survey: what the master and the agents say of their own set-up. Plain values; they are no part of the log.
+
+#include <map>
+#include <optional>
+#include <string>
+
+#include "core/base/time.h"
+
+namespace esaas::mesos {
+
+struct AgentSetup {
+  std::string hostname = {};
+  std::string why_unknown = {};  ///< its flags could not be read, and what follows says nothing
+  bool limits_cpu = false;
+  bool limits_memory = false;
+  bool limits_disk = false;
+  bool authenticates = false;
+  Duration clock_ahead = {};  ///< of the controller's, to a second; 0 also when it tells no time
+};
+
+struct MasterSetup {
+  bool authenticates = false;  ///< frameworks of both APIs, and operators
+  bool has_access_lists = false;
+};
+
+struct Survey {
+  std::optional<MasterSetup> master = {};                      ///< absent: it does not show its flags
+  std::map<std::string, AgentSetup, std::less<>> agents = {};  ///< the active ones, by id
+};
+
+}  // namespace esaas::mesos
