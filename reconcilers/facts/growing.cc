@@ -19,9 +19,13 @@ bool is_refused(const Node& node, const model::Resources& after) {
 
 }  // namespace
 
-bool may_grow(const Node& node, const model::Resources& after) {
+bool could_grow(const Node& node, const model::Resources& after) {
   return is_reserved(node) && !node.removing() && node.ever_joined() && !is_given_up(node) &&
-         !is_smaller(after, node.resources()) && !is_refused(node, after);
+         !is_smaller(after, node.resources());
+}
+
+bool may_grow(const Node& node, const model::Resources& after) {
+  return could_grow(node, after) && !is_refused(node, after);
 }
 
 bool keeps_from_launch(const Node& node) {

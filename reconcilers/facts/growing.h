@@ -8,6 +8,8 @@
 namespace esaas::reconcile {
 
 /// The node could get that size where it is, as far as its record tells: whether its agent has room is another matter.
+bool could_grow(const state::Node& node, const model::Resources& after);
+/// And that was not refused before.
 bool may_grow(const state::Node& node, const model::Resources& after);
 
 /// The place is, or may soon be, between two sizes, so that no task may be launched on it.

@@ -349,15 +349,17 @@ void go_on(const View& view, Draft& draft, const Node& node) {
   }
 }
 
-/// Its replacement would wait for ever, so it grows after all. The pause keeps a refusal of Mesos from being repeated
-/// at once.
+/// Its replacement would wait for ever, and so would its restart. The pause keeps a refusal of Mesos from being
+/// repeated at once.
 void grow_if_undrainable(const View& view, Draft& draft, const Node& node) {
   const model::Resources* after = wanted_size(view.cluster(), node);
-  if (after == nullptr || !equal(node.growth_refused(), *after) || node.place().disk_source().type() == kMountDisk)
+  if (after == nullptr || is_nothing(lack_of(node.place(), *after)) || !could_grow(node, *after)) return;
+  if (lack_of(node.place(), *after).disk_mib > 0 && node.place().disk_source().type() == kMountDisk) return;
+  if (view.is_paused() || !(is_crashing(view, node) || is_red_and_full(view, node))) return;
+  if (draft.has_action("grow_place") || draft.has_action("refuse_growth") || draft.has_hold(kWaitsForRoom, node.name()))
     return;
-  if (is_given_up(node) || view.is_paused() || !(is_crashing(view, node) || is_red_and_full(view, node))) return;
-  const bool is_due = held_for(view, kWaitsForRoom, node) >= view.settings().growth_patience;
-  if (is_due && !draft.has_action("grow_place") && take_room(view, draft, node, *after)) return;
+  const bool is_due = may_grow(node, *after) || held_for(view, kWaitsForRoom, node) >= view.settings().growth_patience;
+  if (is_due && take_room(view, draft, node, *after)) return;
   draft.hold(kWaitsForRoom, node.name(),
              {"The node is too small to hand its data over. It is resized in place when its agent, " +
                   node.place().hostname() + ", offers the additional resources.",
@@ -376,10 +378,6 @@ bool begin_growth(const View& view, Draft& draft, const Node& node, const model:
   }
   if (lacking.disk_mib > 0 && node.place().disk_source().type() == kMountDisk) {
     refuse(draft, node, after, "It uses a whole disk, which cannot grow.");
-    return true;
-  }
-  if (is_crashing(view, node)) {
-    look_for_room(view, draft, node, after);
     return true;
   }
   if (!is_joined(node)) {
@@ -404,7 +402,7 @@ void reconcile_growth(const View& view, Draft& draft) {
     // The place of one that leaves is given back as a whole (release.h).
     if (!is_reserved(node) || node.removing()) continue;
     if (node.has_growth()) go_on(view, draft, node);
-    if (!one_grows && node.has_growth_refused()) grow_if_undrainable(view, draft, node);
+    if (!one_grows) grow_if_undrainable(view, draft, node);
   }
 }
 

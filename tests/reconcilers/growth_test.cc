@@ -53,6 +53,8 @@ TEST(Growth, IsTheWayOutOfTooLittleMemory) {
   EXPECT_THAT(actions_of(scene), testing::Not(testing::Contains("grow_place")));
   scene.node("data-0").set_failures(2);
   EXPECT_THAT(actions_of(scene), testing::Contains("grow_place"));
+  scene.node("data-0").mutable_restart();
+  EXPECT_THAT(actions_of(scene), testing::Contains("grow_place")) << "also when its restart made it crash";
 }
 
 TEST(Growth, BeginsAfterAllWhenTheVolumeFillsDuringItsReplacement) {
