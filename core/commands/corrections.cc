@@ -58,6 +58,14 @@ bool is_elasticsearch_done(const state::Cluster& cluster) {
   });
 }
 
+/// After the second failure a configuration is taken back, as soon as the node's last words are read. A successor that
+/// came first would keep that configuration, and stop other nodes for it.
+std::uint32_t failures_until_stuck(const model::Request& request) {
+  const bool may_be_taken_back = request.has_configure() || request.has_install_plugin() ||
+                                 request.has_remove_plugin() || request.has_upgrade() || request.has_security();
+  return may_be_taken_back ? kFailedStartsMin + 1 : kFailedStartsMin;
+}
+
 /// Failures are counted anew when an operation begins (evolve_operation.cc).
 bool does_not_start(const state::Cluster& cluster, const state::Operation& active, const Node& node, Time now) {
   if (!node.has_task() || node.task().joined()) return false;
@@ -66,7 +74,7 @@ bool does_not_start(const state::Cluster& cluster, const state::Operation& activ
   if (node.task().inputs().has_definition() && (own == nullptr || own->name() != node.group())) return false;
   const bool runs_alone = !node.removing() && !model::is_terminal(node.task().state()) &&
                           has_waited(node.task().launched_at_us(), active, kOrdinaryWait, now);
-  if (node.failures() < kFailedStartsMin && !runs_alone) return false;
+  if (node.failures() < failures_until_stuck(active.request()) && !runs_alone) return false;
   return !is_companion(cluster, node) || is_elasticsearch_done(cluster);
 }
 

@@ -204,6 +204,8 @@ TEST(Stuck, IsAnOperationWithWhichANodeDoesNotStart) {
   fail_to_start(story);
   EXPECT_THAT(start_next(story), IsEmpty()) << "once may be the machine's fault";
   fail_to_start(story);
+  EXPECT_THAT(start_next(story), IsEmpty()) << "now the setting is taken back, if the node's last words blame it";
+  fail_to_start(story);
   const auto events = start_next(story);
   ASSERT_THAT(test::kinds_of(events), ElementsAre("operation_finished", "operation_started", "node_group_scaled"));
   EXPECT_EQ(events[0].operation_id(), active);
