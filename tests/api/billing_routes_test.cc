@@ -248,12 +248,12 @@ TEST_F(BillingRoutes, TakeTurnsWithInvoicesOfOneTenant) {
   publish();
   go_on(30);
   {
-    const auto turn = take_invoice_turn(api_.front.log, "shop");
+    const auto turn = take_invoice_turn(api_.log(), "shop");
     ASSERT_TRUE(turn);
     const auto refused = close("2016-10");
     EXPECT_EQ(refused.status, 409U);
     EXPECT_EQ(refused.problem_rule(), "corrected_meanwhile");
-    EXPECT_TRUE(take_invoice_turn(api_.front.log, "other")) << "each has its own";
+    EXPECT_TRUE(take_invoice_turn(api_.log(), "other")) << "each has its own";
     const auto others = client_->request("POST", "/v1/invoices", R"({"tenant":"other","month":"2016-10"})");
     EXPECT_EQ(others.status, 202U) << others.body;
   }

@@ -160,7 +160,7 @@ store::Batch metered(const store::EventLog& log, std::uint64_t count) {
 /// Whose client has gone reads on, and others have to come to their turn all the same.
 TEST_F(ExportRoutes, OnlySoManyLookForTheirPageAtATime) {
   std::vector<Turn> others;
-  while (Turn turn = take_turn(api_.front.log, "exports/" + std::to_string(others.size()))) {
+  while (Turn turn = take_turn(api_.log(), "exports/" + std::to_string(others.size()))) {
     others.push_back(std::move(turn));
     if (get(target("csv", "&limit=1")).status != 200) break;
     ASSERT_LT(others.size(), 100U) << "there is no bound";

@@ -140,7 +140,7 @@ TEST_F(SinkRoutes, AreInTheAudit) {
 TEST_F(SinkRoutes, OfOneSinkOneChangeIsOnItsWayAtATime) {
   ASSERT_EQ(put("alerts", kWebhook).status, 202U);
   {
-    const auto turn = take_turn(api_.front.log, "sinks/alerts");
+    const auto turn = take_turn(api_.log(), "sinks/alerts");
     ASSERT_TRUE(turn);
     const auto refused = put("alerts", R"({"webhook":{"url":"http://127.0.0.1:9/","secret":"another-secret-43"}})");
     EXPECT_EQ(refused.status, 409U);

@@ -49,6 +49,8 @@ class TestApi {
   std::string admin_token;
   std::string last_token_id;                  ///< of the token that `make_token` made last
   std::atomic<Duration> ahead = Duration{0};  ///< of kTestNow: what the API takes for now
+  /// As the routes see it.
+  const store::EventLog& log() const { return renaming_log_; }
   http::Server& server() { return *server_; }
   EventFeed& feed() { return feed_; }
   void stop() { server_->stop(); }
