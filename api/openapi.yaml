@@ -3057,11 +3057,11 @@ components:
             properties:
               tenant: {type: string}
               cluster: {type: string}
-              cpu_milli_seconds: {type: number}
-              mem_mib_seconds: {type: number}
-              disk_mib_seconds: {type: number}
-              node_seconds: {type: number}
-              cluster_seconds: {type: number, description: That the cluster existed}
+              cpu_hours: {type: number}
+              mem_gib_hours: {type: number}
+              disk_gib_hours: {type: number}
+              node_hours: {type: number}
+              cluster_hours: {type: number, description: That the cluster existed}
     audit_entry:
       type: object
       required: [seq, at, action]
