@@ -62,9 +62,12 @@ std::string evacuations_of(const json::object& agent) {
 }
 
 std::string gaps_of(const json::object& agent) {
-  const bool has_gaps = agent.contains("not_enforced") && !agent.at("not_enforced").as_array().empty();
+  std::string gaps;
+  if (const json::value* list = agent.if_contains("not_enforced")) {
+    for (const json::value& gap : list->as_array()) gaps += (gaps.empty() ? "" : ", ") + std::string(gap.as_string());
+  }
   const std::string unknown = text_of(agent, "limits_unknown");
-  return (has_gaps ? "  not enforced: " + cell(agent, "not_enforced") + " (see esaas doctor)\n" : "") +
+  return (gaps.empty() ? "" : "  not enforced: " + gaps + " (see esaas doctor)\n") +
          (unknown.empty() ? "" : "  its limits are not known: " + unknown + "\n");
 }
 
