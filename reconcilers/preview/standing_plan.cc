@@ -5,6 +5,7 @@
 #include "core/events/event.pb.h"
 #include "core/state/fleet_state.h"
 #include "core/state/following.h"
+#include "core/state/launch_inputs.h"
 #include "core/state/node_facts.h"
 #include "reconcilers/guarded.h"
 
@@ -25,8 +26,15 @@ bool settings_are_in_force(const state::Cluster& cluster) {
          std::ranges::equal(cluster.voting_exclusions_intended(), cluster.voting_exclusions_applied());
 }
 
-bool is_settled(const Node& node) {
-  return !node.removing() && !node.has_growth() && !node.has_restart() && is_joined(node);
+/// A requested restart outlives an operation that was replaced.
+bool awaits_restart(const state::Cluster& cluster, const Node& node) {
+  return node.task().has_inputs() &&
+         node.task().inputs().restart_seq() != state::wanted_inputs(cluster, node).restart_seq();
+}
+
+bool is_settled(const state::Cluster& cluster, const Node& node) {
+  return !node.removing() && !node.has_growth() && !node.has_restart() && is_joined(node) &&
+         !awaits_restart(cluster, node);
 }
 
 /// Of a policy, and because of the clock alone.
@@ -58,13 +66,14 @@ bool is_at_rest(const state::Cluster& cluster) {
   if (!cluster.side_operations().empty() || !cluster.requests().empty() || cluster.has_full_restart()) return false;
   if (cluster.phase() == state::CLUSTER_PHASE_SUSPENDED) {
     return std::ranges::all_of(cluster.nodes(), [&](const Node& node) {
-      return state::shall_run(cluster, node) ? is_settled(node) : is_stopped(node);
+      return state::shall_run(cluster, node) ? is_settled(cluster, node) : is_stopped(node);
     });
   }
   if (cluster.phase() != state::CLUSTER_PHASE_RUNNING || !settings_are_in_force(cluster)) return false;
   const model::HealthStatus health = cluster.health().status();
   const bool is_well = health == model::HEALTH_STATUS_GREEN || health == model::HEALTH_STATUS_YELLOW;
-  return is_well && !cluster.nodes().empty() && std::ranges::all_of(cluster.nodes(), is_settled);
+  return is_well && !cluster.nodes().empty() &&
+         std::ranges::all_of(cluster.nodes(), [&](const Node& node) { return is_settled(cluster, node); });
 }
 
 Plan plan_at_rest(const state::Cluster& cluster, const state::Tenant* tenant, const Settings& settings, Time now) {

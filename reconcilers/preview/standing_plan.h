@@ -9,7 +9,7 @@
 namespace esaas::reconcile {
 
 /// Nothing is under way: no operation runs or waits, no request is unanswered, every setting is in force, and every
-/// node has joined (of a suspended cluster: has stopped).
+/// node has joined since its last restart was requested (of a suspended cluster: has stopped).
 bool is_at_rest(const state::Cluster& cluster);
 
 /// What Elasticsearch would answer if all were as the state has it: a node that had joined, and was not told to stop,

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/events/event.pb.h"
+#include "core/state/launch_inputs.h"
 #include "reconcilers/preview/standing_plan.h"
 #include "store/log/record_codec.h"
 #include "store/views/sentence.h"
@@ -100,6 +101,11 @@ TEST(StandingPlan, SomethingUnderWayIsNoRest) {
   busy = cluster;
   busy.mutable_health()->set_status(model::HEALTH_STATUS_UNKNOWN);
   EXPECT_FALSE(is_at_rest(busy));
+  busy = cluster;
+  state::settle_inputs(busy);
+  busy.clear_restart_seqs();
+  busy.add_restart_seqs(1'000'000);
+  EXPECT_FALSE(is_at_rest(busy)) << "a restart whose operation was replaced";
 }
 
 }  // namespace
