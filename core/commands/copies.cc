@@ -96,7 +96,8 @@ Result<void> check_follower(const state::Cluster& cluster, const model::Request&
   if (request.has_set_user() || request.has_remove_user() || request.has_restore_snapshot()) {
     return unfit(follows + " and takes its users and indices from there");
   }
-  if (request.has_restore_kept() && !request.restore_kept().index()) {
+  // Nothing is copied to a former source before its rescue, which may need the volume.
+  if (request.has_restore_kept() && !request.restore_kept().index() && stage != model::COPY_STAGE_RESCUING) {
     return unfit(fmt::format("{}, and the copy would overwrite the volume: first `esaas cluster release {} --detach`",
                              follows, cluster.name()));
   }

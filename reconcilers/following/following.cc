@@ -415,6 +415,9 @@ class Follower {
   void rescue() {
     // Until every proxy has moved, more writes may arrive here.
     if (!has_left_this_cluster(view_)) return wait_for_proxies();
+    // The volume may have lost writes too.
+    const state::Operation* active = view_.input().operation;
+    if (active != nullptr && active->request().has_restore_kept()) return draft_.check_soon();
     const CopyResult* result = work();
     if (result == nullptr) return;
     std::string why = result->lost_writes == 0

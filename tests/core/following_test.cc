@@ -42,6 +42,7 @@ class FollowingTest : public testing::Test {
       const OfferSet none{std::vector<Offer>{}};
       const state::Cluster& cluster = story_.cluster(name);
       const Input input{.cluster = cluster,
+                        .operation = story_.state.find_operation(cluster.active_operation()),
                         .side_operations = state::side_operations_of(story_.state, cluster),
                         .fleet = &story_.state,
                         .observation = &seen_,
@@ -97,6 +98,15 @@ class FollowingTest : public testing::Test {
 
   void set_health(model::HealthStatus status) {
     story_.state.clusters.at("search").mutable_health()->set_status(status);
+  }
+
+  void keep_a_volume_of(const std::string& cluster) {
+    event::Event event;
+    event.set_cluster(cluster);
+    model::Kept& kept = *event.mutable_kept_began()->mutable_kept();
+    kept.set_name(cluster + ".data-0.volume-1");
+    kept.mutable_volume()->set_agent_id("agent-1");
+    story_.fold(event);
   }
 
   void start_queued() {
@@ -400,13 +410,17 @@ TEST_F(FollowingTest, DirectWritesAreToldOnce) {
 TEST_F(FollowingTest, AFollowersVolumeIsNotRestoredForTheCopyToOverwriteIt) {
   story_.accept(on("next", R"({"copy":{"source":"search","standby":true}})"));
   EXPECT_EQ(answer({}), model::COPY_STAGE_FOLLOWING);
-  event::Event event;
-  event.set_cluster("next");
-  model::Kept& kept = *event.mutable_kept_began()->mutable_kept();
-  kept.set_name("next.data-0.volume-1");
-  kept.mutable_volume()->set_agent_id("agent-1");
-  story_.fold(event);
+  keep_a_volume_of("next");
   EXPECT_EQ(story_.refusal(on("next", R"({"restore_kept":{"name":"next.data-0.volume-1"}})")).rule, "fits_following");
+}
+
+TEST_F(FollowingTest, AFormerSourcesVolumeIsRestoredBeforeItsRescueEnds) {
+  force_switch();
+  keep_a_volume_of("search");
+  story_.accept(on("search", R"({"restore_kept":{"name":"search.data-0.volume-1"}})"));
+  EXPECT_FALSE(settle("search").copy);
+  story_.finish_active("search");
+  EXPECT_EQ(answer({}, "search"), model::COPY_STAGE_COPYING);
 }
 
 TEST_F(FollowingTest, ARedTargetBlocksTheSwitchAndItsIndexIsNamed) {

@@ -242,7 +242,7 @@ class Settling:
             if kept["name"] in service.unwanted:
                 self.take("kept purge", name, "is red with an index that its owner deleted", world.request, "kept", "purge", name,
                           kept["name"], "--confirm", name)
-            elif name in world.given_up and "restore_kept" not in asked and not stage_of(cluster):
+            elif name in world.given_up and "restore_kept" not in asked and stage_of(cluster) in (None, "rescuing"):
                 self.take("kept restore", name, "is red without a node that was given up", world.request, "kept", "restore", name, kept["name"])
         is_whole = all(node.get("task", {}).get("joined") for node in cluster["nodes"])
         if cluster["spec"]["version"].startswith("2.") and is_whole and unchanged_seconds > (20 if count_of(cluster) == 1 else 70):

@@ -99,7 +99,8 @@ Result<void> restore_index(const Side& follower, const Side& leader, const std::
   Notes unused;
   const Definitions definitions{leader, {follower.version, leader.version, unused}};
   auto found = read_index(leader, name);
-  if (failed_with(found, ErrorCode::kNotFound)) {
+  const bool is_new = failed_with(found, ErrorCode::kNotFound);
+  if (is_new) {
     ESAAS_TRY(const Index created, definitions.create(original));
     found = definitions.update(original, created);
   }
@@ -122,6 +123,7 @@ Result<void> restore_index(const Side& follower, const Side& leader, const std::
   }));
   ESAAS_CHECK(refresh(target));
   ESAAS_CHECK(restore_aliases(definitions, original));
+  if (is_new) ESAAS_CHECK(change_blocks(leader, name, {}, {.read_only = Blocks::of(original).read_only}));
   ESAAS_TRY(const Place receipts, open_receipts(follower));
   return write_checkpoint(receipts, name,
                           {.source_uuid = there.uuid, .target_uuid = original.uuid, .saved_stamp = std::move(stamp)});

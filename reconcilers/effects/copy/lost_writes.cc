@@ -2,7 +2,11 @@
 
 #include "reconcilers/effects/copy/lost_writes.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 #include "core/base/text.h"
@@ -16,13 +20,13 @@ namespace esaas::copy {
 namespace {
 
 constexpr char kRescuedMarker[] = "rescued";
+constexpr std::size_t kNamesMax = 10;
 
 struct Rescue {
   const Side& former;
   const Place& receipts;
   const std::string& switch_id;
   const std::string& name;
-  const Index* on_former;
   const Index* on_leader;
   bool had_copy;  ///< at the switch; if not, the receipts are of a copy that was deleted before
 
@@ -61,25 +65,32 @@ struct Rescue {
     return keep(lost, "delete");
   }
 
-  Result<void> run() const {
-    if (on_former != nullptr) {
-      ESAAS_CHECK(refresh({former, name}));
-      Result<void> scanned;
-      // Nothing is remembered between calls, so pages that are too large have to shrink within this one.
-      for (const std::int64_t size : {1000, 30, 1}) {
-        scanned = scan({former, name}, {.page = size}, [&](Documents& page) { return keep_writes(page); });
-        if (scanned) break;
-        ESAAS_CHECK(count_documents({former, name}));
-        ESAAS_CHECK(count_documents(receipts));
-      }
-      ESAAS_CHECK(scanned);
+  Result<void> find_writes() const {
+    ESAAS_CHECK(refresh({former, name}));
+    Result<void> scanned;
+    // No size is remembered between calls, so pages that are too large have to shrink within this one.
+    for (const std::int64_t size : {1000, 30, 1}) {
+      scanned = scan({former, name}, {.page = size}, [&](Documents& page) { return keep_writes(page); });
+      if (scanned) break;
+      ESAAS_CHECK(count_documents({former, name}));
+      ESAAS_CHECK(count_documents(receipts));
     }
-    // An index that was lost as a whole, with a disk, tells nothing of what clients deleted.
-    ESAAS_TRY(const Checkpoint copied, read_checkpoint(receipts, name));
-    if (!had_copy || on_former == nullptr || on_former->uuid != copied.source_uuid) return {};
+    return scanned;
+  }
+
+  Result<void> find_deletes() const {
     return scan_receipts(receipts, name, [&](Documents& page) { return keep_deletes(page); });
   }
 };
+
+std::unexpected<Error> lacks_shards(const std::vector<std::string>& indices) {
+  const std::string more = indices.size() > kNamesMax ? fmt::format(" and {} more", indices.size() - kNamesMax) : "";
+  return fail(ErrorCode::kUnavailable,
+              fmt::format("not all primary shards of {}{} are started on the former source; the other indices are "
+                          "rescued. If a node was given up, `esaas kept restore` brings its volume back. If a shard is "
+                          "lost for good, delete its index there, with the writes that only it has",
+                          fmt::join(indices | std::views::take(kNamesMax), ", "), more));
+}
 
 /// Tells the passes which indices of the former leader are copies that they may delete, and that the documents are
 /// saved. If that cannot be written down, as on a full disk, the passes keep both instead.
@@ -103,25 +114,34 @@ Result<void> rescue_all(const Side& former, const Side& leader, const std::strin
   }
   ESAAS_CHECK(update_inventory(former, old));
   ESAAS_TRY(const Place receipts, open_receipts(leader));
-  std::map<std::string, std::pair<const Index*, const Index*>> indices;
-  for (const auto& [name, index] : old.indices) indices[name].first = &index;
-  for (const auto& [name, index] : current.indices) indices[name].second = &index;
   ESAAS_TRY(const auto at_switch, read_marker(leader, kLeadsMarker));
+  ESAAS_TRY(auto activity, read_activity(former, old.readable()));
   std::map<std::string, Checkpoint> copies;
-  for (const auto& [name, both] : indices) {
+  std::vector<std::string> red;
+  for (const auto& [name, index] : old.indices) {
     // Documents that cannot be read whole stay in their index, which the former leader then keeps.
-    if (is_system_name(name) || (both.first != nullptr && !check_copyable(*both.first, former.version))) continue;
-    ESAAS_TRY(const Checkpoint copied, read_checkpoint(receipts, name));
-    const bool had_copy = at_switch.contains(digest_of(copied.target_uuid)) || at_switch.contains(digest_of(name));
-    const bool was_copied =
-        had_copy && both.first != nullptr && copied.source_uuid == both.first->uuid && copied.operations >= 0;
-    if (both.first != nullptr) {
-      Checkpoint& noted = copies[name] = was_copied ? Checkpoint{copied.target_uuid, copied.source_uuid} : Checkpoint();
-      ESAAS_TRY(noted.saved_stamp, stamp_of(former, *both.first));
+    if (is_system_name(name) || !check_copyable(index, former.version)) continue;
+    if (!activity[name].has_all_primaries(index)) {
+      red.push_back(name);
+      continue;
     }
-    const Rescue rescue{former, receipts, switch_id, name, both.first, both.second, had_copy};
-    ESAAS_CHECK(rescue.run());
+    ESAAS_TRY(Checkpoint copied, read_checkpoint(receipts, name));
+    const bool had_copy = at_switch.contains(digest_of(copied.target_uuid)) || at_switch.contains(digest_of(name));
+    const bool was_copied = had_copy && copied.source_uuid == index.uuid && copied.operations >= 0;
+    Checkpoint& noted = copies[name] = was_copied ? Checkpoint{copied.target_uuid, copied.source_uuid} : Checkpoint();
+    ESAAS_TRY(noted.saved_stamp, stamp_of(former, index));
+    // An earlier attempt has read it, and nobody has written to it since.
+    if (!noted.saved_stamp.empty() && noted.saved_stamp == copied.saved_stamp) continue;
+    const auto found = current.indices.find(name);
+    const Index* on_leader = found == current.indices.end() ? nullptr : &found->second;
+    const Rescue rescue{former, receipts, switch_id, name, on_leader, had_copy};
+    ESAAS_CHECK(rescue.find_writes());
+    // An index that was lost as a whole, with a disk, tells nothing of what clients deleted.
+    if (had_copy && copied.source_uuid == index.uuid) ESAAS_CHECK(rescue.find_deletes());
+    copied.saved_stamp = noted.saved_stamp;
+    ESAAS_CHECK(write_checkpoint(receipts, name, copied));
   }
+  if (!red.empty()) return lacks_shards(red);
   // Checkpoints from an earlier time as a follower would pass its indices off as copies.
   ESAAS_CHECK(ask_if_there(former, "DELETE", path_of(kReceipts)));
   note_copies(former, copies);

@@ -94,11 +94,8 @@ Result<std::string> stamp_of(const Side& side, const Index& index) {
   ESAAS_TRY(auto all, read_activity(side, path_of(index.name)));
   const IndexActivity& activity = all[index.name];
   // A shard that starts a moment later would look like a client's write.
-  if (!activity.has_all_primaries(index)) {
-    return fail(ErrorCode::kUnavailable, "not all primary shards of " + index.name +
-                                             " are started; if one is lost for good, `esaas cluster release --detach` "
-                                             "ends the copy, and `esaas kept restore` can then bring its volume back");
-  }
+  if (!activity.has_all_primaries(index))
+    return fail(ErrorCode::kUnavailable, "not all primary shards of " + index.name + " are started");
   if (activity.in_flight > 0) return "";
   std::string counters = index.uuid;
   for (const auto& [number, shard] : activity.shards) {

@@ -29,7 +29,8 @@ struct Checkpoint {
   std::string target_uuid;
   std::int64_t operations = -1;  ///< how many of the source's are surely copied; -1 before the first whole pass
   bool is_final = false;         ///< the source's index was closed just after that
-  /// `stamp_of` the follower's index when its documents were last saved on the leader, while they lack receipts.
+  /// `stamp_of` the follower's index when its documents were last saved on the leader, while they lack receipts. The
+  /// new leader has it too, until the rescue is over.
   std::string saved_stamp = {};
 };
 Result<Checkpoint> read_checkpoint(const Place& receipts, const std::string& index);

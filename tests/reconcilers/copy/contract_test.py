@@ -436,6 +436,22 @@ def copies_deleted_before_the_switch(link: Link) -> None:
     assert "later" not in uuids(former), "its clients deleted it after the switch"
 
 
+def red_former_source(link: Link) -> None:
+    """The other indices are rescued meanwhile, and are read only once."""
+    def unread(node: Node, method: str, path: str, body: str) -> tuple[int, str]:
+        return (503, "{}") if path.startswith("/whole/_search") else node.send(method, path, body)
+
+    former = link.source
+    create(former, "whole", {})
+    put(former, "1", {"n": 1}, "whole")
+    former.ask("PUT", "/absent?wait_for_active_shards=0", {"settings": {"index.routing.allocation.require._name": "nobody"}})
+    assert "shards of absent are" in str(link.attempt("rescue", switch="partly"))
+    link.target.ask("POST", "/esaas-lost-writes/_refresh")
+    same(link.target.ask("GET", "/esaas-lost-writes/_count")["count"], 1)
+    former.ask("DELETE", "/absent")
+    same(link.call("rescue", unread, switch="partly")["lost"], 1)
+
+
 def records_that_never_started(link: Link) -> None:
     """Only then is a person told that the index can be deleted."""
     def red(node: Node, method: str, path: str, body: str) -> tuple[int, str]:
@@ -510,7 +526,9 @@ def read_only_before_a_refresh(link: Link) -> None:
     same(b.ask("GET", "/copied/_count")["count"], 40)
     freeze("stranded")
     same(link.call("rescue", switch="frozen")["lost"], 40)
-    for node, index in ((a, "copied"), (b, "copied"), (a, "stranded")):
+    Link(link.driver, b, a).call("restore", indices=["stranded"])
+    same(b.send("PUT", f"/stranded/{type_of(b, 'stranded')}/40", "{}")[0], 403)
+    for node, index in itertools.product((a, b), ("copied", "stranded")):
         node.ask("PUT", f"/{index}/_settings", {"index.blocks.read_only": False})
 
 
@@ -534,7 +552,7 @@ def story(driver: str, a: Node, b: Node) -> None:
     index_made_anew(Link(driver, a, b))
     records_that_never_started(Link(driver, a, b))
     for step in (left_out_of_the_last_pass, direct_write_that_breaks_the_mapping, read_only_before_a_refresh,
-                 copies_deleted_before_the_switch):
+                 copies_deleted_before_the_switch, red_former_source):
         for node in (a, b):
             clear(node)
         step(Link(driver, a, b))
