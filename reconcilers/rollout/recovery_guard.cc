@@ -46,7 +46,7 @@ std::string_view default_of(const state::Cluster& cluster) {
   return kDefault;
 }
 
-bool is_ours(const IndexInfo& index) { return index.initial_shards == kAllCopies; }
+bool is_ours(const IndexInfo& index) { return index.initial_shards == kAllCopies || index.initial_shards == kAllNodes; }
 
 /// Nobody has set another value than what is the default anyway, so that ours may take its place.
 bool is_free(const IndexInfo& index, std::string_view by_default) {
@@ -126,6 +126,14 @@ bool knows_of_every_node(const View& view) {
   return std::ranges::all_of(view.cluster().nodes(), [&](const Node& node) {
     if (!view.holds_data(node) || !node.has_task()) return true;
     return (is_joined(node) && view.is_listed(node)) || view.answers_without(node);
+  });
+}
+
+/// Also those that leave: until they are drained, one of them may have the newest copy.
+bool are_all_members(const View& view) {
+  return std::ranges::all_of(view.cluster().nodes(), [&](const Node& node) {
+    if (!view.holds_data(node) || !node.ever_joined() || node.drain() == state::DRAIN_STATUS_FINISHED) return true;
+    return is_joined(node) && view.is_listed(node);
   });
 }
 
@@ -265,16 +273,23 @@ bool hold_red(const View& view, Draft& draft, const std::vector<std::string>& na
 void set_guards(const View& view, Draft& draft, const CopiesByIndex& indices, const std::vector<std::string>& exposed) {
   const auto data_nodes =
       std::ranges::count_if(view.cluster().nodes(), [&](const Node& node) { return view.holds_data(node); });
-  std::vector<std::string> names;
+  const bool has_everybody = are_all_members(view);
+  std::vector<std::string> for_all_nodes;
+  std::vector<std::string> for_all_copies;
   for (const IndexInfo& index : view.fresh()->indices) {
-    const bool is_exposed = std::ranges::binary_search(exposed, index.name) && index.replicas < data_nodes &&
-                            !indices.at(index.name).primary_is_nowhere;
-    if (is_exposed || may_be_guarded(view, index, indices)) names.push_back(index.name);
+    const auto copies = indices.find(index.name);
+    const bool is_red = copies != indices.end() && copies->second.primary_is_nowhere;
+    if (std::ranges::binary_search(exposed, index.name) && index.replicas < data_nodes && !is_red) {
+      for_all_nodes.push_back(index.name);
+    } else if ((index.initial_shards == kAllNodes && is_red && has_everybody) || may_be_guarded(view, index, indices)) {
+      for_all_copies.push_back(index.name);
+    }
   }
+  const std::vector<std::string>& names = for_all_nodes.empty() ? for_all_copies : for_all_nodes;
   if (names.empty()) return;
   std::string why = "A stale shard copy may become primary if another node is lost now.";
   const std::size_t said = why.size();
-  ask_for(view, draft, kSetGuard, kAllCopies, names, why);
+  ask_for(view, draft, kSetGuard, for_all_nodes.empty() ? kAllCopies : kAllNodes, names, why);
   if (why.size() == said) return;
   draft.hold(kGuardIsRefused, "", {std::move(why), {figure("indices", listed(names))}});
 }
@@ -419,8 +434,7 @@ bool wait_for_guard_to_stop_all(const View& view, Draft& draft) {
   std::string why =
       "The nodes stop once Elasticsearch confirms that stale shard copies cannot become primary "
       "(index.recovery.initial_shards).";
-  if (!repeat_unanswered(view, draft) && sees_all_answers(view))
-    ask_for(view, draft, kSetGuard, kAllCopies, names, why);
+  if (!repeat_unanswered(view, draft) && sees_all_answers(view)) ask_for(view, draft, kSetGuard, kAllNodes, names, why);
   draft.hold(kWaitsForGuard, "", {std::move(why), {figure("indices", listed(names))}});
   draft.check_soon();
   return false;

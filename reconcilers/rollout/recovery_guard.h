@@ -10,18 +10,21 @@
 // is taken away, with the default, once all copies are started again and no further node follows at once.
 //
 // Nodes that are all told to stop do not end at the same moment, and those that are left could promote a stale copy. So
-// before that, an index has "all" too if a copy is not started and a running data node might have it on its disk. The
-// same holds while a node starts again that had stopped without a warning, by a crash or a drain.
+// before that, an index is guarded too if a copy is not started and a running data node might have it on its disk. The
+// same holds while a node starts again that had stopped without a warning, by a crash or a drain. "all" only counts
+// copies, and those that moves have left behind count too: 2.x deletes them once all copies are started. So these
+// indices get a number that is never reached, and "all" when they lack a primary and every data node is a member.
 //
 // An index that lacks a copy for good would stay red. So it is taken away, too, from an index
 // - with a primary on no member, a minute after every data node became a member: no copy will come any more;
 // - with a primary on no member for as long as Settings::assignment_patience;
 // - when so long has passed since the last restart: as replicas are allocated elsewhere then (allocation.h).
 //
-// Elasticsearch alone remembers it. "all" is a synonym of "full", the value that its documentation names: "all" is ours
-// wherever it is seen, whatever became of the controller, the operation, or a request that comes late. What is neither
-// "all" nor the default is somebody else's and left alone, and where the nodes' own settings wait for all copies
-// nothing is set. An index that Elasticsearch does not let be changed is told by a hold and not waited for.
+// Elasticsearch alone remembers it. "all" is a synonym of "full", the value that its documentation names: "all" and
+// that number are ours wherever they are seen, whatever became of the controller, the operation, or a request that
+// comes late. What is neither ours nor the default is somebody else's and left alone, and where the nodes' own settings
+// wait for all copies nothing is set. An index that Elasticsearch does not let be changed is told by a hold and not
+// waited for.
 
 #include "reconcilers/plan/draft.h"
 #include "reconcilers/rules/launch_rules.h"
@@ -30,6 +33,8 @@ namespace esaas::reconcile {
 
 /// What an index has while we guard it.
 inline constexpr std::string_view kAllCopies = "all";
+/// With its sign, which nobody else would write.
+inline constexpr std::string_view kAllNodes = "+9999";
 
 /// The controller's own requests by which it is set and taken away.
 inline constexpr std::string_view kSetGuard = "policy_wait_for_all_copies";

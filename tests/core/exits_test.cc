@@ -337,7 +337,8 @@ void expect_as_before(const World& world, const std::string& story) {
   EXPECT_EQ(world.cluster().voting_exclusions_intended_size(), 0) << story;
   EXPECT_EQ(world.cluster().requests_size(), 0) << story;
   EXPECT_FALSE(world.cluster().has_full_restart()) << story;
-  for (const auto& [name, index] : world.indices) EXPECT_NE(index.initial_shards, "all") << story;
+  for (const auto& [name, index] : world.indices)
+    EXPECT_TRUE(index.initial_shards.empty() || index.initial_shards == "quorum") << story;
   EXPECT_EQ(world.joined().size(), world.cluster().spec().node_groups(0).count()) << story;
   for (const state::Node& node : world.cluster().nodes()) {
     EXPECT_FALSE(node.has_restart() || node.removing() || node.has_growth()) << story << ", " << node.name();

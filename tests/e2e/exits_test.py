@@ -60,7 +60,7 @@ class Exits(ClusterStory):
     def borrowed(self):
         settings = ask(self.known[0], "/_cluster/settings?flat_settings=true")["transient"]
         guards = [index for index, one in ask(self.known[0], "/_settings?flat_settings=true").items()
-                  if one["settings"].get("index.recovery.initial_shards") == "all"]
+                  if one["settings"].get("index.recovery.initial_shards") in ("all", "+9999")]
         excluded = settings.get("cluster.routing.allocation.exclude._name")
         enabled = settings.get("cluster.routing.allocation.enable", "all") != "all"
         return [one for one in (excluded, enabled, guards) if one]

@@ -40,9 +40,19 @@ class StaleCopy(ClusterStory):
         os.kill(pid, signal.SIGSTOP)
         return pid
 
-    def crash_the_primary_while_the_replica_returns(self):
+    def create_with_a_third_copy(self):
+        """An open scroll keeps a node from deleting the copy that moves away from it, and the engine counts that one too."""
         ask(self.known[0], "/early", {"settings": {"number_of_shards": 1, "number_of_replicas": 1}}, "PUT")
         ask(self.known[0], "/_cluster/health/early?wait_for_status=green&timeout=60s", timeout=70)
+        ask(self.known[0], "/early/note/0?refresh=true", {"n": 0}, "PUT")
+        ask(self.known[0], "/early/_search?scroll=10m&preference=_primary")
+        (first,) = (copy["node"] for copy in ask(self.known[0], "/_cat/shards/early?format=json") if copy["prirep"] == "p")
+        ask(self.known[0], "/early/_settings", {"index.routing.allocation.exclude._name": first}, "PUT")
+        self.esaas.wait("the copy has moved", lambda: all(
+            copy["state"] == "STARTED" and copy["node"] != first for copy in ask(self.known[0], "/_cat/shards/early?format=json")))
+
+    def crash_the_primary_while_the_replica_returns(self):
+        self.create_with_a_third_copy()
         holders = {copy["prirep"]: copy["node"] for copy in ask(self.known[0], "/_cat/shards/early?format=json")}
         (third,) = (f"{node['place']['hostname']}:{node['place']['http_port']}" for name, node in self.esaas.nodes(self.name).items()
                     if name not in holders.values())
@@ -63,7 +73,8 @@ class StaleCopy(ClusterStory):
         os.kill(primary, signal.SIGCONT)
         self.wait_whole(3, "after both crashes")
         assert ask(third, "/early/note/1")["found"]
-        ask(third, "/early", method="DELETE")
+        ask(third, "/_search/scroll/_all", method="DELETE")
+        ask(third, "/early", method="DELETE", timeout=30)
         self.learn_addresses()
 
     def resume_without(self, late):

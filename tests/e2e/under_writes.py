@@ -71,7 +71,7 @@ class UnderWrites(Killing):
         assert all(value in ("all", "") for value in left.values()), left
         of_indices = ask(self.known[0], "/_all/_settings?flat_settings=true", timeout=20)
         waiting = [index for index, each in of_indices.items()
-                   if each["settings"].get("index.recovery.initial_shards") == "all"]
+                   if each["settings"].get("index.recovery.initial_shards") in ("all", "+9999")]
         assert not waiting, f"these still wait for all of their copies: {waiting}"
 
     # --- operations that restart the nodes one after the other ---

@@ -125,9 +125,20 @@ TEST(RecoveryGuard, IsSetWhileANodeReturnsThatStoppedWithoutAWarning) {
   state::Task& task = *scene.node("data-1").mutable_task();
   task.set_joined(false);
   task.set_launched_at_us(to_us(scene.now));
-  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings all"));
+  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings +9999"));
   task.set_state(model::TASK_STATE_FAILED);
   EXPECT_THAT(asked(scene), IsEmpty()) << "its copy is out of reach";
+}
+
+TEST(RecoveryGuard, CountsCopiesOnlyWhenEveryDataNodeIsAMember) {
+  Scene scene = red("+9999");
+  EXPECT_THAT(asked(scene), IsEmpty());
+  scene.node("data-0").set_removing(true);
+  EXPECT_THAT(asked(scene), IsEmpty()) << "a node that leaves may have the newest copy";
+  scene = red("+9999");
+  scene.observation.nodes.insert(scene.observation.nodes.begin(), "data-0");
+  scene.node("data-0").mutable_task()->set_joined(true);
+  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings all"));
 }
 
 TEST(RecoveryGuard, IsNotSetAtRest) {
@@ -166,7 +177,7 @@ TEST(RecoveryGuard, IsSeenBeforeAllNodesStopWhereACopyMayBeStale) {
     Scene scene = suspended_without_a_replica();
     add_index(scene, "whole", {"data-1", "data-2"});
     if (is_deleted) scene.cluster.mutable_deleted()->set_until_at_us(to_us(scene.now + minutes{60}));
-    EXPECT_THAT(asked(scene), ElementsAre("/books/_settings all"));
+    EXPECT_THAT(asked(scene), ElementsAre("/books/_settings +9999"));
     EXPECT_FALSE(stops(scene, stop));
     std::ranges::find(scene.observation.indices, "books", &reconcile::IndexInfo::name)->initial_shards = "all";
     EXPECT_TRUE(stops(scene, stop));
@@ -183,7 +194,7 @@ TEST(RecoveryGuard, IsSeenBeforeAFullRestartAndStaysUntilAllHaveStopped) {
     scene.cluster.mutable_full_restart()->set_prepared(true);
     EXPECT_EQ(stops(scene, "stop_all_nodes"), value == "all");
     EXPECT_EQ(asked(scene),
-              value == "all" ? std::vector<std::string>{} : std::vector<std::string>{"/books/_settings all"});
+              value == "all" ? std::vector<std::string>{} : std::vector<std::string>{"/books/_settings +9999"});
   }
 }
 
