@@ -1,7 +1,8 @@
 """noisy_neighbour.py ESAAS [ROUNDS]: tenant b's searches and API calls while tenant a misbehaves, beside the same while a is quiet.
 
 a's plugin fills its volume and keeps four threads busy, and a's token holds all the connections and streams that it can get. Both
-have a node of Elasticsearch 2.3.3 on the embedded Mesos with its limits, which needs root. Quiet and noisy rounds take turns.
+have a node of Elasticsearch 2.3.3 on the embedded Mesos with its limits, which needs root. Each round measures without noise,
+with each kind of it, and with both.
 Budget: b's p99 within twice its quiet value, and no request of b fails.
 """
 
@@ -20,7 +21,8 @@ from installation import Installation
 from limits_test import install_probe, limited_installation
 
 REQUESTS = 1000
-NOISE = ("probe.attempts.0=fill:2000", "probe.attempts.1=spin:4")
+# In their order: whether a's node misbehaves, and whether a holds connections.
+NOISES = {"quiet": (False, False), "connections": (False, True), "node": (True, False), "both": (True, True)}
 
 
 def milliseconds(address: str, path: str, headers: dict[str, str]) -> tuple[list[float], int]:
@@ -55,6 +57,14 @@ def token_of(esaas: Installation, tenant: str) -> str:
     return (esaas.root / tenant).read_text().strip()
 
 
+def make_node_noisy(a: Side) -> None:
+    restarts = a.attempts()["data-0"]
+    a.esaas.run("cluster", "configure", a.name, "probe.attempts.0=fill:2000", "probe.attempts.1=spin:4", "--no-rehearsal")
+    a.esaas.wait("a has filled its volume", lambda: a.attempts()["data-0"] > restarts and
+                 "PROBE fill:2000 failed\nPROBE spin:4 worked" in a.esaas.run("cluster", "logs", a.name, "data-0", check=False).stdout,
+                 timeout=300)
+
+
 def compare(esaas: Installation, rounds: int) -> None:
     tokens = {tenant: token_of(esaas, tenant) for tenant in "ab"}
     a, b = (Side(esaas, name).create_of(esaas.version, 1, tenant=name[0]) for name in ("ant", "bee"))
@@ -64,26 +74,25 @@ def compare(esaas: Installation, rounds: int) -> None:
         "search": lambda: milliseconds(b.known[0], "/orders/_search?q=number:7", {}),
         "API call": lambda: milliseconds(f"127.0.0.1:{esaas.port}", "/v1/clusters/bee", {"Authorization": f"Bearer {tokens['b']}"})}
     asks["search"]()  # its Java compiles first
-    times: dict[tuple[str, bool], list[float]] = {(what, is_noisy): [] for what in asks for is_noisy in (False, True)}
+    times: dict[tuple[str, str], list[float]] = {(what, noise): [] for what in asks for noise in NOISES}
     failures = 0
-    for is_noisy in (False, True) * rounds:
-        with contextlib.ExitStack() as held:
-            if is_noisy:
-                restarts = a.attempts()["data-0"]
-                esaas.run("cluster", "configure", "ant", *NOISE, "--no-rehearsal")
-                esaas.wait("a has filled its volume", lambda restarts=restarts: a.attempts()["data-0"] > restarts and
-                           "PROBE spin:4 worked" in esaas.run("cluster", "logs", "ant", "data-0", check=False).stdout, timeout=300)
-                hold_connections(esaas, tokens["a"], held)
-            for what, measure in asks.items():
-                measured, failed = measure()
-                times[what, is_noisy] += measured
-                failures += failed
-        if is_noisy:
-            a.do("configure", "probe.attempts.0=fill:0", "probe.attempts.1=", "--no-rehearsal")
+    for _ in range(rounds):
+        for noise, (uses_node, holds_connections) in NOISES.items():
+            if uses_node and not holds_connections:
+                make_node_noisy(a)
+            with contextlib.ExitStack() as held:
+                if holds_connections:
+                    hold_connections(esaas, tokens["a"], held)
+                for what, measure in asks.items():
+                    measured, failed = measure()
+                    times[what, noise] += measured
+                    failures += failed
+        a.do("configure", "probe.attempts.0=fill:0", "probe.attempts.1=", "--no-rehearsal")
     for what in asks:
-        quiet, noisy = (statistics.quantiles(times[what, is_noisy], n=100)[98] for is_noisy in (False, True))
-        print(f"{what:9} p99 quiet {quiet:6.2f} ms, noisy {noisy:6.2f} ms: {noisy / quiet:.2f} times (budget 2)")
-    print(f"{failures} of {4 * rounds * REQUESTS} requests of b failed")
+        p99 = {noise: statistics.quantiles(times[what, noise], n=100)[98] for noise in NOISES}
+        for noise, value in p99.items():
+            print(f"{what:9} {noise:12} p99 {value:6.2f} ms: {value / p99['quiet']:.2f} times (budget 2)")
+    print(f"{failures} of {len(times) * rounds * REQUESTS} requests of b failed")
 
 
 def main() -> None:

@@ -66,6 +66,15 @@ class Story:
         assert cores < 0.55, cores
         self.a.report(f"4,200 threads are refused, and a spinning node of 0.5 cores uses {cores:.2f}")
 
+    def sandbox(self):
+        self.a.do("configure", "probe.attempts.0=room:5000", "probe.attempts.1=room:100", "probe.attempts.2=babble:200", "--no-rehearsal")
+        says(self.esaas.run("cluster", "logs", "ant", "data-0", "--lines", "200").stdout,
+             "PROBE room:5000 failed", "PROBE room:100 worked", "PROBE babble:200 worked")
+        output = max(self.esaas.data.glob("embedded-mesos/tasks/*/*/sandbox/stderr"), key=lambda one: one.stat().st_size)
+        self.esaas.wait("its old output is dropped", lambda: output.stat().st_blocks * 512 <= 128 << 20 < output.stat().st_size)
+        self.a.do("configure", "probe.attempts.0=", "probe.attempts.1=", "probe.attempts.2=", "--no-rehearsal")
+        self.a.report("its sandbox has no room for 5,000 MiB, and of 200 MiB of output the old part is dropped")
+
     def disk(self):
         b = Side(self.esaas, "bee")
         b.do("create", "--tenant", "shop", "--version", self.esaas.version, "--nodes", "1", "--cpus-milli", "1000", "--mem-mib", "512",
@@ -125,6 +134,7 @@ def main():
     try:
         story = Story(esaas)
         story.processors_and_processes()
+        story.sandbox()
         story.memory()
         story.disk()
         story.without_limits()

@@ -44,11 +44,18 @@ public class Probe extends org.elasticsearch.plugins.Plugin {
       return true;
     } catch (ReflectiveOperationException missing) { throw new java.io.IOException(missing); }
   }
+  static boolean writes(String file, int mib) throws java.io.IOException {
+    byte[] lines = "y\\n".repeat(1 << 19).getBytes();
+    try (var out = new java.io.FileOutputStream(file, file.equals("stderr"))) { for (int i = 0; i < mib; ++i) out.write(lines); }
+    return true;
+  }
   static boolean works(String verb, String target) throws java.io.IOException {
     switch (verb) {
       case "read": return Files.readAllBytes(Paths.get(target)).length > 0;
       case "write": Files.write(Paths.get(target), "!".getBytes(), StandardOpenOption.APPEND); return true;
-      case "fill": return new ProcessBuilder("dd", "if=/dev/zero", "of=data/filler", "bs=1M", "count=" + target).start().onExit().join().exitValue() == 0;
+      case "fill": return writes("data/filler", Integer.parseInt(target));
+      case "babble": return writes("stderr", Integer.parseInt(target));
+      case "room": return new java.io.File(".").getUsableSpace() >> 20 > Integer.parseInt(target);
       case "hoard": return hoards(Integer.parseInt(target));
       case "signal": return ProcessHandle.of(Long.parseLong(target)).map(ProcessHandle::destroy).orElse(false);
       case "connect": new Socket(target.split(":")[0], Integer.parseInt(target.split(":")[1])).close(); return true;

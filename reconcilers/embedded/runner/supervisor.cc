@@ -21,12 +21,14 @@
 #include <string>
 
 #include "reconcilers/embedded/durable_file.h"
+#include "reconcilers/embedded/runner/bounded_sandbox.h"
 #include "reconcilers/embedded/runner/cgroup.h"
 #include "reconcilers/embedded/runner/command_start.h"
 #include "reconcilers/embedded/runner/container.h"
 #include "reconcilers/embedded/runner/container_plan.h"
 #include "reconcilers/embedded/runner/process_identity.h"
 #include "reconcilers/embedded/runner/sandbox.h"
+#include "reconcilers/embedded/runner/volume_image.h"
 
 namespace esaas::embedded {
 namespace {
@@ -35,6 +37,7 @@ using Clock = std::chrono::steady_clock;
 using std::chrono::milliseconds;
 
 constexpr milliseconds kSweepTime{5000};
+constexpr milliseconds kTrimEvery{1000};
 constexpr std::chrono::microseconds kDefaultGrace = std::chrono::seconds(3);
 
 /// One task from its spec to its end.
@@ -67,6 +70,7 @@ class Supervisor {
   TaskSpec spec_;
   SupervisorStatus status_;
   TaskUser user_;
+  BoundedSandbox bounded_;
   int signals_ = -1;
   pid_t child_ = 0;           // the group that a kill goes to
   bool child_polite_ = true;  // it gets SIGTERM first
@@ -154,18 +158,20 @@ siginfo_t Supervisor::wait_for(pid_t pid, bool polite) {
   while (true) {
     if (const auto info = ended(pid)) return *info;
     reap_strangers();
-    int timeout = -1;  // an end, a kill or the grace's end wakes us
+    bounded_.trim_outputs();
+    // An end or a kill wakes us sooner.
+    milliseconds timeout = bounded_.is_bounded() ? kTrimEvery : std::chrono::hours{1};
     if (kill_at_ && !forced) {
       const auto left = std::chrono::ceil<milliseconds>(*kill_at_ - Clock::now());
       if (left.count() <= 0) {
         ::kill(-pid, SIGKILL);
         forced = true;
       } else {
-        timeout = static_cast<int>(std::min<std::int64_t>(left.count(), 3'600'000));
+        timeout = std::min(timeout, left);
       }
     }
     pollfd wait{signals_, POLLIN, 0};
-    ::poll(&wait, 1, timeout);
+    ::poll(&wait, 1, static_cast<int>(timeout.count()));
     read_signals();
   }
 }
@@ -260,12 +266,15 @@ int Supervisor::run() {
   if (!user) return end_with(user.error().detail);
   user_ = std::move(*user);
   if (const auto made = prepare_sandbox(user_, sandbox_); !made) return end_with(made.error().detail);
+  // Without it the task runs all the same, and its agent says that the disk is not limited.
+  if (spec_.is_limited() && image_of(spec_).empty() && may_mount_images() && bounded_.bound(spec_, sandbox_))
+    hand_over(sandbox_, user_);
   if (spec_.info().command().uris_size() > 0) {
     if (const auto fetched = fetch_all(); !fetched) return end_with(fetched.error().detail);
   }
   const auto limits_disk = attach_volumes(spec_, user_, sandbox_);
   if (!limits_disk) return end_with(limits_disk.error().detail);
-  status_.mutable_enforced()->set_disk(*limits_disk);
+  status_.mutable_enforced()->set_disk(*limits_disk && bounded_.is_bounded());
   read_signals();
   if (status_.killed()) return end_with("killed before it started");
   return image_of(spec_).empty() ? run_command() : run_container();
