@@ -1547,6 +1547,18 @@ paths:
                         peers: {type: array, items: {type: string}}
               example: {items: [{cluster: search, group: 1000000012, reachable: [{address: 10.0.0.5, port: 31000}], guarded: [{address: 10.0.0.5, port: 31000}], peers: [10.0.0.5]}]}
         default: {$ref: '#/components/responses/problem'}
+  /v1/task-secrets/{ticket}:
+    parameters:
+      - {name: ticket, in: path, required: true, description: 'From the launch of a task; it works once', schema: {type: string}}
+    get:
+      operationId: get_task_secrets
+      summary: Fetch the secrets of a task that starts; for Mesos agents
+      security: []
+      x-roles: open
+      x-no-at: secrets are not in the log
+      responses:
+        '200': {description: Commands for /bin/sh, content: {text/plain: {schema: {type: string}, example: "export ESAAS_PASSWORD='...'"}}}
+        default: {$ref: '#/components/responses/problem'}
   /v1/installation/findings:
     get:
       operationId: list_findings

@@ -22,6 +22,7 @@ state::Isolation read_isolation(const toml::table* table, std::vector<Mistake>& 
     path = normal_path({}, path);
     if (!is_absolute || path == "/") reader.mistake("readable", "must list absolute paths on the agents, and not /");
   }
+  reader.base_url("secrets_url", isolation.secrets_url);
   std::string plugins = "any";
   reader.text("plugins", plugins);
   if (plugins != "any" && plugins != "catalogue") reader.mistake("plugins", "must be any or catalogue");

@@ -67,12 +67,9 @@ auth::SignInSettings read_sign_in(const toml::table* table, const HttpConfig& ht
   TableReader reader(table, "sign_in.", mistakes);
   auth::SignInSettings settings;
   settings.secure_cookies = !http.certificate_file.empty() || http.allow_plain_remote;
-  reader.text("public_url", settings.public_url);
-  if (settings.public_url.ends_with('/')) settings.public_url.pop_back();
+  reader.base_url("public_url", settings.public_url);
   if (!settings.public_url.empty()) {
     const auto url = model::parse_web_url(settings.public_url);
-    if (!url || url->target != "/")
-      reader.mistake("public_url", "must be a URL without a path, such as https://esaas.example.com");
     settings.secure_cookies = !url || url->tls;
   }
   settings.session_lifetime = std::chrono::seconds(

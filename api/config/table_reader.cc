@@ -1,6 +1,7 @@
 #include "api/config/table_reader.h"
 
 #include "api/config/suggestion.h"
+#include "core/model/web_url.h"
 
 namespace esaas::api::config {
 
@@ -29,6 +30,14 @@ void TableReader::text(std::string_view key, std::string& value) {
   } else {
     mistake(key, "must be a string");
   }
+}
+
+void TableReader::base_url(std::string_view key, std::string& value) {
+  text(key, value);
+  if (value.ends_with('/')) value.pop_back();
+  if (value.empty()) return;
+  const auto url = model::parse_web_url(value);
+  if (!url || url->target != "/") mistake(key, "must be a URL without a path, such as https://esaas.example.com");
 }
 
 void TableReader::texts(std::string_view key, std::vector<std::string>& values) {

@@ -21,6 +21,8 @@ class TableReader {
       : table_(table), prefix_(std::move(prefix)), mistakes_(mistakes) {}
 
   void text(std::string_view key, std::string& value);
+  /// Of a server, without a slash at its end.
+  void base_url(std::string_view key, std::string& value);
   void texts(std::string_view key, std::vector<std::string>& values);
   void path(std::string_view key, std::filesystem::path& value, const std::filesystem::path& directory);
   void flag(std::string_view key, bool& value);

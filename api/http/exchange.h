@@ -61,6 +61,10 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
   boost::asio::awaitable<std::optional<T>> ask(std::function<void(std::function<void(T)>)> start,
                                                std::chrono::steady_clock::duration timeout);
 
+  /// Waits for a part of `shares` for the holder. Null when none came free in time, or nobody waits any more.
+  boost::asio::awaitable<loop::FairShares::Lease> take_share(loop::FairShares& shares,
+                                                             std::chrono::steady_clock::duration patience);
+
   /// The server is stopping: streams end.
   [[nodiscard]] bool stopping() const { return stopping_; }
   /// The client of a stream has closed: nothing new is worth waiting for. One that has only ended its own side, which

@@ -112,7 +112,6 @@ class Session final : public Connection, public std::enable_shared_from_this<Ses
   asio::awaitable<bool> accept_headers(RequestReader& reader);
   asio::awaitable<bool> answer_request();
   asio::awaitable<Response> ask_service();
-  asio::awaitable<loop::FairShares::Lease> take_stream_slot();
   asio::awaitable<bool> write_stream(BodyStream& body, bool chunked);
   asio::awaitable<bool> flush();
   asio::awaitable<void> refuse(unsigned status, std::string detail, std::string rule);
@@ -244,7 +243,8 @@ asio::awaitable<bool> Session<Stream>::answer_request() {
   response.chunked = request.knows_chunks;
   const bool keep = request.keep_alive && !response.close && !stopping_ && (!response.stream || response.chunked);
   loop::FairShares::Lease slot;
-  if (streams) slot = co_await take_stream_slot();
+  // A client that has closed its streams and comes again may be ahead of the shards that see it go.
+  if (streams) slot = co_await exchange_->take_share(context_.streams, context_.limits.stream_wait);
   if (streams && slot == nullptr) {
     response = problem_response({ErrorCode::kUnavailable, "too many streams are open", "", "streams_max"}, "");
     serialize(response, keep, false, out_);
@@ -260,18 +260,6 @@ asio::awaitable<bool> Session<Stream>::answer_request() {
     shard_.hangups().forget(watch, socket().native_handle());
   }
   co_return written&& keep;
-}
-
-/// Null when there are too many streams. A client that has closed its streams and comes again may be ahead of the
-/// shards that see it go: so this waits a moment for a slot, with pauses that double.
-template <typename Stream>
-asio::awaitable<loop::FairShares::Lease> Session<Stream>::take_stream_slot() {
-  for (std::chrono::milliseconds pause{1};; pause *= 2) {
-    loop::FairShares::Lease slot = context_.streams.take(exchange_->holder);
-    if (slot != nullptr || pause > context_.limits.stream_wait || exchange_->stopping()) co_return slot;
-    exchange_->begin_wait();
-    co_await exchange_->wait(pause, Exchange::OnStop::kEnd);
-  }
 }
 
 template <typename Stream>

@@ -31,6 +31,18 @@ boost::asio::awaitable<bool> Exchange::wait(std::chrono::steady_clock::duration 
   co_return woken_;
 }
 
+boost::asio::awaitable<loop::FairShares::Lease> Exchange::take_share(loop::FairShares& shares,
+                                                                     std::chrono::steady_clock::duration patience) {
+  constexpr std::chrono::milliseconds kPauseMax{128};
+  const auto deadline = std::chrono::steady_clock::now() + patience;
+  for (std::chrono::milliseconds pause{1};; pause = std::min(2 * pause, kPauseMax)) {
+    loop::FairShares::Lease share = shares.take(holder);
+    if (share != nullptr || std::chrono::steady_clock::now() >= deadline || stopping_ || client_gone_) co_return share;
+    begin_wait();
+    co_await wait(pause, OnStop::kEnd);
+  }
+}
+
 void Exchange::wake(std::uint64_t ticket) {
   if (ticket != ticket_) return;
   woken_ = true;

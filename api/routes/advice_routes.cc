@@ -75,8 +75,8 @@ asio::awaitable<Result<Examined>> examine_now(const Call& call, std::shared_ptr<
     std::function<void(Monitor::Inspected)> start = [&](Monitor::Inspected answer) {
       monitor->inspect(cluster, [share, answer = std::move(answer)](Inspected read) { answer(std::move(read)); });
     };
-    auto answer = co_await call.exchange->ask<Inspected>(std::move(start), call.foundation.limits.answer_timeout);
-    if (answer) bodies = std::move(*answer);
+    bodies = co_await ask_in_share(call.exchange, call.foundation.shares->inspections, std::move(start),
+                                   "the cluster was not inspected");
   }
   if (!bodies && bodies.error().code == ErrorCode::kResourceExhausted) co_return std::unexpected(bodies.error());
   std::function<Result<Examined>()> run = [&foundation = call.foundation, history = history_of(call), cluster, share,

@@ -10,6 +10,7 @@
 #include "api/routes/body.h"
 #include "api/routes/page.h"
 #include "api/routes/query.h"
+#include "api/routes/secret_files.h"
 #include "api/routes/submit.h"
 #include "core/base/proto_json.h"
 #include "core/model/task_state.h"
@@ -118,6 +119,17 @@ json::array present(const std::set<Door>& doors) {
   return items;
 }
 
+Result<http::Response> get_task_secrets(Call& call) {
+  ESAAS_CHECK(Query(call.target).done());
+  SecretFiles* files = call.foundation.secret_files;
+  auto script = files == nullptr ? std::nullopt : files->collect(call.parameters[0], call.foundation.now());
+  if (!script) return fail(ErrorCode::kNotFound, "the ticket is used, too old, or from before the controller's start");
+  http::Response response;
+  response.content_type = "text/plain; charset=utf-8";
+  response.body = std::move(*script);
+  return response;
+}
+
 Result<http::Response> list_firewall(Call& call) {
   Query query(call.target);
   const Page page = read_page(query);
@@ -186,6 +198,7 @@ Answer declare_node_lost(Call& call) {
 constexpr std::array kRoutes{
     Route{http::Verb::kGet, "/v1/agents", auth::kFleetReaders, &list_agents, kTakesAt},
     Route{http::Verb::kGet, "/v1/firewall", auth::kFleetReaders, &list_firewall},
+    Route{http::Verb::kGet, "/v1/task-secrets/{ticket}", auth::kOpen, &get_task_secrets},
     Route{http::Verb::kPost, "/v1/agents/{agent}/evacuate", auth::kFleetAdmins, &evacuate},
     Route{http::Verb::kPost, "/v1/agents/{agent}/return", auth::kFleetAdmins, &use_again},
     Route{http::Verb::kPost, "/v1/agents/{agent}/lost", auth::kFleetAdmins, &declare_lost},

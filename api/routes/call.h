@@ -22,6 +22,7 @@
 #include "api/routes/firewall_table.h"
 #include "api/routes/offering.h"
 #include "api/routes/read_pool.h"
+#include "api/routes/shares.h"
 #include "core/base/time.h"
 #include "core/commands/decide.h"
 #include "reconcilers/loop/front.h"
@@ -41,6 +42,7 @@ class EventFeed;
 class Metrics;
 class Monitor;
 class Peers;
+class SecretFiles;
 struct SignIns;
 
 /// What the routes stand on. All of it outlives the server.
@@ -67,6 +69,8 @@ struct Foundation {
   const Peers* peers = nullptr;                           ///< null: this controller is alone
   Setup setup = {};
   std::shared_ptr<FirewallTable> firewall = std::make_shared<FirewallTable>();
+  SecretFiles* secret_files = nullptr;  ///< null: this controller launches nothing
+  std::shared_ptr<Shares> shares = std::make_shared<Shares>(limits);
 };
 
 struct Call {

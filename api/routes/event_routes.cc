@@ -37,12 +37,9 @@ Result<std::uint64_t> read_position(const Call& call, Query& query) {
   return seq;
 }
 
-/// Open consoles take half of the streams at most, so that exports and programs find room. A console without one polls.
-Result<Turn> take_seat(const Call& call) {
+Result<loop::FairShares::Lease> take_seat(const Call& call) {
   if (call.caller.session == 0) return nullptr;
-  for (std::size_t i = 0; i < call.foundation.limits.streams_max / 2; ++i) {
-    if (Turn seat = take_turn(call.foundation.log, "console stream " + std::to_string(i))) return seat;
-  }
+  if (auto seat = call.foundation.shares->console_streams.take(call.exchange->holder)) return seat;
   return fail(ErrorCode::kUnavailable, "too many consoles follow the event stream", "", "streams_max");
 }
 
@@ -74,7 +71,7 @@ Result<http::Response> stream_events(Call& call) {
   response.headers.emplace_back("X-Accel-Buffering", "no");
   // Who comes back with an id had the snapshot before.
   const bool begins_with_snapshot = snapshot && call.request().last_event_id.empty();
-  ESAAS_TRY(Turn seat, take_seat(call));
+  ESAAS_TRY(auto seat, take_seat(call));
   auto stream = begins_with_snapshot ? std::make_unique<EventStream>(call, std::move(filter))
                                      : std::make_unique<EventStream>(call, std::move(filter), *after_seq);
   stream->hold(std::move(seat));

@@ -18,7 +18,6 @@
 #include "api/http/response.h"
 #include "api/routes/call.h"
 #include "api/routes/event_snapshot.h"
-#include "api/routes/turn.h"
 #include "core/events/fwd.h"
 
 namespace esaas::api {
@@ -33,7 +32,7 @@ class EventStream final : public http::BodyStream {
 
   boost::asio::awaitable<Result<bool>> next(std::string& piece) override;
   /// Keeps it for as long as the stream lasts.
-  void hold(Turn seat) { seat_ = std::move(seat); }
+  void hold(loop::FairShares::Lease seat) { seat_ = std::move(seat); }
 
   /// What one piece holds at most: events that its filter is held against, and bytes after which it ends.
   static constexpr std::size_t kPieceEventsMax = 512;
@@ -64,7 +63,7 @@ class EventStream final : public http::BodyStream {
   bool begun_ = false;
   bool ended_ = false;
   bool follows_ = false;  ///< it has been at the end of the log
-  Turn seat_;
+  loop::FairShares::Lease seat_;
 };
 
 }  // namespace esaas::api

@@ -32,7 +32,7 @@ void add_unconfined(const state::Cluster& cluster, bool has_firewall, std::vecto
     const model::LaunchInputs& inputs = node.task().inputs();
     if (!state::may_run(node) || (has_firewall ? inputs.has_network_group() : inputs.confined())) continue;
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
-    if (inputs.containerizer() == model::CONTAINERIZER_MESOS || (has_firewall && inputs.has_containerizer())) {
+    if (inputs.confined() && inputs.containerizer() == model::CONTAINERIZER_MESOS) {
       has_images = true;
     } else {
       const bool is_named = group != nullptr && state::is_companion(*group);
@@ -44,13 +44,9 @@ void add_unconfined(const state::Cluster& cluster, bool has_firewall, std::vecto
                         "Some of its tasks started before the present isolation, and can reach other tenants' data.",
                         fmt::format("{}", fmt::join(restarts, "; "))});
   }
-  if (has_images && has_firewall) {
+  if (has_images) {
     findings.push_back({"unconfined_images", cluster.name(),
-                        "It runs images, whose connections the firewall of their agent does not restrict.",
-                        "Run it from archives, or give it agents of its own."});
-  } else if (has_images) {
-    findings.push_back({"unconfined_images", cluster.name(),
-                        "Its images run in Mesos's own containerizer, which mounts the snapshots of all tenants.",
+                        "Its images run in Mesos's own containerizer, where the firewall cannot restrict them.",
                         "Give the agents the attribute containerizer:docker, and restart the cluster."});
   }
 }

@@ -16,6 +16,12 @@ void add_limit_gaps(const mesos::Survey& survey, const std::string& agent, Gaps&
   if (!found->second.limits_disk) gaps.kinds.insert("disk");
 }
 
+bool is_kept_apart(const model::LaunchInputs& inputs, const mesos::Survey& survey, const std::string& agent) {
+  const auto found = survey.agents.find(agent);
+  return inputs.confined() && (inputs.containerizer() != model::CONTAINERIZER_MESOS || found == survey.agents.end() ||
+                               !found->second.images_share_processes);
+}
+
 }  // namespace
 
 std::map<std::string, Gaps> gaps_by_agent(const loop::Picture& fleet, const mesos::Survey& survey,
@@ -28,7 +34,7 @@ std::map<std::string, Gaps> gaps_by_agent(const loop::Picture& fleet, const meso
       Gaps& gaps = entry->second;
       if (is_new) add_limit_gaps(survey, entry->first, gaps);
       const model::LaunchInputs& inputs = node.task().inputs();
-      if (!inputs.confined()) gaps.kinds.insert({"processes", "files"});
+      if (!is_kept_apart(inputs, survey, entry->first)) gaps.kinds.insert({"processes", "files"});
       const bool is_fenced = inputs.has_network_group() && has_firewall(model::address_of(node.place()));
       if (!is_fenced && !cluster->spec().security()) gaps.kinds.insert("network");
     }

@@ -49,9 +49,8 @@ Answer node_log(Call& call) {
                                                          name = node->name()](std::function<void(Log)> answer) {
     front.read_log(cluster, name, std::move(answer));
   };
-  auto answer = co_await call.exchange->ask<Log>(std::move(start), call.foundation.limits.answer_timeout);
-  if (!answer) co_return fail(ErrorCode::kDeadlineExceeded, "the agent did not answer in time", "", "answer_timeout");
-  ESAAS_CO_TRY(const auto log, std::move(*answer));
+  ESAAS_CO_TRY(const auto log, co_await ask_in_share(call.exchange, call.foundation.shares->task_logs, std::move(start),
+                                                     "the agent did not answer in time"));
   json::object object{{"cluster", cluster->name()},
                       {"node", node->name()},
                       {"task_id", log.task_id},

@@ -12,9 +12,8 @@ boost::asio::awaitable<Result<reconcile::Observation>> look_at(const Call& call,
                                                             &questions](std::function<void(Answer)> answer) {
     front.observe(std::move(cluster), std::move(questions), std::move(answer));
   };
-  auto answer = co_await call.exchange->ask<Answer>(std::move(start), call.foundation.limits.answer_timeout);
-  if (!answer) co_return fail(ErrorCode::kDeadlineExceeded, "the request timed out", "", "answer_timeout");
-  co_return std::move(*answer);
+  co_return co_await ask_in_share(call.exchange, call.foundation.shares->observations, std::move(start),
+                                  "the request timed out");
 }
 
 }  // namespace esaas::api

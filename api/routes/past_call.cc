@@ -37,7 +37,8 @@ Foundation foundation_of(const Foundation& now, const std::shared_ptr<Past>& pas
           .metrics = now.metrics,
           .limits = now.limits,
           .now = [at = past->moment.at] { return at; },
-          .version = now.version};
+          .version = now.version,
+          .shares = now.shares};
 }
 
 struct Scene {

@@ -47,7 +47,12 @@ asio::awaitable<Result<std::uint32_t>> verify_password(const Call& call, std::st
     sign_ins->addresses.count_failure(address, now);
     return fail(ErrorCode::kUnauthenticated, "the user name or the password is wrong", "", "wrong_password");
   };
-  co_return co_await sign_ins->hashing.run<std::uint32_t>(call.exchange, std::move(verify));
+  // Who signs in is known only by the address. Addresses take turns, as tenants do.
+  const loop::ShareHolder known = call.exchange->holder;
+  if (known.member.empty()) call.exchange->holder = {call.exchange->peer_address, call.exchange->peer_address, false};
+  auto verified = co_await sign_ins->hashing.run<std::uint32_t>(call.exchange, std::move(verify));
+  call.exchange->holder = known;
+  co_return verified;
 }
 
 asio::awaitable<Result<void>> begin_session(Call& call, command::SignIn sign_in, http::Response& response) {

@@ -20,7 +20,7 @@ struct SignIns {
   std::optional<auth::IdentityProvider> provider;
   auth::Lockout names{5, std::chrono::minutes{15}};
   auth::Lockout addresses{30, std::chrono::minutes{1}};
-  ReadPool hashing{1, 32};  ///< one thread: parallel guesses cannot overtake the lock-out
+  ReadPool hashing{1, 64};  ///< one thread: parallel guesses cannot overtake the lock-out
   ReadPool redeeming{2, 16};
 };
 

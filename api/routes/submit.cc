@@ -61,9 +61,8 @@ asio::awaitable<Result<loop::Preview>> preview(const Call& call, loop::Submissio
                                                             &submission](std::function<void(Answer)> answer) {
     front.preview(std::move(submission), std::move(answer));
   };
-  auto answer = co_await call.exchange->ask<Answer>(std::move(start), call.foundation.limits.answer_timeout);
-  if (!answer) co_return no_answer();
-  co_return std::move(*answer);
+  co_return co_await ask_in_share(call.exchange, call.foundation.shares->previews, std::move(start),
+                                  "the controller did not answer in time; a preview changes nothing");
 }
 
 /// Elasticsearch is asked only when the figures need it.

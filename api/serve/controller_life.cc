@@ -165,6 +165,8 @@ Result<loop::HostConfig> ControllerLife::host_config(const state::FleetState& fl
     end_when_stuck(cluster, is_replicated);
   };
   host.now = [&clock = *clock_] { return clock.now(); };
+  if (const std::string& url = config_.isolation.secrets_url; !url.empty() && !config_.mesos.embedded)
+    host.withhold_secrets = [this, url](model::LaunchSpec& spec) { secret_files_.withhold(spec, url, clock_->now()); };
   host.note = note_of_controller;
   return host;
 }
@@ -225,7 +227,8 @@ Result<void> ControllerLife::serve_http(loop::ControllerHost& controller) {
                            .sink_progress = progress,
                            .now = now,
                            .monitor = monitor_.get(),
-                           .peers = peers_});
+                           .peers = peers_,
+                           .secret_files = &secret_files_});
   ESAAS_CHECK(http_->start());
   budgets_.emplace(controller, *stores_->log, config_.budget_check, now);
   return {};

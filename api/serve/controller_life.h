@@ -13,6 +13,7 @@
 
 #include "api/config/config.h"
 #include "api/monitor/monitor.h"
+#include "api/routes/secret_files.h"
 #include "api/serve/backup_keeper.h"
 #include "api/serve/budget_watch.h"
 #include "api/serve/http_side.h"
@@ -83,6 +84,7 @@ class ControllerLife {
   Stores* stores_ = nullptr;
   const PeerGround* peers_ = nullptr;
   std::atomic<bool> has_ended_ = false;
+  SecretFiles secret_files_;
   std::optional<loop::ControllerHost> host_;
   std::optional<BackupKeeper> backups_;
   std::optional<BudgetWatch> budgets_;

@@ -60,7 +60,8 @@ Result<void> HttpSide::start() {
                                                     .companions = ground_.config.companions.get(),
                                                     .peers = peers != nullptr ? &peers->peers : nullptr,
                                                     .setup = setup_of(ground_.config),
-                                                    .firewall = firewall_});
+                                                    .firewall = firewall_,
+                                                    .secret_files = ground_.secret_files});
   http::ServerSettings settings = server_settings_of(ground_.config);
   settings.on_exception = [](std::string_view what) { log::error("request_failed", {{"why", std::string(what)}}); };
   http::Service* first = &service;

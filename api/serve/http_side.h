@@ -48,6 +48,7 @@ struct HttpGround {
   Monitor* monitor = nullptr;
   const PeerGround* peers = nullptr;  ///< null: the controller is alone
   bool is_standby = false;
+  SecretFiles* secret_files = nullptr;
 };
 
 class HttpSide {

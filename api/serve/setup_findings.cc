@@ -44,6 +44,9 @@ Setup setup_of(const config::Config& config) {
          "Turn on HTTP authentication on masters and agents, and set mesos.credentials_file.");
   add_if(!mesos.embedded && !mesos.tls, "mesos_tls", "The keys of nodes travel to the masters without TLS.",
          "Turn on TLS in Mesos, and use https:// in mesos.master, or mesos.tls with ZooKeeper.");
+  add_if(!mesos.embedded && config.isolation.secrets_url.empty(), "task_secrets",
+         "Mesos passes the keys of nodes to its helper programs as arguments, which the agents' users can read.",
+         "Set isolation.secrets_url to the address of this API as the agents reach it, and restart secured clusters.");
   add_if(std::ranges::any_of(config.artifacts, [](const auto& one) { return one.repository_root.empty(); }),
          "repositories", "Clusters of some engines of the catalogue cannot take snapshots.",
          "Set repository_root in each entry to a folder that all agents share.");

@@ -10,6 +10,7 @@
 #include "core/model/companion_kind.h"
 #include "core/model/engine.h"
 #include "core/state/following.h"
+#include "core/state/isolation.h"
 
 namespace esaas::command {
 namespace {
@@ -101,8 +102,9 @@ Result<void> settle_kafka(const state::Cluster& cluster, const model::CompanionC
   // Another group would read the topics again from their start.
   if (const auto before = installed_companion(cluster, wanted.name()); before && input.group().empty()) {
     input.set_group((*before)->companion().kafka().group());
+    if (!input.group().empty()) return {};
   }
-  const std::string own = "esaas." + cluster.tenant() + ".";
+  const std::string own = "esaas." + state::unshared_tenant_name(cluster) + ".";
   if (input.group().empty()) input.set_group(own + cluster.name() + "." + wanted.name());
   if (!input.group().starts_with("esaas.") || input.group().starts_with(own)) return {};
   return refuse("kafka.group", "must begin with " + own + " if it begins with esaas.", "own_consumer_group");

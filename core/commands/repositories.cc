@@ -131,7 +131,8 @@ std::string own_repositories_folder(const state::Fleet& head) {
 
 std::string repositories_folder(const state::Cluster& cluster, const RepositoryRoots& roots) {
   const auto root = roots.by_version.find(cluster.spec().version());
-  return root == roots.by_version.end() ? std::string{} : normal_path(root->second, state::snapshot_folder_of(cluster));
+  return root == roots.by_version.end() ? std::string{}
+                                        : normal_path(root->second, state::unshared_tenant_name(cluster));
 }
 
 std::string wanted_location(const state::Cluster& cluster, const model::RegisterRepository& request,

@@ -14,6 +14,9 @@ namespace esaas::state {
 inline constexpr std::uint32_t kFirstNetworkGroup = 1'000'000'000;
 inline constexpr std::uint32_t kNetworkGroups = 1'000'000'000;
 
+/// In the environment of a task that runs an image: the group to run in.
+inline constexpr char kNetworkGroupVariable[] = "ESAAS_NETWORK_GROUP";
+
 /// Processes and threads of one confined task. Elasticsearch's bootstrap checks demand this many.
 inline constexpr std::uint32_t kTaskProcessesMax = 4096;
 
@@ -21,8 +24,8 @@ inline std::uint32_t network_group_of(const Cluster& cluster) {
   return kFirstNetworkGroup + static_cast<std::uint32_t>(cluster.created_seq() % kNetworkGroups);
 }
 
-/// Below the root of the repositories. Its tenant's other clusters have the same.
-inline const std::string& snapshot_folder_of(const Cluster& cluster) {
+/// A name of its tenant that no deleted tenant had, for what outlives tenants: snapshot folders and consumer groups.
+inline const std::string& unshared_tenant_name(const Cluster& cluster) {
   return cluster.has_snapshot_folder() ? cluster.snapshot_folder() : cluster.tenant();
 }
 
@@ -35,7 +38,8 @@ struct Isolation {
   std::optional<bool> confine = {};        ///< absent: by the age of the log
   std::vector<std::string> readable = {};  ///< normal absolute paths that confined tasks may read, besides the system's
   std::vector<std::string> hidden = {};    ///< what they may not, even below one of those
-  bool firewall = false;  ///< confined tasks get the group of their cluster, for the firewalls of the agents
+  bool firewall = false;         ///< confined tasks get the group of their cluster, for the firewalls of the agents
+  std::string secrets_url = {};  ///< of the API, where agents fetch the secrets of tasks; empty: Mesos passes them on
   bool only_catalogue_plugins = false;
   /// Host names, "*.DOMAIN" and networks that tenants may make nodes connect to; absent: any.
   std::optional<std::vector<std::string>> destinations = {};

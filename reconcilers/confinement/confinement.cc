@@ -48,7 +48,34 @@ $in_group bwrap "$@" --remount-ro / --chdir "$sandbox" -- $limited env --default
 exit $?
 )sh";
 
+/// In place of the node, so nothing of the tenant runs while all tenants' folders are mounted.
+constexpr char kMakeSnapshotFolder[] = R"sh(mkdir -p "$ESAAS_REPOSITORIES" || exit 1
+echo "The tenant's folder for snapshots is made. The node starts next."
+)sh";
+
+/// The container keeps it apart, and has only its tenant's snapshots.
+void confine_image(const View& view, event::TaskLaunchIntended& launch) {
+  model::LaunchSpec& spec = *launch.mutable_launch();
+  const bool is_docker = spec.container().containerizer() == model::CONTAINERIZER_DOCKER;
+  const state::Node* node = state::find_node(view.cluster(), launch.node());
+  if (!is_docker && node != nullptr && lacked_host_folder(node->task())) {
+    spec.clear_uris();
+    return spec.set_command(kMakeSnapshotFolder);
+  }
+  launch.mutable_inputs()->set_confined(true);
+  // Mesos's own containerizer cannot give a task another group.
+  if (!is_docker || !view.settings().isolation.firewall) return;
+  launch.mutable_inputs()->set_network_group(state::network_group_of(view.cluster()));
+  model::EnvironmentVariable& group = *spec.add_environment();
+  group.set_name(state::kNetworkGroupVariable);
+  group.set_value(std::to_string(launch.inputs().network_group()));
+}
+
 }  // namespace
+
+bool lacked_host_folder(const state::Task& task) {
+  return task.inputs().confined() && task.message().contains("in HOST_PATH volume does not exist");
+}
 
 bool confines(const View& view) {
   const state::FleetState* fleet = view.input().fleet;
@@ -82,16 +109,12 @@ std::string confined_command(const std::string& command, const state::Isolation&
 void confine(const View& view, bool is_engine, event::TaskLaunchIntended& launch) {
   if (!confines(view)) return;
   model::LaunchSpec& spec = *launch.mutable_launch();
-  if (spec.has_container()) {
-    // Docker gives it namespaces of its own. Mesos's containerizer may not, and mounts all tenants' snapshots.
-    if (spec.container().containerizer() == model::CONTAINERIZER_DOCKER) launch.mutable_inputs()->set_confined(true);
-    return;
-  }
+  if (spec.has_container()) return confine_image(view, launch);
   const es::Artifact* artifact = is_engine ? view.settings().catalogue.find(launch.inputs().version()) : nullptr;
   const bool has_snapshots = artifact != nullptr && !artifact->repository_root.empty();
   const state::Isolation& isolation = view.settings().isolation;
   const std::string snapshots =
-      has_snapshots ? normal_path(artifact->repository_root, state::snapshot_folder_of(view.cluster())) : "";
+      has_snapshots ? normal_path(artifact->repository_root, state::unshared_tenant_name(view.cluster())) : "";
   if (isolation.firewall) launch.mutable_inputs()->set_network_group(state::network_group_of(view.cluster()));
   spec.set_command(confined_command(spec.command(), isolation, snapshots, launch.inputs().network_group()));
   launch.mutable_inputs()->set_confined(true);

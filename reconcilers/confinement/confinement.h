@@ -18,6 +18,9 @@ namespace esaas::reconcile {
 
 bool confines(const View& view);
 
+/// Mesos's own containerizer did not find the tenant's snapshot folder, which it cannot create for the task's user.
+bool lacked_host_folder(const state::Task& task);
+
 /// The command for /bin/sh in the sandbox that runs `command` confined. `snapshots` may be empty, and the group 0.
 std::string confined_command(const std::string& command, const state::Isolation& isolation,
                              const std::string& snapshots, std::uint32_t network_group);

@@ -237,6 +237,7 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
   void add_credentials(const std::string& keys, const model::Place& place, model::LaunchSpec& launch) override {
     const auto added = keys_.add_credentials(keys, place, launch);
     if (!added) write_note(Severity::kError, "certificate_not_issued", {{"keys", keys}, {"why", added.error().detail}});
+    config_.withhold_secrets(launch);
   }
 
   bool has_keys(const std::string& keys) override { return keys_.has(keys); }
@@ -259,6 +260,7 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
   void add_companion_secrets(const model::LaunchInputs& inputs, model::LaunchSpec& launch) override {
     const auto added = add_secrets(keys_, config_.controller.settings, inputs, launch);
     if (!added) write_note(Severity::kError, "companion_secret_missing", {{"why", added.error().detail}});
+    config_.withhold_secrets(launch);
   }
 
   void companion_probe(CompanionAddress address, model::HealthCheck check) override {

@@ -52,6 +52,8 @@ struct HostConfig {
   boost::asio::ssl::context* proxy_tls = nullptr;
   /// What the events only refer to; null: nothing. What nothing refers to any more is erased. Outlives the host.
   store::SecretStore* secrets = nullptr;
+  /// Gets each launch that secrets were added to, and may take them out for another way to the task.
+  std::function<void(model::LaunchSpec&)> withhold_secrets = [](model::LaunchSpec&) {};
   /// For the program's log; any thread. May be null.
   std::function<void(Severity, std::string_view, std::vector<std::pair<std::string, std::string>>)> note;
   /// A commit failed, and what was sequenced is lost. Without `may_act` it must end the process; with it, it returns

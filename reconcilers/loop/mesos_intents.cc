@@ -150,7 +150,7 @@ wire::TaskInfo task_of(const std::string& cluster, const event::TaskLaunchIntend
     *task.add_resources() = volume_of(resources, place, identity.principal);
   }
   *task.mutable_command() = command_of(intent.launch(), identity.task_user);
-  add_container(task, intent.launch());
+  add_container(task, intent.launch(), intent.inputs().confined());
   const std::chrono::nanoseconds grace = std::chrono::milliseconds{intent.launch().kill_grace_ms()};
   task.mutable_kill_policy()->mutable_grace_period()->set_nanoseconds(grace.count());
   *task.mutable_labels() = mesos::labels({{"cluster", cluster}, {"node", intent.node()}, {"place", place.volume_id()}});

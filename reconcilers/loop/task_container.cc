@@ -19,6 +19,7 @@ uid=$(id -u)
 owner=$(stat -c %u:%g "$MESOS_SANDBOX")
 folder=$ESAAS_REPOSITORIES
 if [ -O "$folder" ] && [ -z "$(ls -A "$folder" 2>&1)" ]; then chown "$owner" "$folder"; fi
+[ -z "$ESAAS_NETWORK_GROUP" ] || owner=${owner%:*}:$ESAAS_NETWORK_GROUP
 export HOME="$MESOS_SANDBOX" PATH="$PATH:/usr/sbin"
 exec chroot --userspec="$owner" --groups="${owner#*:}" / /bin/sh -c "$1"
 )sh";
@@ -69,28 +70,29 @@ wire::ContainerInfo docker_container_of(const model::LaunchSpec& launch) {
 }
 
 /// Without a NetworkInfo it uses the host's network.
-wire::ContainerInfo mesos_container_of(const model::LaunchSpec& launch) {
+wire::ContainerInfo mesos_container_of(const model::LaunchSpec& launch, bool is_confined) {
   wire::ContainerInfo container;
   container.set_type(wire::ContainerInfo::MESOS);
   wire::Image& image = *container.mutable_mesos()->mutable_image();
   image.set_type(wire::Image::DOCKER);
   image.mutable_docker()->set_name(launch.container().image());
-  // This containerizer refuses a missing host path, or creates it for root. The node creates its folder in the parent.
+  // This containerizer refuses a missing host path, or creates it for root. A task that is not confined creates its
+  // folder in the parent.
   const std::string folder = snapshot_folder_of(launch);
   const std::string parent = folder.substr(0, folder.rfind('/'));
-  mount_host_folder(container, parent.find_first_not_of('/') == std::string::npos ? folder : parent);
+  mount_host_folder(container, is_confined || parent.find_first_not_of('/') == std::string::npos ? folder : parent);
   return container;
 }
 
 }  // namespace
 
-void add_container(wire::TaskInfo& task, const model::LaunchSpec& launch) {
+void add_container(wire::TaskInfo& task, const model::LaunchSpec& launch, bool is_confined) {
   if (launch.container().image().empty()) return;
   if (launch.container().containerizer() == model::CONTAINERIZER_DOCKER) {
     *task.mutable_container() = docker_container_of(launch);
     task.mutable_command()->set_value(as_sandbox_owner(task.command().value()));
   } else {
-    *task.mutable_container() = mesos_container_of(launch);
+    *task.mutable_container() = mesos_container_of(launch, is_confined);
   }
 }
 

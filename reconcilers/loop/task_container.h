@@ -8,6 +8,6 @@
 namespace esaas::loop {
 
 /// Adds the launch's container to a task that has its command already. Does nothing for a launch without an image.
-void add_container(mesos::wire::TaskInfo& task, const model::LaunchSpec& launch);
+void add_container(mesos::wire::TaskInfo& task, const model::LaunchSpec& launch, bool is_confined);
 
 }  // namespace esaas::loop

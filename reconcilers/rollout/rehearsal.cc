@@ -145,7 +145,7 @@ std::optional<std::size_t> choose_offer(const View& view, const Draft& draft, co
 es::LaunchInput launch_input(const View& view, const Trial& trial, const std::string& name, const model::Place& place) {
   es::LaunchInput input;
   input.cluster = view.cluster().name() + "-rehearsal";
-  input.tenant = state::snapshot_folder_of(view.cluster());
+  input.tenant = state::unshared_tenant_name(view.cluster());
   input.node = name;
   input.version = trial.inputs.version();
   input.master_eligible = true;
@@ -243,7 +243,7 @@ Outcome outcome_of(const Node& node) {
                           : !task.message().empty()     ? task.message()
                                                     : "its task ended as " + std::string(model::name_of(task.state()));
   const bool is_its_own = task.state() == model::TASK_STATE_FAILED && !task.kill_intended() &&
-                          !is_of_the_throwaway(node) && !lacked_containerizer(task);
+                          !is_of_the_throwaway(node) && !lacked_containerizer(task) && !lacked_host_folder(task);
   return {is_its_own ? event::REHEARSAL_OUTCOME_FAILED : event::REHEARSAL_OUTCOME_UNKNOWN, why};
 }
 

@@ -152,6 +152,7 @@ const std::map<std::string, std::string> kExpected{
     {"POST /v1/session", "open"},
     {"GET /v1/oidc/start", "open"},
     {"GET /v1/oidc/callback", "open"},
+    {"GET /v1/task-secrets/{ticket}", "open"},
     {"GET /v1/session", "VOBA"},
     {"PUT /v1/session", "VOBA"},
     {"DELETE /v1/session", "VOBA"},
@@ -198,6 +199,7 @@ const std::set<std::string> kNeedsSession{"PUT /v1/session", "DELETE /v1/session
 const std::map<std::string, unsigned> kOpenStatus{{"POST /v1/session", 400},
                                                   {"GET /assets/{file}", 404},
                                                   {"GET /v1/oidc/start", 404},
+                                                  {"GET /v1/task-secrets/{ticket}", 404},
                                                   {"GET /v1/oidc/callback", 404}};
 
 std::string name_of(const Route& route) {
@@ -245,6 +247,7 @@ struct Fixture {
     std::ignore = api.connect_as("shop-viewer", TOKEN_ROLE_VIEWER, "shop");
     values = {{"{person}", "shop-viewer"},
               {"{file}", "none.js"},
+              {"{ticket}", "none"},
               {"{alert}", "CpuHigh"},
               {"{group}", "data"},
               {"{finding}", "none"},

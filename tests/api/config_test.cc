@@ -67,6 +67,8 @@ INSTANTIATE_TEST_SUITE_P(
         Case{"NegativeLimit", "[http.limits]\nconnections_max = -1\n", 5, "http.limits.connections_max"},
         Case{"NoProxy", "[http]\ntrusted_proxies = [\"lb\"]\n", 5, "http.trusted_proxies"},
         Case{"AllReadable", "[isolation]\nreadable = [\"/srv/..\"]\n", 5, "isolation.readable"},
+        Case{"SecretsUrlWithAPath", "[isolation]\nsecrets_url = \"https://esaas.example.com/v1\"\n", 5,
+             "isolation.secrets_url"},
         Case{"FirewallAlone", "[isolation]\nfirewall = true\n", 5, "isolation.firewall"},
         Case{"DestinationWithPort", "[isolation]\ndestinations = [\"a:1\"]\n", 5, "isolation.destinations"},
         Case{"BackupsNowhere", "[backup]\nperiod_s = 60\n", 5, "backup.period_s"},

@@ -1,4 +1,4 @@
-// The table for the agents' firewalls, the findings of `esaas doctor`, and tenants' turns at the log.
+// The table for the agents' firewalls, the findings of `esaas doctor`, tenants' shares, and the secrets of tasks.
 
 #include <gmock/gmock.h>
 #include <google/protobuf/text_format.h>
@@ -12,8 +12,10 @@
 #include "api/routes/findings.h"
 #include "api/routes/firewall_table.h"
 #include "api/routes/read_pool.h"
+#include "api/routes/secret_files.h"
 #include "api/routes/service_findings.h"
 #include "api/routes/submit.h"
+#include "core/base/redaction.h"
 #include "tests/api/fake_front.h"
 
 namespace esaas::api {
@@ -156,6 +158,10 @@ TEST(Gaps, AreWhatAnyTaskOfTheAgentCanExceed) {
   EXPECT_THAT(gaps(true), testing::FieldsAre(IsEmpty(), ""));
   survey.agents[""].limits_cpu = false;
   EXPECT_THAT(gaps(false).kinds, ElementsAre("cpu", "network"));
+  survey.agents[""].images_share_processes = true;
+  EXPECT_THAT(gaps(true).kinds, ElementsAre("cpu"));
+  cluster->mutable_nodes(0)->mutable_task()->mutable_inputs()->set_containerizer(model::CONTAINERIZER_MESOS);
+  EXPECT_THAT(gaps(true).kinds, ElementsAre("cpu", "files", "processes"));
 }
 
 TEST(IdempotencyRecord, HasNoHashOfAPassword) {
@@ -188,6 +194,67 @@ TEST(ReadPool, ATenantsSlowReadsLeaveAThreadToTheOthers) {
   shard.hangups().finish();
   shard.context().run();
   pool.finish();
+}
+
+using Reply = std::function<void(Result<int>)>;
+
+boost::asio::awaitable<void> ask_as(std::shared_ptr<http::Exchange> exchange, loop::FairShares& shares,
+                                    std::function<void(Reply)> start) {
+  EXPECT_TRUE(co_await ask_in_share(std::move(exchange), shares, std::move(start), "late"));
+}
+
+TEST(Shares, ATenantBeyondItsShareWaitsWhileAnotherIsServed) {
+  http::Shard shard;
+  const http::Limits limits;
+  loop::FairShares shares(4);
+  std::string order;
+  std::vector<Reply> owed;
+  for (const std::string tenant : {"a", "a", "a", "a", "b"}) {
+    auto exchange = std::make_shared<http::Exchange>(shard, limits, "");
+    exchange->holder = {tenant, tenant, false};
+    const auto start = [&, tenant](Reply reply) {
+      order += tenant;
+      owed.push_back(std::move(reply));
+      if (!order.contains('b')) return;
+      for (const Reply& each : std::exchange(owed, {})) each(0);
+    };
+    boost::asio::co_spawn(shard.context(), ask_as(std::move(exchange), shares, start), boost::asio::detached);
+  }
+  shard.hangups().finish();
+  shard.context().run();
+  EXPECT_EQ(order, "aabaa");
+}
+
+model::LaunchSpec launch_with_key() {
+  model::LaunchSpec launch;
+  EXPECT_TRUE(google::protobuf::TextFormat::ParseFromString(
+      R"(command: "engine" uris { uri: "file:///engine" } environment { name: "ESAAS_KEY" value: "it's secret" }
+         environment { name: "JAVA_HOME" value: "/usr" })",
+      &launch));
+  return launch;
+}
+
+std::string ticket_of(const model::LaunchSpec& launch) {
+  const std::string& uri = launch.uris(0).uri();
+  return uri.substr(uri.rfind('/') + 1);
+}
+
+TEST(SecretFiles, AKeyLeavesTheLaunchAndCanBeFetchedOnce) {
+  SecretFiles files;
+  model::LaunchSpec launch = launch_with_key();
+  files.withhold(launch, "https://esaas.example.com", kTestNow);
+  EXPECT_THAT(launch.SerializeAsString(), testing::Not(testing::HasSubstr("s secret")));
+  EXPECT_EQ(launch.environment(0).name(), "JAVA_HOME");
+  EXPECT_EQ(without_tokens(launch.uris(0).uri()), "https://esaas.example.com/v1/task-secrets/esaas_[redacted]");
+  EXPECT_EQ(files.collect(ticket_of(launch), kTestNow), "export ESAAS_KEY='it'\\''s secret'\n");
+  EXPECT_EQ(files.collect(ticket_of(launch), kTestNow), std::nullopt);
+}
+
+TEST(SecretFiles, WhatNobodyFetchesIsForgotten) {
+  SecretFiles files;
+  model::LaunchSpec launch = launch_with_key();
+  files.withhold(launch, "", kTestNow);
+  EXPECT_EQ(files.collect(ticket_of(launch), kTestNow + 2 * SecretFiles::kKeptFor), std::nullopt);
 }
 
 }  // namespace

@@ -189,6 +189,7 @@ TEST(OpenApi, EveryReadIsOfAnyMomentOrSaysWhyNot) {
                                  "/v1/sign-in",
                                  "/v1/session",
                                  "/v1/firewall",
+                                 "/v1/task-secrets/{ticket}",
                                  "/v1/installation/findings",
                                  "/v1/oidc/start",
                                  "/v1/oidc/callback",

@@ -110,7 +110,7 @@ TEST_F(Predecessor, KeepsItsSnapshotsAndIsToldFromTheNextOne) {
   EXPECT_EQ(bookings(predecessor()), 1U);
   EXPECT_EQ(bookings("shop"), 0U);
   api_.create_cluster("search");
-  EXPECT_THAT(state::snapshot_folder_of(*api_.front.cluster("search")), testing::StartsWith("shop.from-"));
+  EXPECT_THAT(state::unshared_tenant_name(*api_.front.cluster("search")), testing::StartsWith("shop.from-"));
 }
 
 TEST_F(Predecessor, HasItsEventsExportedAsTheyWereLogged) {

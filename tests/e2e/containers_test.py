@@ -17,16 +17,19 @@ from images import DockerLab, ImageInstallation, Unavailable, build_images, is_a
 from installation import skip
 
 ADDRESSES = {"embedded": "127.0.62.11", "docker": "127.0.62.21", "mesos": "127.0.62.31"}
+# The agent with Docker refuses the other containerizer first. That one lacks the snapshot folder, and makes it in a launch of its own.
+FIRST_ATTEMPTS = {"embedded": 1, "docker": 2, "mesos": 3}
 DOCUMENTS = 50
 MEM_MIB = 768
 EXECUTOR_MIB = 32  # a real agent adds this to the limit
+FIRST_NETWORK_GROUP = 10**9
 WAIT = ("--wait", "--timeout", "280")
 
 
 class Containers(ClusterStory):
-    def __init__(self, esaas, docker, lab):
+    def __init__(self, esaas, docker, lab, kind):
         super().__init__(esaas, "boxed", "data")
-        self.docker, self.lab = docker, lab
+        self.docker, self.lab, self.kind = docker, lab, kind
         self.proxy = None
 
     def node(self):
@@ -53,7 +56,7 @@ class Containers(ClusterStory):
         self.esaas.run("cluster", "create", self.name, "--tenant", "shop", "--version", self.esaas.version, "--nodes", "1",
                        "--cpus-milli", "500", "--mem-mib", str(MEM_MIB), "--disk-mib", "1024", *WAIT)
         self.esaas.run("cluster", "proxies", self.name, "--count", "1", *WAIT)
-        assert self.attempts()["data-0"] <= 2 and self.attempts()["proxy-0"] == 1, self.attempts()
+        assert self.attempts() == {"data-0": FIRST_ATTEMPTS[self.kind], "proxy-0": 1}, self.attempts()
         self.proxy = self.esaas.json("cluster", "endpoints", self.name)[0]["url"].removeprefix("http://")
         ask(self.proxy, "/documents", {"settings": {"number_of_replicas": 0}}, "PUT", timeout=60)
         for number in range(DOCUMENTS):
@@ -68,11 +71,15 @@ class Containers(ClusterStory):
             assert set(status["Uid"].split()) == {str(pwd.getpwnam("nobody").pw_uid)}, status
             assert int(status["CapEff"], 16) == 0 and "0" not in (status["Gid"] + status["Groups"]).split(), status
             assert not Path(f"/proc/{pid}", "root").samefile("/"), "it runs on the agent's file system"
+            assert not Path(f"/proc/{pid}", "root", f"proc/{os.getpid()}").exists(), "it sees the agent's processes"
+            assert (int(status["Gid"].split()[0]) >= FIRST_NETWORK_GROUP) == (self.kind == "docker"), status
+        (self.esaas.repositories / "bank").mkdir()
+        assert os.listdir(Path(f"/proc/{java}", "root", *self.esaas.repositories.parts[1:])) == ["shop"]
         assert MEM_MIB <= memory_limit_mib(java) <= MEM_MIB + EXECUTOR_MIB, memory_limit_mib(java)
         for node, words in (("data-0", "version[2.19.4]"), ("proxy-0", "elasticsearch/es1")):
             log = self.esaas.run("cluster", "logs", self.name, node, "--lines", "1000").stdout
             assert words in log, log
-        self.report("user, memory limit and logs are the task's")
+        self.report("user, processes, snapshots, memory limit and logs are the task's")
 
     def heal(self):
         before = self.node()
@@ -137,10 +144,11 @@ def main():
             lab = None if kind == "embedded" else stack.enter_context(lab_with(kind, docker, ADDRESSES[kind]))
         except Unavailable as reason:
             skip(reason)
-        esaas = ImageInstallation(binary, first_agent_address=ADDRESSES[kind], agents=2, master=lab and lab.master.endpoint)
+        esaas = ImageInstallation(binary, first_agent_address=ADDRESSES[kind], agents=2, master=lab and lab.master.endpoint,
+                                  isolation="confine = true\nfirewall = true")
         stack.callback(esaas.close)
         esaas.environment.update(docker.environment)
-        Containers(esaas, docker, lab).run()
+        Containers(esaas, docker, lab, kind).run()
     print("1 passed, 0 failed")
 
 

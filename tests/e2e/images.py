@@ -48,7 +48,7 @@ def lab_with(containerizer, docker, first_agent_address):
     else:
         for image in (OPENSEARCH, HAPROXY):
             docker.run("save", "--output", docker.root / f"{image}.tar", image)
-        flags = {"launcher": "linux", "isolation": "filesystem/linux,docker/runtime,cgroups/mem",
+        flags = {"launcher": "linux", "isolation": "filesystem/linux,docker/runtime,cgroups/mem,namespaces/pid",
                  "cgroups_root": docker.cgroup / "agent", "image_providers": "docker", "docker_registry": docker.root,
                  "docker_store_dir": docker.root / "store", "executor_registration_timeout": "5mins"}
     return MesosLab([AgentSpec(flags=flags)], first_agent_address=first_agent_address)

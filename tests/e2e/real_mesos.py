@@ -8,7 +8,7 @@ sys.path.insert(0, str(TOP / "tests/lab/mesos"))
 from mesos_lab import AgentSpec, MesosLab, Unavailable  # noqa: E402
 
 
-def main(story, first_agent_address, agents=None, **lab_options):
+def main(story, first_agent_address, agents=None, version="2.3.3", **lab_options):
     """`story(esaas, lab).run()` with the binary that the command line names. Tests need addresses of their own. `agents`: others
     than four that are alike; `lab_options`: of the MesosLab."""
     agents = agents or [AgentSpec(cpus=4, mem_mib=2048, disk_mib=4096) for _ in range(4)]
@@ -17,7 +17,7 @@ def main(story, first_agent_address, agents=None, **lab_options):
     except Unavailable as reason:
         skip(reason)
     try:
-        esaas = Installation(sys.argv[1], master=lab.master.endpoint)
+        esaas = Installation(sys.argv[1], master=lab.master.endpoint, version=version)
         try:
             story(esaas, lab).run()
         finally:

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "reconcilers/confinement/confinement.h"
 #include "reconcilers/effects/elasticsearch/launch.h"
 #include "reconcilers/placement/own_offers.h"
 #include "tests/reconcilers/scene.h"
@@ -58,6 +59,36 @@ TEST(Confinement, TheAgentFetchesNothingThatATenantNames) {
   EXPECT_EQ(launch.uris_size(), 1);
   EXPECT_THAT(launch.command(), HasSubstr("cp '/var/lib/esaas/admin-token' plugin-0.zip"));
   EXPECT_THAT(launch.command(), HasSubstr("--url 'http://10.0.0.5:31000/orders/_search' --output plugin-1.zip"));
+}
+
+event::TaskLaunchIntended confined_image(Scene& scene, model::Containerizer containerizer) {
+  scene.settings.isolation = {.confine = true, .firewall = true};
+  event::TaskLaunchIntended launch;
+  launch.set_node("data-0");
+  launch.mutable_launch()->set_command("engine");
+  launch.mutable_launch()->mutable_container()->set_containerizer(containerizer);
+  const reconcile::Input input = scene.input();
+  reconcile::confine(reconcile::View(input), true, launch);
+  return launch;
+}
+
+TEST(Confinement, OnlyDockerPutsAnImageIntoItsClustersGroup) {
+  Scene scene = Scene::at_rest(1);
+  const auto docker = confined_image(scene, model::CONTAINERIZER_DOCKER);
+  EXPECT_EQ(docker.launch().environment(0).value(), std::to_string(docker.inputs().network_group()));
+  const auto own = confined_image(scene, model::CONTAINERIZER_MESOS);
+  EXPECT_TRUE(own.inputs().confined());
+  EXPECT_FALSE(own.inputs().has_network_group());
+}
+
+TEST(Confinement, TheLaunchThatSeesAllSnapshotFoldersRunsNoEngine) {
+  Scene scene = Scene::at_rest(1);
+  state::Task& task = *scene.cluster.mutable_nodes(0)->mutable_task();
+  task.mutable_inputs()->set_confined(true);
+  task.set_message("Failed to launch container: Path '/snapshots/shop' in HOST_PATH volume does not exist");
+  const auto launch = confined_image(scene, model::CONTAINERIZER_MESOS);
+  EXPECT_FALSE(launch.inputs().confined());
+  EXPECT_THAT(launch.launch().command(), testing::AllOf(HasSubstr("mkdir"), testing::Not(HasSubstr("engine"))));
 }
 
 TEST(RefusedRole, TheMastersWordsNameNoOtherTenant) {

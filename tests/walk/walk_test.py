@@ -15,7 +15,7 @@ from pathlib import Path
 sys.path[1:1] = [str(Path(__file__).resolve().parents[1] / folder) for folder in ("e2e", "lab/mesos")]
 import engines  # noqa: E402
 from checker import Violation  # noqa: E402
-from installation import Installation, skip  # noqa: E402
+from installation import UNCONFINED, Installation, can_confine, skip  # noqa: E402
 from journal import Journal  # noqa: E402
 from mesos_lab import AgentSpec, MesosLab, Unavailable, make_file_system  # noqa: E402
 from service import DOUBLE, SINGLE, Service  # noqa: E402
@@ -58,6 +58,15 @@ def mount_disks(world):
     world.esaas.data.symlink_to(disks["log disk"])
     with open(world.esaas.root / "esaas.toml", "a") as config:
         config.write("[store]\nfree_space_reserve_mib = 16\n")
+
+
+def isolate(world):
+    """As `esaas doctor` advises."""
+    if not can_confine():
+        world.journal.note("this walk confines no tasks: the machine has no user namespaces")
+    keys = f'confine = {str(can_confine()).lower()}\nsecrets_url = "http://127.0.0.1:{world.esaas.port}"'
+    config = world.esaas.root / "esaas.toml"
+    config.write_text(config.read_text().replace(UNCONFINED, keys))
 
 
 def begin(world, sizes):
@@ -155,6 +164,7 @@ def main():
     with contextlib.closing(lab), contextlib.closing(Installation(
             options.program, master=lab.master.endpoint, version=options.engines[0], other_versions=options.engines[1:])) as esaas:
         world = World(esaas, lab, journal, options.engines)
+        isolate(world)
         mount_disks(world)
         lab.start()
         run(world, options)

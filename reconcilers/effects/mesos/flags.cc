@@ -32,7 +32,8 @@ AgentSetup agent_setup(const Flags& flags) {
   return {.limits_cpu = (has_all || has("cgroups/cpu")) && is_flag_on(flags, "cgroups_enable_cfs"),
           .limits_memory = has_all || has("cgroups/mem"),
           .limits_disk = counts_disk && is_flag_on(flags, "enforce_container_disk_quota"),
-          .authenticates = is_flag_on(flags, "authenticate_http_readwrite")};
+          .authenticates = is_flag_on(flags, "authenticate_http_readwrite"),
+          .images_share_processes = !flag_value(flags, "image_providers").empty() && !has("namespaces/pid")};
 }
 
 bool has_only_mount_volumes(const wire::master::Response::GetAgents::Agent& agent) {

@@ -14,6 +14,7 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
 
+#include "core/base/redaction.h"
 #include "reconcilers/effects/mesos/agent_files.h"
 #include "reconcilers/effects/mesos/http_transport.h"
 
@@ -151,7 +152,7 @@ class SandboxReader::Impl : public std::enable_shared_from_this<SandboxReader::I
     auto err =
         co_await read_end(agent_files::sandbox_file(task.framework_id, task.task_id, "stderr"), address, credentials);
     if (!err) co_return std::unexpected(err.error());
-    co_return SandboxLog{.out = std::move(*out), .err = std::move(*err)};
+    co_return SandboxLog{.out = without_tokens(*out), .err = without_tokens(*err)};
   }
 
   /// A short file comes with the first answer; of a longer one that tells the size.

@@ -16,7 +16,8 @@ struct AgentSetup {
   bool limits_memory = false;
   bool limits_disk = false;
   bool authenticates = false;
-  Duration clock_ahead = {};  ///< of the controller's, to a second; 0 also when it tells no time
+  bool images_share_processes = false;  ///< in Mesos's own containerizer; through /proc they then reach others' files
+  Duration clock_ahead = {};            ///< of the controller's, to a second; 0 also when it tells no time
 };
 
 struct MasterSetup {

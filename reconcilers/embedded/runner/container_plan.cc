@@ -36,6 +36,13 @@ std::string ulimit_option(const wire::RLimitInfo::RLimit& limit) {
          (limit.has_hard() ? std::to_string(limit.hard()) : "-1");
 }
 
+std::string group_to_run_in(const TaskSpec& spec, const TaskUser& user) {
+  for (const auto& variable : spec.info().command().environment().variables()) {
+    if (variable.name() == state::kNetworkGroupVariable) return variable.value();
+  }
+  return std::to_string(user.gid);
+}
+
 }  // namespace
 
 const std::string& image_of(const TaskSpec& spec) {
@@ -76,7 +83,7 @@ std::vector<std::string> create_arguments(const TaskSpec& spec, const TaskUser& 
                                      "--cap-drop=ALL",
                                      "--pids-limit=" + std::to_string(state::kTaskProcessesMax),
                                      "--security-opt=no-new-privileges",
-                                     "--user=" + std::to_string(user.uid) + ":" + std::to_string(user.gid),
+                                     "--user=" + std::to_string(user.uid) + ":" + group_to_run_in(spec, user),
                                      "--workdir=" + sandbox.string(),
                                      bind_option(sandbox, sandbox, true),
                                      bind_option(script, script, false)};

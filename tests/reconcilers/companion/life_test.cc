@@ -104,6 +104,15 @@ TEST_F(CompanionLife, RefusalsNameTheirRule) {
   for (const auto& [members, rule] : cases) EXPECT_EQ(refusing_rule(indexer(members)), rule) << members;
 }
 
+TEST_F(CompanionLife, ATenantWithAnOldNameDoesNotGetItsPredecessorsConsumerGroups) {
+  world_.state.clusters.begin()->second.set_snapshot_folder("shop.from-9");
+  const std::string inherited = R"("kafka":{"name":"logs","topics":["a"],"group":"esaas.shop.search.indexer"})";
+  EXPECT_EQ(refusing_rule(indexer(inherited)), "own_consumer_group");
+  run(indexer(""));
+  EXPECT_THAT(state::find_group(world_.cluster().spec(), "indexer")->companion().kafka().group(),
+              testing::StartsWith("esaas.shop.from-9."));
+}
+
 TEST_F(CompanionLife, TheQuotaCountsInstancesAndTheSecondOneOfAnUpdate) {
   run(indexer(""));
   const std::uint64_t nodes = 3 * std::uint64_t{world_.node("data-0").resources().mem_mib()};

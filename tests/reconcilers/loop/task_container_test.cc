@@ -5,7 +5,8 @@
 namespace esaas::loop {
 namespace {
 
-mesos::wire::TaskInfo task_with_image(model::Containerizer containerizer, const std::string& snapshot_folder) {
+mesos::wire::TaskInfo task_with_image(model::Containerizer containerizer, const std::string& snapshot_folder,
+                                      bool is_confined = false) {
   model::LaunchSpec launch;
   launch.mutable_container()->set_image("opensearch:2.19.4");
   launch.mutable_container()->set_containerizer(containerizer);
@@ -14,13 +15,13 @@ mesos::wire::TaskInfo task_with_image(model::Containerizer containerizer, const 
   variable.set_value(snapshot_folder);
   mesos::wire::TaskInfo task;
   task.mutable_command()->set_value("echo 'a'");
-  add_container(task, launch);
+  add_container(task, launch, is_confined);
   return task;
 }
 
 TEST(TaskContainer, ALaunchWithoutAnImageHasNone) {
   mesos::wire::TaskInfo task;
-  add_container(task, {});
+  add_container(task, {}, true);
   EXPECT_FALSE(task.has_container());
 }
 
@@ -38,6 +39,12 @@ TEST(TaskContainer, MesosMountsTheParentFolderAndKeepsTheCommand) {
   EXPECT_EQ(task.container().mesos().image().docker().name(), "opensearch:2.19.4");
   EXPECT_EQ(task.container().volumes(0).container_path(), "/snapshots");
   EXPECT_EQ(task.command().value(), "echo 'a'");
+}
+
+TEST(TaskContainer, MesosMountsOnlyTheTenantsFolderForAConfinedTask) {
+  const auto task = task_with_image(model::CONTAINERIZER_MESOS, "/snapshots/shop", true);
+  ASSERT_EQ(task.container().volumes_size(), 1);
+  EXPECT_EQ(task.container().volumes(0).host_path(), "/snapshots/shop");
 }
 
 TEST(TaskContainer, TheHostsRootIsNeverMounted) {
