@@ -146,6 +146,7 @@ int follow_events(const Session& session, const Follow& follow) {
     if (reply) {
       const auto good = expect_success(std::move(*reply));
       if (!good && good.error().code != ErrorCode::kUnavailable) return print_error(good.error());
+      if (!good && attempts == 0) print_error(good.error());
     }
     if (!std::cout) return kSuccess;  // nobody reads any more
     if (++attempts > kAttemptsMax)

@@ -1,15 +1,19 @@
 // esaas firewall: keeps the nftables rules of an agent as the controller's table says.
 
 #include <netdb.h>
+#include <re2/re2.h>
 #include <signal.h>
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <cstdio>
 #include <iostream>
 #include <map>
 #include <memory>
+#include <optional>
 #include <thread>
+#include <tuple>
 
 #include "api/cli/commands.h"
 #include "api/cli/firewall_rules.h"
@@ -44,9 +48,39 @@ std::vector<std::string> numeric_addresses(const std::string& host) {
   return addresses;
 }
 
+/// Nothing for what is no port or range.
+std::optional<std::pair<std::int64_t, std::int64_t>> range_of(const std::string& text) {
+  std::int64_t first = 0;
+  std::int64_t last = 0;
+  if (re2::RE2::FullMatch(text, R"((\d+))", &first)) return range_of(text + "-" + text);
+  if (!re2::RE2::FullMatch(text, R"((\d+)-(\d+))", &first, &last) || first > last || last > 65'535) return std::nullopt;
+  return std::pair(first, last);
+}
+
+/// Tasks of other clusters could reach such a port.
+std::string find_open_port(const boost::json::array& clusters, const std::vector<std::string>& ports) {
+  std::vector<std::pair<std::int64_t, std::int64_t>> ranges;
+  for (const std::string& text : ports) ranges.push_back(*range_of(text));
+  for (const auto& cluster : clusters) {
+    for (const auto& door : cluster.at("guarded").as_array()) {
+      const auto port = door.at("port").to_number<std::int64_t>();
+      if (std::ranges::none_of(ranges, [&](const auto& one) { return one.first <= port && port <= one.second; }))
+        return "--ports lacks " + std::to_string(port) + ", on which a node listens, so other tasks can reach it";
+    }
+  }
+  return {};
+}
+
+struct CurrentRules {
+  std::string text;
+  std::string flaw;  ///< empty: none
+};
+
 /// Without the address of some host the rules would cut its nodes off, or leave them open: the old ones stay.
-Result<std::string> current_rules(const Session& session, const FirewallCommand& command) {
-  ESAAS_TRY(const auto clusters, session.list(with_query("/v1/firewall", {{"address", command.address}}), 0));
+Result<CurrentRules> current_rules(const Session& session, const FirewallCommand& command, bool are_in_force) {
+  const std::string target =
+      with_query("/v1/firewall", {{"address", command.address}, {"in_force", are_in_force ? "true" : ""}});
+  ESAAS_TRY(const auto clusters, session.list(target, 0));
   std::map<std::string, std::vector<std::string>> resolved;
   FirewallOptions options = command.rules;
   options.resolve = [&](const std::string& host) {
@@ -57,7 +91,7 @@ Result<std::string> current_rules(const Session& session, const FirewallCommand&
   for (const auto& [host, addresses] : resolved) {
     if (addresses.empty()) return fail(ErrorCode::kUnavailable, "the host " + host + " has no address");
   }
-  return rules;
+  return CurrentRules{std::move(rules), find_open_port(clusters, options.ports)};
 }
 
 Result<void> load_rules(const std::string& rules) {
@@ -70,22 +104,25 @@ Result<void> load_rules(const std::string& rules) {
 int run_firewall(const Session& session, const FirewallCommand& command) {
   ::signal(SIGPIPE, SIG_IGN);
   std::string loaded;
-  std::string last_failure;
+  std::string trouble;
   for (auto loaded_at = std::chrono::steady_clock::now();; std::this_thread::sleep_for(kFirewallPoll)) {
-    const auto rules = current_rules(session, command);
+    const auto rules = current_rules(session, command, !loaded.empty() && trouble.empty());
     if (!rules && (command.once || command.prints)) return print_error(rules.error());
+    const std::string& present = rules ? rules->flaw : rules.error().detail;
+    if (std::exchange(trouble, present) != present && !present.empty()) std::cerr << "esaas: " << present << '\n';
     if (command.prints) {
-      std::cout << *rules;
+      std::cout << rules->text;
       return kSuccess;
     }
     // While the controller is away the rules stay as they are, like the tasks.
-    const std::string failure = rules ? "" : rules.error().detail;
-    if (std::exchange(last_failure, failure) != failure && !rules) print_error(rules.error());
-    const std::string& wanted = rules ? *rules : loaded;
+    const std::string& wanted = rules ? rules->text : loaded;
     const auto now = std::chrono::steady_clock::now();
     if (wanted.empty() || (wanted == loaded && now < loaded_at + kRulesRewrittenEvery)) continue;
     if (const auto done = load_rules(wanted); !done) return print_error(done.error());
-    if (command.once) return kSuccess;
+    if (command.once) {
+      std::ignore = current_rules(session, command, trouble.empty());
+      return kSuccess;
+    }
     loaded = std::string(wanted);
     loaded_at = now;
   }
@@ -108,9 +145,7 @@ void add_firewall_command(CLI::App& app, Session& session, Action& action) {
                    "Ports and ranges of Mesos and its tasks, closed to tasks of other clusters")
       ->delimiter(',')
       ->capture_default_str()
-      ->check([](const std::string& text) {
-        return text.find_first_not_of("0123456789-") == std::string::npos ? "" : text + " is no port or range";
-      });
+      ->check([](const std::string& text) { return range_of(text) ? "" : text + " is no port or range"; });
   firewall->add_flag("--once", command->once, "Load the rules and exit, instead of keeping them current");
   firewall->add_flag("--print", command->prints, "Print the rules instead of loading them");
   firewall->callback(

@@ -1,5 +1,7 @@
 #include "api/http/client_address.h"
 
+#include <boost/asio/ip/address.hpp>
+
 #include <algorithm>
 
 namespace esaas::api::http {
@@ -13,6 +15,15 @@ std::string_view address_in(std::string_view entry) {
   return std::ranges::count(entry, ':') == 1 ? entry.substr(0, entry.find(':')) : entry;
 }
 
+/// The lock-out and the audit tell clients apart by this text.
+std::string usual_spelling(std::string_view address) {
+  namespace ip = boost::asio::ip;
+  boost::system::error_code is_v4;
+  const ip::address_v6 v6 = ip::make_address_v6(std::string(address), is_v4);
+  if (is_v4) return std::string(address);
+  return v6.is_v4_mapped() ? ip::make_address_v4(ip::v4_mapped, v6).to_string() : v6.to_string();
+}
+
 }  // namespace
 
 std::string client_address(std::string peer, std::string_view forwarded_for, const std::vector<Network>& trusted) {
@@ -21,7 +32,7 @@ std::string client_address(std::string peer, std::string_view forwarded_for, con
     const bool is_first = comma == std::string_view::npos;
     const std::string_view before = address_in(is_first ? forwarded_for : forwarded_for.substr(comma + 1));
     if (before.contains('/') || !Network::parse(before)) break;
-    peer = before;
+    peer = usual_spelling(before);
     forwarded_for = forwarded_for.substr(0, is_first ? 0 : comma);
   }
   return peer;

@@ -134,10 +134,11 @@ Result<http::Response> list_firewall(Call& call) {
   Query query(call.target);
   const Page page = read_page(query);
   const std::string address = query.text("address");
+  const auto asked_at = query.flag("in_force") ? std::optional(call.foundation.now()) : std::nullopt;
   ESAAS_CHECK(query.done());
   PageBuilder builder(page);
   const Foundation& foundation = call.foundation;
-  for (const auto& [name, doors] : foundation.firewall->read(foundation.front, address, foundation.now())) {
+  for (const auto& [name, doors] : foundation.firewall->read(foundation.front, address, asked_at)) {
     if (!builder.is_after_cursor(name)) continue;
     json::object item{{"cluster", name},
                       {"group", doors.group},

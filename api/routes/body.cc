@@ -6,6 +6,7 @@
 #include <charconv>
 
 #include "core/base/proto_json.h"
+#include "core/base/redaction.h"
 #include "core/base/text.h"
 
 namespace esaas::api {
@@ -75,7 +76,7 @@ Result<void> refuse_rest(const json::object& object, std::string_view known) {
 
 Result<std::string> take_reason(const http::Request& request, json::object& object) {
   ESAAS_TRY(std::string reason, take_text(object, "reason", kReasonLengthMax));
-  if (request.reason.empty()) return reason;
+  if (request.reason.empty()) return without_secrets(reason);
   if (request.reason.size() > kReasonLengthMax) {
     return fail(ErrorCode::kInvalidArgument, "X-Reason is longer than " + std::to_string(kReasonLengthMax) + " bytes",
                 "X-Reason", "length");
@@ -86,7 +87,7 @@ Result<std::string> take_reason(const http::Request& request, json::object& obje
   if (!reason.empty() && reason != request.reason) {
     return fail(ErrorCode::kInvalidArgument, "reason: the body and X-Reason differ", "reason", "one_reason");
   }
-  return request.reason;
+  return without_secrets(request.reason);
 }
 
 Result<void> check_idempotency_key(std::string_view key, std::string_view field) {

@@ -40,9 +40,12 @@ void add_unconfined(const state::Cluster& cluster, bool has_firewall, std::vecto
     }
   }
   if (!restarts.empty()) {
-    findings.push_back({"unconfined_tasks", cluster.name(),
-                        "Some of its tasks started before the present isolation, and can reach other tenants' data.",
-                        fmt::format("{}", fmt::join(restarts, "; "))});
+    findings.push_back(
+        {"unconfined_tasks", cluster.name(),
+         has_firewall
+             ? "Some of its tasks started before the firewall, and can reach other tenants' nodes."
+             : "Some of its tasks started before confinement, and can reach other tenants' files and processes.",
+         fmt::format("{}", fmt::join(restarts, "; "))});
   }
   if (has_images) {
     findings.push_back({"unconfined_images", cluster.name(),
@@ -62,8 +65,9 @@ void add_silent_firewalls(const loop::Picture& fleet, const std::function<bool(c
   for (const std::string& address : addresses) {
     if (has_firewall(address)) continue;
     findings.push_back({"firewall", "",
-                        "The agent at " + address + " has not fetched its firewall rules in the last minute.",
-                        "Run there, as root: esaas firewall --address " + address + " --admit CONTROLLERS"});
+                        "The agent at " + address + " has not had its firewall rules in force in the last minute.",
+                        "Run there, as root: esaas firewall --address " + address +
+                            " --admit CONTROLLERS_NETWORK --ports MESOS_PORTS"});
   }
 }
 

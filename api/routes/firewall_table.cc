@@ -96,7 +96,7 @@ std::shared_ptr<const FirewallTable::Index> FirewallTable::index_of(const loop::
 }
 
 std::map<std::string, ClusterDoors> FirewallTable::read(const loop::Front& front, const std::string& address,
-                                                        Time now) {
+                                                        std::optional<Time> asked_at) {
   const auto index = index_of(front);
   std::map<std::string, ClusterDoors> table;
   const auto first = address.empty() ? index->names_by_address.begin() : index->names_by_address.lower_bound(address);
@@ -106,7 +106,7 @@ std::map<std::string, ClusterDoors> FirewallTable::read(const loop::Front& front
       if (!table.contains(name)) table.emplace(name, index->doors_of(name, address));
     }
     const std::lock_guard lock(mutex_);
-    asked_at_[agent->first] = now;
+    if (asked_at) asked_at_[agent->first] = *asked_at;
   }
   return table;
 }

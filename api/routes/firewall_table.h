@@ -7,6 +7,7 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -35,8 +36,10 @@ struct ClusterDoors {
 
 class FirewallTable {
  public:
-  /// By name, the clusters that have a place at this address; with an empty one all. It notes that the agent has asked.
-  std::map<std::string, ClusterDoors> read(const loop::Front& front, const std::string& address, Time now);
+  /// By name, the clusters that have a place at this address; with an empty one all. With `asked_at` it notes that
+  /// an agent has asked whose rules are in force.
+  std::map<std::string, ClusterDoors> read(const loop::Front& front, const std::string& address,
+                                           std::optional<Time> asked_at);
   /// Whether the agent at this address has asked since.
   [[nodiscard]] bool has_asked(const std::string& address, Time since) const;
   /// Whether it has within the last minute. The table outlives the answer.

@@ -33,9 +33,9 @@ constexpr std::array kLimitChecks{
                "Add disk/xfs to their --isolation, and set --enforce_container_disk_quota; or offer only MOUNT disks."},
 };
 constexpr const char* kEmbeddedLimits =
-    "Run the embedded Mesos as root with mesos.embedded_mesos.limits = true, and restart the clusters. Older volumes "
-    "stay "
-    "unlimited until their agents are evacuated.";
+    "The embedded Mesos needs root and mesos.embedded_mesos.limits = true. Tasks then need a restart, and older "
+    "volumes "
+    "`esaas agent evacuate HOST` and `esaas agent return HOST`.";
 
 constexpr std::array kAgentChecks{
     AgentCheck{"agent_credentials", [](const AgentSetup& agent) { return !agent.authenticates; },

@@ -52,6 +52,7 @@ asio::awaitable<Result<std::uint32_t>> verify_password(const Call& call, std::st
   if (known.member.empty()) call.exchange->holder = {call.exchange->peer_address, call.exchange->peer_address, false};
   auto verified = co_await sign_ins->hashing.run<std::uint32_t>(call.exchange, std::move(verify));
   call.exchange->holder = known;
+  if (!verified && verified.error().rule == "reads_waiting_max") verified.error().detail = "too many sign-ins wait";
   co_return verified;
 }
 

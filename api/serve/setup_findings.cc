@@ -49,12 +49,13 @@ Setup setup_of(const config::Config& config) {
          "Set isolation.secrets_url to the address of this API as the agents reach it, and restart secured clusters.");
   add_if(std::ranges::any_of(config.artifacts, [](const auto& one) { return one.repository_root.empty(); }),
          "repositories", "Clusters of some engines of the catalogue cannot take snapshots.",
-         "Set repository_root in each entry to a folder that all agents share.");
+         "Set repository_root in each entry to an existing folder that all agents share and task_user can write.");
   add_if(config.http.allow_plain_remote && config.http.trusted_proxies.empty(), "trusted_proxies",
          "Everybody has the proxy's address, in the audit and for the lock-out of sign-ins.",
          "Set http.trusted_proxies to the addresses of the proxy.");
   const bool has_backups = !config.backup.folder.empty() && config.backup.period.count() != 0;
-  add_if(!has_backups, "backups", "No backups of the log are scheduled.", "Set backup.directory and backup.period_s.");
+  add_if(!has_backups, "backups", "No backups of the log are scheduled.",
+         "Set backup.directory, backup.period_s and backup.with_secrets.");
   add_if(has_backups && !config.backup.with_secrets, "backup_secrets",
          "Scheduled backups lack the secrets, without which secured clusters cannot be reached.",
          "Set backup.with_secrets = true, and protect the folder.");

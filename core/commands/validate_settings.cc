@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "core/base/redaction.h"
 #include "core/commands/checks.h"
 #include "core/commands/setting_names.h"
 #include "core/commands/validate.h"
@@ -32,6 +33,7 @@ constexpr std::array kKeptOnNodes{
     Kept{"cluster.routing.allocation.exclude._name", "it is a cluster setting: use esaas cluster settings"},
     Kept{"cluster.name", "it is the cluster's name"},
     Kept{"node.name", "it is the node's name"},
+    Kept{"name", "Elasticsearch 2 takes it for the node's name"},
     Kept{"node.master", "it is derived from the group's roles"},
     Kept{"node.data", "it is derived from the group's roles"},
     Kept{"node.roles", "it is derived from the group's roles"},
@@ -81,15 +83,19 @@ const Kept* find_kept(const Table& table, const model::Setting& setting) {
 }
 
 /// A value goes into the log, which keeps it for ever, and into the arguments of tasks.
-bool is_secret(std::string_view key) {
+bool is_secret(const model::Setting& setting) {
+  if (without_secrets(setting.value()) != setting.value()) return true;
+  const std::string key = canonical_key(setting.key());
+  if (key.starts_with("index.analysis.")) return false;  // their owner names them
   constexpr std::array<std::string_view, 4> kWords{"password", "passphrase", "secret", "access_key"};
-  return std::ranges::any_of(kWords, [key](std::string_view word) { return key.find(word) != std::string_view::npos; });
+  return (key.starts_with("cloud.") && key.ends_with(".key")) ||
+         std::ranges::any_of(kWords, [&](std::string_view word) { return key.contains(word); });
 }
 
 Result<void> validate_setting(const model::Setting& setting, const std::string& field, bool unset_allowed) {
   // No asterisk: a pattern would reach settings that nobody named, ours among them.
   ESAAS_CHECK(validate_word(setting.key(), field + ".key", "._-", kKeyLengthMax));
-  if (!setting.unset() && is_secret(setting.key())) {
+  if (!setting.unset() && is_secret(setting)) {
     return refuse(field + ".key", setting.key() + " looks like a secret, and would be stored in the log", "no_secret");
   }
   if (setting.unset()) {

@@ -25,6 +25,10 @@ done
 case $JAVA_HOME in /usr/* | '') ;; *) set -- "$@" --ro-bind-try "$JAVA_HOME" "$JAVA_HOME";; esac
 )sh";
 
+constexpr std::string_view kGroupCheck = R"sh($in_group true || {
+  echo 'ERROR: The firewall needs uidmap on this agent, and TASK_USER:1000000000:1000000000 in /etc/subgid.' >&2; exit 1; }
+)sh";
+
 /// From Linux 5.14 on the limit counts within a user namespace; before, it counted all tasks of the user. An agent's
 /// own limit that is lower stays.
 constexpr std::string_view kProcessLimit = R"sh(limited='prlimit --nproc={}'
@@ -94,14 +98,18 @@ std::string confined_command(const std::string& command, const state::Isolation&
                    : "set -- \"$@\" --ro-bind-try " + word + " " + word + "\n";
   }
   if (!snapshots.empty()) {
-    // Without the shared file system the node still starts; the engine then refuses its repositories.
+    // The engine would speak of a read-only file system.
     const std::string word = es::shell_word(snapshots);
-    text += "mkdir -p " + word + "\nset -- \"$@\" --bind-try " + word + " " + word + "\n";
+    text += "mkdir -p " + word +
+            " || echo 'ERROR: Create repository_root on this agent, writable for task_user.' >&2\nset -- \"$@\" "
+            "--bind-try " +
+            word + " " + word + "\n";
   }
   text += network_group == 0
               ? "in_group=\n"
               : fmt::format("in_group='unshare --user --map-current-user --map-groups={0},{0},1 --setgid {0}'\n",
                             network_group);
+  text += kGroupCheck;
   text += fmt::format(kProcessLimit, state::kTaskProcessesMax);
   return text + std::string(kOwnMountsAndStart.substr(1));
 }

@@ -8,6 +8,7 @@
 
 #include "core/commands/repositories.h"
 #include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/facts/other_copy.h"
 #include "reconcilers/requests/repository_writers.h"
 #include "reconcilers/requests/request_series.h"
 
@@ -106,8 +107,7 @@ void add_node_settings(const View& view, std::vector<std::string>& sentences) {
 
 /// A standby is of no use when it goes down with its source.
 void add_shared_machines(const View& view, std::vector<std::string>& sentences) {
-  std::set<std::string> theirs;
-  for (const state::Node& node : view.source()->nodes()) theirs.insert(node.place().agent_id());
+  const std::set<std::string> theirs = agents_with_the_other_copy(view);
   const auto is_apart = [&](const state::Node& node) {
     return view.holds_data(node) && !(has_place(node) && theirs.contains(node.place().agent_id()));
   };

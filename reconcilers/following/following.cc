@@ -37,6 +37,8 @@ constexpr std::string_view kBlocks = "Blocks the switch: ";
 constexpr Duration kRetryPause = std::chrono::seconds{5};
 constexpr Duration kProxiesMoveWithin = std::chrono::minutes{1};
 constexpr std::size_t kFindingsMax = 20;
+/// The source takes no writes while the last pass is repeated.
+constexpr int kBlocksOfAnIndexMax = 3;
 
 /// Of several the newest comes first: a forced switch or a release does not wait for a copy.
 const state::Operation* newest_operation(const View& view) {
@@ -371,14 +373,20 @@ class Follower {
     enter(model::COPY_STAGE_LAST_PASS, "Writes to " + next_.source() + " are blocked for the last pass.");
   }
 
+  void fail_last_pass(const std::string& why) {
+    enter(model::COPY_STAGE_UNBLOCKING, "The last pass failed.");
+    operation_->fail("The last pass failed, so the address stays: " + why);
+  }
+
   void last_pass() {
     if (!wants_switch()) return enter(model::COPY_STAGE_UNBLOCKING, "The switch is no longer wanted.");
     if (report_ == nullptr) return order();
-    if (!report_->result) {
-      enter(model::COPY_STAGE_UNBLOCKING, "The last pass failed.");
-      return operation_->fail("The last pass failed, so the address stays: " + report_->result.error().detail);
-    }
+    if (!report_->result) return fail_last_pass(report_->result.error().detail);
     const CopyResult& result = *report_->result;
+    for (const std::string& index : result.writable) {
+      if (std::ranges::count(next_.blocked(), index) >= kBlocksOfAnIndexMax)
+        return fail_last_pass("the write block of index " + index + " is lifted again and again");
+    }
     if (!result.writable.empty()) {
       next_.mutable_blocked()->Add(result.writable.begin(), result.writable.end());
       return enter(model::COPY_STAGE_LAST_PASS, "Indices that were created meanwhile are blocked too.");

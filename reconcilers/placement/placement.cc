@@ -4,11 +4,13 @@
 #include <chrono>
 #include <map>
 #include <set>
+#include <utility>
 
 #include "core/base/assert.h"
 #include "core/model/resources.h"
 #include "core/state/fleet_state.h"
 #include "core/state/following.h"
+#include "reconcilers/facts/other_copy.h"
 #include "reconcilers/offers/refusal_tally.h"
 #include "reconcilers/offers/revocable.h"
 #include "reconcilers/placement/own_offers.h"
@@ -62,7 +64,8 @@ class Chooser {
         spread_(view, values_),
         agents_of_nodes_(view, [&](const Node& node) { return !view.is_companion(node); }),
         agents_of_companions_(view, [&](const Node& node) { return view.is_companion(node) && !view.has_kind(node); }),
-        kept_(kept_for_others(view)) {
+        kept_(kept_for_others(view)),
+        with_other_copy_(agents_with_the_other_copy(view)) {
     for (const Node& node : view.cluster().nodes()) {
       if (region_.empty() && has_place(node)) region_ = node.place().region();
     }
@@ -150,15 +153,19 @@ class Chooser {
     return !spread_.refuses(offer) && constraints.allows(offer) && !kept_.contains(offer);
   }
 
-  /// The best of those that lend the most and are in the zone with the fewest nodes.
+  /// The best of those that lend the most and are in the zone with the fewest nodes, and there apart from the
+  /// cluster's source or follower.
   [[nodiscard]] std::optional<std::size_t> choose(const JudgedOffers& judged,
                                                   const GroupConstraints& constraints) const {
+    const auto crowd_of = [&](std::size_t offer) {
+      return std::pair(spread_.crowd_of(offer), with_other_copy_.contains(view_.input().offers[offer].agent_id));
+    };
     std::optional<std::size_t> best;
     for (const std::uint32_t i : judged.suitable()) {
       if (best && judged.revocable_parts_of(i) < judged.revocable_parts_of(*best)) break;
       if (!draft_.is_free(i) || agents_->has(i) || !is_allowed(i, constraints)) continue;
-      if (!best || spread_.crowd_of(i) < spread_.crowd_of(*best)) best = i;
-      if (spread_.crowd_of(*best) == spread_.least_crowd()) break;
+      if (!best || crowd_of(i) < crowd_of(*best)) best = i;
+      if (crowd_of(*best) == std::pair(spread_.least_crowd(), false)) break;
     }
     return best;
   }
@@ -233,7 +240,8 @@ class Chooser {
   std::optional<AgentsInUse> agents_of_instances_;
   AgentsInUse* agents_ = &agents_of_nodes_;  ///< those that the node at hand may not be on
   std::set<std::size_t> kept_;               ///< offers that are not for this cluster
-  std::string region_;                       ///< of the cluster's first node that has one
+  std::set<std::string> with_other_copy_;
+  std::string region_;  ///< of the cluster's first node that has one
   std::map<std::string, GroupConstraints> constraints_;
 };
 

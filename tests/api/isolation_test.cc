@@ -62,6 +62,7 @@ TEST(FirewallTable, ATaskReachesItsClusterWhatThatFollowsAndItsTenantsProxies) {
                     cluster_at("other", "a", "three", 30),
                     cluster_at("safe", "b", "one", 40, "spec { security: true }")};
   FirewallTable table;
+  table.read(front, "two", std::nullopt);
   const auto of_one = table.read(front, "one", kTestNow);
   ASSERT_EQ(of_one.size(), 2U);
   const ClusterDoors& old = of_one.at("old");

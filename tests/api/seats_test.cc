@@ -52,6 +52,8 @@ TEST(ClientAddress, OnlyWhatTrustedProxiesSayCounts) {
   EXPECT_EQ(client_address("10.0.0.1", "203.0.113.5, 198.51.100.1 ,10.0.0.2", trusted), "198.51.100.1");
   EXPECT_EQ(client_address("::ffff:10.0.0.1", "198.51.100.1:4711", trusted), "198.51.100.1");
   EXPECT_EQ(client_address("10.0.0.1", "[2001:db8::1]:4711", trusted), "2001:db8::1");
+  EXPECT_EQ(client_address("10.0.0.1", "2001:DB8:0:0::D", trusted), "2001:db8::d");
+  EXPECT_EQ(client_address("10.0.0.1", "::ffff:192.0.2.50", trusted), "192.0.2.50");
   EXPECT_EQ(client_address("10.0.0.1", "10.0.0.7", trusted), "10.0.0.7");
   for (const char* header : {"", "unknown", "198.51.100.1,", "198.51.100.0/24", "["})
     EXPECT_EQ(client_address("10.0.0.1", header, trusted), "10.0.0.1") << header;

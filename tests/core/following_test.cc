@@ -140,6 +140,13 @@ TEST_F(FollowingTest, ASwitchReversesTheDirection) {
   EXPECT_EQ(story_.refusal(on("next", R"({"delete":{"confirm":"next"}})")).rule, "fits_following");
 }
 
+TEST_F(FollowingTest, ABlockThatDoesNotHoldEndsTheLastPass) {
+  until_the_last_pass();
+  for (const auto stage : {model::COPY_STAGE_LAST_PASS, model::COPY_STAGE_LAST_PASS, model::COPY_STAGE_UNBLOCKING})
+    EXPECT_EQ(answer(CopyResult{.writable = {"books"}}), stage);
+  EXPECT_TRUE(ended_.detail().contains("index books is lifted")) << ended_.detail();
+}
+
 TEST_F(FollowingTest, AFailedLastPassLiftsTheBlock) {
   until_the_last_pass();
   answer(fail(ErrorCode::kUnavailable, "no answer"));

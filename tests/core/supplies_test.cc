@@ -26,9 +26,16 @@ TEST(SuppliedSettings, WhatTheControllerKeepsIsRefusedInEverySpelling) {
   for (const char* key :
        {"default.path.repo.0", "force.path.data", "es.default.path.home", "default.security.manager.enabled",
         "default.tribe.t1.cluster.name", "http.bindHost", "node.maxLocalStorageNodes", "http.host.0", "Path.repo",
-        "discovery.zen.minimumMasterNodes", ".path.repo"}) {
+        "discovery.zen.minimumMasterNodes", ".path.repo", "name"}) {
     EXPECT_EQ(rule_for_setting(key, "x"), "kept_by_controller") << key;
   }
+}
+
+TEST(SuppliedSettings, SecretsAreRefusedByTheirKeyOrTheirValue) {
+  for (const char* key : {"cloud.aws.accessKey", "shield.ssl.keystore.keyPassword", "cloud.azure.storage.my.key"})
+    EXPECT_EQ(rule_for_setting(key, "x"), "no_secret") << key;
+  EXPECT_EQ(rule_for_setting("marvel.agent.exporters.x.host", "http://user:word@example.com"), "no_secret");
+  EXPECT_EQ(rule_for_setting("index.analysis.analyzer.secretary.type", "standard"), "");
 }
 
 TEST(SuppliedSettings, FilesOutsideOfTheNodesFoldersAreRefused) {

@@ -105,7 +105,8 @@ class Story:
         config = esaas.root / "esaas.toml"
         config.write_text(config.read_text().replace(UNCONFINED, f'confine = true\nfirewall = true\nreadable = ["{self.plugins}"]'))
         esaas.start()
-        assert self.findings("firewall")
+        says(esaas.run("firewall", "--print", "--ports", "1-2").stderr, "--ports lacks")
+        assert self.findings("firewall"), "rules that are only printed do not count"
         self.run_firewall()
         unconfined = self.findings("unconfined_tasks")
         assert [one["cluster"] for one in unconfined] == ["ant", "bee"] and not self.findings("confinement")

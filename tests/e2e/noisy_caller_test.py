@@ -69,8 +69,8 @@ class Story:
         refused = esaas.run("token", "revoke", token, check=False)
         assert refused.returncode == 3
         esaas.run("cluster", "create", "big", "--tenant", "a", "--version", esaas.version, "--mem-mib", "60000",
-                  "--reason", "two\r\nlines", token_file=self.tokens["a"])
-        says(esaas.run("audit", "--format", "csv").stdout, "two lines")
+                  "--reason", "two\r\nlines, see http://me:word@example.com", token_file=self.tokens["a"])
+        says(esaas.run("audit", "--format", "csv").stdout, "two lines, see http://me:[redacted]@example.com")
         body = json.dumps({"cluster": "big", "request": {"restart": {}}, "reason": f"x\x1b[2Jy {token}"})
         headers = {"Authorization": f"Bearer {self.secret('a')}", "Content-Type": "application/json"}
         urllib.request.urlopen(urllib.request.Request(f"http://127.0.0.1:{esaas.port}/v1/operations", body.encode(), headers)).close()

@@ -45,6 +45,23 @@ void rounds(World& world, int count) {
   for (int i = 0; i < count; ++i) world.round();
 }
 
+TEST(Placement, KeepsAClusterApartFromItsFollowerWhereItCan) {
+  World world(3);
+  world.create({World::group("data", 1)});
+  ASSERT_TRUE(world.settle());
+  const std::string name = world.cluster().name();
+  state::Cluster& follower = world.state.clusters["standby"] = world.cluster();
+  follower.set_name("standby");
+  follower.mutable_following()->set_source(name);
+  follower.mutable_nodes(0)->mutable_place()->set_agent_id("agent-1");
+  world.state.clusters.at(name).mutable_followers()->add_names("standby");
+  for (const auto& [count, node, agent] : {std::tuple(2U, "data-1", "agent-2"), std::tuple(3U, "data-2", "agent-1")}) {
+    world.scale("data", count);
+    ASSERT_TRUE(world.settle()) << world.show();
+    EXPECT_EQ(world.node(node).place().agent_id(), agent);
+  }
+}
+
 TEST(Placement, TakesTheTightestAgentThenTheLowestId) {
   World world(4);
   world.agents[2].free.mem_mib = 2000;

@@ -71,13 +71,12 @@ Result<void> block_writes(const Side& side, const std::vector<std::string>& indi
   }
   ESAAS_CHECK(write_marker(side, kBlockedMarker, marked));
   ESAAS_CHECK(set_write_block(side, flooded, true, true));
-  for (const std::string& path : paths_for(present)) {
-    if (can::kAddIndexBlock.contains(side.version)) {
-      ESAAS_CHECK(ask(side, "PUT", path + "/_block/write"));
-    } else {
-      ESAAS_CHECK(ask(side, "PUT", path + "/_settings", Object{{"index.blocks.write", true}}));
-    }
+  if (can::kAddIndexBlock.contains(side.version)) {
+    for (const std::string& path : paths_for(present)) ESAAS_CHECK(ask(side, "PUT", path + "/_block/write"));
   }
+  // If the owner clears the setting while the block API is at work, the index ends up blocked without it, and the API
+  // does nothing more.
+  ESAAS_CHECK(set_write_block(side, present, true, false));
   // The block API does not wait when it is repeated.
   return await_running_writes(side);
 }
@@ -92,7 +91,9 @@ Result<void> unblock_writes(const Side& side, const std::vector<std::string>& in
     if (marked.erase(digest_of(name)) == 0) continue;
     const auto index = inventory.indices.find(name);
     if (inventory.closed.contains(name)) present.push_back(name);
-    if (index != inventory.indices.end() && is_true(index->second.settings, {"blocks.write"}))
+    if (index == inventory.indices.end()) continue;
+    // Also where the setting is gone: see block_writes.
+    if (is_true(index->second.settings, {"blocks.write"}) || !is_true(index->second.settings, {"blocks.read_only"}))
       (is_flooded(index->second) ? flooded : present).push_back(name);
   }
   ESAAS_CHECK(set_write_block(side, present, false, false));
