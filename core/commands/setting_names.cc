@@ -42,6 +42,12 @@ std::string canonical_key(std::string_view key) {
   return canonical;
 }
 
+bool names_secret(std::string_view key) {
+  if (key.starts_with("index.analysis.")) return false;  // their owner names them
+  constexpr std::array<std::string_view, 4> kSecretWords{"password", "passphrase", "secret", "access_key"};
+  return std::ranges::any_of(kSecretWords, [key](std::string_view word) { return key.contains(word); });
+}
+
 bool names_foreign_file(const model::Setting& setting) {
   const std::string key = canonical_key(setting.key());
   // Elasticsearch 2 takes the appenders of its log from its settings: any class, and any file.

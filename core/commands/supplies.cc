@@ -7,6 +7,7 @@
 #include "core/base/paths.h"
 #include "core/base/redaction.h"
 #include "core/commands/checks.h"
+#include "core/commands/setting_names.h"
 #include "core/commands/validate_settings.h"
 #include "core/model/capabilities.h"
 #include "core/model/companion_kind.h"
@@ -35,6 +36,13 @@ std::size_t depth_of(const std::vector<std::string>& folders, const std::string&
     if (is_within(path, folder)) depth = std::max(depth, folder.size());
   }
   return depth;
+}
+
+/// Also in the forms that installations without confinement have always taken.
+bool holds_secret(const model::Setting& setting) {
+  const std::string key = canonical_key(setting.key());
+  return !setting.unset() && (names_secret(key) || (key.starts_with("cloud.") && key.ends_with(".key")) ||
+                              without_secrets(setting.value()) != setting.value());
 }
 
 struct SupplyCheck {
@@ -82,7 +90,14 @@ struct SupplyCheck {
     return {};
   }
 
+  [[nodiscard]] Result<void> no_secrets(const Settings& all, const std::string& field) const {
+    const auto secret = std::ranges::find_if(all, holds_secret);
+    if (!is_confined || secret == all.end()) return {};
+    return refuse(field, secret->key() + " looks like a secret, and would be stored in the log", "no_secret");
+  }
+
   [[nodiscard]] Result<void> settings(const Settings& all, const std::string& field) const {
+    ESAAS_CHECK(no_secrets(all, field));
     if (!can::kFindDaemonOptionInValues.contains(version)) return {};
     for (const model::Setting& one : all) {
       const std::string followed = one.value() + " ";
@@ -110,6 +125,8 @@ Result<void> check_supplies(const state::FleetState& state, const state::Cluster
         check.settings(created.node_groups(i).settings(), "spec.node_groups[" + std::to_string(i) + "].settings"));
   if (request.has_install_plugin()) return check.plugin(request.install_plugin().plugin(), "plugin");
   if (request.has_set_companion()) return check.companion(request.set_companion());
+  ESAAS_CHECK(check.no_secrets(request.settings().persistent(), "persistent"));
+  ESAAS_CHECK(check.no_secrets(request.settings().transient(), "transient"));
   return check.settings(request.configure().settings(), "settings");
 }
 

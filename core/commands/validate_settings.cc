@@ -5,7 +5,6 @@
 #include <map>
 #include <set>
 
-#include "core/base/redaction.h"
 #include "core/commands/checks.h"
 #include "core/commands/setting_names.h"
 #include "core/commands/validate.h"
@@ -82,20 +81,10 @@ const Kept* find_kept(const Table& table, const model::Setting& setting) {
   return found == table.end() ? nullptr : &*found;
 }
 
-/// A value goes into the log, which keeps it for ever, and into the arguments of tasks.
-bool is_secret(const model::Setting& setting) {
-  if (without_secrets(setting.value()) != setting.value()) return true;
-  const std::string key = canonical_key(setting.key());
-  if (key.starts_with("index.analysis.")) return false;  // their owner names them
-  constexpr std::array<std::string_view, 4> kWords{"password", "passphrase", "secret", "access_key"};
-  return (key.starts_with("cloud.") && key.ends_with(".key")) ||
-         std::ranges::any_of(kWords, [&](std::string_view word) { return key.contains(word); });
-}
-
 Result<void> validate_setting(const model::Setting& setting, const std::string& field, bool unset_allowed) {
   // No asterisk: a pattern would reach settings that nobody named, ours among them.
   ESAAS_CHECK(validate_word(setting.key(), field + ".key", "._-", kKeyLengthMax));
-  if (!setting.unset() && is_secret(setting)) {
+  if (!setting.unset() && names_secret(setting.key())) {
     return refuse(field + ".key", setting.key() + " looks like a secret, and would be stored in the log", "no_secret");
   }
   if (setting.unset()) {

@@ -31,11 +31,9 @@ TEST(SuppliedSettings, WhatTheControllerKeepsIsRefusedInEverySpelling) {
   }
 }
 
-TEST(SuppliedSettings, SecretsAreRefusedByTheirKeyOrTheirValue) {
-  for (const char* key : {"cloud.aws.accessKey", "shield.ssl.keystore.keyPassword", "cloud.azure.storage.my.key"})
-    EXPECT_EQ(rule_for_setting(key, "x"), "no_secret") << key;
-  EXPECT_EQ(rule_for_setting("marvel.agent.exporters.x.host", "http://user:word@example.com"), "no_secret");
+TEST(SuppliedSettings, AnAnalyzersNameIsNoSecret) {
   EXPECT_EQ(rule_for_setting("index.analysis.analyzer.secretary.type", "standard"), "");
+  EXPECT_EQ(rule_for_setting("cloud.aws.secret_key", "x"), "no_secret");
 }
 
 TEST(SuppliedSettings, FilesOutsideOfTheNodesFoldersAreRefused) {
@@ -108,6 +106,16 @@ TEST_F(SuppliesTest, ANewInstallationTakesOnlyFilesThatItsNodesCanRead) {
     EXPECT_EQ(install("own", uri), "readable_file") << uri;
   EXPECT_EQ(rule("create { spec { plugins { name: 'own' uri: '/etc/x' } } }"), "readable_file");
   EXPECT_EQ(install("own", "https://app:secret@example.com/own.zip"), "no_secret");
+}
+
+TEST_F(SuppliesTest, OnlyANewInstallationRefusesSecretsInOtherSpellingsAndInValues) {
+  for (const bool is_new : {false, true}) {
+    fleet_.head.set_safe_defaults(is_new);
+    for (const std::string setting :
+         {"key: 'cloud.aws.accessKey' value: 'x'", "key: 'cloud.azure.storage.my.key' value: 'x'",
+          "key: 'marvel.agent.exporters.x.host' value: 'http://me:word@example.com'"})
+      EXPECT_EQ(rule("configure { settings { " + setting + " } }"), is_new ? "no_secret" : "") << setting;
+  }
 }
 
 TEST_F(SuppliesTest, PluginsCanBeRestrictedToTheCatalogue) {
