@@ -130,15 +130,17 @@ Result<void> rescue_all(const Side& former, const Side& leader, const std::strin
     const bool was_copied = had_copy && copied.source_uuid == index.uuid && copied.operations >= 0;
     Checkpoint& noted = copies[name] = was_copied ? Checkpoint{copied.target_uuid, copied.source_uuid} : Checkpoint();
     ESAAS_TRY(noted.saved_stamp, stamp_of(former, index));
-    // An earlier attempt has read it, and nobody has written to it since.
-    if (!noted.saved_stamp.empty() && noted.saved_stamp == copied.saved_stamp) continue;
+    // An earlier attempt has read it, and nobody has written to it since. Records are counted by their `switch_id`,
+    // which is another after an undelete.
+    const std::string done = switch_id + " " + noted.saved_stamp;
+    if (!noted.saved_stamp.empty() && copied.saved_stamp == done) continue;
     const auto found = current.indices.find(name);
     const Index* on_leader = found == current.indices.end() ? nullptr : &found->second;
     const Rescue rescue{former, receipts, switch_id, name, on_leader, had_copy};
     ESAAS_CHECK(rescue.find_writes());
     // An index that was lost as a whole, with a disk, tells nothing of what clients deleted.
     if (had_copy && copied.source_uuid == index.uuid) ESAAS_CHECK(rescue.find_deletes());
-    copied.saved_stamp = noted.saved_stamp;
+    copied.saved_stamp = done;
     ESAAS_CHECK(write_checkpoint(receipts, name, copied));
   }
   if (!red.empty()) return lacks_shards(red);

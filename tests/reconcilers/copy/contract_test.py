@@ -437,7 +437,7 @@ def copies_deleted_before_the_switch(link: Link) -> None:
 
 
 def red_former_source(link: Link) -> None:
-    """The other indices are rescued meanwhile, and are read only once."""
+    """The other indices are rescued meanwhile, and are read only once for each switch."""
     def unread(node: Node, method: str, path: str, body: str) -> tuple[int, str]:
         return (503, "{}") if path.startswith("/whole/_search") else node.send(method, path, body)
 
@@ -448,8 +448,9 @@ def red_former_source(link: Link) -> None:
     assert "shards of absent are" in str(link.attempt("rescue", switch="partly"))
     link.target.ask("POST", "/esaas-lost-writes/_refresh")
     same(link.target.ask("GET", "/esaas-lost-writes/_count")["count"], 1)
+    assert "shards of absent are" in str(link.attempt("rescue", switch="undeleted"))
     former.ask("DELETE", "/absent")
-    same(link.call("rescue", unread, switch="partly")["lost"], 1)
+    same(link.call("rescue", unread, switch="undeleted")["lost"], 1)
 
 
 def records_that_never_started(link: Link) -> None:
