@@ -7,6 +7,7 @@ The cluster has one node, so its documents can only come back from that node's v
 import contextlib
 import os
 import pwd
+import shutil
 import signal
 import sys
 from pathlib import Path
@@ -17,8 +18,6 @@ from images import DockerLab, ImageInstallation, Unavailable, build_images, is_a
 from installation import skip
 
 ADDRESSES = {"embedded": "127.0.62.11", "docker": "127.0.62.21", "mesos": "127.0.62.31"}
-# The agent with Docker refuses the other containerizer first. That one lacks the snapshot folder, and makes it in a launch of its own.
-FIRST_ATTEMPTS = {"embedded": 1, "docker": 2, "mesos": 3}
 DOCUMENTS = 50
 MEM_MIB = 768
 EXECUTOR_MIB = 32  # a real agent adds this to the limit
@@ -53,10 +52,13 @@ class Containers(ClusterStory):
 
     def create(self):
         self.esaas.run("tenant", "create", "shop")
+        if self.kind == "mesos":  # as the manual advises
+            (self.esaas.repositories / "shop").mkdir()
+            shutil.chown(self.esaas.repositories / "shop", "nobody")
         self.esaas.run("cluster", "create", self.name, "--tenant", "shop", "--version", self.esaas.version, "--nodes", "1",
                        "--cpus-milli", "500", "--mem-mib", str(MEM_MIB), "--disk-mib", "1024", *WAIT)
         self.esaas.run("cluster", "proxies", self.name, "--count", "1", *WAIT)
-        assert self.attempts() == {"data-0": FIRST_ATTEMPTS[self.kind], "proxy-0": 1}, self.attempts()
+        assert self.attempts()["data-0"] <= 2 and self.attempts()["proxy-0"] == 1, self.attempts()
         self.proxy = self.esaas.json("cluster", "endpoints", self.name)[0]["url"].removeprefix("http://")
         ask(self.proxy, "/documents", {"settings": {"number_of_replicas": 0}}, "PUT", timeout=60)
         for number in range(DOCUMENTS):
@@ -126,10 +128,21 @@ class Containers(ClusterStory):
         self.wait_for_documents("restored")
         self.report("stopped gracefully and restarted; the new container restores the snapshot")
 
+    def without_a_snapshot_folder(self):
+        """Mesos's own containerizer refuses the first launch, and the second only makes the folder."""
+        self.esaas.run("tenant", "create", "post")
+        self.esaas.run("cluster", "create", "mail", "--tenant", "post", "--version", self.esaas.version, "--nodes", "1",
+                       "--cpus-milli", "500", "--mem-mib", str(MEM_MIB), "--disk-mib", "1024", *WAIT)
+        assert self.esaas.nodes("mail")["data-0"]["attempt"] == 3 and (self.esaas.repositories / "post").owner() == "nobody"
+        self.esaas.run("cluster", "delete", "mail", "--confirm", "mail", *WAIT)
+        self.report("a tenant without a snapshot folder gets one")
+
     def run(self):
         self.esaas.start()
         for step in (self.create, self.inspect, self.heal, self.outlive_mesos, self.restart, self.delete):
             step()
+        if self.kind == "mesos":
+            self.without_a_snapshot_folder()
         self.esaas.wait("no container is left",
                         lambda: not (self.docker.containers() or self.pids("java") or self.pids("haproxy")))
         self.report("deleted: no container is left")

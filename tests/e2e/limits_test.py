@@ -73,6 +73,7 @@ class Story:
         output = max(self.esaas.data.glob("embedded-mesos/tasks/*/*/sandbox/stderr"), key=lambda one: one.stat().st_size)
         self.esaas.wait("its old output is dropped", lambda: output.stat().st_blocks * 512 <= 128 << 20 < output.stat().st_size)
         self.a.do("configure", "probe.attempts.0=", "probe.attempts.1=", "probe.attempts.2=", "--no-rehearsal")
+        says(self.a.preview("configure", "node.note=tried", "--rehearse"), "A node starts with this configuration.")
         self.a.report("its sandbox has no room for 5,000 MiB, and of 200 MiB of output the old part is dropped")
 
     def disk(self):
