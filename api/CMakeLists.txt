@@ -27,7 +27,7 @@ target_include_directories(esaas_console PRIVATE ${PROJECT_SOURCE_DIR})
 esaas_library(esaas_server PRECOMPILED edge
   SOURCES auth/*.cc config/*.cc ha/*.cc http/*.cc logging/*.cc monitor/*.cc routes/*.cc serve/*.cc
   DEPS esaas_effects esaas_console esaas_description PkgConfig::PROMETHEUS
-  PRIVATE_DEPS re2 spdlog::spdlog PkgConfig::CJOSE PkgConfig::SODIUM ICU::uc)
+  PRIVATE_DEPS esaas_embedded re2 spdlog::spdlog PkgConfig::CJOSE PkgConfig::SODIUM ICU::uc)
 
 esaas_library(esaas_cli PRECOMPILED edge
   SOURCES cli/*.cc marathon/*.cc
