@@ -188,6 +188,12 @@ void Membership::probe() {
   if (standing.mesos && standing_.mesos) reaches_mesos_ = reaches_master;
 }
 
+bool Membership::has_heard_others() const {
+  const std::vector<std::string> names = known();
+  return shared_.with_reading(
+      [&](const loop::SharedReading& reading) { return reading.has_heard(names, steady_now()); });
+}
+
 bool Membership::should_claim() {
   const Time now = steady_now();
   std::unique_lock lock(mutex_);
@@ -197,10 +203,7 @@ bool Membership::should_claim() {
   lock.unlock();
   if (!can || shared_.with([&](const loop::Succession& others) { return others.may_another_act(now); })) return false;
   if (now - std::exchange(vacancy_.second, now) > 2 * loop::kPresenceEvery) vacancy_.first = now;
-  const std::vector<std::string> names = known();
-  if (!shared_.with_reading([&](const loop::SharedReading& reading) { return reading.has_heard(names, now); })) {
-    return false;
-  }
+  if (!has_heard_others()) return false;
   if (heir_since_.load() != Time::max()) return heir_since_.load() < now - kHeirSettles;
   const bool steps_in = now - vacancy_.first > kWithoutHeir && shared_.with([&](const loop::Succession& others) {
     return others.is_first_able(config_.name, now);

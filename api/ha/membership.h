@@ -50,6 +50,8 @@ class Membership final : public Peers {
   /// The others, by name.
   [[nodiscard]] std::vector<std::string> known() const;
 
+  /// Kafka hears this one, and the others have had their say since it has: one of them may know of a loss.
+  [[nodiscard]] bool has_heard_others() const;
   /// This standby is the heir, Kafka hears it, and no lease holds. To be asked often.
   [[nodiscard]] bool should_claim();
   /// The last probe of a leader's master succeeded.

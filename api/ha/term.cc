@@ -45,8 +45,7 @@ Result<void> Term::claim() {
 }
 
 bool Term::is_alone() const {
-  return shared_.with(
-      [&](const loop::Succession& others) { return !others.may_another_act(steady_now(), generation()); });
+  return shared_.with([&](const loop::Succession& others) { return !others.may_another_act(steady_now(), name()); });
 }
 
 bool Term::holds() { return lease_->holds(steady_now()); }
@@ -135,7 +134,7 @@ void Term::stop_beating() {
   if (!thread_.joinable()) return;
   shared_.let_change_secrets(nullptr);
   thread_ = {};
-  shared_.with([&](loop::Succession& others) { others.end(generation()); });
+  shared_.with([&](loop::Succession& others) { others.end(name()); });
 }
 
 void Term::resign(const std::string& why) {

@@ -53,6 +53,7 @@ class Term final : public store::topic::Writer {
   void resign(const std::string& why);
 
  private:
+  [[nodiscard]] loop::TermName name() const { return {filling_, generation(), config_.name}; }
   [[nodiscard]] store::topic::Shared heartbeat() const;
   Result<kafka::Offsets> send_heartbeat(kafka::Deadline deadline);
   void beat(const std::stop_token& stop);

@@ -294,7 +294,8 @@ class Replica {
     const ha::TopicCopy& topic = copy_->topic();
     const auto is_read = [&] { return topic.has_read(term_->claim_offset()) && topic.has_caught_up(); };
     Verdict verdict;
-    while (!is_read() || !term_->is_alone()) {
+    // The others are heard once more: Kafka may have gone back while this process stood still in its claim.
+    while (!is_read() || !term_->is_alone() || !membership_.has_heard_others()) {
       const std::uint64_t before = life.seq();
       ESAAS_TRY(verdict, follow(life));
       if (life.seq() > before || is_read()) deadline = steady_now() + ha_.lease;

@@ -39,11 +39,11 @@ void SharedReading::take(std::int64_t offset, const std::optional<store::topic::
 
 void SharedReading::take(const store::topic::Heartbeat& heartbeat, Time now) {
   if (is_read_) {
-    heard_[heartbeat.generation()] = heartbeat.wall_at_us();
+    heard_[term_of(heartbeat)] = heartbeat.wall_at_us();
     return succession_.take(heartbeat, now);
   }
   auto& words = coming_.last_words;
-  const auto own = std::ranges::find(words, heartbeat.generation(), &store::topic::Heartbeat::generation);
+  const auto own = std::ranges::find(words, term_of(heartbeat), term_of);
   (own == words.end() ? words.emplace_back() : *own) = heartbeat;
 }
 
@@ -53,8 +53,8 @@ void SharedReading::take_end(Time now) {
   known_ = std::exchange(coming_, {});
   const auto heard_before = std::exchange(heard_, {});
   for (const store::topic::Heartbeat& heartbeat : std::exchange(known_.last_words, {})) {
-    heard_[heartbeat.generation()] = heartbeat.wall_at_us();
-    const auto before = heard_before.find(heartbeat.generation());
+    heard_[term_of(heartbeat)] = heartbeat.wall_at_us();
+    const auto before = heard_before.find(term_of(heartbeat));
     // Nothing tells how old an unknown one is, so it counts as new: a lease is never taken for shorter than it is.
     if (before == heard_before.end() || before->second != heartbeat.wall_at_us()) succession_.take(heartbeat, now);
   }
@@ -78,6 +78,7 @@ void SharedReading::note_heard(Time sent_at) {
 }
 
 bool SharedReading::has_heard(std::span<const std::string> controllers, Time now) const {
+  if (!is_read_ || now - heard_at_ >= 2 * kPresenceEvery) return false;
   if (now - heard_since_ > kOthersReturn) return true;
   return std::ranges::all_of(controllers, [&](const std::string& name) {
     const auto member = succession_.members().find(name);

@@ -48,7 +48,7 @@ class SharedReading {
   void note_heard(Time sent_at);
   /// All that the topic had then has been read.
   [[nodiscard]] Time heard_at() const { return heard_at_; }
-  /// Whether each has told of its copy since Kafka has been heard without a break, or has had the time to.
+  /// Whether Kafka is heard now, and each has told of its copy since the last break, or has had the time to.
   [[nodiscard]] bool has_heard(std::span<const std::string> controllers, Time now) const;
 
   // ---- What the topic says ----
@@ -64,15 +64,15 @@ class SharedReading {
   struct Found {
     store::topic::Gate gate;
     store::topic::Testimony testimony;
-    std::vector<store::topic::Heartbeat> last_words;  // of each generation, in order, until all is read
+    std::vector<store::topic::Heartbeat> last_words;  // of each term, in order, until all is read
   };
 
   void take(const store::topic::Heartbeat& heartbeat, Time now);
 
   Succession succession_;
   Found known_;
-  Found coming_;                                 // until it is read
-  std::map<std::uint64_t, std::int64_t> heard_;  // by generation: the writer's clock in its newest heartbeat
+  Found coming_;                            // until it is read
+  std::map<TermName, std::int64_t> heard_;  // the writer's clock in its newest heartbeat
   Mark mark_;
   std::optional<std::uint64_t> went_back_in_;
   std::int64_t next_offset_ = 0;

@@ -11,13 +11,17 @@ constexpr std::size_t kMarksMax = 1'024;
 
 }  // namespace
 
+TermName term_of(const store::topic::Heartbeat& heartbeat) {
+  return {heartbeat.filling(), heartbeat.generation(), heartbeat.controller()};
+}
+
 void Succession::take(const store::topic::Heartbeat& heartbeat, Time now) {
   std::erase_if(lease_ends_, [&](const auto& lease) { return lease.second <= now; });
-  const bool is_ended = heartbeat.generation() == ended_ && (ended_by_.empty() || ended_by_ == heartbeat.controller());
-  if (heartbeat.resigns() || is_ended) {
-    lease_ends_.erase(heartbeat.generation());
+  const TermName term = term_of(heartbeat);
+  if (heartbeat.resigns() || term == ended_) {
+    lease_ends_.erase(term);
   } else {
-    lease_ends_[heartbeat.generation()] = now + Duration{heartbeat.lease_us() + heartbeat.lease_us() / kDriftDivisor};
+    lease_ends_[term] = now + Duration{heartbeat.lease_us() + heartbeat.lease_us() / kDriftDivisor};
   }
   // The fence orders heartbeats, but not resignations. Generations are offsets, and fall in a mirror of the topic.
   if (!newest_ || !heartbeat.resigns() || heartbeat.generation() >= newest_->generation()) newest_ = heartbeat;
@@ -34,19 +38,18 @@ void Succession::take(const store::topic::Presence& presence, Time now) {
 
 void Succession::read_back(Time sent_at) { read_back_ = std::max(sent_at, read_back_.value_or(sent_at)); }
 
-void Succession::end(std::uint64_t generation) {
-  ended_ = generation;
-  ended_by_ = newest_ && newest_->generation() == generation ? newest_->controller() : "";
-  lease_ends_.erase(generation);
+void Succession::end(const TermName& term) {
+  ended_ = term;
+  lease_ends_.erase(term);
 }
 
 const store::topic::Heartbeat* Succession::leader(Time now) const {
   if (!newest_) return nullptr;
-  const auto lease = lease_ends_.find(newest_->generation());
+  const auto lease = lease_ends_.find(term_of(*newest_));
   return lease != lease_ends_.end() && now < lease->second ? &*newest_ : nullptr;
 }
 
-bool Succession::may_another_act(Time now, std::uint64_t own) const {
+bool Succession::may_another_act(Time now, const TermName& own) const {
   return std::ranges::any_of(lease_ends_, [&](const auto& lease) { return lease.first != own && now < lease.second; });
 }
 

@@ -22,6 +22,16 @@ inline constexpr Duration kPresenceEvery = std::chrono::milliseconds{500};
 inline constexpr Duration kPresenceLasts = std::chrono::seconds{3};
 inline constexpr Duration kMemberRemembered = std::chrono::hours{24};
 
+/// A generation alone names no term: it is an offset, and a topic that went back gives that away again.
+struct TermName {
+  std::uint64_t filling = 0;
+  std::uint64_t generation = 0;
+  std::string controller = {};
+  auto operator<=>(const TermName&) const = default;
+};
+
+TermName term_of(const store::topic::Heartbeat& heartbeat);
+
 class Succession {
  public:
   struct Member {
@@ -35,7 +45,7 @@ class Succession {
   /// A message that this process sent at `sent_at` has been read back, so all that is read from now on is newer.
   void read_back(Time sent_at);
   /// This process's own term, which it knows to be over, whether or not Kafka could be told.
-  void end(std::uint64_t generation);
+  void end(const TermName& term);
 
   /// The newest writer while its lease may hold; else null.
   [[nodiscard]] const store::topic::Heartbeat* leader(Time now) const;
@@ -43,7 +53,7 @@ class Succession {
   [[nodiscard]] const store::topic::Heartbeat* newest() const { return newest_ ? &*newest_ : nullptr; }
   /// Whether a writer other than `own` may still act. Certain only for a writer that has read its own first heartbeat:
   /// no acknowledged heartbeat of an earlier one follows that.
-  [[nodiscard]] bool may_another_act(Time now, std::uint64_t own = 0) const;
+  [[nodiscard]] bool may_another_act(Time now, const TermName& own = {}) const;
 
   /// Whether it is the first by name of those that could lead.
   [[nodiscard]] bool is_first_able(const std::string& name, Time now) const;
@@ -59,9 +69,8 @@ class Succession {
 
  private:
   std::optional<store::topic::Heartbeat> newest_;
-  std::map<std::uint64_t, Time> lease_ends_;  // by generation
-  std::uint64_t ended_ = 0;                   // the generation of this process's last term
-  std::string ended_by_;                      // its name: in a topic that went back, another may get that generation
+  std::map<TermName, Time> lease_ends_;
+  TermName ended_;                                    // this process's last term
   std::deque<std::pair<std::uint64_t, Time>> marks_;  // seqs of heartbeats that the copy has not reached
   std::optional<Time> current_at_;
   std::optional<Time> read_back_;

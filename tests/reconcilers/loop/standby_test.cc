@@ -53,16 +53,16 @@ TEST(Succession, AResignationEndsOnlyItsOwnLease) {
   others.take(heartbeat(5), kStart + 1s);
   others.take(heartbeat(5, 0, true), kStart + 2s);
   others.take(heartbeat(9), kStart + 2s);
-  EXPECT_TRUE(others.may_another_act(kStart + 3s, 9)) << "3 has not resigned";
+  EXPECT_TRUE(others.may_another_act(kStart + 3s, term_of(heartbeat(9)))) << "3 has not resigned";
   others.take(heartbeat(3, 0, true), kStart + 3s);
-  EXPECT_FALSE(others.may_another_act(kStart + 3s, 9));
+  EXPECT_FALSE(others.may_another_act(kStart + 3s, term_of(heartbeat(9))));
   EXPECT_EQ(others.leader(kStart + 3s)->generation(), 9U);
 }
 
 TEST(Succession, DoesNotWaitForItsOwnEndedTerm) {
   Succession others;
   others.take(heartbeat(3), kStart);
-  others.end(3);
+  others.end(term_of(heartbeat(3)));
   others.take(heartbeat(3), kStart + 1s);  // was still on its way
   EXPECT_FALSE(others.may_another_act(kStart + 1s));
 }
@@ -72,7 +72,7 @@ TEST(Succession, KnowsANewLeaderWhoseGenerationHasFallen) {
   auto own = heartbeat(30);
   own.set_controller("a");
   others.take(own, kStart);
-  others.end(30);
+  others.end(term_of(own));
   auto next = heartbeat(30);
   next.set_controller("b");
   others.take(next, kStart + 1s);
@@ -80,6 +80,24 @@ TEST(Succession, KnowsANewLeaderWhoseGenerationHasFallen) {
   others.take(heartbeat(12), kStart + 9s);
   ASSERT_NE(others.leader(kStart + 10s), nullptr);
   EXPECT_EQ(others.leader(kStart + 10s)->generation(), 12U);
+}
+
+TEST(Succession, TellsTermsOfOneGenerationApart) {
+  auto own = heartbeat(30);
+  own.set_controller("a");
+  auto of_another = own;
+  of_another.set_controller("b");
+  auto after_a_refill = own;
+  after_a_refill.set_filling(7);
+  for (const auto& next : {of_another, after_a_refill}) {
+    Succession others;
+    others.take(heartbeat(33), kStart);
+    others.end(term_of(own));
+    others.take(next, kStart + 9s);
+    own.set_resigns(true);
+    others.take(own, kStart + 9s);
+    EXPECT_TRUE(others.may_another_act(kStart + 10s, term_of(own)));
+  }
 }
 
 TEST(Succession, TheFirstAbleStandbyIsThereAndHasNoProblem) {

@@ -47,11 +47,14 @@ void ModelMembership::announce() {
   });
 }
 
-bool ModelMembership::should_claim() const {
-  const Time now = ground_.clock.now();
+bool ModelMembership::has_heard_others() const {
   const std::vector known(machine_.disk.controllers.begin(), machine_.disk.controllers.end());
-  return !shared_.others().may_another_act(now) && is_heir_ && standing_.problem.empty() && !standing_.abstains &&
-         now - shared_.reading().heard_at() < 2 * loop::kPresenceEvery && shared_.reading().has_heard(known, now);
+  return shared_.reading().has_heard(known, ground_.clock.now());
+}
+
+bool ModelMembership::should_claim() const {
+  return !shared_.others().may_another_act(ground_.clock.now()) && is_heir_ && standing_.problem.empty() &&
+         !standing_.abstains && has_heard_others();
 }
 
 const store::topic::Presence* ModelMembership::other_leader() const {

@@ -28,6 +28,7 @@ class ModelMembership {
   void set(Standing standing);
   void offer(std::optional<store::topic::Copy> copy) { copy_ = std::move(copy); }
   [[nodiscard]] bool is_halted() const { return standing_.is_halted; }
+  [[nodiscard]] bool has_heard_others() const;
   [[nodiscard]] bool should_claim() const;
   /// The presence of the other controller, if that leads; else null.
   [[nodiscard]] const store::topic::Presence* other_leader() const;

@@ -228,6 +228,7 @@ void ModelReplica::read_up_to_claim() {
   if (verdict.is_halted || copy_->failure() || !term_->holds() || ground_.clock.now() > claim_read_by_)
     return give_up();
   if (!copy_->has_read(term_->claim_offset()) || !copy_->has_caught_up() || !term_->is_alone()) return;
+  if (!membership_.has_heard_others()) return;
   if (!copy_->is_irreplaceable() && !copy_->fits_topic()) refuse_to_follow(copy_->follower().check_end().error());
   tend(false);
   const loop::SharedReading& reading = shared_.reading();

@@ -54,7 +54,7 @@ void ModelTerm::write_first_heartbeat() {
   }));
 }  // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): it misses the destructor of std::function
 
-bool ModelTerm::is_alone() const { return !shared_.others().may_another_act(ground_.clock.now(), generation()); }
+bool ModelTerm::is_alone() const { return !shared_.others().may_another_act(ground_.clock.now(), name()); }
 
 void ModelTerm::end() {
   lease_->end();
@@ -108,7 +108,7 @@ void ModelTerm::beat() {
 }
 
 void ModelTerm::resign(const std::string& why, const std::function<void()>& done) {
-  shared_.others().end(generation());
+  shared_.others().end(name());
   lease_->end();
   store::topic::Shared last = heartbeat();
   last.mutable_heartbeat()->set_resigns(true);

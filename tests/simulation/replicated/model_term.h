@@ -35,6 +35,7 @@ class ModelTerm {
   void resign(const std::string& why, const std::function<void()>& done);
 
  private:
+  [[nodiscard]] loop::TermName name() const { return {filling_, generation(), machine_.name}; }
   void write_claim();
   void write_first_heartbeat();
   [[nodiscard]] store::topic::Shared heartbeat() const;
