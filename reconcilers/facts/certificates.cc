@@ -24,6 +24,12 @@ bool has_expired_certificate(const View& view) {
   return expiry && *expiry <= view.now();
 }
 
+bool has_plain_node(const View& view) {
+  return std::ranges::any_of(view.cluster().nodes(), [&](const state::Node& node) {
+    return state::may_run(node) && !view.is_companion(node) && !state::runs_secured(view.cluster(), node);
+  });
+}
+
 bool has_lost_keys(const View& view) { return view.input().lacks_keys && state::has_used_keys(view.cluster()); }
 
 std::optional<Refusal> refuse_lost_keys(const View& view) {

@@ -16,6 +16,9 @@ inline constexpr std::string_view kKeysAreMissing = "keys_are_missing";
 std::optional<Time> first_expiry(const View& view);
 bool has_expired_certificate(const View& view);
 
+/// A node runs without security, so the engine's API for users may not be there.
+bool has_plain_node(const View& view);
+
 /// Nodes were given certificates of an authority that the secret store no longer has.
 bool has_lost_keys(const View& view);
 /// Nothing unless the keys are lost.

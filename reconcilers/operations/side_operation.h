@@ -17,6 +17,7 @@ namespace esaas::reconcile {
 inline constexpr std::string_view kSideOperationPaused = "side_operation_paused";
 inline constexpr std::string_view kSideOperationWaitsForHealth = "side_operation_waits_for_health";
 inline constexpr std::string_view kSideOperationWaitsForResume = "side_operation_waits_for_resume";
+inline constexpr std::string_view kSideOperationWaitsForSecurity = "side_operation_waits_for_security";
 inline constexpr std::string_view kSideOperationWaitsForSnapshot = "side_operation_waits_for_snapshot";
 inline constexpr std::string_view kSideOperationWaitsForShards = "side_operation_waits_for_shards";
 

@@ -3,6 +3,7 @@
 #include "core/events/event.pb.h"
 #include "core/state/security.h"
 #include "reconcilers/effects/elasticsearch/security.h"
+#include "reconcilers/facts/certificates.h"
 #include "reconcilers/operations/side_operation.h"
 
 namespace esaas::reconcile {
@@ -17,6 +18,17 @@ Time last_copy_arrives(const View& view, const state::ElasticsearchRequest& requ
   return may_be_repeated ? answered + kRequestLasts : Time{};
 }
 
+/// A node without security would refuse the request, although an earlier copy of it may have been carried out.
+bool waits_for_security(SideOperation& operation, const state::ElasticsearchRequest* sent) {
+  if ((sent != nullptr && sent->answered()) || !has_plain_node(operation.view())) return false;
+  if (sent == nullptr && !operation.view().cluster().spec().security()) {
+    operation.fail("Security was turned off.");
+  } else {
+    operation.hold(kSideOperationWaitsForSecurity, "Nodes run without security; this continues when it is on.");
+  }
+  return true;
+}
+
 }  // namespace
 
 void reconcile_user(SideOperation& operation) {
@@ -28,11 +40,14 @@ void reconcile_user(SideOperation& operation) {
   event::ClusterUserChanged& change = *event.mutable_cluster_user_changed();
   if (const auto* known = state::find_user(cluster, name)) *change.mutable_before() = *known;
   if (!removes) *change.mutable_after() = user;
-  if (removes && !change.has_before() && operation.find(es::kRemoveUser, name) == nullptr)
-    return operation.fail("There is no user " + name + ".");
+  const std::string_view purpose = removes ? es::kRemoveUser : es::kPutUser;
+  const std::string subject = removes ? name : es::secret_subject(user);
+  const state::ElasticsearchRequest* sent = operation.find(purpose, subject);
+  if (removes && !change.has_before() && sent == nullptr) return operation.fail("There is no user " + name + ".");
+  if (waits_for_security(operation, sent)) return;
   es::SettingRequest request = es::user_request(change, cluster.spec().version());
-  const RequestAnswered answer = operation.ask({.purpose = std::string(removes ? es::kRemoveUser : es::kPutUser),
-                                                .subject = removes ? name : es::secret_subject(user),
+  const RequestAnswered answer = operation.ask({.purpose = std::string(purpose),
+                                                .subject = subject,
                                                 .method = std::move(request.method),
                                                 .path = std::move(request.path),
                                                 .body = std::move(request.body)});

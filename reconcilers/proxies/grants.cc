@@ -13,6 +13,7 @@
 #include "core/state/security.h"
 #include "reconcilers/effects/companion/values.h"
 #include "reconcilers/effects/elasticsearch/security.h"
+#include "reconcilers/facts/certificates.h"
 #include "reconcilers/requests/policy_requests.h"
 
 namespace esaas::reconcile {
@@ -133,10 +134,7 @@ Result<std::string> granted_user(const View& view, const model::NodeGroup& group
 void reconcile_grants(const View& view, Draft& draft) {
   const state::Cluster& cluster = view.cluster();
   if (!cluster.spec().security() || view.settings().companions == nullptr || view.fresh() == nullptr) return;
-  const auto is_plain = [&](const state::Node& node) {
-    return may_run(node) && !view.is_companion(node) && !state::runs_secured(cluster, node);
-  };
-  if (std::ranges::any_of(cluster.nodes(), is_plain)) return;
+  if (has_plain_node(view)) return;
   for (const state::ElasticsearchRequest& request : cluster.requests()) {
     if (request.answered()) continue;
     if (request.purpose() == state::kGrantCompanion || request.purpose() == state::kRevokeCompanion) {

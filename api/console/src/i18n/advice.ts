@@ -36,6 +36,7 @@ const ADVICE: Record<string, string> = {
   operation_paused: CONTINUE,
   side_operation_paused: CONTINUE,
   side_operation_waits_for_resume: "Open the cluster.",
+  side_operation_waits_for_security: "Turn security on.",
   side_operation_waits_for_repository: "Register the repository again.",
   copy_is_stalled: "The copy is retried automatically. Check that both clusters are open and healthy.",
   source_is_down: "The standby takes over in a few seconds, unless the source comes back or the standby is behind.",
