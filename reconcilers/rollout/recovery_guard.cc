@@ -110,6 +110,10 @@ bool is_long_ago(const View& view) {
   return !is_recent(view, last_at_us);
 }
 
+std::ptrdiff_t count_data_nodes(const View& view) {
+  return std::ranges::count_if(view.cluster().nodes(), [&](const Node& node) { return view.holds_data(node); });
+}
+
 /// Data nodes that there shall be and that are no members.
 std::vector<std::string> nodes_away(const View& view) {
   std::vector<std::string> away;
@@ -271,8 +275,7 @@ bool hold_red(const View& view, Draft& draft, const std::vector<std::string>& na
 /// `exposed` is sorted. One that lacks a primary already, or has more copies than there are nodes, would wait for
 /// copies that may never have existed.
 void set_guards(const View& view, Draft& draft, const CopiesByIndex& indices, const std::vector<std::string>& exposed) {
-  const auto data_nodes =
-      std::ranges::count_if(view.cluster().nodes(), [&](const Node& node) { return view.holds_data(node); });
+  const std::ptrdiff_t data_nodes = count_data_nodes(view);
   const bool has_everybody = are_all_members(view);
   std::vector<std::string> for_all_nodes;
   std::vector<std::string> for_all_copies;
@@ -294,17 +297,32 @@ void set_guards(const View& view, Draft& draft, const CopiesByIndex& indices, co
   draft.hold(kGuardIsRefused, "", {std::move(why), {figure("indices", listed(names))}});
 }
 
+/// Indices with a shard of which some data node has no copy that is in sync: its disk may hold a stale one.
+IndexNames lacking_on_some_node(const View& view) {
+  std::map<ShardKey, std::ptrdiff_t> in_sync;
+  for (const ShardCopy& copy : view.fresh()->shards) in_sync[key_of(copy)] += is_in_sync(copy) ? 1 : 0;
+  const std::ptrdiff_t data_nodes = count_data_nodes(view);
+  IndexNames names;
+  for (const ShardCopy& copy : view.fresh()->shards) {
+    if (in_sync[key_of(copy)] < data_nodes) names.insert(copy.index);
+  }
+  return names;
+}
+
 /// Names of those that are guarded and need not be any more.
 std::vector<std::string> no_longer_guarded(const View& view, const Draft& draft, const CopiesByIndex& indices,
                                            bool in_step, bool red_in_vain) {
   const bool is_over = !in_step && is_long_ago(view);
   const bool stays = in_step || is_more_to_come(view, draft);
+  const bool knows = knows_of_every_node(view);
+  const IndexNames lacking = lacking_on_some_node(view);
   std::vector<std::string> names;
   for (const IndexInfo& index : view.fresh()->indices) {
     if (!is_ours(index)) continue;
     const auto found = indices.find(index.name);
     const Copies copies = found == indices.end() ? Copies{} : found->second;
-    if (is_over || (!stays && copies.all_started) || (red_in_vain && copies.primary_is_nowhere)) {
+    const bool none_is_stale = copies.all_started || (knows && !lacking.contains(index.name));
+    if (is_over || (!stays && none_is_stale) || (red_in_vain && copies.primary_is_nowhere)) {
       names.push_back(index.name);
     }
   }

@@ -7,7 +7,8 @@
 // While a data node is on its way through a restart, or grows where it is, the indices that it has copies of have
 // "all": a primary that is on no member is made only when all copies were found, and then of the newest. It is set
 // while all copies of the index are started, for then the newest is among them, and seen before the node is stopped. It
-// is taken away, with the default, once all copies are started again and no further node follows at once.
+// is taken away, with the default, once all copies are started again, or one on every data node, and no further node
+// follows at once.
 //
 // Nodes that are all told to stop do not end at the same moment, and those that are left could promote a stale copy. So
 // before that, an index is guarded too if a copy is not started and a running data node might have it on its disk. The

@@ -357,6 +357,16 @@ TEST(RecoveryGuard, StaysUntilAllCopiesAreStarted) {
   EXPECT_THAT(asked(scene), ElementsAre("/books/_settings quorum")) << "what is missing does not come back soon";
 }
 
+TEST(RecoveryGuard, IsTakenAwayWhenNoNodeIsLeftForTheMissingCopy) {
+  Scene scene = Scene::at_rest(3);
+  add_index(scene, "books", {"data-0", "data-1", "data-2", ""}, "+9999");
+  scene.observation.shards.back().state = ShardState::kUnassigned;
+  scene.node("data-0").mutable_task()->set_launched_at_us(to_us(scene.now - minutes{1}));
+  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings quorum"));
+  scene.observation.shards[scene.observation.shards.size() - 2].state = ShardState::kInitializing;
+  EXPECT_THAT(asked(scene), IsEmpty());
+}
+
 TEST(RecoveryGuard, StaysBetweenTheNodesOfAnOperationThatGoesOn) {
   Scene scene = at_rest("all");
   want_restart(scene);
