@@ -29,6 +29,8 @@ haproxy::Orders orders_for(const std::string& cluster, const model::ProxyAccess&
                               .address = server.host(),
                               .port = server.port(),
                               .drained = server.drained()});
+    const std::size_t slash = server.node().find('/');  // reconcile::server_name
+    orders.cluster = slash == std::string::npos ? cluster : server.node().substr(0, slash);
   }
   for (const model::ProxyUser& user : access.users()) {
     auto digest = digest_for(cluster, user, secrets);

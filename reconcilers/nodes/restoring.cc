@@ -84,7 +84,7 @@ std::optional<PlannedPlace> place_on_volume(const View& view, Draft& draft, cons
     draft.act("resize_node", std::move(event));
     return std::nullopt;
   }
-  model::Place place = place_on(*own->offer, size, {.mib = disk_mib});
+  model::Place place = place_on(view.cluster(), *own->offer, size, {.mib = disk_mib});
   place.set_volume_id(kept.name());
   if (before.has_disk_source()) *place.mutable_disk_source() = before.disk_source();
   // Clients know a proxy by its port.

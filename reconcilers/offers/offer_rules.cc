@@ -88,17 +88,25 @@ OfferRefusals refusals_of(const OfferSubject& subject) {
   return refusals;
 }
 
-std::optional<std::pair<std::uint32_t, std::uint32_t>> two_ports(const Offer& offer) {
+std::optional<std::pair<std::uint32_t, std::uint32_t>> two_ports(const Offer& offer, std::uint64_t choice) {
   std::vector<PortRange> ranges = offer.ports;
   std::ranges::sort(ranges, {}, &PortRange::begin);
-  std::optional<std::uint32_t> first;
-  for (const PortRange& range : ranges) {
-    for (std::uint32_t port = range.begin; port <= range.end && port - range.begin < 2; ++port) {
-      if (first && *first != port) return std::pair(*first, port);
-      first = port;
-    }
+  std::vector<PortRange> apart;  // not empty, and not overlapping
+  std::uint64_t count = 0;
+  for (PortRange range : ranges) {
+    if (range.end < range.begin || (!apart.empty() && range.end <= apart.back().end)) continue;
+    if (!apart.empty()) range.begin = std::max(range.begin, apart.back().end + 1);
+    apart.push_back(range);
+    count += std::uint64_t{range.end} - range.begin + 1;
   }
-  return std::nullopt;
+  if (count < 2) return std::nullopt;
+  const auto nth = [&](std::uint64_t index) {
+    auto range = apart.begin();
+    for (; index > range->end - range->begin; ++range) index -= std::uint64_t{range->end} - range->begin + 1;
+    return static_cast<std::uint32_t>(range->begin + index);
+  };
+  const std::uint64_t first = 2 * (choice % (count / 2));
+  return std::pair(nth(first), nth(first + 1));
 }
 
 }  // namespace esaas::reconcile

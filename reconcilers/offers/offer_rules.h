@@ -50,7 +50,7 @@ OfferRefusals refusals_of(const OfferSubject& subject);
 /// An agent whose maintenance begins this soon takes no new node.
 inline constexpr Duration kMaintenanceNear = std::chrono::hours{24};
 
-/// The two lowest free ports: for HTTP and for transport.
-std::optional<std::pair<std::uint32_t, std::uint32_t>> two_ports(const Offer& offer);
+/// Two free ports, for HTTP and for transport: the lowest pair, or the one so many pairs further, counted in a circle.
+std::optional<std::pair<std::uint32_t, std::uint32_t>> two_ports(const Offer& offer, std::uint64_t choice = 0);
 
 }  // namespace esaas::reconcile

@@ -98,7 +98,7 @@ class Chooser {
     spread_.add(node, *chosen);
     if (region_.empty()) region_ = offer.region;
     const ChosenDisk disk = *choose_disk(offer, demand.disk_type, node.resources().disk_mib());
-    PlannedPlace planned{&node, place_on(offer, node.resources(), disk), *chosen, basis(tally)};
+    PlannedPlace planned{&node, place_on(view_.cluster(), offer, node.resources(), disk), *chosen, basis(tally)};
     planned.place.set_transient(is_transient(node));
     if (judged.revocable_parts_of(*chosen) > 0) {
       *planned.place.mutable_revocable() = revocable_of(node.resources(), revocable_parts(offer, node.resources()));
@@ -255,6 +255,15 @@ void hold_for_refusal(const View& view, Draft& draft, const Node& node) {
              std::max(again, view.now() + view.settings().poll_interval));
 }
 
+/// Clients and silent proxies go on using an address that a cluster has left. If every cluster took the lowest ports,
+/// the next one on that agent would be sure to get their writes. Only an installation's first clusters do, because
+/// scripts for a new demo count on it.
+std::uint64_t choice_of_ports(const state::Cluster& cluster) {
+  constexpr std::uint64_t kFirstEvents = 32;
+  constexpr std::uint64_t kScatter = 7'919;  // a prime
+  return cluster.created_seq() < kFirstEvents ? 0 : cluster.created_seq() * kScatter;
+}
+
 }  // namespace
 
 bool may_be_placed(const View& view, Draft& draft, const Node& node) {
@@ -276,9 +285,10 @@ bool may_be_placed(const View& view, Draft& draft, const Node& node) {
   return false;
 }
 
-model::Place place_on(const Offer& offer, const model::Resources& resources, const ChosenDisk& disk) {
+model::Place place_on(const state::Cluster& cluster, const Offer& offer, const model::Resources& resources,
+                      const ChosenDisk& disk) {
   model::Place place;
-  const auto ports = two_ports(offer);
+  const auto ports = two_ports(offer, choice_of_ports(cluster));
   place.set_agent_id(offer.agent_id);
   place.set_hostname(offer.hostname);
   place.set_address(offer.address);

@@ -40,7 +40,8 @@ bool may_be_placed(const View& view, Draft& draft, const state::Node& node);
 
 /// The place that a node of this size would have there, on the disk that was chosen. Without what it has of revocable
 /// resources, and without its name.
-model::Place place_on(const Offer& offer, const model::Resources& resources, const ChosenDisk& disk);
+model::Place place_on(const state::Cluster& cluster, const Offer& offer, const model::Resources& resources,
+                      const ChosenDisk& disk);
 
 /// A node beside `old`, and in its place later, would find one now. Else `tally` says why not.
 bool has_room_for_replacement(const View& view, Draft& draft, const state::Node& old, RefusalTally& tally);

@@ -190,7 +190,7 @@ void begin_trial(const View& view, Draft& draft, const state::Operation& operati
   }
   const Offer& offer = view.input().offers[*chosen];
   const std::string name = "rehearsal-" + std::to_string(draft.next_seq());
-  model::Place place = place_on(offer, resources, *choose_disk(offer, {}, resources.disk_mib()));
+  model::Place place = place_on(view.cluster(), offer, resources, *choose_disk(offer, {}, resources.disk_mib()));
   place.set_transient(true);
   place.set_volume_id(model::volume_id(view.cluster().name(), name, draft.next_seq(), view.input().incarnation));
   auto spec = es::render_launch(launch_input(view, trial, name, place), view.settings().catalogue);

@@ -4,7 +4,9 @@
 #include <gtest/gtest.h>
 
 #include <functional>
+#include <set>
 
+#include "reconcilers/placement/placement.h"
 #include "tests/reconcilers/scene.h"
 
 namespace esaas::test {
@@ -211,6 +213,29 @@ TEST(TwoPorts, AreTheLowestTwo) {
   EXPECT_EQ(reconcile::two_ports(offer), (std::pair<std::uint32_t, std::uint32_t>{100, 200}));
   offer.ports = {{65535, 65535}, {4294967295U, 4294967295U}};
   EXPECT_TRUE(reconcile::two_ports(offer).has_value());
+}
+
+TEST(TwoPorts, AreAnyPairThatIsChosen) {
+  using Ports = std::pair<std::uint32_t, std::uint32_t>;
+  Offer offer;
+  offer.ports = {{200, 203}, {100, 102}, {101, 101}, {9, 8}};
+  EXPECT_EQ(reconcile::two_ports(offer, 1), (Ports{102, 200}));
+  EXPECT_EQ(reconcile::two_ports(offer, 2), (Ports{201, 202}));
+  EXPECT_EQ(reconcile::two_ports(offer, 3), (Ports{100, 101}));
+}
+
+TEST(TwoPorts, ThatOneClusterHasLeftAreNotTheNextOnes) {
+  Offer offer;
+  offer.ports = {{31000, 32000}};
+  state::Cluster cluster;
+  std::set<std::uint32_t> taken;
+  for (std::uint64_t seq = 100; seq < 500; seq += 4) {
+    cluster.set_created_seq(seq);
+    taken.insert(reconcile::place_on(cluster, offer, {}, {}).http_port());
+  }
+  EXPECT_EQ(taken.size(), 100U);
+  cluster.set_created_seq(9);
+  EXPECT_EQ(reconcile::place_on(cluster, offer, {}, {}).http_port(), 31000U) << "an installation's first cluster";
 }
 
 }  // namespace

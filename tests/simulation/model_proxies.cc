@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <charconv>
 
+#include "reconcilers/loop/proxy_orders.h"
+
 namespace esaas::simulation {
 namespace {
 
@@ -106,6 +108,8 @@ Result<loop::ProxyAnswer> ModelProxies::follow(const loop::CompanionAddress& add
       state.drained = server.drained();
     }
     servers = std::move(told);
+    const haproxy::Orders orders = loop::orders_for(address.cluster, {}, intent.servers_intended(), nullptr, nullptr);
+    if (!orders.cluster.empty()) found->second.leads_to = orders.cluster;
   }
   loop::ProxyAnswer answer;
   for (const event::ProxyServer& server : intent.servers_intended().servers()) {

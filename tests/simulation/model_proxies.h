@@ -44,6 +44,7 @@ struct ProxyServerState {
 struct ProxyProcess {
   ProxyLaunch launch;
   bool is_up = false;
+  std::string leads_to;                             ///< its health check fails at a node of another cluster
   std::map<std::string, ProxyServerState> servers;  ///< by node
 };
 

@@ -86,10 +86,17 @@ std::string recording_part() {
       kQueriesFile);
 }
 
-/// OpenSearch is a member before it can check passwords, and says 503 here until then. Elasticsearch says 401.
-std::string_view check_part(bool secure) {
-  return secure ? "    option httpchk GET /_plugins/_security/health\n    http-check expect rstatus ^[1-4]\n"
-                : "    option httpchk GET /\n    http-check expect rstatus ^[1-5]\n";
+std::string check_part(bool secure) {
+  // OpenSearch is a member before it can check passwords, and says 503 here until then. Elasticsearch says 401.
+  if (secure) return "    option httpchk GET /_plugins/_security/health\n    http-check expect rstatus ^[1-4]\n";
+  // A proxy that the controller cannot reach keeps its servers, and another cluster may get their ports. A check
+  // cannot test a variable, so its pattern is "cluster_name" only if the answer names another cluster.
+  return fmt::format(
+      "    option httpchk GET /\n"
+      "    http-check set-var(check.cluster) str({}),map_str({})\n"
+      "    http-check expect ! string-lf "
+      "cluster%[res.body,json_query($.cluster_name),strcmp(check.cluster),bool,iif(_,-)]name\n",
+      kClusterDoor, kDoorsFile);
 }
 
 std::string clients_part(const LaunchInput& input) {

@@ -151,21 +151,21 @@ void change_list(std::string_view kind, std::string_view file, const std::set<st
   }
 }
 
-/// A door opens before the list behind it is emptied, and closes after it was filled.
-void change_door(const Standing& standing, std::string_view door, std::string_view wanted, bool opens,
+void change_door(const Standing& standing, std::string_view door, std::string_view wanted,
                  std::vector<std::string>& commands) {
   const auto found = standing.doors.find(door);
   const bool is_set = found != standing.doors.end();
-  if ((wanted == kAll) != opens || (is_set && found->second == wanted)) return;
+  if (is_set && found->second == wanted) return;
   commands.push_back(fmt::format("{} map {} {} {}", is_set ? "set" : "add", kDoorsFile, door, wanted));
 }
 
+/// A door opens before the list behind it is emptied, and closes after it was filled.
 void change_access(const Standing& standing, const Orders& orders, std::vector<std::string>& commands) {
   const std::string_view users = orders.asks_for_users ? kListed : kAll;
   const std::string_view networks = orders.networks.empty() ? kAll : kListed;
   const auto change_doors = [&](bool opens) {
-    change_door(standing, "users", users, opens, commands);
-    change_door(standing, "networks", networks, opens, commands);
+    if ((users == kAll) == opens) change_door(standing, "users", users, commands);
+    if ((networks == kAll) == opens) change_door(standing, "networks", networks, commands);
   };
   change_doors(true);
   change_list("map", kUsersFile, standing.digests, orders.digests, " user", commands);
@@ -268,6 +268,7 @@ std::vector<std::string> certificate_commands(const Orders& orders) {
 Result<std::vector<std::string>> commands_for(const Standing& standing, const Orders& orders) {
   std::vector<std::string> commands;
   change_access(standing, orders, commands);
+  if (!orders.cluster.empty()) change_door(standing, kClusterDoor, orders.cluster, commands);
   Seats seats(standing);
   seats.keep(orders.servers);
   std::vector<std::string> arrivals;

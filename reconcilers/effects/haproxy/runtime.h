@@ -27,6 +27,7 @@ struct Server {
 /// All that a proxy is told.
 struct Orders {
   std::vector<Server> servers = {};
+  std::string cluster = {};             ///< whose nodes they are; empty: as before
   bool asks_for_users = false;          ///< only who is among `digests` may come in
   std::set<std::string> digests = {};   ///< of their Authorization headers (digest_of)
   std::set<std::string> networks = {};  ///< in CIDR notation, that clients may come from; none: from anywhere

@@ -8,8 +8,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <atomic>
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/read_until.hpp>
 #include <boost/asio/ssl/context.hpp>
+#include <boost/asio/write.hpp>
 #include <chrono>
 #include <filesystem>
 #include <fstream>
@@ -160,6 +163,66 @@ TEST_F(HaproxyClientTest, AProxyFollows) {
   answer = follow(told);
   ASSERT_TRUE(answer) << answer.error().detail;
   EXPECT_THAT(answer->sessions, ElementsAre(Pair("data-1", 0), Pair("data-2", 0)));
+}
+
+/// Answers every request as a node of this cluster answers `GET /`.
+class NodeOf {
+ public:
+  NodeOf(const std::string& cluster, int status) {
+    const std::string body = R"({"name" : "data-0", "cluster_name" : ")" + cluster + "\"}";
+    answer_ = "HTTP/1.1 " + std::to_string(status) + " X\r\nContent-Length: " + std::to_string(body.size()) +
+              "\r\n\r\n" + body;
+    accept();
+    thread_ = std::jthread([this] { io_.run(); });
+  }
+  ~NodeOf() { io_.stop(); }
+  NodeOf(const NodeOf&) = delete;
+  NodeOf& operator=(const NodeOf&) = delete;
+
+  [[nodiscard]] Server as(std::string node) const {
+    Server one = server(std::move(node), "127.0.0.1");
+    one.port = port_;
+    return one;
+  }
+  [[nodiscard]] int checks() const { return checks_; }
+
+ private:
+  void accept() {
+    acceptor_.async_accept([this](boost::system::error_code error, tcp::socket socket) {
+      std::string request;
+      asio::read_until(socket, asio::dynamic_buffer(request), "\r\n\r\n", error);
+      asio::write(socket, asio::buffer(answer_), error);
+      ++checks_;
+      accept();
+    });
+  }
+
+  asio::io_context io_;
+  tcp::acceptor acceptor_{io_, {asio::ip::make_address("127.0.0.1"), 0}};
+  const std::uint32_t port_ = acceptor_.local_endpoint().port();
+  std::string answer_;
+  std::atomic<int> checks_ = 0;
+  std::jthread thread_;
+};
+
+TEST_F(HaproxyClientTest, AProxyTakesNoNodeOfAnotherCluster) {
+  const Task task(identity_.certificate);
+  ASSERT_TRUE(task.is_up()) << task.said();
+  const NodeOf own("search", 200);
+  const NodeOf without_master("search", 503);
+  const NodeOf other("search-2", 200);
+  auto told = question(task, {own.as("own"), without_master.as("electing"), other.as("other")});
+  const auto up_after_checks = [&](const std::string& cluster) {
+    told.orders.cluster = cluster;
+    EXPECT_TRUE(follow(told)) << task.said();
+    for (const NodeOf* node : {&own, &without_master, &other}) {
+      const int enough = node->checks() + 5;  // three take a server down
+      for (int i = 0; i < 400 && node->checks() < enough; ++i) std::this_thread::sleep_for(25ms);
+    }
+    return follow(told).value().up;
+  };
+  EXPECT_THAT(up_after_checks(""), ElementsAre("electing", "other", "own")) << "earlier controllers name none";
+  EXPECT_THAT(up_after_checks("search"), ElementsAre("electing", "own"));
 }
 
 TEST_F(HaproxyClientTest, OnlyAskingChangesNothing) {

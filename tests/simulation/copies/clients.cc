@@ -1,6 +1,7 @@
 #include "tests/simulation/copies/clients.h"
 
 #include <array>
+#include <utility>
 #include <vector>
 
 namespace esaas::simulation {
@@ -14,17 +15,18 @@ constexpr std::uint64_t kBusyIds = 8;
 }  // namespace
 
 ElectedCluster* Clients::reach() {
-  std::vector<const ProxyServerState*> servers;
+  std::vector<std::pair<const ProxyProcess*, const ProxyServerState*>> servers;
   for (const auto& [id, proxy] : installation_.proxies.processes()) {
     if (!proxy.is_up || !addresses_.contains(proxy.launch.cluster)) continue;
     for (const auto& [node, server] : proxy.servers) {
-      if (!server.drained) servers.push_back(&server);
+      if (!server.drained) servers.emplace_back(&proxy, &server);
     }
   }
   if (servers.empty()) return nullptr;
-  const ProxyServerState& server = *prng_.pick(servers);
-  ElectedCluster* cluster = installation_.elasticsearch.serving(server.host, server.port);
-  return cluster != nullptr && cluster->state_recovered() && addresses_.contains(cluster->name()) ? cluster : nullptr;
+  const auto [proxy, server] = prng_.pick(servers);
+  ElectedCluster* cluster = installation_.elasticsearch.serving(server->host, server->port);
+  if (cluster == nullptr || cluster->name() != proxy->leads_to) return nullptr;
+  return cluster->state_recovered() && addresses_.contains(cluster->name()) ? cluster : nullptr;
 }
 
 bool Clients::write() {
