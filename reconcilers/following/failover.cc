@@ -48,6 +48,13 @@ Time silent_since(const View& view) {
   return std::clamp(from_us(source.health_since_at_us()), noticed - kReportedWithin, noticed);
 }
 
+/// What stopped the source may have stopped the standby too, and a health from before would not show it.
+bool has_answered_since(const View& view, Time moment) {
+  const auto is_missed = [&](const state::Node& node) { return is_stopped(node) && view.is_listed(node); };
+  return view.fresh()->observed_at > moment && view.knows_of_last_change() &&
+         std::ranges::none_of(view.cluster().nodes(), is_missed);
+}
+
 }  // namespace
 
 Duration lag_max_of(const model::Following& following, const Settings& settings) {
@@ -74,7 +81,11 @@ Failover judge_failover(const View& view, Draft& draft) {
                 {}});
     return {};
   }
-  if (held_for(view, kSourceIsDown) < kFailoverPatience) return {.is_near = true};
+  const Duration down_for = held_for(view, kSourceIsDown);
+  if (down_for < kFailoverPatience || !has_answered_since(view, view.now() - down_for)) {
+    draft.check_soon();
+    return {.is_near = true};
+  }
   model::Warrant warrant = gate::by_policy(down + ": its standby takes over.");
   *warrant.add_basis() = figure("lag", to_text(lag));
   *warrant.add_basis() = figure("lag_max", to_text(lag_max));

@@ -408,7 +408,10 @@ class Follower {
     if (!has_failed || view_.now() >= report_->ended_at + kRetryPause) draft_.order({.task = CopyTask::kMark});
     if (has_failed) {
       draft_.check_soon();
-      return hold_stalled(next_.source() + " cannot be marked as the leader: " + report_->result.error().detail);
+      return hold_stalled(
+          fmt::format("{0} cannot be marked as the leader. If it is lost: esaas cluster release {1} --detach --confirm "
+                      "{1}. Cause: {2}",
+                      next_.source(), view_.cluster().name(), report_->result.error().detail));
     }
     if (view_.now() < from_us(next_.since_at_us()) + kProxiesMoveWithin) return draft_.check_soon();
     draft_.hold(

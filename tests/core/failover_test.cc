@@ -129,6 +129,25 @@ TEST_F(FailoverLagTest, AStandbyBeyondTheLimitWaitsForAPerson) {
   EXPECT_TRUE(has_taken_over());
 }
 
+TEST_F(FailoverLagTest, AStandbyWhoseOwnNodeHasStoppedUnseenDoesNotTakeOver) {
+  stand_by();
+  lag_by(1);
+  state::Node& node = *story_.state.clusters.at("next").add_nodes();
+  node.set_name("data-0");
+  node.set_group("data");
+  node.mutable_task()->set_task_id("next.data-0.task-1");
+  node.mutable_task()->set_state(model::TASK_STATE_KILLED);
+  seen_.nodes = {"data-0"};
+  wait();
+  EXPECT_FALSE(has_taken_over()) << "the green health counts the node";
+  seen_.nodes.clear();
+  node.mutable_task()->set_state_since_at_us(to_us(story_.now + std::chrono::seconds{1}));
+  settle();
+  EXPECT_FALSE(has_taken_over()) << "the health was asked for before the node stopped";
+  wait();
+  EXPECT_TRUE(has_taken_over());
+}
+
 TEST_F(FailoverLagTest, ASourceWhoseNodeRunsAgainMayHaveTakenWritesUnseen) {
   stand_by();
   lag_by(1);
