@@ -179,6 +179,7 @@ void apply(Cluster& cluster, const event::ClusterHealthChanged& payload, const e
   if (payload.begins_outage()) {
     const bool was_whole = has_all_primaries(cluster.health());
     cluster.mutable_outage()->set_since_at_us(was_whole ? event.time_at_us() : cluster.health_since_at_us());
+    if (counts_volume_that_left(cluster)) cluster.mutable_outage()->set_volume_left_at_us(event.time_at_us());
   } else if (cluster.has_outage() && has_all_primaries(payload.after())) {
     cluster.clear_outage();
     forget_own_requests(cluster, kStartAbandoned);

@@ -93,6 +93,22 @@ TEST(AbandonedShards, AnOutageLastsThroughSilence) {
   EXPECT_THAT(scene.tries_in(0), ElementsAre(0));
 }
 
+TEST(AbandonedShards, AVolumeThatWasGivenUpBeforeTheClusterTurnedRedMayHaveThem) {
+  for (const bool is_replaced : {true, false}) {
+    Abandoned scene;
+    scene.observation.health.set_data_nodes(2);
+    scene.turn(model::HEALTH_STATUS_GREEN);
+    scene.node("data-1").set_lost_volume_id("the one before");
+    scene.node("data-1").mutable_task()->set_joined(false);
+    if (!is_replaced) scene.cluster.mutable_nodes()->RemoveLast();
+    std::erase(scene.observation.nodes, "data-1");
+    scene.observation.health.set_data_nodes(1);
+    scene.turn(model::HEALTH_STATUS_RED);
+    if (is_replaced) scene.observation.nodes.emplace_back("data-1");
+    EXPECT_THAT(scene.tries_in(5), IsEmpty());
+  }
+}
+
 TEST(AbandonedShards, NothingIsStartedThatMayHaveHadDocuments) {
   state::Operation restore;
   restore.mutable_request()->mutable_restore_snapshot();
