@@ -58,12 +58,14 @@ std::string to_text(std::string_view type, unsigned status, std::string_view det
   return boost::json::serialize(problem);
 }
 
-Response to_response(unsigned status, std::string body) {
+Response to_response(unsigned status, std::string_view rule, std::string body) {
   Response response;
   response.status = status;
   response.content_type = "application/problem+json";
   response.body = std::move(body);
-  if (status == 429 || status == 503) response.headers.emplace_back("Retry-After", "1");
+  // A lock-out lasts whole minutes.
+  if (status == 429 || status == 503)
+    response.headers.emplace_back("Retry-After", rule == "sign_in_locked" ? "60" : "1");
   if (status == 401) response.headers.emplace_back("WWW-Authenticate", "Bearer realm=\"esaas\"");
   return response;
 }
@@ -82,11 +84,11 @@ std::string problem_json(const Error& error, std::string_view instance) {
 }
 
 Response problem_response(const Error& error, std::string_view instance) {
-  return to_response(status_of(error), problem_json(error, instance));
+  return to_response(status_of(error), error.rule, problem_json(error, instance));
 }
 
 Response problem_response(unsigned status, std::string_view detail, std::string_view rule, std::string_view instance) {
-  return to_response(status, to_text("http_" + std::to_string(status), status, detail, {}, rule, instance));
+  return to_response(status, rule, to_text("http_" + std::to_string(status), status, detail, {}, rule, instance));
 }
 
 }  // namespace esaas::api::http

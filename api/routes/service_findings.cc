@@ -33,9 +33,8 @@ constexpr std::array kLimitChecks{
                "Add disk/xfs to their --isolation, and set --enforce_container_disk_quota; or offer only MOUNT disks."},
 };
 constexpr const char* kEmbeddedLimits =
-    "The embedded Mesos needs root and mesos.embedded_mesos.limits = true. Tasks then need a restart, and older "
-    "volumes "
-    "`esaas agent evacuate HOST` and `esaas agent return HOST`.";
+    "The embedded Mesos needs root and mesos.embedded_mesos.limits = true. Tasks then need a restart, and "
+    "older volumes `esaas agent evacuate HOST` and `esaas agent return HOST`.";
 
 constexpr std::array kAgentChecks{
     AgentCheck{"agent_credentials", [](const AgentSetup& agent) { return !agent.authenticates; },

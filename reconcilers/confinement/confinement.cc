@@ -100,10 +100,10 @@ std::string confined_command(const std::string& command, const state::Isolation&
   if (!snapshots.empty()) {
     // The engine would speak of a read-only file system.
     const std::string word = es::shell_word(snapshots);
-    text += "mkdir -p " + word +
-            " || echo 'ERROR: Create repository_root on this agent, writable for task_user.' >&2\nset -- \"$@\" "
-            "--bind-try " +
-            word + " " + word + "\n";
+    text += fmt::format(
+        "mkdir -p {0} || echo 'ERROR: Create repository_root on this agent, writable for task_user.' >&2\n"
+        "set -- \"$@\" --bind-try {0} {0}\n",
+        word);
   }
   text += network_group == 0
               ? "in_group=\n"

@@ -211,6 +211,26 @@ TEST(EventStream, ThereIsABoundOfStreams) {
   EXPECT_EQ(second.head.status, 503U);
 }
 
+TEST(EventStream, OnePersonsConsolesLeaveRoomForOthers) {
+  http::Limits limits;
+  limits.streams_max = 32;
+  TestApi api(limits);
+  std::vector<std::unique_ptr<TestClient>> consoles;
+  const auto open_all_of = [&](const std::string& tenant) {
+    api.front.must(command::CreateTenant{tenant});
+    std::string request = "GET /v1/events HTTP/1.1\r\nHost: localhost\r\n";
+    const auto session = api.connect_as(tenant + "-viewer", model::TOKEN_ROLE_VIEWER, tenant);
+    for (const auto& [name, value] : session->always) request += name + ": " + value + "\r\n";
+    for (int opened = 0;; ++opened) {
+      consoles.emplace_back(api.connect())->send(request + "\r\n");
+      if (consoles.back()->read_head().status != 200U) return opened;
+    }
+  };
+  EXPECT_EQ(open_all_of("news"), 8) << "half of the consoles' half";
+  EXPECT_GT(open_all_of("maps"), 0);
+  EXPECT_EQ(StreamClient(api, api.admin_token, "").head.status, 200U);
+}
+
 TEST(EventStream, AReaderThatDoesNotReadIsCutAndHoldsNobodyUp) {
   http::Limits limits;
   limits.write_timeout = std::chrono::milliseconds(300);

@@ -90,6 +90,7 @@ TEST_F(PeopleRoutes, APasswordIsWhatItLooksLike) {
 TEST_F(PeopleRoutes, AnAddressThatTriesManyNamesIsLocked) {
   for (int i = 0; i < 30; ++i) ASSERT_EQ(attempt("name-" + std::to_string(i), "wrong").status, 401U);
   EXPECT_EQ(attempt("operator", kPassword).problem_rule(), "sign_in_locked");
+  EXPECT_EQ(attempt("operator", kPassword).headers.at("retry-after"), "60");
   api_.ahead = std::chrono::minutes{1};
   EXPECT_EQ(attempt("operator", kPassword).status, 200U);
 }
