@@ -89,14 +89,12 @@ class Exits(ClusterStory):
         wrong = self.configure("threadpool.index.size", "many")
         other = self.scale(4)
         assert self.shown(other)["status"] == "queued", "nothing is wrong yet"
-        self.esaas.wait("the scale takes the place of what is stuck",
-                        lambda: self.shown(other)["status"] == "running", timeout=120)
-        self.ended(wrong, other, "does not start", "These changes still apply: setting threadpool.index.size of group data")
-        back = self.configure("threadpool.index.size")
-        assert self.shown(back)["status"] in ("queued", "running")
-        self.finish(back)
+        self.finish(other)
+        shown = self.shown(wrong)
+        assert shown["status"] == "failed", shown
+        assert "does not start" in shown["detail"] and "previous configuration is restored" in shown["detail"], shown
         self.all_is_well(4, "scaled out, without the wrong value")
-        self.report("a request about something else takes the place of what is stuck")
+        self.report("a wrong value is taken back before a request about something else goes on")
 
     def endless_drain(self):
         fewer = self.scale(3)

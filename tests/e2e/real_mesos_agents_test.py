@@ -37,6 +37,7 @@ class Agents(Operators):
         """What Mesos does to an agent whose maintenance begins: it is removed, and its tasks are lost."""
         agent = self.occupied_agent()
         name = self.node_on(agent)
+        self.volume_that_returns = self.place(name)["volume_id"]
         machine = {"hostname": agent.address, "ip": agent.address}
         window = {"machine_ids": [machine], "unavailability": {"start": {"nanoseconds": int(time.time() * 1e9)}}}
         self.lab.operator("UPDATE_MAINTENANCE_SCHEDULE", update_maintenance_schedule={"schedule": {"windows": [window]}})
@@ -59,7 +60,7 @@ class Agents(Operators):
         agent.start()
         self.lab.wait_ready()
         self.wait_moved(name, "after its machine was wiped")
-        self.check_ledger("after a machine was wiped")
+        self.check_ledger("after a machine was wiped", kept=[self.volume_that_returns])
         self.report(f"machine wiped: {name} has a new volume")
 
     def declare_lost(self):

@@ -68,10 +68,11 @@ class Operators(RealMesos):
         shutil.rmtree(home / "runtime", ignore_errors=True)
         agent.start()
 
-    def check_ledger(self, why):
+    def check_ledger(self, why, kept=()):
         def balances():
             ledger = self.get("/v1/ledger")
-            return ledger.get("balanced") and {line["status"] for line in ledger["items"]} == {"balanced"}
+            others = [(line["place"], line["status"]) for line in ledger["items"] if line["status"] != "balanced"]
+            return ledger.get("balanced") and ledger["items"] and others == [(volume, "kept") for volume in kept]
         self.esaas.wait(f"the ledger balances {why}", balances, timeout=60)
 
     # --- what happens ---
