@@ -13,8 +13,9 @@
 namespace esaas::simulation {
 namespace {
 
-loop::ControllerOptions with_lifetime(loop::ControllerOptions options, Duration certificate_lifetime) {
-  options.settings.certificate_lifetime = certificate_lifetime;
+loop::ControllerOptions as_configured(loop::ControllerOptions options, const Surroundings& around) {
+  if (around.certificate_lifetime) options.settings.certificate_lifetime = *around.certificate_lifetime;
+  if (around.isolation) options.settings.isolation = *around.isolation;
   return options;
 }
 
@@ -42,8 +43,7 @@ HostedController::HostedController(Surroundings& around, loop::ControllerOptions
       hooks_(std::move(hooks)),
       certificate_lifetime_(around.certificate_lifetime.value_or(options.settings.certificate_lifetime)),
       scope_(clock_, hooks_.thread),
-      controller_(with_lifetime(std::move(options), certificate_lifetime_), std::move(state), log, writer, published_,
-                  *this) {}
+      controller_(as_configured(std::move(options), around), std::move(state), log, writer, published_, *this) {}
 
 HostedController::~HostedController() {
   if (alarm_) clock_.cancel(*alarm_);

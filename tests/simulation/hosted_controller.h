@@ -34,8 +34,9 @@ struct Surroundings {
   std::function<Result<std::string>(const std::string& task_id)> read_log;
   api::FakeSecrets secrets = {};
   CopyLink* copies = nullptr;  ///< null: nobody asks for a copy
-  /// From a controller's next start on, in place of that of its options.
+  /// From a controller's next start on, in place of those of its options.
   std::optional<Duration> certificate_lifetime = {};
+  std::optional<state::Isolation> isolation = {};
   std::function<Result<void>(const loop::CompanionAddress&)> probe = [](const auto&) { return Result<void>(); };
 
   /// The connections of the controller that had the links are no more.

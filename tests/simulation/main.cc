@@ -57,6 +57,8 @@ int main(int argc, char** argv) {
   app.add_flag("--companions", range.options.has_companions, "exporters and indexers, some of them broken");
   app.add_flag("--second-chance", range.options.has_second_chance,
                "retention, undelete, protection, and kept volumes that are restored or purged");
+  app.add_flag("--isolation", range.options.has_isolation,
+               "confinement and the firewall are turned on, and the names of tenants are used again");
   app.add_flag("--replicated", range.options.is_replicated,
                "two controllers share a log in a model of Kafka; 3 minutes unless told");
   app.add_flag("--verbose", verbose, "prints every event, fault and request");

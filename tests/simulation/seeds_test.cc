@@ -39,7 +39,22 @@ TEST(FewSeeds, Drains) { expect_feature_holds(11, 2, {.has_drains = true}, {"age
 TEST(FewSeeds, Copies) { expect_feature_holds(1, 2, {.has_copies = true}, {"switch_planned"}); }
 TEST(FewSeeds, Security) { expect_feature_holds(1, 1, {.has_security = true}, {"cluster_user_changed"}); }
 TEST(FewSeeds, Companions) { expect_invariants_hold(2, {.has_companions = true}); }
+TEST(FewSeeds, Isolation) {
+  expect_feature_holds(1, 4, {.has_isolation = true},
+                       {"firewall_on", "confined_launch", "restarted_into_confinement", "name_reused"});
+}
 TEST(FewSeeds, SecondChance) { expect_invariants_hold(2, {.has_second_chance = true}); }
+
+TEST(Seeds, RareCoincidencesHold) {
+  const auto holds = [](std::uint64_t seed, const SimulationOptions& options) {
+    const SeedSummary summary = run_seeds({.first = seed, .count = 1, .jobs = 1, .options = options});
+    EXPECT_EQ(summary.failed, 0U) << summary.text;
+  };
+  holds(1562, replicated());                                   // Kafka goes back while a claimant is paused
+  holds(1975, replicated());                                   // after a refill, a generation comes again
+  holds(712, with_time_for_features({.has_copies = true}));    // a lost proxy's server is another cluster's
+  holds(194, with_time_for_features({.has_security = true}));  // security goes off under a change of a user
+}
 
 TEST(Seeds, AThousandFixedOnesHoldAllInvariants) {
   const SeedSummary summary = run_seeds({.first = 1, .count = 1000, .jobs = threads(), .options = {}});

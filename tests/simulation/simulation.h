@@ -66,6 +66,7 @@ struct SimulationOptions {
   bool has_security = false;
   bool has_companions = false;
   bool has_second_chance = false;
+  bool has_isolation = false;
   bool verbose = false;
   bool is_replicated = false;  ///< two controllers on a model of Kafka
   Flaw flaw = Flaw::kNone;     ///< of those

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "tests/simulation/confined_launch.h"
+
 namespace esaas::simulation {
 namespace {
 
@@ -59,7 +61,10 @@ bool TaskRunner::has_volume(const embedded::LaunchCommand& command) {
 
 void TaskRunner::launch(const embedded::LaunchCommand& command) {
   const std::string& id = command.task.task_id;
-  if (!tasks_.emplace(id, Task{command, false, false}).second) {
+  Task task{command, false, false};
+  if (auto confined = parse_confined_launch(command.info.command().value()))
+    task.command.info.mutable_command()->set_value(std::move(confined->command));
+  if (!tasks_.emplace(id, std::move(task)).second) {
     journal_.violate("task " + id + " is launched twice");
     return;
   }
