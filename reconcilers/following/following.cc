@@ -409,8 +409,8 @@ class Follower {
     if (has_failed) {
       draft_.check_soon();
       return hold_stalled(
-          fmt::format("{0} cannot be marked as the leader. If it is lost: esaas cluster release {1} --detach --confirm "
-                      "{1}. Cause: {2}",
+          fmt::format("{0} cannot be marked as the leader: {2} (If it is lost: esaas cluster release {1} --detach "
+                      "--confirm {1})",
                       next_.source(), view_.cluster().name(), report_->result.error().detail));
     }
     if (view_.now() < from_us(next_.since_at_us()) + kProxiesMoveWithin) return draft_.check_soon();
