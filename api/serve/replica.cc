@@ -289,7 +289,7 @@ class Replica {
   }
 
   Result<bool> read_up_to_claim(StandbyLife& life) {
-    // It holds the lease meanwhile, so it gives up when its reader stands still.
+    // It holds the lease meanwhile, so it gives up when a reader stands still.
     Time deadline = steady_now() + ha_.lease;
     const ha::TopicCopy& topic = copy_->topic();
     const auto is_read = [&] { return topic.has_read(term_->claim_offset()) && topic.has_caught_up(); };
@@ -298,7 +298,7 @@ class Replica {
     while (!is_read() || !term_->is_alone() || !membership_.has_heard_others()) {
       const std::uint64_t before = life.seq();
       ESAAS_TRY(verdict, follow(life));
-      if (life.seq() > before || is_read()) deadline = steady_now() + ha_.lease;
+      if (life.seq() > before || (is_read() && !term_->is_alone())) deadline = steady_now() + ha_.lease;
       if (verdict.is_halted || topic.failure() || !term_->holds() || is_stopping_() || steady_now() > deadline) {
         return false;
       }
