@@ -21,8 +21,8 @@ Enforced enforced_on(const WorkFolders& folders, std::string_view agent) {
   Enforced all;
   std::error_code error;
   if (!std::filesystem::exists(folders.limits(), error)) return all;
-  all.set_cpu(!find_cgroup_home("cpu").parent.empty());
-  all.set_memory(!find_cgroup_home("memory").parent.empty());
+  all.set_cpu(!make_cgroup_home("cpu").parent.empty());
+  all.set_memory(!make_cgroup_home("memory").parent.empty());
   all.set_disk(may_mount_images());
   for (const auto& [key, folder] : task_folders(folders)) {
     const auto status = read_status(folder);

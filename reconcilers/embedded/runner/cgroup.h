@@ -1,6 +1,6 @@
 #pragma once
-// Cgroup: holds one task to its processors and memory, with cgroup v1 or v2. Where this process lacks the rights, it
-// limits nothing. Used by the supervisor; blocking.
+// Cgroup: holds one task to its processor time, cores and memory, with cgroup v1 or v2. Where this process lacks the
+// rights, it limits nothing. Used by the supervisor; blocking.
 
 #include <cstdint>
 #include <filesystem>
@@ -28,14 +28,21 @@ struct CgroupHome {
   bool is_v2 = false;
 };
 /// `membership` is the text of /proc/self/cgroup, and `root` is where the hierarchies are mounted.
-CgroupHome find_cgroup_home(std::string_view controller, std::string_view membership,
+CgroupHome make_cgroup_home(std::string_view controller, std::string_view membership,
                             const std::filesystem::path& root);
-CgroupHome find_cgroup_home(std::string_view controller);
+CgroupHome make_cgroup_home(std::string_view controller);
+
+struct CgroupHomes {
+  CgroupHome cpu = {};
+  CgroupHome cpuset = {};
+  CgroupHome memory = {};
+};
+CgroupHomes make_cgroup_homes();
 
 class Cgroup {
  public:
   /// Makes the groups and moves this process into them, so that its next child is limited from its first instruction.
-  Cgroup(const CgroupHome& cpu, const CgroupHome& memory, const std::string& name, const Bounds& bounds);
+  Cgroup(const CgroupHomes& homes, const std::string& name, const Bounds& bounds);
   /// Removes the groups that are empty.
   ~Cgroup();
   Cgroup(const Cgroup&) = delete;
@@ -50,6 +57,9 @@ class Cgroup {
 
  private:
   std::filesystem::path make(const CgroupHome& home, const std::string& name);
+  void limit_cpu(const CgroupHome& home, const std::string& name, const Bounds& bounds);
+  void limit_cores(const CgroupHomes& homes, const std::string& name, const Bounds& bounds);
+  void limit_memory(const CgroupHome& home, const std::string& name, const Bounds& bounds);
 
   std::vector<std::filesystem::path> made_;
   std::vector<std::filesystem::path> left_;

@@ -281,11 +281,8 @@ int Supervisor::run() {
 }
 
 int Supervisor::run_command() {
-  const auto home = [&](std::string_view controller) {
-    return spec_.is_limited() ? find_cgroup_home(controller) : CgroupHome{};
-  };
   const Bounds bounds = bounds_of(spec_);
-  const Cgroup cgroup(home("cpu"), home("memory"), container_name(folder_), bounds);
+  const Cgroup cgroup(spec_.is_limited() ? make_cgroup_homes() : CgroupHomes{}, container_name(folder_), bounds);
   const auto pid = start_command(spec_, user_, sandbox_);
   cgroup.leave();
   if (!pid) return end_with(pid.error().detail);

@@ -1,5 +1,5 @@
 // Where groups are made and what they are told, on folders that are laid out as the kernel's. tests/e2e/limits_test.py
-// has the kernel itself.
+// has the kernel's v1, and tests/package/booted_test.py its v2.
 
 #include "reconcilers/embedded/runner/cgroup.h"
 
@@ -9,6 +9,7 @@
 #include <fstream>
 
 #include "reconcilers/embedded/durable_file.h"
+#include "reconcilers/embedded/runner/core_choice.h"
 #include "tests/reconcilers/embedded/temporary_folder.h"
 
 namespace esaas::embedded::testing {
@@ -16,14 +17,15 @@ namespace {
 
 class Cgroups : public ::testing::Test {
  protected:
-  void given_group(const std::string& path, const std::string& passes_on = "") {
+  void given_group(const std::string& path, const std::string& controllers = "") {
     std::filesystem::create_directories(root() / path);
     std::ofstream(root() / path / "cgroup.procs") << "";
-    std::ofstream(root() / path / "cgroup.subtree_control") << passes_on << "\n";
+    std::ofstream(root() / path / "cgroup.controllers") << controllers << "\n";
   }
   Cgroup limited(const char* membership) {
-    return {find_cgroup_home("cpu", membership, root()),
-            find_cgroup_home("memory", membership, root()),
+    return {{.cpu = make_cgroup_home("cpu", membership, root()),
+             .cpuset = make_cgroup_home("cpuset", membership, root()),
+             .memory = make_cgroup_home("memory", membership, root())},
             "t",
             {.cpus_milli = 250, .mem_mib = 2}};
   }
@@ -33,18 +35,20 @@ class Cgroups : public ::testing::Test {
   TemporaryFolder folder_;
 };
 
-TEST_F(Cgroups, OfV2AreMadeBelowTheNearestGroupThatPassesTheControllersOn) {
-  given_group("", "cpu memory pids");
-  given_group("system.slice", "cpuset memory");
+TEST_F(Cgroups, OfV2AreMadeBelowAGroupOfTheirOwnThatKeepsTheControllers) {
+  given_group("", "cpuset cpu memory pids");
+  given_group("system.slice", "memory pids");
   given_group("system.slice/esaas.service");
   const Cgroup group = limited("0::/system.slice/esaas.service\n");
   EXPECT_TRUE(group.limits_cpu() && group.limits_memory());
-  EXPECT_EQ(told("esaas-task-t/cpu.max"), "25000");
-  EXPECT_EQ(told("esaas-task-t/memory.max"), "2097152");
+  EXPECT_EQ(told("esaas-tasks/esaas-task-t/cpu.max"), "25000");
+  EXPECT_EQ(told("esaas-tasks/esaas-task-t/memory.max"), "2097152");
+  EXPECT_EQ(told("esaas-tasks/cgroup.subtree_control"), "+memory");
+  EXPECT_EQ(told("esaas-tasks/esaas-task-t/cpuset.cpus").find_first_not_of("0123456789"), std::string::npos);
   group.leave();
   EXPECT_EQ(told("system.slice/esaas.service/cgroup.procs"), std::to_string(::getpid()));
   EXPECT_FALSE(group.ran_out_of_memory());
-  std::ofstream(root() / "esaas-task-t/memory.events") << "oom 2\noom_kill 1\n";
+  std::ofstream(root() / "esaas-tasks/esaas-task-t/memory.events") << "oom 2\noom_kill 1\n";
   EXPECT_TRUE(group.ran_out_of_memory());
 }
 
@@ -60,6 +64,18 @@ TEST_F(Cgroups, LimitNothingWhereNoneCanBeMade) {
   given_group("", "pids");
   const Cgroup group = limited("0::/\n");
   EXPECT_FALSE(group.limits_cpu() || group.limits_memory() || group.ran_out_of_memory());
+}
+
+TEST(CoreChoice, TakesTheFewestCoresThatHaveRoom) {
+  CoreLoads loads{{0, 0}, {1, 0}, {2, 0}, {5, 0}};
+  EXPECT_EQ(choose_cores(loads, 500), "0");
+  add_core_load(loads, "0\n", 500);
+  EXPECT_EQ(choose_cores(loads, 1500), "1,2");
+  add_core_load(loads, "1-2\n", 1500);
+  EXPECT_EQ(choose_cores(loads, 1000), "5");
+  add_core_load(loads, "4-5,7", 1000);
+  EXPECT_EQ(choose_cores(loads, 600), "0,1");
+  EXPECT_EQ(choose_cores(loads, 1100), "0,1,2,5");
 }
 
 }  // namespace
