@@ -2864,7 +2864,7 @@ components:
         reserved: {$ref: '#/components/schemas/quantities'}
         nodes: {type: array, items: {type: object, properties: {cluster: {type: string}, node: {type: string}, task: {type: string}, leaves: {type: boolean}}}}
         kept: {type: array, description: 'Kept volumes; absent when there are none', items: {type: object, properties: {cluster: {type: string}, name: {type: string}, until_at: {type: string, format: date-time}}}}
-        not_enforced: {type: array, description: 'Limits and boundaries that its tasks can exceed; absent when no task runs there, and in the past', items: {type: string, enum: [cpu, memory, disk, processes, files, network]}}
+        not_enforced: {type: array, description: 'Limits and boundaries that its tasks can exceed; absent when no task runs there, and in the past', items: {type: string, enum: [cpu, memory, disk, sandbox, processes, files, network]}}
         limits_unknown: {type: string, description: 'Why it is not known whether cpu, memory and disk are limited'}
         evacuations:
           type: array

@@ -27,17 +27,12 @@ Finding confinement_is_off(const Setup& setup) {
 
 void add_unconfined(const state::Cluster& cluster, bool has_firewall, std::vector<Finding>& findings) {
   std::set<std::string> restarts;
-  bool has_images = false;
   for (const state::Node& node : cluster.nodes()) {
     const model::LaunchInputs& inputs = node.task().inputs();
     if (!state::may_run(node) || (has_firewall ? inputs.has_network_group() : inputs.confined())) continue;
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
-    if (inputs.confined() && inputs.containerizer() == model::CONTAINERIZER_MESOS) {
-      has_images = true;
-    } else {
-      const bool is_named = group != nullptr && state::is_companion(*group);
-      restarts.insert("esaas cluster restart " + cluster.name() + (is_named ? " --group " + node.group() : ""));
-    }
+    const bool is_named = group != nullptr && state::is_companion(*group);
+    restarts.insert("esaas cluster restart " + cluster.name() + (is_named ? " --group " + node.group() : ""));
   }
   if (!restarts.empty()) {
     findings.push_back(
@@ -46,11 +41,6 @@ void add_unconfined(const state::Cluster& cluster, bool has_firewall, std::vecto
              ? "Some of its tasks started before the firewall, and can reach other tenants' nodes."
              : "Some of its tasks started before confinement, and can reach other tenants' files and processes.",
          fmt::format("{}", fmt::join(restarts, "; "))});
-  }
-  if (has_images) {
-    findings.push_back({"unconfined_images", cluster.name(),
-                        "Its images run in Mesos's own containerizer, where the firewall cannot restrict them.",
-                        "Give the agents the attribute containerizer:docker, and restart the cluster."});
   }
 }
 

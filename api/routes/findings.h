@@ -24,6 +24,7 @@ struct Setup {
   state::Isolation isolation = {};
   bool lacks_confinement = false;  ///< this machine cannot confine, and so the default is off
   bool is_embedded = false;
+  bool has_images = false;
   std::set<std::string> secured = {};               ///< the engines of the catalogue that have security
   std::optional<Time> certificate_expires_at = {};  ///< of the API
   std::vector<Finding> findings = {};

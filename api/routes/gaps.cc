@@ -8,12 +8,18 @@ namespace {
 
 void add_limit_gaps(const mesos::Survey& survey, const std::string& agent, Gaps& gaps) {
   const auto found = survey.agents.find(agent);
-  gaps.why_unknown =
-      found == survey.agents.end() ? "the master has not listed it as active" : found->second.why_unknown;
+  gaps.why_unknown = found == survey.agents.end() ? "the master did not list it as active when it was last asked"
+                                                  : found->second.why_unknown;
   if (!gaps.why_unknown.empty()) return;
   if (!found->second.limits_cpu) gaps.kinds.insert("cpu");
   if (!found->second.limits_memory) gaps.kinds.insert("memory");
   if (!found->second.limits_disk) gaps.kinds.insert("disk");
+  if (found->second.disk_can_be_filled) gaps.kinds.insert("sandbox");
+}
+
+/// Mesos's disk isolators belong to its own containerizer.
+bool escapes_quota(const model::LaunchInputs& inputs, const Gaps& gaps) {
+  return inputs.containerizer() == model::CONTAINERIZER_DOCKER && gaps.kinds.contains("sandbox");
 }
 
 bool is_kept_apart(const model::LaunchInputs& inputs, const mesos::Survey& survey, const std::string& agent) {
@@ -34,6 +40,7 @@ std::map<std::string, Gaps> gaps_by_agent(const loop::Picture& fleet, const meso
       Gaps& gaps = entry->second;
       if (is_new) add_limit_gaps(survey, entry->first, gaps);
       const model::LaunchInputs& inputs = node.task().inputs();
+      if (escapes_quota(inputs, gaps)) gaps.kinds.insert("disk");
       if (!is_kept_apart(inputs, survey, entry->first)) gaps.kinds.insert({"processes", "files"});
       const bool is_fenced = inputs.has_network_group() && has_firewall(model::address_of(node.place()));
       if (!is_fenced && !cluster->spec().security()) gaps.kinds.insert("network");

@@ -12,11 +12,12 @@
 
 namespace esaas::api {
 
-inline constexpr std::array<std::string_view, 6> kGapKinds{"cpu", "memory", "disk", "processes", "files", "network"};
+inline constexpr std::array<std::string_view, 7> kGapKinds{"cpu",       "memory", "disk",   "sandbox",
+                                                           "processes", "files",  "network"};
 
 struct Gaps {
   std::set<std::string_view> kinds = {};
-  std::string why_unknown = {};  ///< whether it limits the first three is not known
+  std::string why_unknown = {};  ///< whether it limits the first four is not known
 };
 
 /// Tells whether the agent at an address keeps its firewall's rules current.

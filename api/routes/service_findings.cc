@@ -30,13 +30,22 @@ constexpr std::array kLimitChecks{
                "Tasks can use more memory than is billed", "Add cgroups/mem to their --isolation."},
     AgentCheck{"disk_limit", [](const AgentSetup& agent) { return !agent.limits_disk; },
                "A volume can outgrow its size and fill the disk of others",
-               "Add disk/xfs to their --isolation, and set --enforce_container_disk_quota; or offer only MOUNT disks."},
+               "Offer only MOUNT disks; or add disk/xfs to their --isolation, and set --enforce_container_disk_quota."},
 };
 constexpr const char* kEmbeddedLimits =
     "The embedded Mesos needs root and mesos.embedded_mesos.limits = true. Tasks then need a restart, and "
     "older volumes `esaas agent evacuate HOST` and `esaas agent return HOST`.";
 
+constexpr AgentCheck kDockerCheck{
+    "docker", [](const AgentSetup& agent) { return !agent.has_docker; },
+    "The firewall needs Docker to run images, so none can start",
+    "Add docker to their --containerizers before any cluster that runs images restarts; or turn the firewall off."};
+
 constexpr std::array kAgentChecks{
+    AgentCheck{
+        "shared_disk", [](const AgentSetup& agent) { return agent.disk_can_be_filled; },
+        "A sandbox, or a volume that Docker mounts, can fill the disk of others' volumes",
+        "Offer only MOUNT disks there, and move the volumes: esaas agent evacuate HOST; esaas agent return HOST"},
     AgentCheck{"agent_credentials", [](const AgentSetup& agent) { return !agent.authenticates; },
                "Anyone can start a container that is not confined",
                "Set --authenticate_http_readwrite there, and add the controller's credentials to --http_credentials."},
@@ -82,6 +91,7 @@ void add_mesos_findings(const Setup& setup, const mesos::Survey& survey, std::ve
   add_unknown_agents(survey, findings);
   if (setup.is_embedded) return;
   for (const AgentCheck& check : kAgentChecks) check_agents(survey, check, check.remedy, findings);
+  if (setup.isolation.firewall && setup.has_images) check_agents(survey, kDockerCheck, kDockerCheck.remedy, findings);
   if (!survey.master) {
     findings.push_back({"masters", "", "The master does not show its flags, so its set-up cannot be checked.",
                         "Allow the controller's principal view_flags in the masters' --acls."});

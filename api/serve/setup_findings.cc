@@ -10,6 +10,7 @@
 #include "api/config/load.h"
 #include "api/serve/isolation.h"
 #include "core/model/capabilities.h"
+#include "core/model/companion_kind.h"
 
 namespace esaas::api {
 namespace {
@@ -24,12 +25,20 @@ std::optional<Time> expiry_of(const std::filesystem::path& certificate_file) {
   return Time{std::chrono::seconds{::timegm(&end)}};
 }
 
+bool names_an_image(const config::Config& config) {
+  const auto is_of_an_image = [](const model::CompanionKind& kind) { return !kind.source.image.empty(); };
+  return !config.haproxy_image.empty() ||
+         std::ranges::any_of(config.artifacts, [](const auto& one) { return !one.image.empty(); }) ||
+         (config.companions != nullptr && std::ranges::any_of(config.companions->kinds, is_of_an_image));
+}
+
 }  // namespace
 
 Setup setup_of(const config::Config& config) {
   Setup setup{.isolation = isolation_of(config)};
   setup.lacks_confinement = setup.isolation.confine != config.isolation.confine;
   setup.is_embedded = config.mesos.embedded;
+  setup.has_images = names_an_image(config);
   setup.certificate_expires_at = expiry_of(config.http.certificate_file);
   for (const config::ArtifactConfig& artifact : config.artifacts) {
     if (artifact.security && can::kSecurity.contains(artifact.version)) setup.secured.insert(artifact.version);

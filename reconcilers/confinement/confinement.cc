@@ -67,8 +67,7 @@ void confine_image(const View& view, event::TaskLaunchIntended& launch) {
     return spec.set_command(kMakeSnapshotFolder);
   }
   launch.mutable_inputs()->set_confined(true);
-  // Mesos's own containerizer cannot give a task another group.
-  if (!is_docker || !view.settings().isolation.firewall) return;
+  if (!view.settings().isolation.firewall) return;
   launch.mutable_inputs()->set_network_group(state::network_group_of(view.cluster()));
   model::EnvironmentVariable& group = *spec.add_environment();
   group.set_name(state::kNetworkGroupVariable);

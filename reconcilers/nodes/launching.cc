@@ -103,7 +103,8 @@ std::optional<event::Event> launch_intended(const View& view, Draft& draft, cons
   }
   if (inputs.secure() && !view.is_companion(node)) inputs.set_renew_at_us(to_us(renewal_due(view)));
   if (spec->has_container()) {
-    inputs.set_containerizer(choose_containerizer(view.cluster(), node, *place_of(node, planned)));
+    inputs.set_containerizer(
+        choose_containerizer(view.cluster(), node, *place_of(node, planned), view.settings().isolation));
     spec->mutable_container()->set_containerizer(inputs.containerizer());
   }
   event::Event event;

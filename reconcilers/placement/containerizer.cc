@@ -13,7 +13,8 @@ bool lacked_containerizer(const state::Task& task) {
 }
 
 model::Containerizer choose_containerizer(const state::Cluster& cluster, const state::Node& node,
-                                          const model::Place& place) {
+                                          const model::Place& place, const state::Isolation& isolation) {
+  if (isolation.firewall) return model::CONTAINERIZER_DOCKER;
   for (const model::Label& attribute : place.attributes()) {
     if (attribute.key() != kContainerizerAttribute) continue;
     if (attribute.value() == "docker") return model::CONTAINERIZER_DOCKER;

@@ -3,6 +3,7 @@
 
 #include <string_view>
 
+#include "core/state/isolation.h"
 #include "core/state/state.pb.h"
 
 namespace esaas::reconcile {
@@ -14,10 +15,10 @@ inline constexpr std::string_view kContainerizerAttribute = "containerizer";
 /// nothing about the image or the configuration.
 bool lacked_containerizer(const state::Task& task);
 
-/// In this order: the agent's attribute; the cluster's latest task on that agent; its latest task on any agent, since
-/// agents tend to be alike; Mesos's own, since the Docker containerizer puts a task's environment on a command line.
-/// Never unspecified.
+/// In this order: Docker's behind the firewall, since Mesos's own cannot give a task its cluster's group; the agent's
+/// attribute; the cluster's latest task on that agent; its latest task on any agent, since agents tend to be alike;
+/// Mesos's own, since the Docker containerizer puts a task's environment on a command line. Never unspecified.
 model::Containerizer choose_containerizer(const state::Cluster& cluster, const state::Node& node,
-                                          const model::Place& place);
+                                          const model::Place& place, const state::Isolation& isolation);
 
 }  // namespace esaas::reconcile

@@ -211,7 +211,8 @@ void begin_trial(const View& view, Draft& draft, const state::Operation& operati
   launch.set_offer_id(offer.id);
   *launch.mutable_inputs() = trial.inputs;
   if (launch.launch().has_container()) {
-    launch.mutable_inputs()->set_containerizer(choose_containerizer(view.cluster(), Node::default_instance(), place));
+    launch.mutable_inputs()->set_containerizer(
+        choose_containerizer(view.cluster(), Node::default_instance(), place, view.settings().isolation));
     launch.mutable_launch()->mutable_container()->set_containerizer(launch.inputs().containerizer());
   }
   confine(view, true, launch);

@@ -125,6 +125,20 @@ TEST(Findings, NameTheAgentsWithEachFault) {
   EXPECT_THAT(findings[1].problem, testing::HasSubstr("three: it is silent"));
 }
 
+TEST(Findings, WarnOfAgentsThatCannotRunImagesBehindTheFirewall) {
+  mesos::Survey survey{.master = mesos::MasterSetup{true, true}, .agents = {{"1", safe_agent("one")}}};
+  const auto checks = [&](bool firewall, bool has_images) {
+    std::vector<Finding> findings;
+    add_mesos_findings({.isolation = {.firewall = firewall}, .has_images = has_images}, survey, findings);
+    return checks_of(findings);
+  };
+  EXPECT_THAT(checks(true, true), ElementsAre("docker"));
+  EXPECT_THAT(checks(true, false), IsEmpty());
+  EXPECT_THAT(checks(false, true), IsEmpty());
+  survey.agents["1"].has_docker = survey.agents["1"].disk_can_be_filled = true;
+  EXPECT_THAT(checks(true, true), ElementsAre("shared_disk"));
+}
+
 TEST(Findings, TellOfCertificatesBackupsAndKafka) {
   std::vector<Finding> findings;
   const ControllerView standby{.name = "b", .url = {}, .version = {}};
@@ -163,6 +177,11 @@ TEST(Gaps, AreWhatAnyTaskOfTheAgentCanExceed) {
   EXPECT_THAT(gaps(true).kinds, ElementsAre("cpu"));
   cluster->mutable_nodes(0)->mutable_task()->mutable_inputs()->set_containerizer(model::CONTAINERIZER_MESOS);
   EXPECT_THAT(gaps(true).kinds, ElementsAre("cpu", "files", "processes"));
+  survey.agents[""] = safe_agent("one");
+  survey.agents[""].disk_can_be_filled = true;
+  EXPECT_THAT(gaps(true).kinds, ElementsAre("sandbox"));
+  cluster->mutable_nodes(0)->mutable_task()->mutable_inputs()->set_containerizer(model::CONTAINERIZER_DOCKER);
+  EXPECT_THAT(gaps(true).kinds, ElementsAre("disk", "sandbox"));
 }
 
 TEST(IdempotencyRecord, HasNoHashOfAPassword) {

@@ -62,7 +62,7 @@ TEST(Confinement, TheAgentFetchesNothingThatATenantNames) {
 }
 
 event::TaskLaunchIntended confined_image(Scene& scene, model::Containerizer containerizer) {
-  scene.settings.isolation = {.confine = true, .firewall = true};
+  scene.settings.isolation = {.confine = true, .firewall = containerizer == model::CONTAINERIZER_DOCKER};
   event::TaskLaunchIntended launch;
   launch.set_node("data-0");
   launch.mutable_launch()->set_command("engine");
@@ -72,7 +72,7 @@ event::TaskLaunchIntended confined_image(Scene& scene, model::Containerizer cont
   return launch;
 }
 
-TEST(Confinement, OnlyDockerPutsAnImageIntoItsClustersGroup) {
+TEST(Confinement, OnlyTheFirewallPutsAnImageIntoItsClustersGroup) {
   Scene scene = Scene::at_rest(1);
   const auto docker = confined_image(scene, model::CONTAINERIZER_DOCKER);
   EXPECT_EQ(docker.launch().environment(0).value(), std::to_string(docker.inputs().network_group()));

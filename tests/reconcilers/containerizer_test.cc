@@ -24,11 +24,12 @@ class ContainerizerChoice : public testing::Test {
 
   model::Containerizer choice_on(const std::string& agent) {
     place_.set_agent_id(agent);
-    return choose_containerizer(cluster_, {}, place_);
+    return choose_containerizer(cluster_, {}, place_, isolation_);
   }
 
   state::Cluster cluster_;
   model::Place place_;
+  state::Isolation isolation_;
 };
 
 TEST_F(ContainerizerChoice, StartsWithMesosAndSwitchesWhileTheAgentLacksIt) {
@@ -55,6 +56,15 @@ TEST_F(ContainerizerChoice, OtherAgentsCountOnlyForANewOne) {
 TEST_F(ContainerizerChoice, AnUnansweredLaunchDoesNotHideAFailure) {
   ran("a", model::CONTAINERIZER_MESOS, kNoImageProvider);
   ran("a", model::CONTAINERIZER_MESOS).set_state(model::TASK_STATE_INTENDED);
+  EXPECT_EQ(choice_on("a"), model::CONTAINERIZER_DOCKER);
+}
+
+TEST_F(ContainerizerChoice, BehindTheFirewallItIsDockerEvenWhereThatIsLacking) {
+  isolation_.firewall = true;
+  ran("a", model::CONTAINERIZER_DOCKER, kNotEnabled);
+  model::Label& attribute = *place_.add_attributes();
+  attribute.set_key("containerizer");
+  attribute.set_value("mesos");
   EXPECT_EQ(choice_on("a"), model::CONTAINERIZER_DOCKER);
 }
 

@@ -23,27 +23,30 @@ MasterSetup master_setup(const Flags& flags) {
           .has_access_lists = !flag_value(flags, "acls").empty() || (!authorizers.empty() && authorizers != "local")};
 }
 
-AgentSetup agent_setup(const Flags& flags) {
+AgentSetup agent_setup(const Flags& flags, Volumes volumes) {
   const std::string isolators = "," + flag_value(flags, "isolation") + ",";
   const auto has = [&](const std::string& name) { return isolators.contains("," + name + ","); };
   const bool has_all = has("cgroups/all") || has("cgroups");
   const bool counts_disk = has("disk/xfs") || has("disk/du") || has("posix/disk");
   // Without the two flags the isolators only weigh and count.
+  const bool has_quotas = counts_disk && is_flag_on(flags, "enforce_container_disk_quota");
   return {.limits_cpu = (has_all || has("cgroups/cpu")) && is_flag_on(flags, "cgroups_enable_cfs"),
           .limits_memory = has_all || has("cgroups/mem"),
-          .limits_disk = counts_disk && is_flag_on(flags, "enforce_container_disk_quota"),
+          .limits_disk = has_quotas || volumes == Volumes::kOnlyMountDisks,
+          .disk_can_be_filled = has_quotas && volumes == Volumes::kShared && !has(kSandboxIsolator),
           .authenticates = is_flag_on(flags, "authenticate_http_readwrite"),
+          .has_docker = flag_value(flags, "containerizers").contains("docker"),
           .images_share_processes = !flag_value(flags, "image_providers").empty() && !has("namespaces/pid")};
 }
 
-bool has_only_mount_volumes(const wire::master::Response::GetAgents::Agent& agent) {
-  bool has_one = false;
+Volumes volumes_of(const wire::master::Response::GetAgents::Agent& agent) {
+  Volumes volumes = Volumes::kNone;
   for (const wire::Resource& resource : agent.total_resources()) {
     if (!resource.disk().has_persistence()) continue;
-    if (resource.disk().source().type() != wire::Resource::DiskInfo::Source::MOUNT) return false;
-    has_one = true;
+    if (resource.disk().source().type() != wire::Resource::DiskInfo::Source::MOUNT) return Volumes::kShared;
+    volumes = Volumes::kOnlyMountDisks;
   }
-  return has_one;
+  return volumes;
 }
 
 }  // namespace esaas::mesos

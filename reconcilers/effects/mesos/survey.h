@@ -15,7 +15,10 @@ struct AgentSetup {
   bool limits_cpu = false;
   bool limits_memory = false;
   bool limits_disk = false;
+  /// The limit has a hole: a sandbox, or a volume that Docker mounts, can fill the file system of others' volumes.
+  bool disk_can_be_filled = false;
   bool authenticates = false;
+  bool has_docker = false;
   bool images_share_processes = false;  ///< in Mesos's own containerizer; through /proc they then reach others' files
   Duration clock_ahead = {};            ///< of the controller's, to a second; 0 also when it tells no time
 };

@@ -24,6 +24,8 @@ constexpr std::size_t kSurveyedAtOnce = 16;
 constexpr std::size_t kSurveyWaitersMax = 64;
 constexpr std::size_t kFlagBytesMax = std::size_t{1} << 20;
 constexpr milliseconds kFlagsTimeout{3000};
+/// While no master is known, as before a new installation's framework id is durable.
+constexpr milliseconds kSurveyRetry{1000};
 /// Both grow with the fleet, so that surveys take the same small share of the controller at any size.
 constexpr milliseconds kSurveyPeriod{60'000};
 constexpr milliseconds kSurveyPeriodPerAgent{100};
@@ -33,7 +35,7 @@ struct SurveyedAgent {
   std::string id;
   std::string hostname;
   agent_files::Address address;
-  bool has_only_mount_volumes = false;
+  Volumes volumes = Volumes::kNone;
 };
 using SurveyedAgents = std::vector<SurveyedAgent>;
 
@@ -42,20 +44,20 @@ SurveyedAgents agents_to_survey(const wire::master::Response::GetAgents& listed)
   for (const auto& agent : listed.agents()) {
     auto address = agent_files::address_of(agent.pid());
     if (!address || (!agent.active() && !agent.deactivated())) continue;
-    agents.push_back({agent.agent_info().id().value(), agent.agent_info().hostname(), std::move(*address),
-                      has_only_mount_volumes(agent)});
+    agents.push_back(
+        {agent.agent_info().id().value(), agent.agent_info().hostname(), std::move(*address), volumes_of(agent)});
   }
   return agents;
 }
 
-AgentSetup setup_in(const Result<HttpAnswer>& answer, Time now) {
+AgentSetup setup_in(const Result<HttpAnswer>& answer, Volumes volumes, Time now) {
   if (!answer) return {.why_unknown = answer.error().detail};
   if (answer->status != 200)
     return {.why_unknown = "GET_FLAGS was answered with status " + std::to_string(answer->status)};
   agent_files::Response response;
   if (!response.ParseFromString(answer->text) || !response.has_get_flags())
     return {.why_unknown = "the answer to GET_FLAGS has no flags in it"};
-  AgentSetup setup = agent_setup(response.get_flags().flags());
+  AgentSetup setup = agent_setup(response.get_flags().flags(), volumes);
   if (const auto date = http_client::date_of(answer->date))
     setup.clock_ahead = *date - std::chrono::floor<std::chrono::seconds>(now);
   return setup;
@@ -101,8 +103,10 @@ class Surveyor::Impl : public std::enable_shared_from_this<Surveyor::Impl> {
  private:
   void ask_agents(Result<SurveyedAgents> listed) {
     const auto access = leader_();
-    if (!listed || !access) return finish();
-    unasked_ = std::move(*listed);
+    if (!access || (!listed && listed.error().code == ErrorCode::kUnavailable)) return finish(kSurveyRetry);
+    // A survey without agents says that their limits are unknown; none at all would look as if all were well.
+    if (!listed && fleet_size_ > 0) return finish(kSurveyPeriod);
+    unasked_ = std::move(listed).value_or(SurveyedAgents{});
     workers_ = kSurveyedAtOnce;
     for (std::size_t i = 0; i < kSurveyedAtOnce; ++i)
       asio::co_spawn(io_, work(shared_from_this(), *access), asio::detached);
@@ -113,14 +117,13 @@ class Surveyor::Impl : public std::enable_shared_from_this<Surveyor::Impl> {
       const SurveyedAgent agent = std::move(self->unasked_.back());
       self->unasked_.pop_back();
       const Result<HttpAnswer> answer = co_await self->ask_flags(agent.address, access);
-      AgentSetup& setup = self->survey_.agents[agent.id] = setup_in(answer, self->now_());
+      AgentSetup& setup = self->survey_.agents[agent.id] = setup_in(answer, agent.volumes, self->now_());
       setup.hostname = agent.hostname;
-      setup.limits_disk = setup.limits_disk || agent.has_only_mount_volumes;
     }
     if (self->has_ended_ || --self->workers_ > 0) co_return;
     self->fleet_size_ = static_cast<milliseconds::rep>(self->survey_.agents.size());
     self->publish_(std::make_shared<const Survey>(std::move(self->survey_)));
-    self->finish();
+    self->finish(kSurveyPeriod);
   }
 
   asio::awaitable<Result<HttpAnswer>> ask_flags(const agent_files::Address& address, const MasterAccess& access) {
@@ -141,10 +144,10 @@ class Surveyor::Impl : public std::enable_shared_from_this<Surveyor::Impl> {
     co_return answer;
   }
 
-  void finish() {
+  void finish(milliseconds pause) {
     is_running_ = false;
     rests_until_ = std::chrono::steady_clock::now() + kSurveyRestPerAgent * fleet_size_;
-    timer_.expires_after(kSurveyPeriod + kSurveyPeriodPerAgent * fleet_size_);
+    timer_.expires_after(pause + kSurveyPeriodPerAgent * fleet_size_);
     timer_.async_wait([weak = weak_from_this()](const boost::system::error_code& cancelled) {
       if (const auto self = weak.lock(); self && !cancelled && !self->has_ended_) self->refresh(nullptr);
     });

@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "reconcilers/effects/mesos/flags.h"
 #include "reconcilers/embedded/durable_file.h"
 #include "reconcilers/embedded/runner/cgroup.h"
 #include "reconcilers/embedded/runner/process_identity.h"
@@ -48,7 +49,8 @@ mesos::wire::agent::Response flags_of_agent(const std::filesystem::path& work_di
     flag.set_value(value);
   };
   add("isolation", std::string("filesystem/posix") + (enforced.cpu() ? ",cgroups/cpu" : "") +
-                       (enforced.memory() ? ",cgroups/mem" : "") + (enforced.disk() ? ",disk/xfs" : ""));
+                       (enforced.memory() ? ",cgroups/mem" : "") +
+                       (enforced.disk() ? std::string(",disk/xfs,") + mesos::kSandboxIsolator : ""));
   add("cgroups_enable_cfs", enforced.cpu() ? "true" : "false");
   add("enforce_container_disk_quota", enforced.disk() ? "true" : "false");
   add("authenticate_http_readwrite", authenticates ? "true" : "false");

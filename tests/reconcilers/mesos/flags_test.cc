@@ -22,14 +22,29 @@ Flags given_flags(const std::map<std::string, std::string>& values) {
 
 TEST(AgentFlags, AnIsolatorThatOnlyWeighsOrCountsIsNoLimit) {
   const auto limits = [](const char* isolation, const char* enforces) {
-    const AgentSetup setup = agent_setup(given_flags(
-        {{"isolation", isolation}, {"cgroups_enable_cfs", enforces}, {"enforce_container_disk_quota", enforces}}));
+    const AgentSetup setup = agent_setup(
+        given_flags(
+            {{"isolation", isolation}, {"cgroups_enable_cfs", enforces}, {"enforce_container_disk_quota", enforces}}),
+        Volumes::kShared);
     return std::vector{setup.limits_cpu, setup.limits_memory, setup.limits_disk};
   };
   EXPECT_THAT(limits("posix/cpu,posix/mem", "true"), testing::ElementsAre(false, false, false));
   EXPECT_THAT(limits("cgroups/cpu,cgroups/mem,disk/du", "false"), testing::ElementsAre(false, true, false));
   EXPECT_THAT(limits("cgroups/cpuset,disk/du", "true"), testing::ElementsAre(false, false, true));
   EXPECT_THAT(limits("disk/xfs,cgroups/all", "true"), testing::ElementsAre(true, true, true));
+}
+
+TEST(AgentFlags, QuotasLeaveASharedDiskOpenToSandboxes) {
+  const auto disk = [](const char* isolation, Volumes volumes) {
+    const AgentSetup setup =
+        agent_setup(given_flags({{"isolation", isolation}, {"enforce_container_disk_quota", "true"}}), volumes);
+    return std::pair(setup.limits_disk, setup.disk_can_be_filled);
+  };
+  EXPECT_EQ(disk("disk/xfs", Volumes::kShared), std::pair(true, true));
+  EXPECT_EQ(disk("disk/xfs,disk/sandbox", Volumes::kShared), std::pair(true, false));
+  EXPECT_EQ(disk("disk/xfs", Volumes::kNone), std::pair(true, false));
+  EXPECT_EQ(disk("posix/cpu", Volumes::kOnlyMountDisks), std::pair(true, false));
+  EXPECT_EQ(disk("posix/cpu", Volumes::kNone), std::pair(false, false));
 }
 
 TEST(MasterFlags, EveryDoorNeedsCredentials) {

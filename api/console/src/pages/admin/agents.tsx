@@ -23,6 +23,7 @@ function gapsOf({ not_enforced = [], limits_unknown }: Agent): string {
     cpu: t("CPU"),
     memory: t("Memory"),
     disk: t("Disk"),
+    sandbox: t("Sandbox"),
     processes: t("Processes"),
     files: t("Files"),
     network: t("Network"),
