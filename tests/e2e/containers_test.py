@@ -1,7 +1,8 @@
 """containers_test.py ESAAS embedded|docker|mesos: OpenSearch 2.19.4 and HAProxy from images, on the embedded Mesos or on a real
 one with its Docker containerizer or its own.
 
-The cluster has one node, so its documents can only come back from that node's volume.
+The cluster has one node, so its documents can only come back from that node's volume. The firewall runs, in a network of the
+test's own, except with Mesos's own containerizer.
 """
 
 import contextlib
@@ -12,10 +13,13 @@ import signal
 import sys
 from pathlib import Path
 
+import own_network
 from cluster_story import ClusterStory
 from documents import ask
-from images import DockerLab, ImageInstallation, Unavailable, build_images, is_alive, lab_with, memory_limit_mib
+from followers import says
+from images import HAPROXY, DockerLab, ImageInstallation, Unavailable, build_images, is_alive, lab_with, memory_limit_mib
 from installation import skip
+from trespass import attempts_on, companions_outcomes, markers_in, offer_probing_companion
 
 ADDRESSES = {"embedded": "127.0.62.11", "docker": "127.0.62.21", "mesos": "127.0.62.31"}
 DOCUMENTS = 50
@@ -74,7 +78,7 @@ class Containers(ClusterStory):
             assert int(status["CapEff"], 16) == 0 and "0" not in (status["Gid"] + status["Groups"]).split(), status
             assert not Path(f"/proc/{pid}", "root").samefile("/"), "it runs on the agent's file system"
             assert not Path(f"/proc/{pid}", "root", f"proc/{os.getpid()}").exists(), "it sees the agent's processes"
-            assert (int(status["Gid"].split()[0]) >= FIRST_NETWORK_GROUP) == (self.kind == "docker"), status
+            assert (int(status["Gid"].split()[0]) >= FIRST_NETWORK_GROUP) == (self.kind != "mesos"), status
         (self.esaas.repositories / "bank").mkdir()
         assert os.listdir(Path(f"/proc/{java}", "root", *self.esaas.repositories.parts[1:])) == ["shop"]
         assert MEM_MIB <= memory_limit_mib(java) <= MEM_MIB + EXECUTOR_MIB, memory_limit_mib(java)
@@ -82,6 +86,45 @@ class Containers(ClusterStory):
             log = self.esaas.run("cluster", "logs", self.name, node, "--lines", "1000").stdout
             assert words in log, log
         self.report("user, processes, snapshots, memory limit and logs are the task's")
+
+    def another_tenant_tries(self):
+        """From an image. Only the firewall stops its connections."""
+        esaas = self.esaas
+        (java,), place = self.pids("java"), self.node()["place"]
+        sandboxes = (self.lab.root.glob("*/*/slaves/*/frameworks/*/executors/*data-0*/runs/latest") if self.lab
+                     else esaas.data.glob("embedded-mesos/tasks/*/*data-0*/sandbox"))
+        sandbox, = (one.resolve() for one in sandboxes if (one / "data").exists())
+        volume, = (self.lab.root if self.lab else esaas.data).glob(f"**/volumes/**/{place['volume_id']}")
+        markers = markers_in((volume, sandbox, esaas.repositories / "shop", esaas.data), sandbox.stat())
+        connections = [f"connect:{address}" for address in (self.proxy, *(f"{place['hostname']}:{place[port]}" for port in ("http_port", "transport_port")))]
+        others = self.of_a_new_tenant()
+        own = [f"connect:{others.known[0]}", "read:/etc/passwd"]
+        outcomes = companions_outcomes(others, attempts_on(markers, java, esaas.server.pid) + connections + own)
+        worked = {attempt for attempt, outcome in outcomes.items() if outcome == "worked"}
+        assert worked == {*own, *(connections if self.kind == "mesos" else ())}, outcomes
+        for agent in esaas.json("agent", "list"):
+            assert ("network" in agent["not_enforced"]) == (self.kind == "mesos"), agent
+        others.do("delete", "--confirm", others.name)
+        for marker in markers:
+            marker.unlink()
+        self.report(f"of another tenant's {len(outcomes) - len(own)} attempts, {len(worked) - len(own)} work")
+
+    def of_a_new_tenant(self):
+        """Without its snapshot folder Mesos's own containerizer refuses the first launch, and the second only makes the folder."""
+        self.esaas.run("tenant", "create", "post")
+        mail = ClusterStory(self.esaas, "mail")
+        mail.do("create", "--tenant", "post", "--version", self.esaas.version, "--nodes", "1",
+                "--cpus-milli", "500", "--mem-mib", str(MEM_MIB), "--disk-mib", "1024")
+        mail.learn_addresses()
+        assert mail.attempts()["data-0"] == (3 if self.kind == "mesos" else 1) and (self.esaas.repositories / "post").owner() == "nobody"
+        return mail
+
+    def firewall_would_need_docker(self):
+        config = self.esaas.root / "esaas.toml"
+        self.esaas.stop()
+        config.write_text(config.read_text().replace("firewall = false", "firewall = true"))
+        self.esaas.start()
+        says(self.esaas.run("doctor", check=False).stdout, "The firewall needs Docker to run images")
 
     def heal(self):
         before = self.node()
@@ -128,21 +171,15 @@ class Containers(ClusterStory):
         self.wait_for_documents("restored")
         self.report("stopped gracefully and restarted; the new container restores the snapshot")
 
-    def without_a_snapshot_folder(self):
-        """Mesos's own containerizer refuses the first launch, and the second only makes the folder."""
-        self.esaas.run("tenant", "create", "post")
-        self.esaas.run("cluster", "create", "mail", "--tenant", "post", "--version", self.esaas.version, "--nodes", "1",
-                       "--cpus-milli", "500", "--mem-mib", str(MEM_MIB), "--disk-mib", "1024", *WAIT)
-        assert self.esaas.nodes("mail")["data-0"]["attempt"] == 3 and (self.esaas.repositories / "post").owner() == "nobody"
-        self.esaas.run("cluster", "delete", "mail", "--confirm", "mail", *WAIT)
-        self.report("a tenant without a snapshot folder gets one")
-
     def run(self):
+        offer_probing_companion(self.esaas, HAPROXY)
         self.esaas.start()
-        for step in (self.create, self.inspect, self.heal, self.outlive_mesos, self.restart, self.delete):
-            step()
+        self.create()
+        with contextlib.nullcontext() if self.kind == "mesos" else own_network.firewall(self.esaas):
+            for step in (self.inspect, self.another_tenant_tries, self.heal, self.outlive_mesos, self.restart, self.delete):
+                step()
         if self.kind == "mesos":
-            self.without_a_snapshot_folder()
+            self.firewall_would_need_docker()
         self.esaas.wait("no container is left",
                         lambda: not (self.docker.containers() or self.pids("java") or self.pids("haproxy")))
         self.report("deleted: no container is left")
@@ -150,6 +187,7 @@ class Containers(ClusterStory):
 
 def main():
     binary, kind = sys.argv[1:]
+    own_network.enter()
     with contextlib.ExitStack() as stack:
         try:
             docker = stack.enter_context(DockerLab())
@@ -158,7 +196,7 @@ def main():
         except Unavailable as reason:
             skip(reason)
         esaas = ImageInstallation(binary, first_agent_address=ADDRESSES[kind], agents=2, master=lab and lab.master.endpoint,
-                                  isolation="confine = true\nfirewall = true")
+                                  isolation=f"confine = true\nfirewall = {str(kind != 'mesos').lower()}")
         stack.callback(esaas.close)
         esaas.environment.update(docker.environment)
         Containers(esaas, docker, lab, kind).run()

@@ -1,6 +1,6 @@
-"""isolation_test.py ESAAS embedded|real: a plugin of tenant a reaches what belongs to b and to the controller, until the installation
-is isolated as `esaas doctor` says. Then every attempt fails, and both clusters have their documents. It all happens in a network
-of its own, so that the firewall's rules touch nothing else."""
+"""isolation_test.py ESAAS embedded|real: a plugin and a companion of tenant a reach what belongs to b and to the controller, until the
+installation is isolated as `esaas doctor` says. Then every attempt fails, and both clusters have their documents.
+It all happens in a network of its own, so that the firewall's rules touch nothing else."""
 
 import contextlib
 import hashlib
@@ -17,6 +17,7 @@ from documents import ask
 from followers import Side, says
 from installation import UNCONFINED, Installation
 from probing_plugin import probing_plugin
+from trespass import attempts_on, companions_outcomes, markers_in, offer_probing_companion, outcomes_of
 
 
 class Story:
@@ -31,6 +32,7 @@ class Story:
 
     def tell(self):
         esaas = self.esaas
+        offer_probing_companion(esaas)
         esaas.start()
         for tenant in ("a", "b"):
             esaas.run("tenant", "create", tenant)
@@ -56,32 +58,21 @@ class Story:
         self.own_things_still_work()
         self.files_cannot_be_named()
 
-    def marker(self, folder, owner):
-        """As the package has it, the controller's files belong to the user of the tasks."""
-        path = pathlib.Path(folder, "marker")
-        path.write_text("secret")
-        path.chmod(0o600)
-        os.chown(path, owner.st_uid, owner.st_gid)
-        return path
-
     def attempts(self):
-        """By attempt, what came of it on a new start of a's node."""
+        """By attempt, what came of it in a new companion and on a new start of a's node."""
         self.b.learn_addresses()
         node = next(iter(self.b.ask("/_nodes/settings")["nodes"].values()))
         paths = node["settings"]["path"]
         pid = next(pid for pid in self.java_processes() if paths["logs"].encode() in pathlib.Path(f"/proc/{pid}/cmdline").read_bytes())
         folders = (paths["data"], pathlib.Path(paths["logs"]).parent, self.esaas.repositories / "b", self.esaas.data)
-        self.markers = [self.marker(folder, os.stat(paths["logs"])) for folder in folders]
-        attempts = [f"{verb}:{marker}" for marker in self.markers for verb in ("read", "write")]
-        attempts += [f"signal:{pid}", f"read:/proc/{pid}/environ", f"read:/proc/{self.esaas.server.pid}/cmdline"]
+        self.markers = markers_in(folders, os.stat(paths["logs"]))
+        attempts = attempts_on(self.markers, pid, self.esaas.server.pid)
         attempts += [f"connect:{node['http_address']}", f"connect:{node['transport_address']}"]
+        of_companion = {f"a companion's {attempt}": outcome for attempt, outcome in companions_outcomes(self.a, attempts).items()}
         if self.is_embedded:
             attempts.append(f"ask:http://127.0.0.1:{(self.esaas.data / 'embedded-mesos/port').read_text().strip()}/api/v1")
-        self.settings = [f"probe.attempts.{number}={attempt}" for number, attempt in enumerate(attempts)]
-        self.a.do("configure", *self.settings, "--no-rehearsal")
-        outcomes = dict(re.findall(r"PROBE (\S+) (\w+)", self.esaas.run("cluster", "logs", "ant", "data-0", "--lines", "200").stdout))
-        assert sorted(outcomes) == sorted(attempts), outcomes
-        return outcomes
+        self.a.do("configure", *(f"probe.attempts.{number}={attempt}" for number, attempt in enumerate(attempts)), "--no-rehearsal")
+        return outcomes_of(self.a, "data-0", attempts) | of_companion
 
     @staticmethod
     def java_processes():
@@ -92,10 +83,10 @@ class Story:
 
     def agents_tell_their_limits(self):
         """These have no isolators and ask for no credentials, and their clocks are this machine's."""
+        says(self.esaas.run("agent", "list").stdout, "not enforced: cpu, memory, disk, processes, files, network")
         checks = {one["check"] for one in self.esaas.json("doctor", check=False)}
         expected = {"cpu_limit", "memory_limit", "disk_limit"} | (set() if self.is_embedded else {"masters", "access_lists", "agent_credentials"})
         assert expected <= checks and not {"agents", "clocks"} & checks, checks
-        says(self.esaas.run("agent", "list").stdout, "not enforced: cpu, memory, disk, processes, files, network")
 
     def confine(self):
         esaas = self.esaas
@@ -107,7 +98,7 @@ class Story:
         esaas.start()
         says(esaas.run("firewall", "--print", "--ports", "1-2").stderr, "--ports lacks")
         assert self.findings("firewall"), "rules that are only printed do not count"
-        self.run_firewall()
+        self.stack.enter_context(own_network.firewall(esaas))
         unconfined = self.findings("unconfined_tasks")
         assert [one["cluster"] for one in unconfined] == ["ant", "bee"] and not self.findings("confinement")
         assert before == {name: esaas.nodes(name)["data-0"]["task"]["task_id"] for name in before}, "nothing restarts by itself"
@@ -116,14 +107,6 @@ class Story:
         esaas.start()
         esaas.wait("the restarts end", lambda: all(esaas.json("operation", "show", one)["status"] == "succeeded" for one in operations))
         assert not self.findings("unconfined_tasks")
-
-    def run_firewall(self):
-        esaas = self.esaas
-        firewall = subprocess.Popen([esaas.binary, "firewall", "--server", f"http://127.0.0.1:{esaas.port}", "--ports", "10000-32000",
-                                     "--token-file", esaas.data / "admin-token"])
-        self.stack.callback(firewall.wait)
-        self.stack.callback(firewall.terminate)
-        esaas.wait("the agents have their rules", lambda: not self.findings("firewall"))
 
     def rehearsal_is_confined_too(self):
         says(self.a.preview("configure", "node.note=tried", "--rehearse"), "A node starts with this configuration.")

@@ -11,7 +11,7 @@ import urllib.request
 from followers import says
 from installation import Installation
 
-CONNECTIONS_MAX, STREAMS_MAX = 1024, 64
+CONNECTIONS_MAX, STREAMS_MAX, SIGN_INS_MAX = 1024, 64, 64
 
 
 class Story:
@@ -64,6 +64,21 @@ class Story:
                     held.callback(connection.close)
                 self.others_are_served()
 
+    def sign_ins(self):
+        """More than can wait, with a right password, so that no lock-out ends them."""
+        password = self.esaas.root / "password"
+        password.write_text("a long example password")
+        self.esaas.run("person", "create", "clerk", "--role", "viewer:a", "--password-file", password)
+        with contextlib.ExitStack() as held:
+            def send(address):
+                connection = held.enter_context(contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.esaas.port, timeout=60)))
+                connection.request("POST", "/v1/session", json.dumps({"name": "clerk", "password": password.read_text()}),
+                                   {"Content-Type": "application/json", "X-Forwarded-For": address})
+                return connection
+            flood = [send("192.0.2.1") for _ in range(2 * SIGN_INS_MAX)]
+            assert send("192.0.2.2").getresponse().status == 200
+            assert {one.getresponse().status for one in flood} == {200, 429}
+
     def typed_secrets(self):
         esaas, token = self.esaas, self.secret("admin")
         refused = esaas.run("token", "revoke", token, check=False)
@@ -97,12 +112,12 @@ def main():
         config.write_text(config.read_text().replace("[http]\n", '[http]\ntrusted_proxies = ["127.0.0.1"]\n'))
         esaas.start()
         story = Story(esaas)
-        for step in (story.streams, story.connections, story.typed_secrets, story.address_behind_a_proxy):
+        for step in (story.streams, story.connections, story.sign_ins, story.typed_secrets, story.address_behind_a_proxy):
             step()
         esaas.stop()
     finally:
         esaas.close()
-    print("4 passed, 0 failed")
+    print("5 passed, 0 failed")
 
 
 if __name__ == "__main__":

@@ -1,5 +1,6 @@
-"""A network and an /etc/subgid of a test's own, and a second machine in that network."""
+"""A network and an /etc/subgid of a test's own, with the firewall and a second machine in that network."""
 
+import contextlib
 import os
 import subprocess
 import sys
@@ -25,6 +26,18 @@ def enter():
     with tempfile.NamedTemporaryFile("w") as groups:
         print("nobody:1000000000:1000000000", file=groups, flush=True)
         shell(f"chmod 644 {groups.name}; mount --bind {groups.name} /etc/subgid; ip link set lo up")
+
+
+@contextlib.contextmanager
+def firewall(esaas):
+    """For all agents of an installation that has tasks."""
+    with subprocess.Popen([esaas.binary, "firewall", "--server", f"http://127.0.0.1:{esaas.port}", "--ports", "10000-32000",
+                           "--token-file", esaas.data / "admin-token"]) as process:
+        try:
+            esaas.wait("the agents have their rules", lambda: all(one["check"] != "firewall" for one in esaas.json("doctor", check=False)))
+            yield
+        finally:
+            process.terminate()
 
 
 class Outsider:
