@@ -1,0 +1,53 @@
+"""A bare Debian 12 in a folder, made from Debian's packages, with this project's two packages lying in it. Needs root."""
+
+import os
+import shutil
+import subprocess
+
+SUITE = "bookworm"
+# A root that is no mount point is none that Java finds its disk by.
+ENTER = """mount --bind "$0" "$0" && cd "$0" && mount -t proc proc proc && exec chroot . "$@\""""
+
+
+def mirror():
+    """The one that this machine's packages come from."""
+    listed = subprocess.run(["apt-get", "indextargets", "--format", "$(REPO_URI)", "Codename: bookworm"],
+                            capture_output=True, text=True)
+    assert listed.stdout, "apt knows no source of Debian 12: run apt-get update"
+    return listed.stdout.split()[0]
+
+
+def proxies():
+    """What apt asks through; debootstrap reads the environment."""
+    told = subprocess.run(["apt-config", "shell", "proxy", "Acquire::http::Proxy"], capture_output=True, text=True).stdout
+    named = told.partition("'")[2].partition("'")[0]
+    return {"http_proxy": named} if named else {}
+
+
+def make_system(root):
+    made = subprocess.run(["debootstrap", "--variant=minbase", SUITE, root, mirror()], capture_output=True, text=True,
+                          env={**os.environ, **proxies()})
+    assert made.returncode == 0, "debootstrap failed: " + (made.stderr or made.stdout)[-2000:]
+    (root / "etc/apt/sources.list").unlink()
+    shutil.copytree("/etc/apt", root / "etc/apt", dirs_exist_ok=True)
+    shutil.copy("/etc/resolv.conf", root / "etc/resolv.conf")
+
+
+def build_package(config, folder):
+    subprocess.run(["cpack", "--config", config, "-B", folder], check=True, stdout=subprocess.DEVNULL)
+    package, = folder.glob("*.deb")
+    return package
+
+
+def make_system_with_packages(folder, build):
+    root = folder / "debian"
+    make_system(root)
+    shutil.copy(build_package(build / "CPackConfig.cmake", folder / "packages"), root / "esaas.deb")
+    shutil.copy(build_package(build / "CPackAgentConfig.cmake", folder / "agent"), root / "esaas-agent.deb")
+    return root
+
+
+def run_in(root, *words):
+    """In namespaces of its own, so that nothing of it outlives the command. It has this machine's network."""
+    subprocess.run(["unshare", "--mount", "--pid", "--fork", "--kill-child", "/bin/sh", "-c", ENTER, root, *words], check=True, timeout=800,
+                   env={**os.environ, "PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "DEBIAN_FRONTEND": "noninteractive"})
