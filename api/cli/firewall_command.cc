@@ -8,6 +8,7 @@
 #include <array>
 #include <chrono>
 #include <cstdio>
+#include <cstdlib>
 #include <iostream>
 #include <map>
 #include <memory>
@@ -23,7 +24,7 @@ namespace esaas::api::cli {
 namespace {
 
 constexpr std::chrono::seconds kFirewallPoll{1};
-/// Somebody may have flushed the rules.
+/// Somebody may have changed a set; a flush of the rules is seen at once.
 constexpr std::chrono::seconds kRulesRewrittenEvery{30};
 
 struct FirewallCommand {
@@ -101,6 +102,11 @@ Result<void> load_rules(const std::string& rules) {
   return fail(ErrorCode::kInternal, "nft did not take the rules: it needs root, and the package nftables");
 }
 
+bool are_rules_loaded() {
+  // NOLINTNEXTLINE(cert-env33-c,concurrency-mt-unsafe): the command is fixed, and there is one thread
+  return std::system("PATH=$PATH:/usr/sbin; nft list chain inet esaas going_out 2>/dev/null | grep -q reject") == 0;
+}
+
 int run_firewall(const Session& session, const FirewallCommand& command) {
   ::signal(SIGPIPE, SIG_IGN);
   std::string loaded;
@@ -117,7 +123,7 @@ int run_firewall(const Session& session, const FirewallCommand& command) {
     // While the controller is away the rules stay as they are, like the tasks.
     const std::string& wanted = rules ? rules->text : loaded;
     const auto now = std::chrono::steady_clock::now();
-    if (wanted.empty() || (wanted == loaded && now < loaded_at + kRulesRewrittenEvery)) continue;
+    if (wanted.empty() || (wanted == loaded && now < loaded_at + kRulesRewrittenEvery && are_rules_loaded())) continue;
     if (const auto done = load_rules(wanted); !done) return print_error(done.error());
     if (command.once) {
       std::ignore = current_rules(session, command, trouble.empty());

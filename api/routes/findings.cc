@@ -30,9 +30,7 @@ void add_unconfined(const state::Cluster& cluster, bool has_firewall, std::vecto
   for (const state::Node& node : cluster.nodes()) {
     const model::LaunchInputs& inputs = node.task().inputs();
     if (!state::may_run(node) || (has_firewall ? inputs.has_network_group() : inputs.confined())) continue;
-    const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
-    const bool is_named = group != nullptr && state::is_companion(*group);
-    restarts.insert("esaas cluster restart " + cluster.name() + (is_named ? " --group " + node.group() : ""));
+    restarts.insert(restart_of(cluster, node));
   }
   if (!restarts.empty()) {
     findings.push_back(
@@ -55,7 +53,7 @@ void add_silent_firewalls(const loop::Picture& fleet, const std::function<bool(c
   for (const std::string& address : addresses) {
     if (has_firewall(address)) continue;
     findings.push_back({"firewall", "",
-                        "The agent at " + address + " has not had its firewall rules in force in the last minute.",
+                        "The agent at " + address + " has not had its firewall rules in force in the last 10 s.",
                         "Run there, as root: esaas firewall --address " + address +
                             " --admit CONTROLLERS_NETWORK --ports MESOS_PORTS"});
   }
@@ -103,6 +101,12 @@ void add_worrying_holds(const state::Cluster& cluster, std::vector<Finding>& fin
 }
 
 }  // namespace
+
+std::string restart_of(const state::Cluster& cluster, const state::Node& node) {
+  const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
+  const bool is_named = group != nullptr && state::is_companion(*group);
+  return "esaas cluster restart " + cluster.name() + (is_named ? " --group " + node.group() : "");
+}
 
 std::vector<Finding> findings_of(const Setup& setup, const loop::Picture& fleet, const loop::ControllerStatus& status,
                                  const std::function<bool(const std::string&)>& has_firewall) {

@@ -30,6 +30,9 @@ struct Setup {
   std::vector<Finding> findings = {};
 };
 
+/// The command that restarts the node, with others.
+std::string restart_of(const state::Cluster& cluster, const state::Node& node);
+
 /// `has_firewall` tells whether the agent at an address keeps its rules current.
 std::vector<Finding> findings_of(const Setup& setup, const loop::Picture& fleet, const loop::ControllerStatus& status,
                                  const std::function<bool(const std::string&)>& has_firewall);

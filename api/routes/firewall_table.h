@@ -42,9 +42,9 @@ class FirewallTable {
                                            std::optional<Time> asked_at);
   /// Whether the agent at this address has asked since.
   [[nodiscard]] bool has_asked(const std::string& address, Time since) const;
-  /// Whether it has within the last minute. The table outlives the answer.
+  /// Whether it has within the last 10 s; it asks every second. The table outlives the answer.
   [[nodiscard]] HasFirewall current_at(Time now) const {
-    return [this, now](const std::string& address) { return has_asked(address, now - std::chrono::minutes{1}); };
+    return [this, now](const std::string& address) { return has_asked(address, now - std::chrono::seconds{10}); };
   }
 
  private:

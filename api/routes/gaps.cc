@@ -30,6 +30,18 @@ bool is_kept_apart(const model::LaunchInputs& inputs, const mesos::Survey& surve
 
 }  // namespace
 
+std::set<std::string_view> limits_that_came_later(const state::Node& node, const mesos::Survey& survey) {
+  const auto agent = survey.agents.find(node.place().agent_id());
+  if (agent == survey.agents.end()) return {};
+  std::set<std::string_view> kinds;
+  const state::Task& task = node.task();
+  if (agent->second.beyond_cpu_limit.contains(task.task_id())) kinds.insert("cpu");
+  if (agent->second.beyond_memory_limit.contains(task.task_id()) &&
+      task.inputs().containerizer() != model::CONTAINERIZER_DOCKER)
+    kinds.insert("memory");
+  return kinds;
+}
+
 std::map<std::string, Gaps> gaps_by_agent(const loop::Picture& fleet, const mesos::Survey& survey,
                                           const HasFirewall& has_firewall) {
   std::map<std::string, Gaps> by_agent;
@@ -40,6 +52,7 @@ std::map<std::string, Gaps> gaps_by_agent(const loop::Picture& fleet, const meso
       Gaps& gaps = entry->second;
       if (is_new) add_limit_gaps(survey, entry->first, gaps);
       const model::LaunchInputs& inputs = node.task().inputs();
+      gaps.kinds.merge(limits_that_came_later(node, survey));
       if (escapes_quota(inputs, gaps)) gaps.kinds.insert("disk");
       if (!is_kept_apart(inputs, survey, entry->first)) gaps.kinds.insert({"processes", "files"});
       const bool is_fenced = inputs.has_network_group() && has_firewall(model::address_of(node.place()));

@@ -23,6 +23,9 @@ struct Gaps {
 /// Tells whether the agent at an address keeps its firewall's rules current.
 using HasFirewall = std::function<bool(const std::string&)>;
 
+/// Of cpu and memory, those that the node's agent limits, and did not yet when its task started.
+std::set<std::string_view> limits_that_came_later(const state::Node& node, const mesos::Survey& survey);
+
 /// By id, of the agents on which tasks run.
 std::map<std::string, Gaps> gaps_by_agent(const loop::Picture& fleet, const mesos::Survey& survey,
                                           const HasFirewall& has_firewall);

@@ -31,9 +31,12 @@ Result<http::Response> get_installation(Call& call) {
 std::vector<Finding> all_findings(const Foundation& foundation) {
   const Time now = foundation.now();
   const loop::ControllerStatus status = foundation.front.status();
-  auto findings =
-      findings_of(foundation.setup, foundation.front.picture(), status, foundation.firewall->current_at(now));
-  if (status.survey) add_mesos_findings(foundation.setup, *status.survey, findings);
+  const loop::Picture fleet = foundation.front.picture();
+  auto findings = findings_of(foundation.setup, fleet, status, foundation.firewall->current_at(now));
+  if (status.survey) {
+    add_mesos_findings(foundation.setup, *status.survey, findings);
+    add_task_findings(fleet, *status.survey, findings);
+  }
   add_certificate_finding(foundation.setup, now, findings);
   if (foundation.backups != nullptr) add_backup_finding(foundation.backups->status(), findings);
   if (foundation.peers != nullptr) add_kafka_findings(foundation.peers->all(), findings);

@@ -1,9 +1,15 @@
 #include "api/routes/service_findings.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <set>
 
+#include "api/routes/gaps.h"
+#include "core/state/node_facts.h"
 #include "reconcilers/requests/index_replicas.h"
 
 namespace esaas::api {
@@ -30,7 +36,8 @@ constexpr std::array kLimitChecks{
                "Tasks can use more memory than is billed", "Add cgroups/mem to their --isolation."},
     AgentCheck{"disk_limit", [](const AgentSetup& agent) { return !agent.limits_disk; },
                "A volume can outgrow its size and fill the disk of others",
-               "Offer only MOUNT disks; or add disk/xfs to their --isolation, and set --enforce_container_disk_quota."},
+               "Offer MOUNT disks, and create clusters with --disk-type mount; or add disk/xfs to their --isolation, "
+               "and set --enforce_container_disk_quota."},
 };
 constexpr const char* kEmbeddedLimits =
     "The embedded Mesos needs root and mesos.embedded_mesos.limits = true. Tasks then need a restart, and "
@@ -42,10 +49,9 @@ constexpr AgentCheck kDockerCheck{
     "Add docker to their --containerizers before any cluster that runs images restarts; or turn the firewall off."};
 
 constexpr std::array kAgentChecks{
-    AgentCheck{
-        "shared_disk", [](const AgentSetup& agent) { return agent.disk_can_be_filled; },
-        "A sandbox, or a volume that Docker mounts, can fill the disk of others' volumes",
-        "Offer only MOUNT disks there, and move the volumes: esaas agent evacuate HOST; esaas agent return HOST"},
+    AgentCheck{"shared_disk", [](const AgentSetup& agent) { return agent.disk_can_be_filled; },
+               "A sandbox, or a volume that Docker mounts, can fill the disk of others' volumes",
+               "Offer MOUNT disks there, and copy the clusters to new ones that are created with --disk-type mount."},
     AgentCheck{"agent_credentials", [](const AgentSetup& agent) { return !agent.authenticates; },
                "Anyone can start a container that is not confined",
                "Set --authenticate_http_readwrite there, and add the controller's credentials to --http_credentials."},
@@ -107,6 +113,27 @@ void add_mesos_findings(const Setup& setup, const mesos::Survey& survey, std::ve
         {"access_lists", "", "The master has no access lists: any principal can destroy the volumes of ESaaS.",
          "Set --acls so that only the controller's principal may use its roles and destroy its volumes."});
   }
+}
+
+void add_task_findings(const loop::Picture& fleet, const mesos::Survey& survey, std::vector<Finding>& findings) {
+  std::set<std::string> unlisted;
+  for (const auto& cluster : fleet.clusters) {
+    std::set<std::string> restarts;
+    for (const state::Node& node : cluster->nodes()) {
+      if (!state::may_run(node)) continue;
+      if (!survey.agents.contains(node.place().agent_id())) unlisted.insert(node.place().hostname());
+      if (!limits_that_came_later(node, survey).empty()) restarts.insert(restart_of(*cluster, node));
+    }
+    if (restarts.empty()) continue;
+    findings.push_back({"unlimited_tasks", cluster->name(),
+                        "Some of its tasks started before their agents had limits, and run without them.",
+                        fmt::format("{}", fmt::join(restarts, "; "))});
+  }
+  if (unlisted.empty()) return;
+  findings.push_back({"agents", "",
+                      "The master does not list " + reconcile::listed(std::vector(unlisted.begin(), unlisted.end())) +
+                          " as active, so the limits of the tasks there are not known.",
+                      "Bring the agents back, or give them up: esaas agent lost HOST"});
 }
 
 void add_certificate_finding(const Setup& setup, Time now, std::vector<Finding>& findings) {

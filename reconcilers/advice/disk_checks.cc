@@ -47,7 +47,9 @@ void disk_watermark(Exam& exam) {
         .figure = "file_system_used",
         .show = as_percent,
         .cause = "A file system of group {0} is {1} full, above the watermark at which its node gets no more shards.",
-        .remedy = "Free space on the agent, delete data, or add nodes."};
+        .remedy =
+            "Delete data, add nodes, or give them larger disks with `esaas cluster resize`. If volumes share their "
+            "disk, free space on the agent."};
     double worst = 0;
     bool is_own_data = false;
     for (const NodeFacts* node : group.nodes) {

@@ -184,6 +184,22 @@ TEST(Gaps, AreWhatAnyTaskOfTheAgentCanExceed) {
   EXPECT_THAT(gaps(true).kinds, ElementsAre("disk", "sandbox"));
 }
 
+TEST(Findings, NameTasksThatAreOlderThanTheirLimitsOrOnAnAgentThatIsAway) {
+  auto cluster = std::make_shared<state::Cluster>(*cluster_at("old", "a", "one", 10));
+  cluster->mutable_nodes(1)->mutable_task()->set_task_id("proxy");
+  const loop::Picture fleet{.head = {}, .clusters = {cluster}, .operations = {}};
+  std::vector<Finding> findings;
+  add_task_findings(fleet, {}, findings);
+  EXPECT_THAT(checks_of(std::exchange(findings, {})), ElementsAre("agents"));
+  mesos::Survey survey{.agents = {{"", safe_agent("one")}}};
+  survey.agents[""].beyond_memory_limit = {"proxy"};
+  add_task_findings(fleet, survey, findings);
+  ASSERT_EQ(findings.size(), 1U);
+  EXPECT_EQ(findings[0].remedy, "esaas cluster restart old --group proxy");
+  cluster->mutable_nodes(1)->mutable_task()->mutable_inputs()->set_containerizer(model::CONTAINERIZER_DOCKER);
+  EXPECT_THAT(limits_that_came_later(cluster->nodes(1), survey), IsEmpty());
+}
+
 TEST(IdempotencyRecord, HasNoHashOfAPassword) {
   EXPECT_EQ(without_secrets(R"({"users":[{"name":"a","password":"one"}],"kafka":{"sasl_password":"two"}})"),
             R"({"users":[{"name":"a","password":null}],"kafka":{"sasl_password":null}})");

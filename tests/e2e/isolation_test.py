@@ -54,6 +54,8 @@ class Story:
         assert set(outcomes.values()) == {"failed"}, outcomes
         self.a.report(f"confined, all {len(outcomes)} attempts fail")
         assert not self.outsider.reaches(self.b.known[0])
+        own_network.shell("nft flush ruleset")
+        esaas.wait("the rules are back", lambda: not self.outsider.reaches(self.b.known[0]))
         self.rehearsal_is_confined_too()
         self.own_things_still_work()
         self.files_cannot_be_named()

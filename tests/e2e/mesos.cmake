@@ -5,6 +5,7 @@ foreach(name operators proxy placement machines fixed_volumes agents static_rese
 endforeach()
 set_tests_properties(real_mesos_agents_test PROPERTIES TIMEOUT 1500)
 story(real_mesos_isolation mesos isolation real)
+story(real_mesos_limits mesos real_mesos_limits)
 story(real_mesos_docker_containerizer mesos containers docker)
 story(real_mesos_own_containerizer mesos containers mesos)
 

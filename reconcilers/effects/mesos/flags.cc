@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <string_view>
 
+#include "core/commands/validate.h"
+#include "core/model/ids.h"
+
 namespace esaas::mesos {
 namespace {
 
@@ -12,6 +15,11 @@ std::string flag_value(const Flags& flags, std::string_view name) {
 }
 
 bool is_flag_on(const Flags& flags, std::string_view name) { return flag_value(flags, name) == "true"; }
+
+bool is_of_a_proxy(const std::string& volume_id) {
+  const auto id = model::parse_id(volume_id);
+  return id && std::string_view(id->node).substr(0, id->node.rfind('-')) == command::kProxyGroup;
+}
 
 }  // namespace
 
@@ -39,12 +47,24 @@ AgentSetup agent_setup(const Flags& flags, Volumes volumes) {
           .images_share_processes = !flag_value(flags, "image_providers").empty() && !has("namespaces/pid")};
 }
 
+void add_unlimited_tasks(const wire::agent::Response::GetContainers& listed, AgentSetup& setup) {
+  for (const auto& container : listed.containers()) {
+    if (!container.has_resource_statistics()) continue;
+    const auto& statistics = container.resource_statistics();
+    const std::string& task = container.executor_id().value();
+    if (setup.limits_cpu && statistics.cpus_nr_periods() == 0) setup.beyond_cpu_limit.insert(task);
+    if (setup.limits_memory && !statistics.has_mem_total_bytes()) setup.beyond_memory_limit.insert(task);
+  }
+}
+
 Volumes volumes_of(const wire::master::Response::GetAgents::Agent& agent) {
   Volumes volumes = Volumes::kNone;
   for (const wire::Resource& resource : agent.total_resources()) {
-    if (!resource.disk().has_persistence()) continue;
-    if (resource.disk().source().type() != wire::Resource::DiskInfo::Source::MOUNT) return Volumes::kShared;
-    volumes = Volumes::kOnlyMountDisks;
+    if (resource.disk().source().type() == wire::Resource::DiskInfo::Source::MOUNT) {
+      volumes = Volumes::kOnlyMountDisks;
+    } else if (resource.disk().has_persistence() && !is_of_a_proxy(resource.disk().persistence().id())) {
+      return Volumes::kShared;
+    }
   }
   return volumes;
 }

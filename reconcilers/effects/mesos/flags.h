@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "reconcilers/effects/mesos/survey.h"
+#include "reconcilers/effects/mesos/wire/agent.pb.h"
 #include "reconcilers/effects/mesos/wire/master.pb.h"
 
 namespace esaas::mesos {
@@ -12,7 +13,8 @@ using Flags = google::protobuf::RepeatedPtrField<wire::Flag>;
 
 MasterSetup master_setup(const Flags& flags);
 
-/// Which volumes an agent has. One on a MOUNT disk has a file system of its own, which limits it without any isolator.
+/// Where an agent keeps data. A MOUNT disk is a file system of its own, which limits its volume without any isolator.
+/// A proxy's volume does not count: it holds nothing, and no tenant's code writes to it.
 enum class Volumes : std::uint8_t { kNone, kOnlyMountDisks, kShared };
 Volumes volumes_of(const wire::master::Response::GetAgents::Agent& agent);
 
@@ -20,5 +22,7 @@ Volumes volumes_of(const wire::master::Response::GetAgents::Agent& agent);
 inline constexpr char kSandboxIsolator[] = "disk/sandbox";
 
 AgentSetup agent_setup(const Flags& flags, Volumes volumes);
+/// Only a task in a cgroup has the statistics of one.
+void add_unlimited_tasks(const wire::agent::Response::GetContainers& listed, AgentSetup& setup);
 
 }  // namespace esaas::mesos

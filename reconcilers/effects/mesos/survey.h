@@ -3,6 +3,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "core/base/time.h"
@@ -20,7 +21,11 @@ struct AgentSetup {
   bool authenticates = false;
   bool has_docker = false;
   bool images_share_processes = false;  ///< in Mesos's own containerizer; through /proc they then reach others' files
-  Duration clock_ahead = {};            ///< of the controller's, to a second; 0 also when it tells no time
+  /// By id, tasks that started before the agent had the limit, and keep running without it.
+  std::set<std::string> beyond_cpu_limit = {};
+  std::set<std::string> beyond_memory_limit =
+      {};                     ///< has those of the Docker containerizer too, which limits them itself
+  Duration clock_ahead = {};  ///< of the controller's, to a second; 0 also when it tells no time
 };
 
 struct MasterSetup {

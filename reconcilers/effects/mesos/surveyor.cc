@@ -116,9 +116,16 @@ class Surveyor::Impl : public std::enable_shared_from_this<Surveyor::Impl> {
     while (!self->has_ended_ && !self->unasked_.empty()) {
       const SurveyedAgent agent = std::move(self->unasked_.back());
       self->unasked_.pop_back();
-      const Result<HttpAnswer> answer = co_await self->ask_flags(agent.address, access);
-      AgentSetup& setup = self->survey_.agents[agent.id] = setup_in(answer, agent.volumes, self->now_());
+      const Result<HttpAnswer> flags = co_await self->ask(agent_files::Call::GET_FLAGS, agent.address, access);
+      AgentSetup setup = setup_in(flags, agent.volumes, self->now_());
       setup.hostname = agent.hostname;
+      if (setup.limits_cpu || setup.limits_memory) {
+        const Result<HttpAnswer> tasks = co_await self->ask(agent_files::Call::GET_CONTAINERS, agent.address, access);
+        // The embedded Mesos has no such call: its flags speak of its running tasks.
+        if (agent_files::Response listed; tasks && tasks->status == 200 && listed.ParseFromString(tasks->text))
+          add_unlimited_tasks(listed.get_containers(), setup);
+      }
+      self->survey_.agents[agent.id] = std::move(setup);
     }
     if (self->has_ended_ || --self->workers_ > 0) co_return;
     self->fleet_size_ = static_cast<milliseconds::rep>(self->survey_.agents.size());
@@ -126,7 +133,8 @@ class Surveyor::Impl : public std::enable_shared_from_this<Surveyor::Impl> {
     self->finish(kSurveyPeriod);
   }
 
-  asio::awaitable<Result<HttpAnswer>> ask_flags(const agent_files::Address& address, const MasterAccess& access) {
+  asio::awaitable<Result<HttpAnswer>> ask(agent_files::Call::Type type, const agent_files::Address& address,
+                                          const MasterAccess& access) {
     const auto transport = std::make_shared<HttpTransport>(io_, access.tls);
     open_.insert(transport);
     asio::steady_timer deadline(io_, kFlagsTimeout);
@@ -134,7 +142,7 @@ class Surveyor::Impl : public std::enable_shared_from_this<Surveyor::Impl> {
       if (!cancelled) transport->close();
     });
     agent_files::Call call;
-    call.set_type(agent_files::Call::GET_FLAGS);
+    call.set_type(type);
     HttpRequest request = make_request(address.path, call.SerializeAsString(), access.credentials);
     const Result<void> opened = co_await transport->open(address.endpoint);
     Result<HttpAnswer> answer =
