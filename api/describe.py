@@ -162,9 +162,18 @@ def add_examples(document: Schema, examples: dict[str, dict[str, Any]]) -> None:
             operation["responses"][status] = place
 
 
+def mark_integers(value: Any) -> None:
+    """Generators take 32 bits for an integer without a format."""
+    if isinstance(value, dict) and value.get("type") == "integer":
+        value.setdefault("format", "int64")
+    for one in value.values() if isinstance(value, dict) else value if isinstance(value, list) else ():
+        mark_integers(one)
+
+
 def describe() -> Schema:
     document: Schema = yaml.safe_load((TOP / "api/openapi.yaml").read_text())
     add_messages(document)
+    mark_integers(document)
     add_examples(document, json.loads((TOP / "api/openapi_examples.json").read_text()))
     return document
 

@@ -40,7 +40,7 @@ paths:
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/at'
       responses:
-        '200': {description: Items, and next_cursor when there are more, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, properties: {items: {type: array, items: {$ref: '#/components/schemas/cluster_line'}}}}]}}}}
+        '200': {description: 'Items, and next_cursor when there are more', content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/cluster_line'}}}}]}}}}
         default: {$ref: '#/components/responses/problem'}
     post:
       operationId: create_cluster
@@ -94,7 +94,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/at'
       responses:
-        '200': {description: Items, and next_cursor when there are more, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, properties: {items: {type: array, items: {$ref: '#/components/schemas/endpoint'}}}}]}}}}
+        '200': {description: 'Items, and next_cursor when there are more', content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/endpoint'}}}}]}}}}
         default: {$ref: '#/components/responses/problem'}
   /v1/clusters/{cluster}/proxies:
     parameters:
@@ -325,7 +325,7 @@ paths:
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/at'
       responses:
-        '200': {description: Items, and next_cursor when there are more, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, properties: {items: {type: array, items: {allOf: [{$ref: '#/components/schemas/model.Kept'}, {type: object, required: [kind, status, cluster, tenant, phase], properties: {kind: {type: string, enum: [volume, index]}, status: {type: string, enum: [kept, purging]}, cluster: {type: string}, tenant: {type: string}, phase: {type: string, enum: [running, suspended, deleted, deleting]}}}]}}}}]}}}}
+        '200': {description: 'Items, and next_cursor when there are more', content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, required: [items], properties: {items: {type: array, items: {allOf: [{$ref: '#/components/schemas/model.Kept'}, {type: object, required: [kind, status, cluster, tenant, phase], properties: {kind: {type: string, enum: [volume, index]}, status: {type: string, enum: [kept, purging]}, cluster: {type: string}, tenant: {type: string}, phase: {type: string, enum: [running, suspended, deleted, deleting]}}}]}}}}]}}}}
         default: {$ref: '#/components/responses/problem'}
   /v1/clusters/{cluster}/kept:
     parameters:
@@ -898,7 +898,7 @@ paths:
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/at'
       responses:
-        '200': {description: Items, and next_cursor when there are more, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, properties: {items: {type: array, items: {$ref: '#/components/schemas/node'}}}}]}}}}
+        '200': {description: 'Items, and next_cursor when there are more', content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/node'}}}}]}}}}
         default: {$ref: '#/components/responses/problem'}
   /v1/clusters/{cluster}/holds:
     parameters:
@@ -912,7 +912,7 @@ paths:
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/at'
       responses:
-        '200': {description: Items, and next_cursor when there are more, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, properties: {items: {type: array, items: {$ref: '#/components/schemas/hold'}}}}]}}}}
+        '200': {description: 'Items, and next_cursor when there are more', content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/hold'}}}}]}}}}
         default: {$ref: '#/components/responses/problem'}
   /v1/nodes:
     get:
@@ -927,7 +927,7 @@ paths:
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/at'
       responses:
-        '200': {description: Items, and next_cursor when there are more, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, properties: {items: {type: array, items: {$ref: '#/components/schemas/node'}}}}]}}}}
+        '200': {description: 'Items, and next_cursor when there are more', content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/node'}}}}]}}}}
         default: {$ref: '#/components/responses/problem'}
   /v1/ledger:
     get:
@@ -943,7 +943,7 @@ paths:
         - $ref: '#/components/parameters/wide_limit'
         - $ref: '#/components/parameters/cursor'
       responses:
-        '200': {description: Lines by cluster, and the sums of all of them, content: {application/json: {schema: {$ref: '#/components/schemas/ledger'}}}}
+        '200': {description: 'Lines by cluster, and the sums of all of them', content: {application/json: {schema: {$ref: '#/components/schemas/ledger'}}}}
         default: {$ref: '#/components/responses/problem'}
   /v1/operations:
     get:
@@ -961,7 +961,7 @@ paths:
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/at'
       responses:
-        '200': {description: Items, and next_cursor when there are more, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, properties: {items: {type: array, items: {$ref: '#/components/schemas/state.Operation'}}}}]}}}}
+        '200': {description: 'Items, and next_cursor when there are more', content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/operation'}}}}]}}}}
         default: {$ref: '#/components/responses/problem'}
     post:
       operationId: submit_operation
@@ -982,8 +982,10 @@ paths:
     post:
       operationId: submit_batch
       summary: Submit many operations; each has its own result
-      description: Idempotency-Key, If-Match and X-Reason are refused here; an item says them as idempotency_key, if_match and reason
+      description: Idempotency-Key, If-Match and X-Reason are refused here; an item says them as idempotency_key, if_match and reason. A dry run takes 100 items at most, and previews each as if it were the only one
       x-roles: OA
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/batch'}}}}
       responses:
         '200': {$ref: '#/components/responses/batch'}
@@ -1219,11 +1221,15 @@ paths:
       description: |
         `csv` and `jsonl`: every interval of use as it is, cut to the range; what is open at its end has `open` true.
         `cloudevents`: CloudEvents 1.0, one a line, as OpenMeter ingests them (type esaas.usage, subject the tenant, a meter
-        sums data.quantity); intervals are cut at full hours, and an event that is sent again has the same id.
+        sums data.quantity); intervals are cut at full hours, and never by the range. An export has the events that end
+        within it, so what is in use now comes when its hour is over, and an event that is sent again has the same id.
         `focus`: use and cost by day as CSV with the columns of FOCUS 1.0 (`focus-1.1`: of 1.1). The rows of a month sum to
         the tenant's invoice, line by line: each row costs what its line came to by its end, rounded as the invoice's, less
         what it came to before.
         Tags are the cluster's labels at the end of the row. Both ends of the range are cut to whole seconds.
+        Discounts, minimum fees, bookings and taxes are rows at the moment when their month is closed.
+
+        `month` takes the place of `from` and `to`; a month that is not over ends now.
 
         The file is complete up to `to`, and the same to the byte for ever; a `to` that is still to come is refused (rule
         not_in_the_future), and so is one behind the newest event where the log cannot be written, or while Mesos is asked what
@@ -1247,6 +1253,7 @@ paths:
         - $ref: '#/components/parameters/to'
         - $ref: '#/components/parameters/tenant'
         - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/month'
         - $ref: '#/components/parameters/export_format'
         - $ref: '#/components/parameters/compression'
         - $ref: '#/components/parameters/export_cursor'
@@ -1307,7 +1314,7 @@ paths:
         - $ref: '#/components/parameters/tenant'
         - $ref: '#/components/parameters/at'
       responses:
-        '200': {description: Items, and next_cursor when there are more, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, properties: {items: {type: array, items: {$ref: '#/components/schemas/sink_status'}}}}]}}}}
+        '200': {description: 'Items, and next_cursor when there are more', content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/sink_status'}}}}]}}}}
         default: {$ref: '#/components/responses/problem'}
   /v1/sinks/{sink}:
     parameters:
@@ -1401,7 +1408,7 @@ paths:
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/at'
       responses:
-        '200': {description: Items, and next_cursor when there are more, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, properties: {items: {type: array, items: {$ref: '#/components/schemas/digest'}}}}]}}}}
+        '200': {description: 'Items, and next_cursor when there are more', content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/digest'}}}}]}}}}
         default: {$ref: '#/components/responses/problem'}
     post:
       operationId: sign_digest
@@ -1432,7 +1439,7 @@ paths:
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/at'
       responses:
-        '200': {description: Items, and next_cursor when there are more, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, properties: {items: {type: array, items: {$ref: '#/components/schemas/agent'}}}}]}}}}
+        '200': {description: 'Items, and next_cursor when there are more', content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/agent'}}}}]}}}}
         default: {$ref: '#/components/responses/problem'}
   /v1/agents/{agent}/evacuate:
     parameters:
@@ -1667,7 +1674,7 @@ paths:
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/at'
       responses:
-        '200': {description: Items, and next_cursor when there are more, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, properties: {items: {type: array, items: {$ref: '#/components/schemas/tenant_line'}}}}]}}}}
+        '200': {description: 'Items, and next_cursor when there are more', content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/tenant_line'}}}}]}}}}
         default: {$ref: '#/components/responses/problem'}
     post:
       operationId: create_tenant
@@ -1739,7 +1746,7 @@ paths:
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/at'
       responses:
-        '200': {description: Items, and next_cursor when there are more, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, properties: {items: {type: array, items: {$ref: '#/components/schemas/model.PriceList'}}}}]}}}}
+        '200': {description: 'Items, and next_cursor when there are more', content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/model.PriceList'}}}}]}}}}
         default: {$ref: '#/components/responses/problem'}
     post:
       operationId: publish_price_list
@@ -1766,7 +1773,7 @@ paths:
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/at'
       responses:
-        '200': {description: Items, and next_cursor when there are more, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, properties: {items: {type: array, items: {$ref: '#/components/schemas/rate'}}}}]}}}}
+        '200': {description: 'Items, and next_cursor when there are more', content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/rate'}}}}]}}}}
         default: {$ref: '#/components/responses/problem'}
   /v1/bills:
     get:
@@ -1784,7 +1791,7 @@ paths:
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/at'
       responses:
-        '200': {description: Items, and next_cursor when there are more, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, properties: {items: {type: array, items: {$ref: '#/components/schemas/invoice'}}}}]}}}}
+        '200': {description: 'Items, and next_cursor when there are more', content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/invoice'}}}}]}}}}
         default: {$ref: '#/components/responses/problem'}
   /v1/invoices:
     get:
@@ -1798,7 +1805,7 @@ paths:
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/at'
       responses:
-        '200': {description: Items, and next_cursor when there are more, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, properties: {items: {type: array, items: {$ref: '#/components/schemas/invoice'}}}}]}}}}
+        '200': {description: 'Items, and next_cursor when there are more', content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/invoice'}}}}]}}}}
         default: {$ref: '#/components/responses/problem'}
     post:
       operationId: close_invoice
@@ -1871,7 +1878,7 @@ paths:
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/at'
       responses:
-        '200': {description: Items, and next_cursor when there are more, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, properties: {items: {type: array, items: {$ref: '#/components/schemas/booked'}}}}]}}}}
+        '200': {description: 'Items, and next_cursor when there are more', content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/booked'}}}}]}}}}
         default: {$ref: '#/components/responses/problem'}
     post:
       operationId: make_booking
@@ -1897,7 +1904,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/at'
       responses:
-        '200': {description: The terms, content: {application/json: {schema: {type: object, required: [tenant], properties: {tenant: {type: string}, terms: {$ref: '#/components/schemas/shown_terms'}}}}}}
+        '200': {description: The terms, content: {application/json: {schema: {type: object, required: [tenant], properties: {tenant: {type: string}, terms: {$ref: '#/components/schemas/shown_terms'}, warning: {type: string, description: 'A term that does not apply, since the currency of the prices has changed'}}}}}}
         default: {$ref: '#/components/responses/problem'}
     put:
       operationId: set_billing_terms
@@ -2014,7 +2021,7 @@ paths:
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/at'
       responses:
-        '200': {description: Items, and next_cursor when there are more, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, properties: {items: {type: array, items: {$ref: '#/components/schemas/state.Token'}}}}]}}}}
+        '200': {description: 'Items, and next_cursor when there are more', content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/state.Token'}}}}]}}}}
         default: {$ref: '#/components/responses/problem'}
     post:
       operationId: issue_token
@@ -2027,7 +2034,7 @@ paths:
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/token'}}}}
       responses:
         '200': {$ref: '#/components/responses/preview'}
-        '201': {description: The token, which is not shown again, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/event.TokenIssued'}, {type: object, required: [token], properties: {token: {type: string}}}]}}}}
+        '201': {description: 'The token, which is not shown again', content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/event.TokenIssued'}, {type: object, required: [token], properties: {token: {type: string}}}]}}}}
         default: {$ref: '#/components/responses/problem'}
   /v1/tokens/{token}:
     parameters:
@@ -2191,7 +2198,7 @@ paths:
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/at'
       responses:
-        '200': {description: One page, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, properties: {items: {type: array, items: {$ref: '#/components/schemas/state.Token'}}}}]}}}}
+        '200': {description: One page, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/state.Token'}}}}]}}}}
         default: {$ref: '#/components/responses/problem'}
     post:
       operationId: issue_own_token
@@ -2231,7 +2238,7 @@ paths:
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/at'
       responses:
-        '200': {description: One page, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, properties: {items: {type: array, items: {$ref: '#/components/schemas/person'}}}}]}}}}
+        '200': {description: One page, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/person'}}}}]}}}}
         default: {$ref: '#/components/responses/problem'}
     post:
       operationId: create_account
@@ -2632,7 +2639,7 @@ components:
     File: {name: file, in: path, required: true, schema: {type: string}}
     Person: {name: person, in: path, required: true, description: User name, schema: {type: string}}
     Token: {name: token, in: path, required: true, description: Token id, schema: {type: string}}
-    IdempotencyKey: {name: Idempotency-Key, in: header, description: 'A repeated request with the same key returns the first response, for 7 days; with another body 409', schema: {type: string, minLength: 1, maxLength: 255}}
+    IdempotencyKey: {name: Idempotency-Key, in: header, description: 'A repeated request with the same key returns the first response, for 7 days; another request with it is 422. White space between JSON''s tokens makes no difference', schema: {type: string, minLength: 1, maxLength: 255}}
     IfMatch: {name: If-Match, in: header, description: 'ETag from a previous response; 412 if the cluster has changed since', schema: {type: string}}
     Reason: {name: X-Reason, in: header, description: 'Reason for the change, kept in the audit log; can also be sent as "reason" in the body', schema: {type: string, maxLength: 500}}
     LastEventId: {name: Last-Event-ID, in: header, description: 'Number of the last event received', schema: {type: integer}}
@@ -2673,10 +2680,10 @@ components:
     snapshot: {name: snapshot, in: query, description: 'Begin with the current state of all clusters', schema: {type: boolean, default: false}}
     status: {name: status, in: query, schema: {type: string, enum: [any, open, queued, running, succeeded, failed, cancelled], default: any}}
     skip: {name: skip, in: query, description: 'Number of records after the cursor to skip', schema: {type: integer, minimum: 0, default: 0}}
-    tenant: {name: tenant, in: query, schema: {type: string}}
+    tenant: {name: tenant, in: query, description: 'A name that no tenant ever had is 404, and so is that of another tenant than the caller''s', schema: {type: string}}
     text: {name: text, in: query, description: Part of the name, schema: {type: string}}
     lines: {name: lines, in: query, description: 'Number of last lines per file, at most 5000', schema: {type: integer, minimum: 1, default: 100}}
-    month: {name: month, in: query, description: 'Month in UTC, such as 2026-11', schema: {type: string, pattern: '^[0-9]{4}-[0-9]{2}$'}}
+    month: {name: month, in: query, description: 'Such as 2026-11; by the time zone of the tenant that it is of, else in UTC', schema: {type: string, pattern: '^[0-9]{4}-[0-9]{2}$'}}
     words: {name: text, in: query, description: 'Full-text search in request, user, reason and result: all words must match, in any letter case', schema: {type: string}}
     to: {name: to, in: query, description: 'End, exclusive: a date or time', schema: {type: string}}
     until_seq: {name: until_seq, in: query, description: 'Last event number to include; default: the newest', schema: {type: integer, minimum: 1}}
@@ -2699,7 +2706,7 @@ components:
   requestBodies:
     reason: {content: {application/json: {schema: {type: object, properties: {reason: {type: string}}}, example: {reason: Its machine is replaced}}}}
   responses:
-    logged: {description: Logged, content: {application/json: {schema: {type: object, required: [seq], properties: {seq: {type: integer}, nodes: {type: array, items: {type: string}, description: That are to move, or are given up}}}, example: {seq: 52}}}}
+    logged: {description: Logged, content: {application/json: {schema: {type: object, required: [seq], properties: {seq: {type: integer}, nodes: {type: array, items: {type: string}, description: 'That are to move, or are given up'}}}, example: {seq: 52}}}}
     problem:
       description: 400 wrong input, 401 no token, 403 not allowed, 404 not there, 409 conflict, 412 If-Match, 413 and 431 too long, 422 an Idempotency-Key of another request, 429 and 503 later (Retry-After), 504 no answer in time
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/problem'}}}
@@ -2741,13 +2748,14 @@ components:
       description: The cluster
       headers:
         ETag: {schema: {type: string}}
-      content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/state.Cluster'}, {type: object, required: [endpoints], properties: {endpoints: {type: array, items: {$ref: '#/components/schemas/endpoint'}}, lag_s: {type: integer, description: 'Of a follower: seconds since the newest complete pass began; absent while unknown'}}}]}}}
+      content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/state.Cluster'}, {type: object, required: [endpoints], properties: {holds: {type: array, items: {$ref: '#/components/schemas/hold'}}, endpoints: {type: array, items: {$ref: '#/components/schemas/endpoint'}}, lag_s: {type: integer, description: 'Of a follower: seconds since the newest complete pass began; absent while unknown'}}}]}}}
     operation:
       description: The operation
       content: {application/json: {schema: {$ref: '#/components/schemas/operation'}}}
   schemas:
     node_log:
       type: object
+      required: [cluster, node, task_id, stdout, stderr]
       properties:
         cluster: {type: string}
         node: {type: string}
@@ -2770,7 +2778,7 @@ components:
     hold:
       allOf:
         - $ref: '#/components/schemas/state.Hold'
-        - {type: object, properties: {brief: {type: boolean, description: 'It began a moment ago, which is normal during a change'}, blocked_by: {type: string, description: 'Name of the rule for people; `rule` is its identifier. Requests accept both'}, rule_is_there_because: {type: string}}}
+        - {type: object, required: [blocked_by], properties: {brief: {type: boolean, description: 'It began a moment ago, which is normal during a change'}, blocked_by: {type: string, description: 'Name of the rule for people; `rule` is its identifier. Requests accept both'}, rule_is_there_because: {type: string}}}
     endpoint:
       type: object
       required: [node, url, serves]
@@ -2781,7 +2789,7 @@ components:
         kibana_url: {type: string}
     cluster_line:
       type: object
-      required: [name, tenant, phase, revision, labels, version, health, nodes_wanted, nodes_joined]
+      required: [name, tenant, phase, revision, labels, version, health, nodes_wanted, nodes_joined, active_operation, side_operations, queued_operations, bootstrapped, holds]
       properties:
         name: {type: string}
         tenant: {type: string}
@@ -2825,10 +2833,10 @@ components:
         name: {type: string}
     sink_status:
       type: object
-      required: [name, through_seq, lag_events]
+      required: [name, through_seq, lag_events, tenant, cluster, from_seq, configured_seq]
       properties:
         name: {type: string}
-        tenant: {type: string, description: Only its events; empty, all}
+        tenant: {type: string, description: 'Only its events; empty, all'}
         cluster: {type: string}
         from_seq: {type: integer}
         configured_seq: {type: integer}
@@ -2857,13 +2865,13 @@ components:
         set_aside: {type: integer, description: 'Events that the receiver rejected'}
     agent:
       type: object
-      required: [agent_id, hostname, nodes, evacuations]
+      required: [agent_id, hostname, nodes, evacuations, reserved]
       properties:
         agent_id: {type: string}
         hostname: {type: string}
         reserved: {$ref: '#/components/schemas/quantities'}
         nodes: {type: array, items: {type: object, properties: {cluster: {type: string}, node: {type: string}, task: {type: string}, leaves: {type: boolean}}}}
-        kept: {type: array, description: 'Kept volumes; absent when there are none', items: {type: object, properties: {cluster: {type: string}, name: {type: string}, until_at: {type: string, format: date-time}}}}
+        kept: {type: array, description: 'Kept volumes; absent when there are none', items: {type: object, required: [cluster, name, until_at], properties: {cluster: {type: string}, name: {type: string}, until_at: {type: string, format: date-time}}}}
         not_enforced: {type: array, description: 'Limits and boundaries that its tasks can exceed; absent when no task runs there, and in the past', items: {type: string, enum: [cpu, memory, disk, sandbox, processes, files, network]}}
         limits_unknown: {type: string, description: 'Why it is not known whether cpu, memory and disk are limited'}
         evacuations:
@@ -2879,7 +2887,7 @@ components:
               reason: {type: string}
     rate:
       type: object
-      required: [currency]
+      required: [currency, tenant]
       description: What is in use now, an hour; what the month has come to, and comes to at this rate
       properties:
         tenant: {type: string}
@@ -2895,18 +2903,21 @@ components:
       allOf:
         - $ref: '#/components/schemas/model.Invoice'
         - type: object
+          required: [total, lines]
           properties:
             total: {type: string, description: 'Amount in the main unit of the currency'}
+            warning: {type: string, description: 'The total is negative'}
             lines:
               type: array
               items:
                 allOf:
                   - $ref: '#/components/schemas/model.InvoiceLine'
-                  - {type: object, properties: {amount: {type: string}}}
+                  - {type: object, required: [amount], properties: {amount: {type: string}}}
     booked:
       allOf:
         - $ref: '#/components/schemas/model.Booking'
         - type: object
+          required: [amount, at, by, reason]
           properties:
             amount: {type: string, description: 'Amount in the main unit of the currency'}
             at: {type: string, format: date-time}
@@ -2958,6 +2969,7 @@ components:
           type: array
           items:
             type: object
+            required: [tenant, cluster, node, place, agent_id, hostname, ours, theirs, status]
             properties:
               tenant: {type: string}
               cluster: {type: string}
@@ -3021,7 +3033,7 @@ components:
             ended_seq: {type: integer}
             marks:
               type: array
-              items: {type: object, properties: {name: {type: string}, seq: {type: integer}, at: {type: string, format: date-time}, after_us: {type: integer}}}
+              items: {type: object, required: [name, seq, at, after_us], properties: {name: {type: string}, seq: {type: integer}, at: {type: string, format: date-time}, after_us: {type: integer}}}
         facts: {type: object, additionalProperties: {type: string}}
         basis: {type: object, additionalProperties: {type: string}, description: 'Values on which the decision was based'}
         children: {type: array, items: {$ref: '#/components/schemas/trace_node'}}
@@ -3068,6 +3080,7 @@ components:
           type: array
           items:
             type: object
+            required: [tenant, cpu_hours, mem_gib_hours, disk_gib_hours, node_hours, cluster_hours]
             properties:
               tenant: {type: string}
               cluster: {type: string}
@@ -3158,6 +3171,7 @@ components:
         replayed: {type: boolean}
     preview:
       type: object
+      required: [dry_run, events, next, holds]
       properties:
         dry_run: {type: boolean}
         events: {type: array, items: {$ref: '#/components/schemas/logged_event'}}
@@ -3310,8 +3324,8 @@ components:
             type: object
             additionalProperties: false
             properties:
-              zones: {type: integer, description: That hold data, at least}
-              dedicated_masters: {type: integer, description: That run, at least}
+              zones: {type: integer, description: 'That hold data, at least'}
+              dedicated_masters: {type: integer, description: 'That run, at least'}
               factor_permille: {type: integer, minimum: 1, maximum: 100000}
         ssd_disk_types: {type: array, items: {type: string}}
         revocable_permille: {type: integer, maximum: 1000, description: 'Share of the price for revocable CPU and memory'}
@@ -3343,7 +3357,7 @@ components:
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/audit_entry'}}
         next_cursor: {type: string}
-        count: {type: integer, maximum: 1000, description: Of all that match, on this page or not}
+        count: {type: integer, maximum: 1000, description: 'Of all that match, on this page or not'}
         count_is_exact: {type: boolean, description: 'False: at least this many entries match'}
     party:
       type: object
@@ -3430,7 +3444,7 @@ components:
             ordinary ones, and are placed anew when Mesos takes them back
         count: {type: integer, minimum: 0, description: 0 for a companion only}
         settings: {type: array, maxItems: 256, items: {$ref: '#/components/schemas/setting'}}
-        version: {type: string, description: Of a companion's program; empty, the one for the cluster's version}
+        version: {type: string, description: 'Of a companion''s program; empty, the one for the cluster''s version'}
         resources: {$ref: '#/components/schemas/resources'}
         constraints: {type: array, maxItems: 32, items: {$ref: '#/components/schemas/constraint'}}
         disk_type:
@@ -3542,8 +3556,8 @@ components:
                 required: [name]
                 properties:
                   name: {type: string}
-                  password: {type: string, minLength: 8, maxLength: 128, description: Absent, it stays as it is}
-            allowed: {type: array, items: {type: string}, description: Source networks as 10.0.0.0/8; none, all}
+                  password: {type: string, minLength: 8, maxLength: 128, description: 'Absent, it stays as it is'}
+            allowed: {type: array, items: {type: string}, description: 'Source networks as 10.0.0.0/8; none, all'}
         reason: {type: string, maxLength: 500}
     set_companion:
       type: object
@@ -3610,7 +3624,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        version: {type: string, description: Empty, the configuration's for the cluster's version}
+        version: {type: string, description: 'Empty, the configuration''s for the cluster''s version'}
         resources: {$ref: '#/components/schemas/resources'}
         preemptible: {type: boolean}
         reason: {type: string, maxLength: 500}
@@ -3627,7 +3641,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        group: {type: string, description: Only this one; empty, every group of Elasticsearch}
+        group: {type: string, description: 'Only this one; empty, every group of Elasticsearch'}
         full: {type: boolean, description: All at once}
         confirm: {type: string, description: "The cluster's name, for a full restart"}
         authority: {type: string, enum: [add, use, drop], description: 'The next step in replacing the certificate authority: trust a new one too, sign with it, stop trusting the old one'}
@@ -3662,7 +3676,7 @@ components:
       required: [replicas]
       properties:
         replicas: {type: integer, minimum: 0, maximum: 100}
-        indices: {type: array, maxItems: 256, items: {type: string}, description: Names or patterns; none, all}
+        indices: {type: array, maxItems: 256, items: {type: string}, description: 'Names or patterns; none, all'}
         confirm: {type: string, description: "The cluster's name, for fewer than one"}
         reason: {type: string, maxLength: 500}
     index_settings:
@@ -3689,7 +3703,7 @@ components:
       properties:
         name: {type: string, description: As _cat/plugins shows it}
         uri: {type: string, description: "Of its archive; empty, the catalogue's"}
-        sha256: {type: string, description: Of the archive, 64 hexadecimal digits}
+        sha256: {type: string, description: 'Of the archive, 64 hexadecimal digits'}
     install_plugin:
       type: object
       additionalProperties: false
@@ -3713,13 +3727,13 @@ components:
       properties:
         repository: {type: string}
         snapshot: {type: string}
-        indices: {type: array, maxItems: 256, items: {type: string}, description: Names or patterns; none, all}
+        indices: {type: array, maxItems: 256, items: {type: string}, description: 'Names or patterns; none, all'}
         reason: {type: string, maxLength: 500}
     restore_snapshot:
       type: object
       additionalProperties: false
       properties:
-        indices: {type: array, maxItems: 256, items: {type: string}, description: Names or patterns; none, all}
+        indices: {type: array, maxItems: 256, items: {type: string}, description: 'Names or patterns; none, all'}
         reason: {type: string, maxLength: 500}
     policies:
       type: object
@@ -3966,6 +3980,7 @@ components:
               if_match: {type: integer}
     batch_results:
       type: object
+      required: [results]
       properties:
         results:
           type: array
@@ -3975,6 +3990,7 @@ components:
             properties:
               status: {type: integer}
               accepted: {$ref: '#/components/schemas/accepted'}
+              preview: {$ref: '#/components/schemas/preview'}
               problem: {$ref: '#/components/schemas/problem'}
     tenant:
       type: object

@@ -92,8 +92,13 @@ esaas_test_program(api_routes_test SOURCES api/*_test.cc EXCEPT ${beside_routes}
 set(answers ${CMAKE_CURRENT_BINARY_DIR}/answers.jsonl)
 esaas_unit_test(api_routes_test)
 set_property(TEST api_routes_test APPEND PROPERTY ENVIRONMENT ESAAS_RECORDED_ANSWERS=${answers})
-esaas_add_test(openapi_answers_test unit ${python_with_yaml} ${CMAKE_CURRENT_SOURCE_DIR}/api/openapi_answers_test.py ${answers})
-set_tests_properties(api_routes_test PROPERTIES FIXTURES_SETUP answers)
+esaas_add_test(openapi_answers_test unit ${python_with_yaml} ${CMAKE_CURRENT_SOURCE_DIR}/api/openapi_answers_test.py ${answers}
+               ${answers}.served)
+esaas_add_test(served_answers_test manual ${python_with_yaml} -B ${CMAKE_CURRENT_SOURCE_DIR}/api/served_answers_test.py
+               $<TARGET_FILE:esaas> ${PROJECT_BINARY_DIR}/api/openapi.yaml ${answers}.served)
+esaas_add_test(openapi_valid_test manual ${python_with_yaml} -B ${CMAKE_CURRENT_SOURCE_DIR}/api/openapi_valid_test.py
+               ${PROJECT_BINARY_DIR}/api/openapi.yaml)
+set_tests_properties(api_routes_test served_answers_test PROPERTIES FIXTURES_SETUP answers)
 set_tests_properties(openapi_answers_test PROPERTIES FIXTURES_REQUIRED answers)
 
 esaas_test_program(api_test

@@ -76,8 +76,8 @@ void Refusals::tell_rest() {
 
 void Refusals::tell(Refusal refusal, std::uint64_t untold) {
   std::vector<loop::Submission> submissions(1);
-  submissions.front().command =
-      command::NoteRefusal{.status = refusal.status, .rule = refusal.rule, .why = refusal.why, .untold = untold};
+  submissions.front().command = command::NoteRefusal{
+      .status = refusal.status, .rule = refusal.rule, .why = refusal.why, .untold = untold, .cluster = refusal.cluster};
   submissions.front().caller = refusal.caller;
   front_.submit(std::move(submissions), [book = book_, refusal = std::move(refusal),
                                          untold](const std::vector<Result<loop::Accepted>>& answers) mutable {

@@ -31,6 +31,7 @@ struct Refusal {
   unsigned status = 0;     ///< of HTTP
   std::string rule;
   std::string why;
+  std::string cluster = {};  ///< that a known caller named
 };
 
 class Refusals {

@@ -13,6 +13,7 @@
 #include "api/routes/query.h"
 #include "api/routes/sign_ins.h"
 #include "api/routes/submit.h"
+#include "api/routes/visible.h"
 #include "store/log/event_log.h"
 
 namespace esaas::api {
@@ -43,10 +44,7 @@ Answer create_tenant(Call& call) {
   ESAAS_CO_TRY(create.name, take_text(object, "name"));
   ESAAS_CO_CHECK(refuse_rest(object, "name"));
   const std::string name = create.name;
-  std::function<Result<bool>()> was_used = [&log = call.foundation.log, name]() -> Result<bool> {
-    ESAAS_TRY(const auto seqs, log.read_index({.kind = store::IndexKind::kTenant, .value = name, .limit = 1}));
-    return !seqs.empty();
-  };
+  std::function<Result<bool>()> was_used = [&log = call.foundation.log, name] { return is_or_was_tenant(log, name); };
   ESAAS_CO_TRY(create.was_used, co_await call.foundation.reads.run<bool>(call.exchange, std::move(was_used)));
   auto submission = make_submission(call, std::move(create), options);
   if (options.dry_run) co_return co_await answer_preview(call, std::move(submission));

@@ -10,6 +10,7 @@
 #include "api/routes/operation_routes.h"
 #include "api/routes/past_call.h"
 #include "api/routes/route_table.h"
+#include "api/routes/visible.h"
 #include "core/base/redaction.h"
 
 namespace esaas::api {
@@ -72,7 +73,8 @@ void ApiService::note_refusal(const http::Exchange& exchange, const Way& way, co
   auth::Refusal refusal{.caller = way.caller,
                         .status = http::status_of(error),
                         .rule = error.rule.empty() ? std::string(esaas::name_of(error.code)) : error.rule,
-                        .why = without_secrets(error.detail)};
+                        .why = without_secrets(error.detail),
+                        .cluster = way.cluster};
   refusal.caller.address = exchange.peer_address;
   refusal.caller.method = request.method;
   // The query of a sign-in may hold an authorization code.
@@ -106,6 +108,7 @@ asio::awaitable<Result<http::Response>> ApiService::dispatch(std::shared_ptr<htt
     ESAAS_CO_TRY(call.caller,
                  auth::authenticate(foundation_.front, call.credential, exchange->peer_address, foundation_.now()));
     way.caller = call.caller;
+    if (route.path.starts_with("/v1/clusters/{cluster}")) way.cluster = call.parameters.front();
     exchange->holder = loop::share_holder_of(call.caller);
     if (!exchange->holder.is_privileged && (share = requests_.take(exchange->holder)) == nullptr) {
       co_return fail(ErrorCode::kResourceExhausted, "too many requests of this tenant or token are under way", "",
@@ -119,12 +122,17 @@ asio::awaitable<Result<http::Response>> ApiService::dispatch(std::shared_ptr<htt
                          needed_for(route.access),
                      "", "role_allows_route");
     }
+    // The ledger lists what Mesos has, also of tenants that only a lost log knew.
+    if (route.verb == http::Verb::kGet && (route.path != "/v1/ledger" || !call.caller.tenant.empty())) {
+      ESAAS_CO_CHECK(co_await check_tenant_parameter(call));
+    }
   }
   if (route.takes_at) {
     if (const auto at = take_at(call.target)) co_return co_await answer_as_of(call, route, *at);
   }
   auto answered = co_await answer(call, route);
   if (route.access.open) way.caller = call.caller;  // whose sign-in it was
+  if (!call.cluster.empty()) way.cluster = call.cluster;
   if (call.refused_part) {
     way.is_change = true;
     note_refusal(*exchange, way, *call.refused_part);

@@ -26,6 +26,7 @@ class ApiService final : public http::Service {
     std::size_t route_index;
     command::Caller caller = {};
     bool is_change = false;  ///< asked for, and not as a dry run
+    std::string cluster = {};
   };
   boost::asio::awaitable<Result<http::Response>> dispatch(std::shared_ptr<http::Exchange> exchange, Way& way);
   void note_refusal(const http::Exchange& exchange, const Way& way, const Error& error);

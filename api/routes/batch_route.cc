@@ -24,6 +24,9 @@ namespace json = boost::json;
 /// The controller decides a slice at once, and compiles its patterns for that. Other work goes on between two slices.
 constexpr int kSliceInstructions = 250'000;
 
+/// A preview may ask its cluster, and all are made one after the other.
+constexpr std::size_t kPreviewedMax = 100;
+
 using Results = std::vector<Result<loop::Accepted>>;
 
 /// Items that are submitted together.
@@ -70,7 +73,6 @@ Result<void> refuse_headers(const http::Request& request) {
 }
 
 Result<json::array> read_batch(const Call& call) {
-  ESAAS_CHECK(Query(call.target).done());
   ESAAS_CHECK(refuse_headers(call.request()));
   ESAAS_TRY(auto object, read_object(call.request()));
   const auto found = object.find("operations");
@@ -95,18 +97,38 @@ void name_in_item(Error& error, model::Request::KindCase kind) {
   if (error.field == "If-Match") error.field = "if_match";
 }
 
-void append_result(const Result<loop::Accepted>& result, std::size_t index, std::string& out) {
-  if (result) {
-    out += "{\"status\":202,\"accepted\":";
-    append_accepted(*result, "", out);
-  } else {
-    auto error = result.error();
-    const auto path = "operations[" + std::to_string(index) + "]";
-    error.field = error.field.empty() ? path : path + "." + error.field;
-    out.append("{\"status\":").append(std::to_string(http::status_of(error)));
-    out.append(",\"problem\":").append(http::problem_json(error, {}));
+void append_success(const loop::Accepted& accepted, std::string& out) {
+  out += "{\"status\":202,\"accepted\":";
+  append_accepted(accepted, "", out);
+}
+
+void append_success(const json::object& preview, std::string& out) {
+  out.append("{\"status\":200,\"preview\":").append(json::serialize(preview));
+}
+
+void append_problem(Error error, std::size_t index, std::string& out) {
+  const auto path = "operations[" + std::to_string(index) + "]";
+  error.field = error.field.empty() ? path : path + "." + error.field;
+  out.append("{\"status\":").append(std::to_string(http::status_of(error)));
+  out.append(",\"problem\":").append(http::problem_json(error, {}));
+}
+
+template <typename Success>
+http::Response batch_response(const std::vector<Result<Success>>& results) {
+  http::Response response;
+  response.body.reserve(results.size() * 96);
+  response.body = "{\"results\":[";
+  for (std::size_t i = 0; i < results.size(); ++i) {
+    if (i > 0) response.body += ',';
+    if (results[i]) {
+      append_success(*results[i], response.body);
+    } else {
+      append_problem(results[i].error(), i, response.body);
+    }
+    response.body += '}';
   }
-  out += '}';
+  response.body += "]}";
+  return response;
 }
 
 /// Nothing: all were taken.
@@ -151,10 +173,34 @@ asio::awaitable<Result<void>> submit_slice(const Call& call, Slice& slice, Resul
   co_return Result<void>{};
 }
 
+asio::awaitable<Result<json::object>> preview_item(const Call& call, json::value& item) {
+  ESAAS_CO_TRY(auto submission, read_item(call, item));
+  const auto kind = std::get<command::SubmitOperation>(submission.command).request.kind_case();
+  auto previewed = co_await preview_operation(call, std::move(submission));
+  if (!previewed) name_in_item(previewed.error(), kind);
+  co_return previewed;
+}
+
+/// Each item as if it were the only one.
+asio::awaitable<Result<http::Response>> preview_batch(const Call& call, json::array& items) {
+  if (items.size() > kPreviewedMax) {
+    co_return fail(ErrorCode::kInvalidArgument,
+                   "operations: a dry run takes at most " + std::to_string(kPreviewedMax) + " at once", "operations",
+                   "batch_operations_max");
+  }
+  std::vector<Result<json::object>> previews;
+  for (json::value& item : items) previews.push_back(co_await preview_item(call, item));
+  co_return batch_response(previews);
+}
+
 }  // namespace
 
 asio::awaitable<Result<http::Response>> submit_batch(Call& call) {
+  Query query(call.target);
+  const bool is_dry_run = query.flag("dry_run");
+  ESAAS_CO_CHECK(query.done());
   ESAAS_CO_TRY(auto items, read_batch(call));
+  if (is_dry_run) co_return co_await preview_batch(call, items);
   Results results(items.size());
   for (std::size_t next = 0; next < items.size();) {
     Slice slice = read_slice(call, items, next, results);
@@ -162,15 +208,7 @@ asio::awaitable<Result<http::Response>> submit_batch(Call& call) {
     ESAAS_CO_CHECK(co_await submit_slice(call, slice, results));
   }
   call.refused_part = refused_part(results);
-  http::Response response;
-  response.body.reserve(results.size() * 96);
-  response.body = "{\"results\":[";
-  for (std::size_t i = 0; i < results.size(); ++i) {
-    if (i > 0) response.body += ',';
-    append_result(results[i], i, response.body);
-  }
-  response.body += "]}";
-  co_return response;
+  co_return batch_response(results);
 }
 
 }  // namespace esaas::api

@@ -52,6 +52,8 @@ json::object present(const model::Invoice& invoice) {
     lines[static_cast<std::size_t>(i)].as_object()["amount"] = decimal(invoice.lines(i).amount_minor());
   }
   object["total"] = decimal(invoice.total_minor());
+  if (invoice.total_minor() < 0 && invoice.corrects().empty())
+    object["warning"] = "The credits exceed the charges, so the total and its taxes are owed to the tenant.";
   return object;
 }
 
@@ -181,9 +183,9 @@ Answer get_rates(Call& call) {
   std::string tenant = query.text("tenant");
   const Page page = read_page(query);
   ESAAS_CO_CHECK(query.done());
-  const bool is_allowed = bind_tenant(call, tenant);
-  std::function<Result<Rates>()> what = [&log = call.foundation.log, tenant, is_allowed, now = call.foundation.now()] {
-    return is_allowed ? rates_of(log, tenant, now) : Rates();
+  bind_tenant(call, tenant);
+  std::function<Result<Rates>()> what = [&log = call.foundation.log, tenant, now = call.foundation.now()] {
+    return rates_of(log, tenant, now);
   };
   ESAAS_CO_TRY(const auto rates, co_await read(call, std::move(what)));
   ESAAS_CO_TRY(const json::object answer, rates_page(rates, page));
@@ -202,7 +204,7 @@ Answer list_bills(Call& call) {
   if (!named.empty()) {
     ESAAS_CO_TRY(asked, Month::parse(named));
   }
-  if (!bind_tenant(call, tenant)) co_return page_of({}, page);
+  bind_tenant(call, tenant);
   std::function<Result<Invoices>()> what = [&log = call.foundation.log, tenant,
                                             tenants = call.foundation.front.tenants(), asked,
                                             now]() -> Result<Invoices> {
@@ -226,7 +228,7 @@ Answer list_invoices(Call& call) {
   const Page page = read_page(query);
   ESAAS_CO_CHECK(query.done());
   if (!month.empty()) ESAAS_CO_CHECK(Month::parse(month));
-  if (!bind_tenant(call, tenant)) co_return page_of({}, page);
+  bind_tenant(call, tenant);
   std::function<Result<Invoices>()> what = [&log = call.foundation.log, tenant, month] {
     return store::closed_invoices(log, tenant, month);
   };

@@ -82,6 +82,8 @@ struct Call {
   auth::Credential credential = {};
   /// Of a request that is answered well and was followed in part only: what was refused. The audit has it.
   std::optional<Error> refused_part = {};
+  /// Of a request whose body names its cluster, for the audit of a refusal.
+  std::string cluster = {};
 
   [[nodiscard]] const http::Request& request() const { return exchange->request; }
 };

@@ -71,10 +71,8 @@ Answer get_costs(Call& call) {
   if (range.to - range.from > kCostRangeMax)
     co_return command::refuse("from", "must be at most 366 days before to", "range");
   ESAAS_CO_TRY(const TimeZone zone, TimeZone::find(zone_name.empty() ? "UTC" : zone_name));
-  const bool is_allowed = bind_tenant(call, range.tenant);
-  std::function<Result<json::object>()> read = [&log = call.foundation.log, range, zone,
-                                                is_allowed]() -> Result<json::object> {
-    if (!is_allowed) return costs_json({}, range);
+  bind_tenant(call, range.tenant);
+  std::function<Result<json::object>()> read = [&log = call.foundation.log, range, zone]() -> Result<json::object> {
     ESAAS_TRY(const store::CostReport report, store::cost_report(log, range, zone));
     return costs_json(report, range);
   };

@@ -13,6 +13,7 @@
 #include "api/routes/submit.h"
 #include "api/routes/turn.h"
 #include "api/routes/visible.h"
+#include "store/billing/calendars.h"
 #include "store/export/usage_file.h"
 #include "store/views/pace.h"
 
@@ -69,12 +70,32 @@ Time known_until(const Call& call) {
   return std::min(known, status.use_known_until.value_or(known));
 }
 
-Result<ExportRequest> read_request(const Call& call, bool& is_allowed) {
+/// By the calendar of the tenant that is exported, or by UTC. Nothing: no month is named.
+asio::awaitable<Result<std::optional<store::Stretch>>> read_month(const Call& call) {
+  Query query(call.target);
+  const std::string named = query.text("month");
+  if (named.empty()) co_return std::nullopt;
+  ESAAS_CO_TRY(const billing::Month month, billing::Month::parse(named));
+  std::string tenant = query.text("tenant");
+  bind_tenant(call, tenant);
+  std::function<Result<store::Stretch>()> read = [&log = call.foundation.log, tenant,
+                                                  month]() -> Result<store::Stretch> {
+    ESAAS_TRY(const store::Calendars calendars, store::Calendars::read(log));
+    return store::Stretch(calendars.of(tenant).begin_of(month), calendars.of(tenant).end_of(month));
+  };
+  co_return co_await call.foundation.reads.run<store::Stretch>(call.exchange, std::move(read));
+}
+
+Result<ExportRequest> read_request(const Call& call, const std::optional<store::Stretch>& month) {
   Query query(call.target);
   ExportRequest request;
   UsagePlace& place = request.place;
-  const auto from = query.time("from", call.foundation.now());
+  auto from = query.time("from", call.foundation.now());
   const auto to = query.time("to", call.foundation.now());
+  if (!query.text("month").empty() && (from || to)) {
+    return fail(ErrorCode::kInvalidArgument, "month: cannot be combined with from or to", "month", "month_or_range");
+  }
+  if (month) from = month->first;
   place.format = format_of(query.choice("format", "csv|jsonl|cloudevents|focus|focus-1.1"));
   place.is_compressed = query.choice("compression", "none|zstd") == "zstd";
   place.tenant = query.text("tenant");
@@ -84,7 +105,7 @@ Result<ExportRequest> read_request(const Call& call, bool& is_allowed) {
   const std::uint64_t skip = query.number("skip", 0, INT64_MAX, 0);
   request.limit = query.number("limit", 1, kPageMax, 0);
   ESAAS_CHECK(query.done());
-  is_allowed = bind_tenant(call, place.tenant);
+  bind_tenant(call, place.tenant);
   if (!cursor.empty()) {
     ESAAS_CHECK(place_by_cursor(cursor, from, to, until_seq, place));
   } else {
@@ -96,7 +117,10 @@ Result<ExportRequest> read_request(const Call& call, bool& is_allowed) {
                   "not_in_the_future");
     }
     place.as_of_seq = until_seq;
-    place.to = to.value_or(known);
+    if (month && month->first >= known) {
+      return fail(ErrorCode::kInvalidArgument, "month: has not begun", "month", "not_in_the_future");
+    }
+    place.to = month ? std::min(month->second, known) : to.value_or(known);
     place.from = from.value_or(place.to - std::chrono::days{30});
   }
   if (place.record > UINT64_MAX - skip) {
@@ -210,10 +234,9 @@ asio::awaitable<Result<void>> complete(const Call& call, UsagePlace& place) {
 }
 
 Answer export_usage(Call& call) {
-  bool is_allowed = false;
-  ESAAS_CO_TRY(auto request, read_request(call, is_allowed));
+  ESAAS_CO_TRY(const auto month, co_await read_month(call));
+  ESAAS_CO_TRY(auto request, read_request(call, month));
   if (request.is_new) ESAAS_CO_CHECK(co_await complete(call, request.place));
-  if (!is_allowed) request.place.as_of_seq = 0;  // nothing is there for it
   // A stream from the first record on begins at once, and is silent while the log is folded.
   const bool begins_at_once = request.limit == 0 && request.place.record == 0;
   Turn one_of_few;

@@ -21,6 +21,11 @@ Result<command::SubmitOperation> read_operation(boost::json::object& object, con
     error.field = error.field.empty() ? "request" : "request." + error.field;
     return std::unexpected(std::move(error));
   }
+  if (boost::json::error_code absent;
+      operation.request.has_proxies() && request->value().find_pointer("/proxies/count", absent) == nullptr) {
+    return fail(ErrorCode::kInvalidArgument, "request.proxies.count: is required; 0 removes the proxies",
+                "request.proxies.count", "required");
+  }
   if (!operation.request.undoes().empty()) {
     return fail(ErrorCode::kInvalidArgument,
                 "request.undoes: can only be set by the server: POST /v1/operations/" + operation.request.undoes() +

@@ -97,6 +97,7 @@ Answer submit_any(Call& call) {
   ESAAS_CO_TRY(auto reason, take_reason(call.request(), object));
   ESAAS_CO_TRY(auto operation, read_operation(object, call.caller, "cluster, request, reason"));
   operation.reason = std::move(reason);
+  call.cluster = operation.cluster;
   const auto kind = operation.request.kind_case();
   auto answer = co_await submit_operation(call, std::move(options), std::move(operation));
   if (!answer) name_in_body(answer.error(), kind);

@@ -110,15 +110,14 @@ Answer get_diff(Call& call) {
   if (foundation.past_states == nullptr) {
     co_return fail(ErrorCode::kUnavailable, "past states are not available here", "", "only_now");
   }
-  const bool is_allowed = bind_tenant(call, request.query.tenant);
+  bind_tenant(call, request.query.tenant);
   std::function<Result<DiffAnswer>()> read = [&log = foundation.log, states = foundation.past_states, request,
-                                              is_allowed, caller = call.caller, first = first_visible_seq(call),
+                                              caller = call.caller, first = first_visible_seq(call),
                                               now = foundation.now()]() -> Result<DiffAnswer> {
     DiffAnswer answer;
     ESAAS_TRY(answer.from, store::find_moment(log, request.from, "from", now));
     const std::string to = request.to.empty() ? std::to_string(log.last_seq()) : request.to;
     ESAAS_TRY(answer.to, store::find_moment(log, to, "to", now));
-    if (!is_allowed) return answer;
     ESAAS_CHECK(check_is_visible(first, answer.from.seq, "from"));
     ESAAS_CHECK(check_is_visible(first, answer.to.seq, "to"));
     ESAAS_TRY(const auto before, states->at(answer.from.seq));

@@ -16,6 +16,7 @@ namespace json = boost::json;
 json::object present(const state::Cluster& cluster) {
   auto object = esaas::to_json(cluster);
   for (const char* bookkeeping : {"next_ordinals", "restart_seqs", "followers"}) object.erase(bookkeeping);
+  if (cluster.has_health()) object["health"].as_object()["status"] = health_name(cluster);
   object["endpoints"] = endpoints_of(cluster);
   return object;
 }
@@ -26,6 +27,7 @@ std::string_view phase_name(const state::Cluster& cluster) {
 }
 
 std::string_view health_name(const state::Cluster& cluster) {
+  if (cluster.phase() == state::CLUSTER_PHASE_SUSPENDED) return "unknown";  // the state has the last that was seen
   switch (cluster.health().status()) {
     case model::HEALTH_STATUS_GREEN: return "green";
     case model::HEALTH_STATUS_YELLOW: return "yellow";

@@ -148,16 +148,12 @@ Answer list_audit(Call& call) {
   ESAAS_CO_TRY(auto request, read_audit_request(call));
   store::AuditQuery& query = request.query;
   add_open_requests(call, query);
-  const bool allowed = bind_tenant(call, query.tenant);
+  bind_tenant(call, query.tenant);
   if (request.csv_in) {
-    if (!allowed) query.from = Time::max();  // the line of heads alone
     http::Response response;
     response.content_type = "text/csv; charset=utf-8";
     response.stream = make_audit_stream(call, std::move(query), std::move(*request.csv_in));
     co_return response;
-  }
-  if (!allowed) {
-    co_return http::json_response(json::object{{"items", json::array()}, {"count", 0}, {"count_is_exact", true}});
   }
   std::function<Result<json::object>()> read = [&log = call.foundation.log, head = call.foundation.front.head(), query,
                                                 details = request.with_details] {
@@ -226,23 +222,20 @@ Answer get_usage(Call& call) {
   http::Response response;
   if (usage.format == "csv") response.content_type = "text/csv; charset=utf-8";
   if (usage.format == "jsonl") response.content_type = "application/x-ndjson";
-  const bool allowed = bind_tenant(call, usage.query.tenant);
-  if (allowed && usage.group == "interval") {
+  bind_tenant(call, usage.query.tenant);
+  if (usage.group == "interval") {
     const auto format = usage.format == "csv" ? store::UsageFormat::kCsv : store::UsageFormat::kJsonLines;
     response.stream = make_interval_stream(call, usage.query, format);
     co_return response;
   }
-  std::vector<store::UsageTotal> totals;
-  if (allowed) {
     std::function<Result<std::vector<store::UsageTotal>>()> read = [&log = call.foundation.log, query = usage.query,
                                                                     by_tenant = usage.group == "tenant"] {
       return store::UsageView(log).totals(query, by_tenant);
     };
-    ESAAS_CO_TRY(totals, co_await call.foundation.reads.run<std::vector<store::UsageTotal>>(
-                             call.exchange, std::move(read), ReadKind::kScan));
-  }
-  response.stream = make_totals_stream(usage.query, usage.format, std::move(totals));
-  co_return response;
+    ESAAS_CO_TRY(auto totals, co_await call.foundation.reads.run<std::vector<store::UsageTotal>>(
+                                  call.exchange, std::move(read), ReadKind::kScan));
+    response.stream = make_totals_stream(usage.query, usage.format, std::move(totals));
+    co_return response;
 }
 
 using http::Verb;

@@ -120,8 +120,7 @@ Answer put_sink(Call& call) {
     ESAAS_CO_TRY(*sink.mutable_kafka()->mutable_ca_certificates(),
                  certificates_of(sink.kafka().ca_certificates(), "kafka.ca_certificates"));
   }
-  std::string tenant = sink.tenant();
-  if (bind_tenant(call, tenant)) sink.set_tenant(tenant);
+  if (sink.tenant().empty()) sink.set_tenant(call.caller.tenant);
   if (call.foundation.secrets == nullptr) co_return fail(ErrorCode::kUnavailable, "no secret store is available");
   ESAAS_CO_TRY(Turn turn, take_sink_turn(call, name));
   const auto head = call.foundation.front.head();

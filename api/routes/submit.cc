@@ -48,11 +48,14 @@ bool erase_secrets(boost::json::value& value) {
 }
 
 /// The same key with another method, path or body is another request.
-std::string body_hash_of(const http::Request& request, std::string_view path) {
-  std::string text;
-  text.reserve(request.method.size() + path.size() + request.body.size() + 2);
-  text.append(request.method).append("\n").append(path).append("\n").append(without_secrets(request.body));
-  return to_bytes(blake2b_256(text));
+std::string body_hash_of(const Call& call, const std::string& body) {
+  return to_bytes(blake2b_256(call.request().method + "\n" + call.target.path + "\n" + without_secrets(body)));
+}
+
+std::string without_white_space(const std::string& body) {
+  if (body.find_first_of(" \t\r\n") == std::string::npos) return body;
+  const auto value = parse_json(body);
+  return value ? json::serialize(*value) : body;
 }
 
 asio::awaitable<Result<loop::Preview>> preview(const Call& call, loop::Submission submission) {
@@ -116,9 +119,11 @@ Result<void> add_figures(const Call& call, const state::Cluster* before, const l
   return {};
 }
 
-/// What would be appended, and what that comes to.
-asio::awaitable<Result<http::Response>> preview_operation(const Call& call, loop::Submission submission,
-                                                          std::string name, model::Request request) {
+}  // namespace
+
+asio::awaitable<Result<json::object>> preview_operation(const Call& call, loop::Submission submission) {
+  const std::string name = std::get<command::SubmitOperation>(submission.command).cluster;
+  model::Request request = std::get<command::SubmitOperation>(submission.command).request;
   const auto before = call.foundation.front.cluster(name);
   auto previewed = co_await preview(call, std::move(submission));
   // The new version may refuse what is there.
@@ -147,10 +152,8 @@ asio::awaitable<Result<http::Response>> preview_operation(const Call& call, loop
     }
   }
   if (!told.empty()) object["consequences"] = json::array(told.begin(), told.end());
-  co_return http::json_response(object);
+  co_return object;
 }
-
-}  // namespace
 
 Result<ChangeOptions> read_change_options(const Call& call, std::string_view also, std::string* value) {
   Query query(call.target);
@@ -181,7 +184,10 @@ loop::Submission make_submission(const Call& call, command::Command command, con
   submission.caller.url = call.request().target;
   submission.idempotency_key = options.idempotency_key;
   if (!options.idempotency_key.empty()) {
-    submission.body_hash = body_hash_of(call.request(), call.target.path);
+    const std::string& body = call.request().body;
+    const std::string compact = without_white_space(body);
+    submission.body_hash = body_hash_of(call, compact);
+    if (compact != body) submission.spaced_body_hash = body_hash_of(call, body);
   }
   return submission;
 }
@@ -257,11 +263,10 @@ asio::awaitable<Result<http::Response>> submit_operation(const Call& call, Chang
   operation.url = request.target;
   operation.if_match = options.if_match;
   if (options.rehearsal != model::REHEARSAL_UNSPECIFIED) operation.request.set_rehearsal(options.rehearsal);
-  model::Request request_seen;
-  if (options.dry_run) request_seen = operation.request;
   auto submission = make_submission(call, std::move(operation), options);
   if (options.dry_run) {
-    co_return co_await preview_operation(call, std::move(submission), cluster, std::move(request_seen));
+    ESAAS_CO_TRY(const json::object previewed, co_await preview_operation(call, std::move(submission)));
+    co_return http::json_response(previewed);
   }
   ESAAS_CO_TRY(const auto accepted, co_await submit(call, std::move(submission)));
   http::Response response;

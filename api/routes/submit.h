@@ -37,6 +37,9 @@ boost::asio::awaitable<Result<std::vector<Result<loop::Accepted>>>> submit_all(
 boost::asio::awaitable<Result<http::Response>> submit_operation(const Call& call, ChangeOptions options,
                                                                 command::SubmitOperation operation);
 
+/// That preview, of a submission of a SubmitOperation.
+boost::asio::awaitable<Result<boost::json::object>> preview_operation(const Call& call, loop::Submission submission);
+
 /// For a cluster's route whose operation removes its own grounds: a repeated Idempotency-Key still gets the first
 /// answer.
 boost::asio::awaitable<Result<http::Response>> refuse_unless_repeated(const Call& call, ChangeOptions options,

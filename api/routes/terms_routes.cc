@@ -12,6 +12,7 @@
 #include "api/routes/visible.h"
 #include "core/base/proto_json.h"
 #include "core/billing/money.h"
+#include "core/billing/price_book.h"
 #include "core/billing/written.h"
 #include "store/log/check_indexed.h"
 #include "store/views/index_walk.h"
@@ -58,6 +59,13 @@ Result<http::Response> get_terms(Call& call) {
   json::object object{{"tenant", tenant->name()}};
   if (!tenant->has_billing_terms()) return http::json_response(object);
   object["terms"] = billing::write_billing_terms(tenant->billing_terms());
+  // The prices may have changed their currency since the terms were set.
+  const auto head = call.foundation.front.head();
+  const std::string other =
+      billing::PriceBook({head->price_lists().begin(), head->price_lists().end()})
+          .currency_other_than(tenant->billing_terms().currency(), tenant->name(), to_us(call.foundation.now()));
+  if (tenant->billing_terms().minimum_minor() > 0 && !other.empty())
+    object["warning"] = "The minimum is not billed, because the prices are in " + other + ".";
   return http::json_response(object);
 }
 
@@ -115,7 +123,7 @@ Answer list_bookings(Call& call) {
   std::string tenant = query.text("tenant");
   const Page page = read_page(query);
   ESAAS_CO_CHECK(query.done());
-  if (!bind_tenant(call, tenant)) co_return http::json_response(PageBuilder(page).finish());
+  bind_tenant(call, tenant);
   std::function<Result<json::object>()> what = [&log = call.foundation.log, tenant, page] {
     return read_bookings(log, tenant, page);
   };

@@ -8,9 +8,14 @@
 
 namespace esaas::api {
 
-/// Holds a caller of one tenant to it: an empty `tenant` becomes the caller's. False when it asks for another one: it
-/// then finds nothing.
-bool bind_tenant(const Call& call, std::string& tenant);
+/// Whether a tenant has or had this name. May block on the disk.
+Result<bool> is_or_was_tenant(const store::EventLog& log, const std::string& name);
+
+/// kNotFound when a read's parameter `tenant` names one that never existed, or another than the caller's.
+boost::asio::awaitable<Result<void>> check_tenant_parameter(const Call& call);
+
+/// Holds a caller of one tenant to it.
+void bind_tenant(const Call& call, std::string& tenant);
 
 /// kNotFound when there is none of that name that the caller may see.
 Result<std::shared_ptr<const state::Tenant>> find_visible_tenant(const Call& call, const std::string& name);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <limits>
 #include <string>
 #include <tuple>
 
@@ -48,6 +49,20 @@ std::vector<std::int64_t> PriceBook::changes(std::string_view tenant, std::int64
   const auto repeated = std::ranges::unique(moments);
   moments.erase(repeated.begin(), repeated.end());
   return moments;
+}
+
+std::string PriceBook::currency_other_than(std::string_view currency, std::string_view tenant,
+                                           std::int64_t from_us) const {
+  std::vector<std::int64_t> moments = changes(tenant, from_us, std::numeric_limits<std::int64_t>::max());
+  moments.insert(moments.begin(), from_us);
+  std::string other;
+  for (const std::int64_t moment : moments) {
+    const model::PriceList* list = in_force(tenant, moment);
+    if (list == nullptr) continue;
+    if (list->currency() == currency) return {};
+    other = list->currency();
+  }
+  return other;
 }
 
 std::uint32_t availability_permille(const model::PriceList& list, std::uint32_t zones,

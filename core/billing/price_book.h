@@ -24,6 +24,11 @@ class PriceBook {
   [[nodiscard]] std::vector<std::int64_t> changes(std::string_view tenant, std::int64_t from_us,
                                                   std::int64_t to_us) const;
 
+  /// The currency of the tenant's prices, if none from that moment on are in this one. Empty otherwise, and while there
+  /// are no prices.
+  [[nodiscard]] std::string currency_other_than(std::string_view currency, std::string_view tenant,
+                                                std::int64_t from_us) const;
+
   /// By tenant and moment.
   [[nodiscard]] const std::vector<model::PriceList>& lists() const { return lists_; }
 

@@ -90,6 +90,19 @@ Result<const state::Tenant*> find_tenant(const state::FleetState& state, const s
   return fail(ErrorCode::kNotFound, "there is no tenant " + name, "tenant");
 }
 
+billing::PriceBook prices_in(const state::FleetState& state) {
+  return billing::PriceBook({state.head.price_lists().begin(), state.head.price_lists().end()});
+}
+
+Result<void> check_minimum_applies(const state::FleetState& state, const SetBillingTerms& command, Time now) {
+  if (command.terms.minimum_minor() == 0) return {};
+  const std::string other = prices_in(state).currency_other_than(command.terms.currency(), command.tenant, to_us(now));
+  if (other.empty()) return {};
+  return refuse("currency",
+                "the prices of tenant " + command.tenant + " are in " + other + ": the minimum would never be billed",
+                "currency_of_the_prices");
+}
+
 /// A month has one currency: that of the tenant's prices.
 Result<void> check_booking(const state::FleetState& state, const model::Booking& booking, Time now) {
   if (booking.text().empty()) return refuse("text", "is required: it is shown on the invoice", "required");
@@ -98,7 +111,7 @@ Result<void> check_booking(const state::FleetState& state, const model::Booking&
   if (amount == 0 || amount > kAmountMinorMax || amount < -kAmountMinorMax) {
     return refuse("amount", "is zero or too large to bill", "range");
   }
-  const billing::PriceBook book({state.head.price_lists().begin(), state.head.price_lists().end()});
+  const billing::PriceBook book = prices_in(state);
   const model::PriceList* list = book.in_force(booking.tenant(), to_us(now));
   if (list == nullptr) {
     return fail(ErrorCode::kConflict,
@@ -121,6 +134,7 @@ Result<Events> decide(const state::FleetState& state, const SetBillingTerms& com
   ESAAS_CHECK(check_asked(context, command.reason));
   ESAAS_TRY(const state::Tenant* tenant, find_tenant(state, command.tenant));
   ESAAS_CHECK(check_terms(command.terms));
+  ESAAS_CHECK(check_minimum_applies(state, command, context.now));
   event::Event event;
   event::BillingTermsSet& payload = *event.mutable_billing_terms_set();
   payload.set_tenant(command.tenant);

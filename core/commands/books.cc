@@ -146,17 +146,7 @@ Result<void> check_months(const state::FleetState& state, const model::PriceList
 
 /// In any other currency than the tenant's prices no alert would ever come. Without prices they may come yet.
 Result<void> check_budget_currency(const state::FleetState& state, const SetBudget& command, Time now) {
-  const billing::PriceBook book = book_of(state);
-  std::vector<std::int64_t> moments =
-      book.changes(command.tenant, to_us(now), std::numeric_limits<std::int64_t>::max());
-  moments.insert(moments.begin(), to_us(now));
-  std::string known;
-  for (const std::int64_t moment : moments) {
-    const model::PriceList* list = book.in_force(command.tenant, moment);
-    if (list == nullptr) continue;
-    if (list->currency() == command.budget->currency()) return {};
-    known = list->currency();
-  }
+  const std::string known = book_of(state).currency_other_than(command.budget->currency(), command.tenant, to_us(now));
   if (known.empty()) return {};
   return refuse(
       "currency",

@@ -147,13 +147,17 @@ Result<Events> decide(const state::FleetState& state, const NoteTokenUse&, const
   return Events{std::move(event)};
 }
 
-Result<Events> decide(const state::FleetState&, const NoteRefusal& command, const Context& context) {
+Result<Events> decide(const state::FleetState& state, const NoteRefusal& command, const Context& context) {
   event::Event event;
   auto& payload = *event.mutable_request_refused();
   payload.set_status(command.status);
   payload.set_rule(command.rule);
   payload.set_why(to_valid_utf8(std::string_view(command.why).substr(0, kRefusalBytesMax)));
   payload.set_untold(command.untold);
+  // Otherwise anybody could write into the history of another tenant's cluster.
+  const state::Cluster* cluster = state.find_cluster(command.cluster);
+  if (cluster != nullptr && (context.caller.tenant.empty() || context.caller.tenant == cluster->tenant()))
+    event.set_cluster(command.cluster);
   attribute(event, context.caller.tenant, context);
   return Events{std::move(event)};
 }

@@ -224,6 +224,7 @@ struct NoteRefusal {
   std::string rule;
   std::string why;
   std::uint64_t untold = 0;
+  std::string cluster = {};  ///< that the request named
 };
 /// The tenant has spent so much of its budget for the month, or will have at the rate of now, as was derived from the
 /// log (store/billing).

@@ -9,13 +9,13 @@
 
 namespace esaas::store {
 
-Result<Calendars> Calendars::read(const EventLog& log) {
+Result<Calendars> Calendars::read(const EventLog& log, Time before) {
   ESAAS_CHECK(check_indexed(log, "billing terms"));
   Calendars calendars;
   IndexWalk walk(log, {.kind = IndexKind::kBook, .value = "billing_terms"});
   for (;;) {
     ESAAS_TRY(const event::Event* event, walk.next());
-    if (event == nullptr) return calendars;
+    if (event == nullptr || from_us(event->time_at_us()) >= before) return calendars;
     const event::BillingTermsSet& set = event->billing_terms_set();
     if (set.after().time_zone().empty() && !calendars.by_tenant_.contains(set.tenant())) continue;
     calendars.by_tenant_[set.tenant()].set_zone(from_us(event->time_at_us()), billing::zone_of(set.after()));

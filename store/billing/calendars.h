@@ -18,8 +18,8 @@ namespace esaas::store {
 
 class Calendars {
  public:
-  /// kUnavailable while the log lacks the index of billing terms.
-  static Result<Calendars> read(const EventLog& log);
+  /// By the terms that were set before that moment. kUnavailable while the log lacks the index of billing terms.
+  static Result<Calendars> read(const EventLog& log, Time before = Time::max());
 
   /// That of UTC where the tenant has no time zone.
   [[nodiscard]] const billing::Calendar& of(const std::string& tenant) const;

@@ -27,17 +27,25 @@ Result<std::string> log_source(const EventLog& log) {
   return "urn:esaas:log:" + to_hex(to_bytes(hash)).substr(0, 32);
 }
 
+/// What is cut off at the end of the range cannot be told from what ends there, so both are left to the next range.
+bool CloudEventRecords::ends_in_range(std::int64_t end_us) const {
+  return !range_ || end_us % kHourUs == 0 || (to_us(range_->first) <= end_us && end_us < to_us(range_->second));
+}
+
 Result<bool> CloudEventRecords::next(std::string* out) {
-  if (!interval_) {
-    ESAAS_TRY(const UsageInterval* interval, cursor_.next());
-    if (interval == nullptr) return false;
-    interval_ = *interval;
+  for (bool is_found = false; !is_found;) {
+    if (!interval_) {
+      ESAAS_TRY(const UsageInterval* interval, cursor_.next());
+      if (interval == nullptr) return false;
+      interval_ = *interval;
+    }
+    const std::int64_t from_us = interval_->from_us;
+    const std::int64_t to_us = std::min(interval_->to_us, end_of_hour(from_us));
+    is_found = ends_in_range(to_us);
+    if (is_found && out != nullptr) append(from_us, to_us, *out);
+    interval_->from_us = to_us;
+    if (to_us == interval_->to_us) interval_.reset();
   }
-  const std::int64_t from_us = interval_->from_us;
-  const std::int64_t to_us = std::min(interval_->to_us, end_of_hour(from_us));
-  if (out != nullptr) append(from_us, to_us, *out);
-  interval_->from_us = to_us;
-  if (to_us == interval_->to_us) interval_.reset();
   return true;
 }
 

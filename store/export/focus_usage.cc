@@ -53,7 +53,7 @@ FocusUsage::FocusUsage(const EventLog& log, Query query, billing::PriceBook pric
 
 Result<std::unique_ptr<FocusUsage>> FocusUsage::open(const EventLog& log, Query query) {
   ESAAS_TRY(billing::PriceBook prices, price_book_at(log, log.last_seq()));
-  ESAAS_TRY(Calendars calendars, Calendars::read(log));
+  ESAAS_TRY(Calendars calendars, Calendars::read(log, query.to));
   ESAAS_TRY(MeteringWalk walk, MeteringWalk::open(log, query.to, query.pace, payloads()));
   std::unique_ptr<FocusUsage> usage(
       new FocusUsage(log, std::move(query), std::move(prices), std::move(calendars), std::move(walk)));

@@ -11,6 +11,7 @@
 #include "store/export/focus_records.h"
 #include "store/export/interval_records.h"
 #include "store/export/zstd_frames.h"
+#include "store/views/time_search.h"
 
 namespace esaas::store {
 namespace {
@@ -18,9 +19,9 @@ namespace {
 /// Of years with four digits, as RFC 3339 has them: 0001 to 9999.
 constexpr std::int64_t kMomentMinUs = -62'135'596'800'000'000;
 constexpr std::int64_t kMomentMaxUs = 253'402'300'799'999'999;
-/// Of a file that ends with its event, and of one that is complete.
-constexpr std::string_view kCursorVersion = "1";
-constexpr std::string_view kCompleteCursorVersion = "2";
+/// A cursor's version is 1, and these on top.
+constexpr unsigned kCompleteBit = 1;
+constexpr unsigned kWholeEventsBit = 2;
 constexpr std::size_t kCheckDigits = 16;
 
 std::unexpected<Error> bad_cursor(std::string detail) {
@@ -42,6 +43,10 @@ bool take_number(std::string_view& text, Number& number) {
   return read.ec == std::errc() && read.ptr == part.data() + part.size();
 }
 
+bool has_whole_events(const UsagePlace& place) {
+  return place.format == UsageFileFormat::kCloudEvents && !place.cuts_cloud_events;
+}
+
 FocusVersion version_of(UsageFileFormat format) {
   return format == UsageFileFormat::kFocus11 ? FocusVersion::k11 : FocusVersion::k10;
 }
@@ -52,11 +57,12 @@ Result<std::unique_ptr<RecordSource>> make_source(const EventLog& log, const Usa
     ESAAS_TRY(auto usage, FocusUsage::open(log, {place.from, until, place.tenant, place.cluster, pace}));
     return std::make_unique<FocusRecords>(std::move(usage), version_of(place.format));
   }
-  ESAAS_TRY(UsageCursor cursor,
-            UsageView(log).intervals({place.from, place.to, until, place.tenant, place.cluster, pace}));
+  const Time from = has_whole_events(place) ? std::chrono::floor<std::chrono::hours>(place.from) : place.from;
+  ESAAS_TRY(UsageCursor cursor, UsageView(log).intervals({from, place.to, until, place.tenant, place.cluster, pace}));
   if (place.format == UsageFileFormat::kCloudEvents) {
     ESAAS_TRY(std::string source, log_source(log));
-    return std::make_unique<CloudEventRecords>(std::move(cursor), std::move(source));
+    const auto range = has_whole_events(place) ? std::optional(std::pair(place.from, until)) : std::nullopt;
+    return std::make_unique<CloudEventRecords>(std::move(cursor), std::move(source), range);
   }
   const auto format = place.format == UsageFileFormat::kCsv ? UsageFormat::kCsv : UsageFormat::kJsonLines;
   return std::make_unique<IntervalRecords>(std::move(cursor), format);
@@ -88,7 +94,8 @@ bool is_focus(UsageFileFormat format) {
 }
 
 std::string UsagePlace::to_text() const {
-  std::string text(is_complete ? kCompleteCursorVersion : kCursorVersion);
+  std::string text =
+      std::to_string(1 + (is_complete ? kCompleteBit : 0) + (has_whole_events(*this) ? kWholeEventsBit : 0));
   for (const std::string& number :
        {std::to_string(as_of_seq), std::to_string(to_us(from)), std::to_string(to_us(to)), std::to_string(record)}) {
     text.append(".").append(number);
@@ -103,9 +110,10 @@ Result<void> UsagePlace::read(std::string_view text) {
   std::string_view rest = text;
   std::int64_t begin_us = 0;
   std::int64_t end_us = 0;
-  const std::string_view version = take_part(rest);
-  is_complete = version == kCompleteCursorVersion;
-  const bool is_known = is_complete || version == kCursorVersion;
+  unsigned version = 0;
+  const bool is_known = take_number(rest, version) && version - 1 <= kCompleteBit + kWholeEventsBit;
+  is_complete = ((version - 1) & kCompleteBit) != 0;
+  cuts_cloud_events = ((version - 1) & kWholeEventsBit) == 0;
   if (!is_known || !take_number(rest, as_of_seq) || !take_number(rest, begin_us) || !take_number(rest, end_us) ||
       !take_number(rest, record)) {
     return bad_cursor("was not returned by an export");
@@ -146,6 +154,10 @@ Result<UsageFile> UsageFile::open(const EventLog& log, const UsagePlace& place, 
   if (is_focus(place.format)) until = std::chrono::floor<std::chrono::seconds>(until);
   UsageFile file(place, until);
   file.past_ = std::make_unique<PastLog>(log, place.as_of_seq, newest.time_at_us());
+  if (place.tenant.empty()) {
+    ESAAS_TRY(const std::uint64_t first_after, first_seq_at(log, until));
+    file.past_->keep_names_from(first_after);
+  }
   ESAAS_TRY(file.source_, make_source(*file.past_, range, until, pace));
   if (pace == nullptr) {
     ESAAS_TRY(const bool is_begun, file.begin());

@@ -9,6 +9,8 @@
 //   the end    what is open at the end of the range is cut there and marked. Where the range goes beyond that event,
 //              nothing is known after it, and it is cut at the event's time; unless whoever asks knows that nothing can
 //              be logged any more as of before the end: then the file is complete.
+//   the past   what is logged after the range changes nothing in it: the ends of months and the names of tenants are
+//              those of then. Only an export of one tenant goes by its name of today.
 //
 // FOCUS knows whole seconds only, so that both ends of its range are cut to them.
 //
@@ -49,6 +51,7 @@ struct UsagePlace {
   std::uint64_t as_of_seq = 0;  ///< the newest event that is looked at; 0: none, and the file has no records
   std::uint64_t record = 0;     ///< how many come before
   bool is_complete = false;     ///< nothing that happened before `to` is missing in the log as of that event
+  bool cuts_cloud_events = false;  ///< at the ends of the range, as the cursors of earlier versions count them
 
   /// Format, filters and compression are not in the text, but it fits no others.
   [[nodiscard]] std::string to_text() const;

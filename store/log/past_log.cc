@@ -5,6 +5,8 @@
 
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
+#include "core/model/predecessor.h"
+#include "store/log/renaming_log.h"
 
 namespace esaas::store {
 namespace {
@@ -15,6 +17,28 @@ bool is_of_what_came_later(IndexKind kind) {
   return kind == IndexKind::kOutcomeLater || kind == IndexKind::kOutcomeWord;
 }
 
+bool is_renamed_from(const event::Event& event, std::uint64_t seq) {
+  const auto [name, until] = model::ownership_of(event.tenant());
+  return name != event.tenant() && until >= seq;
+}
+
+class NameKeepingCursor final : public Cursor {
+ public:
+  NameKeepingCursor(std::unique_ptr<Cursor> cursor, std::uint64_t seq) : cursor_(std::move(cursor)), seq_(seq) {}
+
+  Result<const event::Event*> next() override {
+    ESAAS_TRY(const event::Event* event, cursor_->next());
+    if (event == nullptr || !is_renamed_from(*event, seq_)) return event;
+    as_logged_ = with_logged_names(*event);
+    return &as_logged_;
+  }
+
+ private:
+  std::unique_ptr<Cursor> cursor_;
+  std::uint64_t seq_;
+  event::Event as_logged_;
+};
+
 }  // namespace
 
 Result<void> PastLog::append(Batch) { return fail(ErrorCode::kConflict, "a past view of the log is read-only"); }
@@ -23,7 +47,9 @@ Result<std::optional<IdempotencyEntry>> PastLog::find_idempotency(std::string_vi
 
 Result<std::unique_ptr<Cursor>> PastLog::read(std::uint64_t from_seq, ReadOptions options) const {
   options.to_seq = std::min(options.to_seq, last_seq_);
-  return log_.read(from_seq, options);
+  ESAAS_TRY(auto cursor, log_.read(from_seq, options));
+  if (!names_kept_from_) return cursor;
+  return std::make_unique<NameKeepingCursor>(std::move(cursor), *names_kept_from_);
 }
 
 Result<event::Event> PastLog::read_one(std::uint64_t seq) const {
@@ -31,7 +57,9 @@ Result<event::Event> PastLog::read_one(std::uint64_t seq) const {
     return fail(ErrorCode::kNotFound,
                 "there is no event " + std::to_string(seq) + ": the log ends at " + std::to_string(last_seq_));
   }
-  return log_.read_one(seq);
+  ESAAS_TRY(event::Event event, log_.read_one(seq));
+  if (names_kept_from_ && is_renamed_from(event, *names_kept_from_)) return with_logged_names(std::move(event));
+  return event;
 }
 
 Result<Hash> PastLog::hash_of(std::uint64_t seq) const {

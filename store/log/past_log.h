@@ -18,6 +18,10 @@ class PastLog final : public EventLog {
   PastLog(const EventLog& log, std::uint64_t last_seq, std::int64_t last_time_at_us)
       : log_(log), last_seq_(last_seq), last_time_at_us_(last_time_at_us) {}
 
+  /// A deleted tenant whose name passed on at this event or later (renaming_log.h) is read under the name that it had.
+  /// Call it before the first read.
+  void keep_names_from(std::uint64_t seq) { names_kept_from_ = seq; }
+
   /// kConflict: nobody writes into the past.
   Result<void> append(Batch batch) override;
   [[nodiscard]] std::uint64_t last_seq() const override { return last_seq_; }
@@ -38,6 +42,7 @@ class PastLog final : public EventLog {
   const EventLog& log_;
   std::uint64_t last_seq_;
   std::int64_t last_time_at_us_;
+  std::optional<std::uint64_t> names_kept_from_;
   Tail tail_;
 };
 

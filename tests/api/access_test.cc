@@ -436,7 +436,11 @@ TEST(Access, AnotherTenantsThingsAreInNoList) {
       const bool takes_tenant = !unfiltered.contains(route.path);
       if (*query != '\0' && !takes_tenant) continue;
       const auto response = client->request("GET", std::string(route.path) + query);
-      ASSERT_EQ(response.status, 200U) << name_of(route) << response.body;
+      ASSERT_EQ(response.status, *query == '\0' ? 200U : 404U) << name_of(route) << response.body;
+      if (*query != '\0') {
+        EXPECT_EQ(response.json().at("detail"), "there is no tenant shop") << name_of(route);
+        continue;
+      }
       EXPECT_EQ(response.body.find("search"), std::string::npos) << name_of(route) << response.body;
       EXPECT_EQ(response.body.find("shop"), std::string::npos) << name_of(route) << response.body;
     }

@@ -294,7 +294,7 @@ TEST_F(BillingRoutes, ShowATenantNothingOfTheOthers) {
   publish();
   api_.create_cluster("search");
   const auto theirs = api_.connect(api_.make_token(model::TOKEN_ROLE_BILLING, "other"));
-  EXPECT_EQ(theirs->request("GET", "/v1/bills?tenant=shop").json().at("items").as_array().size(), 0U);
+  EXPECT_EQ(theirs->request("GET", "/v1/bills?tenant=shop").status, 404U);
   EXPECT_EQ(theirs->request("GET", "/v1/rates").json().at("items").as_array().size(), 0U);
   EXPECT_EQ(theirs->request("GET", "/v1/tenants/shop/budget").status, 404U);
   EXPECT_EQ(theirs->request("POST", "/v1/price-lists", kPrices).status, 403U);

@@ -138,5 +138,19 @@ TEST(ClusterRoutes, SameKeyGivesTheSameAnswerAndAnotherBodyAConflict) {
   EXPECT_EQ(other.problem_rule(), "same_key_same_request");
 }
 
+TEST(ClusterRoutes, ASuspendedClusterIsNotGreen) {
+  TestApi api;
+  api.finish("search", api.create_cluster("search").operation_id, model::OPERATION_STATUS_SUCCEEDED);
+  event::Event green;
+  green.set_cluster("search");
+  green.mutable_cluster_health_changed()->mutable_after()->set_status(model::HEALTH_STATUS_GREEN);
+  api.front.append(green);
+  auto client = api.connect();
+  ASSERT_EQ(client->request("GET", "/v1/clusters?health=green").json().at("items").as_array().size(), 1U);
+  ASSERT_EQ(client->request("POST", "/v1/clusters/search/suspend", "{}").status, 202U);
+  EXPECT_EQ(client->request("GET", "/v1/clusters").json().at("items").at(0).at("health"), "unknown");
+  EXPECT_EQ(client->request("GET", "/v1/clusters/search").json().at("health").at("status"), "unknown");
+}
+
 }  // namespace
 }  // namespace esaas::api

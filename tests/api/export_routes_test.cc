@@ -121,7 +121,7 @@ TEST_F(ExportRoutes, ShowATenantNothingOfOthers) {
   const auto other = of("bank", target("csv"));
   EXPECT_EQ(other.status, 200U);
   EXPECT_EQ(std::ranges::count(other.body, '\n'), 1) << "a header alone";
-  EXPECT_EQ(std::ranges::count(of("bank", target("csv", "&tenant=shop")).body, '\n'), 1);
+  EXPECT_EQ(of("bank", target("csv", "&tenant=shop")).status, 404U);
   const auto cursor = get(target("csv")).headers.at("esaas-cursor");
   const auto stolen = of("bank", "/v1/exports/usage?format=csv&cursor=" + cursor);
   EXPECT_EQ(stolen.status, 400U) << stolen.body;

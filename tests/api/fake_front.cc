@@ -77,7 +77,7 @@ Result<loop::Accepted> FakeFront::accept(const loop::Submission& submission) {
   const auto key = submission.caller.tenant + "/" + submission.idempotency_key;
   if (!submission.idempotency_key.empty()) {
     if (const auto found = keys_.find(key); found != keys_.end()) {
-      if (found->second.first != submission.body_hash) {
+      if (!submission.repeats(found->second.first)) {
         return fail(ErrorCode::kConflict, "this Idempotency-Key was used with another request", "Idempotency-Key",
                     "same_key_same_request");
       }
@@ -292,6 +292,14 @@ loop::Accepted FakeFront::must(command::Command command) {
   auto accepted = accept(submission);
   EXPECT_TRUE(accepted.has_value()) << (accepted ? "" : accepted.error().detail);
   return accepted ? *accepted : loop::Accepted{};
+}
+
+void FakeFront::begin_next(const std::string& cluster) {
+  const std::lock_guard lock(mutex_);
+  command::Context context{.now = kTestNow + later, .caller = {}, .next_seq = state_.seq() + 1};
+  context.companions = test_companions();
+  auto events = command::start_next_operation(state_, *state_.find_cluster(cluster), context);
+  if (!events.empty()) stamp_and_append(std::move(events));
 }
 
 void FakeFront::append(event::Event event) {

@@ -69,6 +69,8 @@ class FakeFront : public loop::Front {
   loop::Accepted must(command::Command command);
   /// Appends an event as a reconciler would.
   void append(event::Event event);
+  /// Starts what is queued and may start, as the controller would.
+  void begin_next(const std::string& cluster);
   /// Answers nothing from now on.
   void hold_answers();
   /// Answers every submission that the bounded queue is full.

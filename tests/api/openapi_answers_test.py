@@ -1,8 +1,9 @@
-"""openapi_answers_test.py ANSWERS [--write]: holds the API's description against what the API answers.
+"""openapi_answers_test.py ANSWERS... [--write]: holds the API's description against what the API answers.
 
-ANSWERS is what api_routes_test wrote down of its requests and their answers (ESAAS_RECORDED_ANSWERS). Each answer has to be what the
-description says, without a member that it does not name, and each request and answer has to have an example. --write takes new
-examples from what was answered into api/openapi_examples.json.
+ANSWERS is what api_routes_test (ESAAS_RECORDED_ANSWERS) and served_answers_test.py wrote down of their requests and answers. Each answer,
+refusals too, has to be what the description says, without a member that it does not name, and each request and answer has to have an
+example. An empty list fits any description of its items. So each route has to have answered, and each object that openapi.yaml describes
+has to have been in an answer. --write takes new examples from what was answered into api/openapi_examples.json.
 """
 
 import collections
@@ -19,11 +20,19 @@ import describe  # noqa: E402
 TYPES = {"object": dict, "array": list, "string": str, "integer": int, "boolean": bool, "number": (int, float)}
 MOMENT = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$")
 EXAMPLE_MAX = 1500  # characters: of those that are no longer than this the one that says most
+# Their answers are not held against the description.
+NEED_MORE_THAN_THESE_TESTS = {
+    "controller",  # Kafka
+    "start_single_sign_on", "finish_single_sign_on",  # a provider
+    "cluster_security.users", "get_task_secrets",  # an engine with security
+    "declare_agent_lost", "declare_node_lost", "restore_kept",  # a machine that goes away
+    "list_backups.under_way", "list_backups.failed", "sink_status.stalled"}  # a slow or broken disk or receiver
 
 
 class Checker:
     def __init__(self, document):
         self.document = document
+        self.seen = set()  # ids of the schemas of objects
 
     def resolve(self, value):
         while isinstance(value, dict) and "$ref" in value:
@@ -36,6 +45,7 @@ class Checker:
     def members(self, schema):
         """Of an object: its members, which are required, and the schema of others (None: there are none)."""
         schema = self.resolve(schema)
+        self.seen.add(id(schema))
         properties, required = dict(schema.get("properties", {})), set(schema.get("required", ()))
         others = schema.get("additionalProperties")
         for part in schema.get("allOf", ()):
@@ -80,6 +90,38 @@ class Checker:
         return found
 
 
+def objects_in(checker, schema, name, found):
+    """By id, a name for each object within the schema. Those of the .proto files are generated, like their answers."""
+    name = schema.get("$ref", name).rpartition("/")[2]
+    schema = checker.resolve(schema)
+    if id(schema) in found or re.match(r"(model|state|event)\.", name):
+        return
+    found[id(schema)] = name if "properties" in schema else None
+    for member, one in schema.get("properties", {}).items():
+        objects_in(checker, one, f"{name}.{member}", found)
+    for one in (*schema.get("allOf", ()), *schema.get("oneOf", ()), schema.get("items"), schema.get("additionalProperties")):
+        if isinstance(one, dict):
+            objects_in(checker, one, name, found)
+
+
+def unseen(checker, operations, answered):
+    objects = {}
+    for _, _, operation, _ in operations:
+        for place in operation["responses"].values():
+            if media := media_of(checker, place, "application/json"):
+                objects_in(checker, media["schema"], operation["operationId"], objects)
+    names = {name for key, name in objects.items() if name and key not in checker.seen}
+    return names | {operation["operationId"] for _, _, operation, _ in operations} - answered
+
+
+def refusal_problems(checker, operation, answer):
+    place = operation["responses"].get(str(answer["status"]), operation["responses"].get("default"))
+    content = place and media_of(checker, place, answer["type"])
+    if content is None:
+        return [f": is {answer['type']}, which is not described"]
+    return checker.problems(json.loads(answer["body"]), content["schema"])
+
+
 def operations_of(document):
     """(verb, pattern of the path, operation), the longest literal path first."""
     found = []
@@ -113,19 +155,24 @@ def value_of(example):
     return (is_short, len(set(re.findall(r'"(\w+)":', text))) if is_short else 0, -len(text))
 
 
-def main(answers, write=False):
+def main(files, write=False):
     document = describe.describe()
     checker = Checker(document)
     operations = operations_of(document)
     problems = collections.Counter()
     best = collections.defaultdict(dict)
     count = 0
-    for answer in read(Path(answers)):
+    answered = set()
+    for answer in (one for file in files for one in read(Path(file))):
         target, status, kind = answer["target"].split("?")[0], str(answer["status"]), answer["type"]
         operation = next((one[2] for one in operations if one[0] == answer["method"] and one[1].match(target)), None)
-        if operation is None or status >= "400" or answer["method"] == "HEAD":
+        if operation is None or answer["method"] == "HEAD":
             continue
         name = operation["operationId"]
+        if status >= "400":
+            problems.update(f"{name} {status}{one}" for one in refusal_problems(checker, operation, answer))
+            continue
+        answered.add(name)
         place = operation["responses"].get(status)
         if place is None:
             problems[f"{name}: answers {status}, which is not described"] += 1
@@ -157,6 +204,9 @@ def main(answers, write=False):
         file = TOP / "api/openapi_examples.json"
         examples = {name: dict(sorted(best[name].items())) for name in sorted(best)}
         file.write_text(json.dumps(examples, indent=1, ensure_ascii=False) + "\n")
+    never = unseen(checker, operations, answered)
+    problems.update(f"{name}: was in no answer" for name in never - NEED_MORE_THAN_THESE_TESTS)
+    problems.update(f"{name}: was in an answer, and is listed as needing more" for name in NEED_MORE_THAN_THESE_TESTS - never)
     for problem, times in sorted(problems.items()):
         print(f"{problem} ({times} times)")
     lacking = 0
@@ -171,4 +221,4 @@ def main(answers, write=False):
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1], "--write" in sys.argv))
+    sys.exit(main([one for one in sys.argv[1:] if one != "--write"], "--write" in sys.argv))

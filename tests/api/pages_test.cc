@@ -158,7 +158,7 @@ TEST_F(OperationPages, AreOfWhatIsAskedForAndMayBeSeen) {
   const auto pages = pages_of(*theirs, "/v1/operations?limit=30", [this](const Items&) { finish(10); });
   EXPECT_EQ(all_of(pages, "id").size(), 200U);
   EXPECT_EQ(std::ranges::count(all_of(pages, "tenant"), "other"), 200);
-  EXPECT_TRUE(pages_of(*theirs, "/v1/operations?tenant=shop")[0].empty());
+  EXPECT_EQ(theirs->request("GET", "/v1/operations?tenant=shop").status, 404U);
 }
 
 TEST_F(OperationPages, OfThePastAreAsItWas) {

@@ -170,7 +170,7 @@ TEST_F(PastRoutes, ADiffShowsNobodyMoreThanListsDo) {
   EXPECT_NE(theirs.body.find("theirs"), std::string::npos);
   EXPECT_EQ(theirs.body.find("search"), std::string::npos);
   EXPECT_EQ(theirs.body.find("shop"), std::string::npos);
-  EXPECT_TRUE(admin->request("GET", target + "&tenant=shop").json().at("items").as_array().empty());
+  EXPECT_EQ(admin->request("GET", target + "&tenant=shop").status, 404U);
   const auto seen = viewer->request("GET", target);
   EXPECT_EQ(seen.body.find("\"token\""), std::string::npos);
   const auto all = client_->request("GET", target);

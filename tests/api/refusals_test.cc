@@ -163,5 +163,23 @@ TEST(AuditCsv, HasNamesLocalTimesAndWhatWasChanged) {
   EXPECT_EQ(admin->request("GET", "/v1/audit?time_zone=UTC").problem_rule(), "csv_only");
 }
 
+TEST(RefusedRequests, AreInTheAuditOfTheirClusterUnlessItIsAnotherTenants) {
+  TestApi api;
+  api.front.notes_refusals = true;
+  api.create_cluster("search");
+  const std::uint64_t revision = api.front.cluster("search")->revision();
+  auto admin = api.connect();
+  api.connect(api.make_token(model::TOKEN_ROLE_VIEWER, "shop"))
+      ->request("DELETE", "/v1/clusters/search?confirm=search");
+  admin->request("POST", "/v1/operations",
+                 R"({"cluster":"search","request":{"scale":{"group":"data","count":99999}}})");
+  api.connect(api.make_token(model::TOKEN_ROLE_ADMIN, "other"))
+      ->request("DELETE", "/v1/clusters/search?confirm=search");
+  api.connect("esaas_unknown")->request("DELETE", "/v1/clusters/search?confirm=search");
+  EXPECT_EQ(admin->request("GET", "/v1/audit?action=request").json().at("count"), 4);
+  EXPECT_EQ(admin->request("GET", "/v1/audit?action=request&cluster=search").json().at("count"), 2);
+  EXPECT_EQ(api.front.cluster("search")->revision(), revision);
+}
+
 }  // namespace
 }  // namespace esaas::api

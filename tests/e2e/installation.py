@@ -245,7 +245,7 @@ repository_root = "{self.repositories}"
                 self.wait("the embedded Mesos ends", lambda: not Path(f"/proc/{pid}/cmdline").exists(), timeout=10)
             except ProcessLookupError:
                 pass
-        programs = ("haproxy", "node", "rsyslogd", "python3", "prometheus-elasticsearch-exporter")
+        programs = ("haproxy", "node", "rsyslogd", "python3", "prometheus-elasticsearch-exporter", "sleep")
         for pid in self.processes() + [pid for program in programs for pid in self.companions(program)]:
             with contextlib.suppress(ProcessLookupError):  # it ended by itself
                 os.kill(pid, signal.SIGKILL)

@@ -449,6 +449,34 @@ TEST_F(UsageFiles, OfCloudEventsAreCountedOnceHoweverTheyAreSentAgain) {
     ASSERT_TRUE(two_days.contains(id)) << event;
     EXPECT_EQ(two_days.at(id), event);
   }
+  // Exports at any moments, some at the very end of an interval, each overlapping the one before.
+  const auto is_within_an_hour = [](const auto& one) { return one.second.contains("to_seq"); };
+  const auto ending = std::ranges::find_if(day, is_within_an_hour);
+  ASSERT_NE(ending, day.end());
+  std::set<Time> moments{*parse_rfc3339(json::parse(ending->second).at("data").at("to").as_string().c_str())};
+  for (int i = 1; i <= 8; ++i) moments.insert(begin + std::chrono::seconds{i * 10'007});
+  moments.insert(begin + std::chrono::hours{24});
+  std::map<std::string, std::string> overlapping;
+  std::size_t adjoining = 0;
+  Time before = begin;
+  for (const Time moment : moments) {
+    overlapping.merge(ids(std::max(begin, before - std::chrono::minutes{50}), moment));
+    adjoining += ids(before, moment).size();
+    before = moment;
+  }
+  EXPECT_EQ(overlapping, day);
+  EXPECT_EQ(adjoining, day.size());
+}
+
+TEST_F(UsageFiles, OfCloudEventsGoOnAsAnEarlierVersionsCursorCountedThem) {
+  UsagePlace earlier = place(UsageFileFormat::kCloudEvents);
+  earlier.to = *parse_rfc3339("2016-10-12T00:30:00Z");
+  EXPECT_THAT(whole(log_, earlier), ::testing::Not(::testing::HasSubstr("T00:30:00")));
+  earlier.cuts_cloud_events = true;
+  ASSERT_THAT(earlier.to_text(), StartsWith("1."));
+  UsagePlace resumed = place(UsageFileFormat::kCloudEvents);
+  ASSERT_TRUE(resumed.read(earlier.to_text()));
+  EXPECT_THAT(whole(log_, resumed), ::testing::HasSubstr("T00:30:00"));
 }
 
 TEST_F(UsageFiles, MarkWhatIsOpenAndGoBackToTheBeginning) {

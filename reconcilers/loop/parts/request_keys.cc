@@ -22,7 +22,7 @@ std::optional<Result<Accepted>> RequestKeys::find(const Submission& submission) 
   if (submission.idempotency_key.empty()) return std::nullopt;
   const std::string key = scoped_key(submission);
   if (const auto found = under_way_.find(key); found != under_way_.end()) {
-    if (found->second.body_hash != submission.body_hash) return std::unexpected(another_body());
+    if (!submission.repeats(found->second.body_hash)) return std::unexpected(another_body());
     Accepted again = found->second.accepted;
     again.replayed = true;
     return again;
@@ -32,7 +32,7 @@ std::optional<Result<Accepted>> RequestKeys::find(const Submission& submission) 
   if (!stored->has_value()) return std::nullopt;
   const store::IdempotencyEntry& entry = **stored;
   if (entry.seq < state::first_own_seq(journal_.state().find_tenant(submission.caller.tenant))) return std::nullopt;
-  if (entry.body_hash != submission.body_hash) return std::unexpected(another_body());
+  if (!submission.repeats(entry.body_hash)) return std::unexpected(another_body());
   return Accepted{.operation_id = entry.operation_id, .seq = entry.seq, .revision = entry.revision, .replayed = true};
 }
 

@@ -58,6 +58,8 @@ TEST_F(ControllerTest, TheSameKeyGivesTheSameAnswerAndAnotherBodyAConflict) {
   const auto other = submit(first);
   ASSERT_FALSE(other);
   EXPECT_EQ(other.error().code, ErrorCode::kConflict);
+  first.spaced_body_hash = "a";
+  EXPECT_TRUE(submit(first).value().replayed) << "an earlier version hashed the body with its white space";
 }
 
 TEST_F(ControllerTest, BelowTheReserveNothingIsAccepted) {
