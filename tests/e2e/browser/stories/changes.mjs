@@ -75,6 +75,8 @@ export default {
     await operator.sees("This is not valid JSON.");
     await typeJson('{"cluster.name": "other"}');
     await operator.sees("cluster.name", operator.area.getByRole("alert"));
+    await typeJson('{"persistent": {"indices.recovery.max_bytes_per_sec": "1mb"}, "transient": {}}');
+    await operator.sees(operator.say("This editor does not change {name} settings.", { name: "persistent" }));
     await typeJson('{"http.max_content_length": "much"}');
     await operator.press("Rehearse on a throwaway node");
     await operator.sees("Failed", operator.area.getByRole("status"));

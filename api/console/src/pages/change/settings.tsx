@@ -70,7 +70,7 @@ function Editor({ cluster, scope, settings }: ClusterProps & { scope: Scope; set
   const [opened] = useState(current);
   const [text, setText] = useState(() => toJson(opened));
   const [mode, setMode] = useState("form");
-  const { values, error } = fromJson(text);
+  const { values, error } = fromJson(text, typeof scope === "string" ? scope : "", opened);
   const changes = values ? changesBetween(opened, values) : [];
   const changed = changes.length > 0 || undefined;
 
