@@ -1,5 +1,5 @@
 // esaas apply -f clusters.yaml: clusters as a file has them. What differs is shown, with what it comes to, before any
-// of it is done.
+// of it is done. esaas cluster edit: the same with a file that an editor is given.
 
 #include <unistd.h>
 
@@ -7,13 +7,18 @@
 #include <boost/json/serialize.hpp>
 
 #include <algorithm>
+#include <filesystem>
 #include <iostream>
 #include <memory>
 
 #include "api/cli/batch_command.h"
+#include "api/cli/cluster_definition.h"
 #include "api/cli/commands.h"
 #include "api/cli/data_file.h"
 #include "api/cli/desired_changes.h"
+#include "api/cli/editor.h"
+#include "api/cli/yaml_text.h"
+#include "api/http/target.h"
 #include "core/base/proto_json.h"
 
 namespace esaas::api::cli {
@@ -28,27 +33,96 @@ struct ApplyOptions {
   ChangeOptions change;
 };
 
-/// {"clusters": [...]}, a list, or one cluster.
-Result<json::array> clusters_in(const std::string& path) {
-  ESAAS_TRY(json::value file, read_data_file(path));
-  if (auto* object = file.if_object(); object != nullptr && object->contains("clusters")) {
-    json::value clusters = std::move(object->at("clusters"));
-    file = std::move(clusters);
+struct ClusterInFile {
+  json::value value;
+  std::string path;
+};
+
+/// Such a key may hold anchors, so it is no mistake. Those that begin with x- are meant so.
+void warn_of_other_keys(const DataFile& file, const json::object& document, const std::string& above,
+                        FileMistakes& mistakes) {
+  for (const auto& member : document) {
+    const std::string key(member.key());
+    if (key == "clusters" || key.starts_with("x-")) continue;
+    std::cerr << file.path << ":" << mistakes.line_of(above + key) << ": " << key
+              << " is ignored: only clusters is read, and keys that begin with x- may hold anchors\n";
   }
-  if (const auto* object = file.if_object(); object != nullptr && !object->contains("name")) {
-    return fail(ErrorCode::kInvalidArgument, path + " has neither \"clusters\" nor a cluster's \"name\"", "clusters",
-                "required");
-  }
-  if (file.is_object()) file = json::array{std::move(file)};
-  if (file.is_array()) return std::move(file.get_array());
-  return fail(ErrorCode::kInvalidArgument, path + " contains no clusters", "clusters", "array");
 }
 
-/// The operations for one cluster, each with what it comes to.
-Result<json::array> planned(const Session& session, const json::value& cluster,
+/// {"clusters": [...]}, a list, or one cluster; in each document.
+Result<void> add_clusters(const DataFile& file, const json::value& value, const std::string& path,
+                          FileMistakes& mistakes, std::vector<ClusterInFile>& clusters) {
+  if (const auto* list = value.if_array()) {
+    for (std::size_t at = 0; at < list->size(); ++at)
+      ESAAS_CHECK(add_clusters(file, (*list)[at], path + "[" + std::to_string(at) + "]", mistakes, clusters));
+    return {};
+  }
+  const auto* object = value.if_object();
+  if (object != nullptr && object->contains("clusters")) {
+    const std::string above = path.empty() ? "" : path + ".";
+    warn_of_other_keys(file, *object, above, mistakes);
+    return add_clusters(file, object->at("clusters"), above + "clusters", mistakes, clusters);
+  }
+  if (object == nullptr && !path.ends_with(']'))
+    return fail(ErrorCode::kInvalidArgument, file.path + " contains no clusters", "clusters", "array");
+  if (path.empty() && !object->contains("name")) {
+    return fail(ErrorCode::kInvalidArgument, file.path + " has neither \"clusters\" nor a cluster's \"name\"",
+                "clusters", "required");
+  }
+  clusters.push_back({value, path});
+  return {};
+}
+
+/// Of what `cluster show -o json` printed, which somebody may have edited since.
+Result<void> take_definition(json::object& shown) {
+  json::object body;
+  for (const char* member : {"name", "tenant", "labels", "spec"}) {
+    if (shown.contains(member)) body[member] = shown.at(member);
+  }
+  model::CreateCluster cluster;
+  ESAAS_CHECK(from_json(body, cluster));
+  cluster.mutable_spec();
+  shown = definition_of(to_json(cluster));
+  shown.erase("autoscaling");
+  return {};
+}
+
+json::object step_of(const std::string& cluster, const DesiredChange& change) {
+  json::object step{{"cluster", cluster}, {"what", change.what}};
+  if (change.scaler) {
+    step["autoscaling"] = json::object{{"group", change.scaler->group}, {"policy", change.scaler->policy}};
+  } else {
+    step["request"] = to_json(change.request);
+  }
+  return step;
+}
+
+json::object operation_of(const json::object& step) {
+  return {{"cluster", step.at("cluster")}, {"request", step.at("request")}};
+}
+
+Result<json::object> send_step(const Session& session, const ChangeOptions& options, const json::object& step) {
+  if (step.contains("request")) return send_change(session, options, "POST", "/v1/operations", operation_of(step));
+  const std::string target =
+      cluster_path(cell(step, "cluster"), "/autoscaling/" + http::percent_encode(cell(step, "autoscaling.group")));
+  const json::value& policy = step.at("autoscaling").at("policy");
+  if (policy.is_null()) return send_change(session, options, "DELETE", target, {});
+  return send_change(session, options, "PUT", target, {{"policy", policy}});
+}
+
+/// Not what needs a cluster or a group that an earlier step makes.
+bool can_be_previewed(const DesiredChange& change, const json::object* now) {
+  if (now == nullptr) return change.request.has_create();
+  return !change.scaler ||
+         std::ranges::any_of(now->at("spec").at("node_groups").as_array(), [&](const json::value& one) {
+           return cell(one.as_object(), "name") == change.scaler->group;
+         });
+}
+
+/// The steps for one cluster, each with what it comes to.
+Result<json::array> planned(const Session& session, const json::object& wanted,
                             const std::vector<std::string>& full_restarts) {
-  const auto* wanted = cluster.if_object();
-  const std::string name = wanted == nullptr ? "-" : cell(*wanted, "name");
+  const std::string name = cell(wanted, "name");
   if (name == "-") return fail(ErrorCode::kInvalidArgument, "a cluster needs a name", "name", "required");
   const auto now = session.get(cluster_path(name));
   if (!now && now.error().code != ErrorCode::kNotFound) return std::unexpected(now.error());
@@ -58,38 +132,52 @@ Result<json::array> planned(const Session& session, const json::value& cluster,
                     "` brings it back",
                 "", "cluster_not_deleted");
   }
-  ESAAS_TRY(auto changes, desired_changes(*wanted, now ? &*now : nullptr));
+  ESAAS_TRY(auto changes, desired_changes(wanted, now ? &*now : nullptr));
   ChangeOptions look;
   look.dry_run = true;
-  json::array operations;
+  json::array steps;
   const bool may_stop = std::ranges::find(full_restarts, name) != full_restarts.end();
   for (DesiredChange& change : changes) {
     if (may_stop && change.request.has_upgrade()) change.request.mutable_upgrade()->set_confirm(name);
-    const json::object request{{"cluster", name}, {"request", to_json(change.request)}};
-    ESAAS_TRY(const json::object preview, send_change(session, look, "POST", "/v1/operations", request));
-    const auto* consequences = preview.if_contains("consequences");
-    operations.push_back(
-        json::object{{"cluster", name},
-                     {"what", change.what},
-                     {"request", request.at("request")},
-                     {"consequences", consequences == nullptr ? json::value(json::array()) : *consequences}});
+    json::object step = step_of(name, change);
+    auto preview = can_be_previewed(change, now ? &*now : nullptr) ? send_step(session, look, step) : json::object();
+    if (!preview) {
+      preview.error().field = field_of_cluster(wanted, change, preview.error().field);
+      return std::unexpected(std::move(preview).error());
+    }
+    step["consequences"] = preview->contains("consequences") ? preview->at("consequences") : json::value(json::array());
+    steps.push_back(std::move(step));
   }
-  return operations;
+  return steps;
 }
 
 Result<json::array> plan(const Session& session, const ApplyOptions& options) {
-  ESAAS_TRY(const json::array clusters, clusters_in(options.file));
+  ESAAS_TRY(const DataFile file, open_data_file(options.file));
+  FileMistakes mistakes(file);
+  std::vector<ClusterInFile> clusters;
+  ESAAS_CHECK(add_clusters(file, file.value, "", mistakes, clusters));
+  const auto check = [&](const json::object& mended) -> Result<void> {
+    ESAAS_CHECK(planned(session, mended, options.full_restarts));
+    return {};
+  };
   json::array all;
-  for (std::size_t at = 0; at < clusters.size(); ++at) {
-    auto operations = planned(session, clusters[at], options.full_restarts);
-    if (!operations) {
-      Error error = std::move(operations).error();
-      const std::string name = clusters[at].is_object() ? cell(clusters[at].get_object(), "name") : "-";
-      error.detail = (name == "-" ? "cluster " + std::to_string(at + 1) : name) + ": " + error.detail;
-      return std::unexpected(std::move(error));
+  for (auto& [value, path] : clusters) {
+    json::object cluster = value.is_object() ? std::move(value.get_object()) : json::object();
+    if (cluster.contains("revision")) ESAAS_CHECK(take_definition(cluster));
+    ESAAS_CHECK(make_lists(cluster));
+    auto operations = planned(session, cluster, options.full_restarts);
+    if (operations) {
+      all.insert(all.end(), operations->begin(), operations->end());
+      continue;
     }
-    for (json::value& operation : *operations) all.push_back(std::move(operation));
+    if (!is_of_the_request(operations.error())) return operations;
+    const std::string name = cell(cluster, "name");
+    const std::size_t first = mistakes.found.size();
+    mistakes.find(std::move(operations).error(), cluster, {.in_file = path}, check);
+    for (std::size_t at = first; at < mistakes.found.size() && name != "-"; ++at)
+      mistakes.found[at].error.detail.insert(0, name + ": ");
   }
+  if (!mistakes.found.empty()) return std::unexpected(mistakes.as_one());
   return all;
 }
 
@@ -135,10 +223,52 @@ int apply(const Session& session, const ApplyOptions& options) {
     return kRefused;
   }
   json::array batch;
-  for (const json::value& operation : *operations) {
-    batch.push_back(json::object{{"cluster", operation.at("cluster")}, {"request", operation.at("request")}});
+  for (const json::value& step : *operations) {
+    if (step.as_object().contains("request")) batch.push_back(operation_of(step.as_object()));
   }
-  return run_batch(session, options.change, batch);
+  int code = run_batch(session, options.change, batch);
+  for (const json::value& step : *operations) {
+    if (!step.as_object().contains("autoscaling")) continue;
+    const auto sent = send_step(session, options.change, step.as_object());
+    if (!sent) code = std::max(code, print_error(sent.error()));
+  }
+  return code;
+}
+
+/// The file stays if it was not applied, so that nothing typed is lost.
+int edit(const Session& session, const std::string& cluster, ApplyOptions& options) {
+  const auto read = [&]() -> Result<std::string> {
+    ESAAS_TRY(const json::object shown, session.get(cluster_path(cluster)));
+    return to_yaml(definition_of(shown));
+  };
+  const auto before = read();
+  if (!before) return print_error(before.error());
+  const auto file = edit_in_editor(cluster + ".yaml", *before);
+  if (!file) return print_error(file.error());
+  options.file = file->string();
+  auto now = read();
+  if (now && *now != *before) {
+    now = fail(ErrorCode::kConflict, "somebody changed " + cluster + " meanwhile, and the file would take that back");
+  }
+  const int code = now ? apply(session, options) : print_error(now.error());
+  if (code != kSuccess) {
+    std::cerr << "Your version is in " << options.file << ": esaas apply -f " << options.file << "\n";
+  } else {
+    std::error_code ignored;
+    std::filesystem::remove_all(file->parent_path(), ignored);
+  }
+  return code;
+}
+
+void add_apply_options(CLI::App& command, ApplyOptions& options) {
+  command.add_option("--reason", options.change.reason, "Reason for the change, kept in the audit log");
+  command.add_option("--timeout", options.change.timeout_s, "Timeout of --wait for each operation, in seconds")
+      ->capture_default_str();
+  command.add_flag("--wait,-w", options.change.wait, "Wait until all operations have ended and show their progress");
+  command.add_flag("--dry-run,-n", options.change.dry_run, "Only show the differences");
+  command.add_option("--confirm", options.full_restarts,
+                     "Repeat the name of a cluster whose upgrade needs a full restart; may be repeated");
+  command.add_flag("--yes,-y", options.is_confirmed, "Do not ask for confirmation");
 }
 
 }  // namespace
@@ -148,20 +278,24 @@ void add_apply_command(CLI::App& app, Session& session, Action& action) {
   auto* command =
       app.add_subcommand("apply", "Apply cluster definitions from a file, after a preview of the differences");
   command
-      ->add_option("--file,-f", options->file,
-                   "YAML or JSON with clusters in the format of POST /v1/clusters; fields that are not in the file do "
-                   "not change")
+      ->add_option(
+          "--file,-f", options->file,
+          "YAML or JSON with clusters as `cluster show -o yaml` prints them; fields that are not in the file do "
+          "not change")
       ->required();
-  command->add_option("--reason", options->change.reason, "Reason for the change, kept in the audit log");
-  command->add_option("--timeout", options->change.timeout_s, "Timeout of --wait for each operation, in seconds")
-      ->capture_default_str();
-  command->add_flag("--wait,-w", options->change.wait, "Wait until all operations have ended and show their progress");
-  command->add_flag("--dry-run,-n", options->change.dry_run, "Only show the differences");
-  command->add_option("--confirm", options->full_restarts,
-                      "Repeat the name of a cluster whose upgrade needs a full restart; may be repeated");
-  command->add_flag("--yes,-y", options->is_confirmed, "Do not ask for confirmation");
+  add_apply_options(*command, *options);
   command->callback(
       [options, &session, &action] { action = [options, &session] { return apply(session, *options); }; });
+
+  auto edited = std::make_shared<ApplyOptions>();
+  auto cluster = std::make_shared<std::string>();
+  auto* editing =
+      app.get_subcommand("cluster")->add_subcommand("edit", "Change a cluster's definition in $EDITOR, and apply it");
+  editing->add_option("cluster", *cluster, "The cluster's name")->required();
+  add_apply_options(*editing, *edited);
+  editing->callback([edited, cluster, &session, &action] {
+    action = [edited, cluster, &session] { return edit(session, *cluster, *edited); };
+  });
 }
 
 }  // namespace esaas::api::cli

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <iostream>
 #include <memory>
+#include <optional>
 
 #include "api/cli/commands.h"
 #include "api/cli/data_file.h"
@@ -18,6 +19,7 @@ namespace json = boost::json;
 
 /// Of one request, as the server takes them.
 constexpr std::size_t kOperationsMax = 4096;
+constexpr std::size_t kPreviewsMax = 100;
 
 struct BatchOptions {
   std::string file;
@@ -32,19 +34,34 @@ std::string cluster_of(const json::value& operation) {
   return cluster == "-" ? cell(*object, "request.create.name") : cluster;
 }
 
-int submit_file(const Session& session, const BatchOptions& options) {
-  auto file = read_data_file(options.file);
+int submit_file(const Session& session, BatchOptions& options) {
+  auto file = open_data_file(options.file);
   if (!file) return print_error(file.error());
-  if (auto* object = file->if_object(); object != nullptr && object->contains("operations")) {
-    json::value operations = std::move(object->at("operations"));
-    *file = std::move(operations);
+  json::value operations = file->value;
+  if (const auto* object = file->value.if_object()) {
+    const bool is_wrapped = object->contains("operations");
+    operations = is_wrapped ? object->at("operations") : file->value;
+    options.change.place.in_file = is_wrapped ? "operations" : "";
   }
-  if (file->is_object()) *file = json::array{std::move(*file)};
-  if (!file->is_array()) {
+  if (operations.is_object()) operations = json::array{std::move(operations)};
+  if (!operations.is_array()) {
     return print_error(
         {ErrorCode::kInvalidArgument, options.file + " does not contain a list of operations", "file", "array"});
   }
-  return run_batch(session, options.change, file->get_array());
+  options.change.file = std::make_shared<const DataFile>(std::move(*file));
+  return run_batch(session, options.change, operations.get_array());
+}
+
+/// "clusters.yaml:7: ", of the item's field that is refused; empty without a file.
+std::string where_in_file(std::optional<FileMistakes>& mistakes, const ChangeOptions& change, std::size_t index,
+                          const std::string& field) {
+  if (!mistakes) return "";
+  const std::string inner = field.substr(std::min(field.find(']'), field.size() - 1) + 1);
+  const bool is_whole_file = change.place.in_file.empty() && change.file->value.is_object();
+  const std::size_t line =
+      mistakes->line_of(is_whole_file ? inner.substr(inner.empty() ? 0 : 1)
+                                      : change.place.in_file + "[" + std::to_string(index) + "]" + inner);
+  return line == 0 ? "" : change.file->path + ":" + std::to_string(line) + ": ";
 }
 
 }  // namespace
@@ -53,28 +70,40 @@ int run_batch(const Session& session, const ChangeOptions& change, const json::a
   int code = kSuccess;
   std::vector<std::string> accepted;
   json::array answers;
-  for (std::size_t begin = 0; begin < operations.size(); begin += kOperationsMax) {
-    const std::size_t end = std::min(operations.size(), begin + kOperationsMax);
+  std::optional<FileMistakes> mistakes;
+  if (change.file != nullptr) mistakes.emplace(*change.file);
+  ChangeOptions of_batch;
+  of_batch.dry_run = change.dry_run;
+  const std::size_t most = change.dry_run ? kPreviewsMax : kOperationsMax;
+  for (std::size_t begin = 0; begin < operations.size(); begin += most) {
+    const std::size_t end = std::min(operations.size(), begin + most);
     json::array part(operations.begin() + begin, operations.begin() + end);
     if (!change.reason.empty()) {
       for (json::value& operation : part) {
         if (operation.is_object()) operation.get_object().emplace("reason", change.reason);
       }
     }
-    const auto answer = send_change(session, {}, "POST", "/v1/operations/batch", {{"operations", std::move(part)}});
+    const auto answer =
+        send_change(session, of_batch, "POST", "/v1/operations/batch", {{"operations", std::move(part)}});
     if (!answer) return print_error(answer.error());
     std::size_t at = begin;
     for (const json::value& value : answer->at("results").as_array()) {
       const json::object& result = value.as_object();
-      const json::value& operation = operations[at++];
+      const json::value& operation = operations[at];
       answers.push_back(value);
       if (const auto* taken = result.if_contains("accepted")) {
         accepted.push_back(cell(taken->as_object(), "operation_id"));
         if (!session.json) std::cout << accepted.back() << " accepted for " << cluster_of(operation) << "\n";
+      } else if (const auto* preview = result.if_contains("preview")) {
+        if (!session.json)
+          std::cout << cluster_of(operation) << ": would be accepted\n"
+                    << field(preview->as_object(), {"consequences", "consequences"});
       } else {
-        std::cerr << "esaas: " << cell(result, "problem.detail") << " (rule " << cell(result, "problem.rule") << ")\n";
+        std::cerr << "esaas: " << where_in_file(mistakes, change, at, cell(result, "problem.field"))
+                  << cell(result, "problem.detail") << " (rule " << cell(result, "problem.rule") << ")\n";
         code = kRefused;
       }
+      ++at;
     }
   }
   if (session.json) std::cout << json::serialize(answers) << "\n";
@@ -96,6 +125,8 @@ void add_batch_command(CLI::App& operation, Session& session, Action& action) {
   command->add_option("--timeout", options->change.timeout_s, "Timeout of --wait for each operation, in seconds")
       ->capture_default_str();
   command->add_flag("--wait,-w", options->change.wait, "Wait until all operations have ended and show their progress");
+  command->add_flag("--dry-run,-n", options->change.dry_run,
+                    "Show the consequences of each, as if it were the only one");
   command->callback(
       [options, &session, &action] { action = [options, &session] { return submit_file(session, *options); }; });
 }

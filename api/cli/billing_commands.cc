@@ -11,7 +11,6 @@
 #include <optional>
 
 #include "api/cli/commands.h"
-#include "api/cli/data_file.h"
 #include "api/http/target.h"
 #include "core/billing/bill_kind.h"
 #include "core/billing/money.h"
@@ -50,8 +49,8 @@ std::string done_or_not(const ChangeOptions& change, const std::string& what) {
   return change.dry_run ? what + " would be accepted; nothing is changed" : what + " is in the log";
 }
 
-int publish(const Session& session, const BillingOptions& options) {
-  const auto body = read_data_object(options.file);
+int publish(const Session& session, BillingOptions& options) {
+  const auto body = read_body(options.file, options.change);
   if (!body) return print_error(body.error());
   return print(session, send_change(session, options.change, "POST", "/v1/price-lists", *body),
                done_or_not(options.change, "the price list"));
@@ -163,12 +162,48 @@ int print_prices(const Session& session) {
                                      {"CLUSTER/H", "cluster"}});
 }
 
-/// One bill with its lines, or many with their sums.
+std::vector<Column> line_columns() {
+  return {{"CLUSTER", "cluster"},        {"KIND", "kind"},       {"PRICE LIST", "price_list"},
+          {"FACTOR", "factor_permille"}, {"TEXT", "text"},       {"AMOUNT", "amount"},
+          {"FROM SEQ", "first_seq"},     {"TO SEQ", "last_seq"}, {"UNIT-HOURS", "unit_hours"},
+          {"UNIT PRICE", "unit_price"}};
+}
+
+json::array lines_of(const json::object& bill) {
+  json::array lines = bill.at("lines").as_array();
+  for (json::value& line : lines) add_use(line.as_object());
+  return lines;
+}
+
+/// One table, whose amounts add up to the bills.
+std::string bills_as_csv(const json::array& bills) {
+  const std::vector<Column> of_bill{{"TENANT", "tenant"}, {"MONTH", "month"}, {"CURRENCY", "currency"}};
+  json::array lines;
+  for (const json::value& bill : bills) {
+    for (json::value& line : lines_of(bill.as_object())) {
+      for (const Column& column : of_bill) line.as_object()[column.path] = bill.at(column.path);
+      lines.push_back(std::move(line));
+    }
+  }
+  std::vector<Column> columns = line_columns();
+  columns.insert(columns.end(), of_bill.begin(), of_bill.end());
+  return csv(lines, columns);
+}
+
+/// Each bill with its sum and its lines.
 int print_bills(const Session& session, const std::string& target) {
   const auto items = session.list(target, 0);
   if (!items) return print_error(items.error());
   if (session.json) {
     std::cout << json::serialize(*items) << "\n";
+    return kSuccess;
+  }
+  for (const json::value& bill : *items) {
+    if (!bill.as_object().contains("warning")) continue;
+    std::cerr << cell(bill.as_object(), "tenant") << ": " << cell(bill.as_object(), "warning") << "\n";
+  }
+  if (session.output == "csv") {
+    std::cout << bills_as_csv(*items);
     return kSuccess;
   }
   for (const auto& item : *items) {
@@ -179,18 +214,7 @@ int print_bills(const Session& session, const std::string& target) {
     } else {
       std::cout << cell(bill, "total") << " " << cell(bill, "currency") << "\n";
     }
-    json::array lines = bill.at("lines").as_array();
-    for (json::value& line : lines) add_use(line.as_object());
-    std::cout << session.text_of(lines, {{"CLUSTER", "cluster"},
-                                         {"KIND", "kind"},
-                                         {"PRICE LIST", "price_list"},
-                                         {"FACTOR", "factor_permille"},
-                                         {"TEXT", "text"},
-                                         {"AMOUNT", "amount"},
-                                         {"FROM SEQ", "first_seq"},
-                                         {"TO SEQ", "last_seq"},
-                                         {"UNIT-HOURS", "unit_hours"},
-                                         {"UNIT PRICE", "unit_price"}});
+    std::cout << session.text_of(lines_of(bill), line_columns());
   }
   if (items->empty()) std::cout << "nothing is owed\n";
   return kSuccess;

@@ -127,25 +127,47 @@ int wait_for_operation(const Session& session, const std::string& operation, std
   }
 }
 
+Result<json::object> read_body(const std::string& path, ChangeOptions& options) {
+  ESAAS_TRY(DataFile file, open_data_object(path));
+  options.file = std::make_shared<const DataFile>(std::move(file));
+  return options.file->value.get_object();
+}
+
+FileMistakes::Check dry_run_of(const Session& session, const ChangeOptions& options, std::string_view method,
+                               const std::string& target) {
+  ChangeOptions look;
+  look.reason = options.reason;
+  look.dry_run = true;
+  return [&session, look, method, target](const json::object& body) -> Result<void> {
+    ESAAS_CHECK(send_change(session, look, method, target, body));
+    return {};
+  };
+}
+
 Result<json::object> send_change(const Session& session, const ChangeOptions& options, std::string_view method,
-                                 std::string target, const json::object& body) {
+                                 const std::string& target, const json::object& body) {
   if (!session.at.empty()) {
     return fail(ErrorCode::kInvalidArgument, "--at: past states are read-only", "at", "only_read");
   }
-  Query query{.method = method, .target = std::move(target), .body = body.empty() ? "" : json::serialize(body)};
+  Query query{.method = method, .target = target, .body = body.empty() ? "" : json::serialize(body)};
   if (options.dry_run) query.target += query.target.find('?') == std::string::npos ? "?dry_run=true" : "&dry_run=true";
   if (!options.reason.empty()) query.headers.emplace_back("X-Reason", options.reason);
   if (!options.idempotency_key.empty()) query.headers.emplace_back("Idempotency-Key", options.idempotency_key);
   if (!options.if_match.empty()) query.headers.emplace_back("If-Match", "\"" + options.if_match + "\"");
   ESAAS_TRY(const auto client, session.connect());
   ESAAS_TRY(auto reply, client->send(query));
-  ESAAS_TRY(const auto good, expect_success(std::move(reply)));
-  return to_object(good);
+  auto good = expect_success(std::move(reply));
+  if (good) return to_object(*good);
+  if (options.file == nullptr) return std::unexpected(std::move(good).error());
+  FileMistakes mistakes(*options.file);
+  json::object mended = body;
+  mistakes.find(std::move(good).error(), mended, options.place, dry_run_of(session, options, method, target));
+  return std::unexpected(mistakes.as_one());
 }
 
-int run_change(const Session& session, const ChangeOptions& options, std::string_view method, std::string target,
+int run_change(const Session& session, const ChangeOptions& options, std::string_view method, const std::string& target,
                const json::object& body) {
-  const auto answer = send_change(session, options, method, std::move(target), body);
+  const auto answer = send_change(session, options, method, target, body);
   if (!answer) return print_error(answer.error());
   if (options.dry_run) {
     if (session.json) {
@@ -174,10 +196,10 @@ int run_change(const Session& session, const ChangeOptions& options, std::string
   return outcome;
 }
 
-int run_logged_change(const Session& session, const ChangeOptions& options, std::string_view method, std::string target,
-                      const json::object& body, const std::string& done) {
-  if (options.dry_run) return run_change(session, options, method, std::move(target), body);
-  const auto answer = send_change(session, options, method, std::move(target), body);
+int run_logged_change(const Session& session, const ChangeOptions& options, std::string_view method,
+                      const std::string& target, const json::object& body, const std::string& done) {
+  if (options.dry_run) return run_change(session, options, method, target, body);
+  const auto answer = send_change(session, options, method, target, body);
   if (!answer) return print_error(answer.error());
   std::cout << (session.json ? json::serialize(*answer) : done) << "\n";
   return kSuccess;

@@ -5,9 +5,11 @@
 #include <boost/json/object.hpp>
 
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 
+#include "api/cli/file_mistakes.h"
 #include "api/cli/session.h"
 
 namespace esaas::api::cli {
@@ -19,19 +21,29 @@ struct ChangeOptions {
   bool dry_run = false;
   bool wait = false;
   std::uint32_t timeout_s = 1800;
+  /// Where the body was read from: a refusal then lists all mistakes of that file.
+  std::shared_ptr<const DataFile> file = {};
+  PlaceInFile place = {};
 };
+
+/// Reads a file that holds an object, and notes it in the options.
+Result<boost::json::object> read_body(const std::string& path, ChangeOptions& options);
+
+/// Sends a body as a dry run.
+FileMistakes::Check dry_run_of(const Session& session, const ChangeOptions& options, std::string_view method,
+                               const std::string& target);
 
 /// Sends the change and gives the answer.
 Result<boost::json::object> send_change(const Session& session, const ChangeOptions& options, std::string_view method,
-                                        std::string target, const boost::json::object& body);
+                                        const std::string& target, const boost::json::object& body);
 
 /// Sends the change; then prints what was accepted, or the preview; or waits.
-int run_change(const Session& session, const ChangeOptions& options, std::string_view method, std::string target,
+int run_change(const Session& session, const ChangeOptions& options, std::string_view method, const std::string& target,
                const boost::json::object& body);
 
 /// The same for a change that is no operation, and is `done` once it is logged.
-int run_logged_change(const Session& session, const ChangeOptions& options, std::string_view method, std::string target,
-                      const boost::json::object& body, const std::string& done);
+int run_logged_change(const Session& session, const ChangeOptions& options, std::string_view method,
+                      const std::string& target, const boost::json::object& body, const std::string& done);
 
 /// Follows an operation to its end: each new step and each hold on standard error, the outcome on standard output.
 /// kSuccess, kOperationFailed, or kWaitEnded.

@@ -37,9 +37,9 @@ void add_session_options(CLI::App& app, Session& session) {
       ->envname("ESAAS_CA_FILE")
       ->take_last();
   app.add_flag("--json", session.json, "Print JSON instead of tables");
-  app.add_option("--output,-o", session.output, "Output format: table, wide (all columns), csv or json")
-      ->check(CLI::IsMember({"json", "csv", "wide", "table"}))
-      ->each([&session](const std::string& output) { session.json = output == "json"; });
+  app.add_option("--output,-o", session.output, "Output format: table, wide (all columns), csv, json or yaml")
+      ->check(CLI::IsMember({"json", "yaml", "csv", "wide", "table"}))
+      ->each([&session](const std::string& output) { session.json = output == "json" || output == "yaml"; });
   app.add_option("--at", session.at, "Show the state at an event number or an RFC 3339 time")->take_last();
 }
 

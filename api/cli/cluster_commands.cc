@@ -9,8 +9,9 @@
 #include <tuple>
 
 #include "api/cli/change.h"
+#include "api/cli/cluster_definition.h"
 #include "api/cli/commands.h"
-#include "api/cli/data_file.h"
+#include "api/cli/desired_changes.h"
 #include "api/cli/settings_text.h"
 #include "api/cli/unit_text.h"
 #include "api/http/target.h"
@@ -77,9 +78,10 @@ json::object group_of(std::string_view name, json::array roles, std::uint32_t co
 }
 
 /// The body of a create: from a file, or from the options of a common shape.
-Result<json::object> create_body(const ClusterOptions& options) {
+Result<json::object> create_body(ClusterOptions& options) {
   if (!options.file.empty()) {
-    ESAAS_TRY(auto object, read_data_object(options.file));
+    ESAAS_TRY(auto object, read_body(options.file, options.change));
+    ESAAS_CHECK(make_lists(object));
     object["name"] = options.cluster;
     if (!options.tenant.empty()) object["tenant"] = options.tenant;
     return object;
@@ -193,34 +195,47 @@ json::array with_figures(json::array holds) {
   return holds;
 }
 
-void add_reads(CLI::App& parent, Session& session, Action& action) {
+int print_definition(const Session& session, const std::string& name) {
+  const auto cluster = session.get(cluster_path(name));
+  if (!cluster) return print_error(cluster.error());
+  session.print_data(definition_of(*cluster));
+  return kSuccess;
+}
+
+void add_show(CLI::App& parent, Session& session, Action& action) {
   auto shown = std::make_shared<ClusterOptions>();
-  add(parent, shown, "show", "Show one cluster", false)->callback([shown, &session, &action] {
-    action = [shown, &session] {
-      return session.print_object(cluster_path(shown->cluster), {{"name", "name"},
-                                                                 {"tenant", "tenant"},
-                                                                 {"version", "spec.version"},
-                                                                 {"security", "spec.security"},
-                                                                 {"follows", "following.source"},
-                                                                 {"phase", "phase"},
-                                                                 {"deleted, and kept until", "deleted.until_at"},
-                                                                 {"protected", "is_protected"},
-                                                                 {"health", "health.status"},
-                                                                 {"nodes", "health.nodes"},
-                                                                 {"active shards", "health.active_shards"},
-                                                                 {"unassigned shards", "health.unassigned_shards"},
-                                                                 {"revision", "revision"},
-                                                                 {"created", "created_at"},
-                                                                 {"operation", "active_operation"},
-                                                                 {"side operations", "side_operations"},
-                                                                 {"queued", "queued_operations"},
-                                                                 {"labels", "labels"},
-                                                                 {"groups", "spec.node_groups"},
-                                                                 {"plugins", "spec.plugins"},
-                                                                 {"policies", "spec.policies"},
-                                                                 {"holds", "holds"}});
-    };
-  });
+  add(parent, shown, "show", "Show one cluster; with -o yaml, its definition for `esaas apply`", false)
+      ->callback([shown, &session, &action] {
+        action = [shown, &session] {
+          if (session.output == "yaml") return print_definition(session, shown->cluster);
+          return session.print_object(cluster_path(shown->cluster), {{"name", "name"},
+                                                                     {"tenant", "tenant"},
+                                                                     {"version", "spec.version"},
+                                                                     {"security", "spec.security"},
+                                                                     {"follows", "following.source"},
+                                                                     {"phase", "phase"},
+                                                                     {"deleted, and kept until", "deleted.until_at"},
+                                                                     {"protected", "is_protected"},
+                                                                     {"health", "health.status"},
+                                                                     {"nodes", "health.nodes"},
+                                                                     {"active shards", "health.active_shards"},
+                                                                     {"unassigned shards", "health.unassigned_shards"},
+                                                                     {"revision", "revision"},
+                                                                     {"created", "created_at"},
+                                                                     {"operation", "active_operation"},
+                                                                     {"side operations", "side_operations"},
+                                                                     {"queued", "queued_operations"},
+                                                                     {"labels", "labels"},
+                                                                     {"groups", "spec.node_groups"},
+                                                                     {"plugins", "spec.plugins"},
+                                                                     {"policies", "spec.policies"},
+                                                                     {"holds", "holds"}});
+        };
+      });
+}
+
+void add_reads(CLI::App& parent, Session& session, Action& action) {
+  add_show(parent, session, action);
   auto nodes = std::make_shared<ClusterOptions>();
   add(parent, nodes, "nodes", "List a cluster's nodes", false)->callback([nodes, &session, &action] {
     action = [nodes, &session] {

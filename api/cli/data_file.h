@@ -11,10 +11,20 @@
 
 namespace esaas::api::cli {
 
-/// A file is JSON when it begins with { or [, else YAML. kInvalidArgument, naming `field`: it cannot be read, or is
-/// neither.
-Result<boost::json::value> read_data_file(const std::string& path, std::string_view field = "file");
+struct DataFile {
+  std::string path;
+  std::string text;  ///< for the lines of mistakes
+  boost::json::value value;
+};
+
+/// A file is JSON when it begins with { or [, else YAML. kInvalidArgument, naming `field`: it cannot be read, is too
+/// large, or is neither.
+Result<DataFile> open_data_file(const std::string& path, std::string_view field = "file");
 /// The same of a file that has to hold an object.
+Result<DataFile> open_data_object(const std::string& path, std::string_view field = "file");
+
+/// Only their values.
+Result<boost::json::value> read_data_file(const std::string& path, std::string_view field = "file");
 Result<boost::json::object> read_data_object(const std::string& path, std::string_view field = "file");
 
 }  // namespace esaas::api::cli

@@ -1,12 +1,15 @@
 #include "api/cli/desired_changes.h"
 
 #include <google/protobuf/util/message_differencer.h>
+#include <re2/re2.h>
 #include <boost/json/array.hpp>
 
 #include <algorithm>
 #include <map>
 #include <utility>
 
+#include "api/cli/cluster_definition.h"
+#include "api/cli/output.h"
 #include "api/cli/settings_text.h"
 #include "core/base/proto_json.h"
 #include "core/model/engine.h"
@@ -70,12 +73,14 @@ class Comparison {
  private:
   [[nodiscard]] bool has(std::string_view member) const { return spec_ != nullptr && spec_->contains(member); }
 
-  model::Request& add(std::string what) { return changes_.emplace_back(std::move(what), model::Request()).request; }
+  model::Request& add(std::string what, std::string path) {
+    return changes_.emplace_back(std::move(what), model::Request(), std::move(path)).request;
+  }
 
   void compare_version() {
     const std::string version = model::engine_name(wanted_.spec().version());
     if (version.empty() || version == now_.spec().version()) return;
-    add("version " + version + ", now " + now_.spec().version()).mutable_upgrade()->set_version(version);
+    add("version " + version + ", now " + now_.spec().version(), "spec").mutable_upgrade()->set_version(version);
   }
 
   Result<void> compare_groups() {
@@ -91,7 +96,7 @@ class Comparison {
                                 groups[at], *found, path));
     }
     for (const model::NodeGroup& group : now_.spec().node_groups()) {
-      // A file does not have companions, and they stay.
+      // Companions have sections of their own.
       if (state::is_companion(group) || has_named(groups, group.name())) continue;
       return std::unexpected(
           unchangeable("spec.node_groups",
@@ -114,12 +119,12 @@ class Comparison {
       return std::unexpected(unchangeable(path, "roles, constraints, disk_type and preemptible of group " + now.name() +
                                                     " cannot be changed after creation"));
     }
-    compare_size(wanted, now);
-    if (file.contains("settings")) compare_settings(wanted, now);
+    compare_size(wanted, now, path);
+    if (file.contains("settings")) compare_settings(wanted, now, path);
     return {};
   }
 
-  void compare_size(const model::NodeGroup& wanted, const model::NodeGroup& now) {
+  void compare_size(const model::NodeGroup& wanted, const model::NodeGroup& now, const std::string& path) {
     const bool is_scaled = wanted.count() != 0 && wanted.count() != now.count();
     std::string what = now.name() + ":";
     if (is_scaled) what += " " + std::to_string(wanted.count()) + " nodes, now " + std::to_string(now.count());
@@ -136,18 +141,18 @@ class Comparison {
     compare("mem_mib", size.mem_mib(), size_now.mem_mib(), &model::Resources::set_mem_mib);
     compare("disk_mib", size.disk_mib(), size_now.disk_mib(), &model::Resources::set_disk_mib);
     if (sizes.ByteSizeLong() != 0) {
-      auto& resize = *add(what).mutable_resize();
+      auto& resize = *add(what, path).mutable_resize();
       resize.set_group(now.name());
       *resize.mutable_resources() = sizes;
       if (is_scaled) resize.set_count(wanted.count());
     } else if (is_scaled) {
-      auto& scale = *add(what).mutable_scale();
+      auto& scale = *add(what, path).mutable_scale();
       scale.set_group(now.name());
       scale.set_count(wanted.count());
     }
   }
 
-  void compare_settings(const model::NodeGroup& wanted, const model::NodeGroup& now) {
+  void compare_settings(const model::NodeGroup& wanted, const model::NodeGroup& now, const std::string& path) {
     std::map<std::string, std::string> before;
     for (const model::Setting& setting : now.settings()) before[setting.key()] = setting.value();
     model::ConfigureNodeGroup configure;
@@ -170,25 +175,28 @@ class Comparison {
     }
     if (configure.settings().empty()) return;
     configure.set_group(now.name());
-    *add(what).mutable_configure() = std::move(configure);
+    *add(what, path).mutable_configure() = std::move(configure);
   }
 
   void compare_plugins() {
     const auto& before = now_.spec().plugins();
     const auto& after = wanted_.spec().plugins();
-    for (const model::Plugin& plugin : after) {
+    for (int at = 0; at < after.size(); ++at) {
+      const model::Plugin& plugin = after[at];
       if (has_named(before, plugin.name())) continue;
-      *add("plugin " + plugin.name() + " is installed").mutable_install_plugin()->mutable_plugin() = plugin;
+      *add("plugin " + plugin.name() + " is installed", "spec.plugins[" + std::to_string(at) + "]")
+           .mutable_install_plugin()
+           ->mutable_plugin() = plugin;
     }
     for (const model::Plugin& plugin : before) {
       if (has_named(after, plugin.name())) continue;
-      add("plugin " + plugin.name() + " is removed").mutable_remove_plugin()->set_name(plugin.name());
+      add("plugin " + plugin.name() + " is removed", "spec.plugins").mutable_remove_plugin()->set_name(plugin.name());
     }
   }
 
   void compare_policies() {
     if (MessageDifferencer::Equals(wanted_.spec().policies(), now_.spec().policies())) return;
-    *add("policies are changed").mutable_policies()->mutable_policies() = wanted_.spec().policies();
+    *add("policies are changed", "spec").mutable_policies()->mutable_policies() = wanted_.spec().policies();
   }
 
   void compare_labels() {
@@ -210,7 +218,7 @@ class Comparison {
       if (found != before.end()) before.erase(found);
     }
     for (const auto& [key, value] : before) set(key, "");
-    if (!change.labels().empty()) *add(what).mutable_label() = std::move(change);
+    if (!change.labels().empty()) *add(what, "").mutable_label() = std::move(change);
   }
 
   const json::object& file_;
@@ -222,13 +230,42 @@ class Comparison {
 
 }  // namespace
 
-Result<std::vector<DesiredChange>> desired_changes(json::object wanted, const json::object* now) {
-  ESAAS_CHECK(make_list(wanted, "labels"));
-  if (json::array* groups = groups_in(wanted)) {
+Result<void> make_lists(json::object& cluster) {
+  ESAAS_CHECK(make_list(cluster, "labels"));
+  if (json::array* groups = groups_in(cluster)) {
     for (json::value& group : *groups) {
       if (group.is_object()) ESAAS_CHECK(make_list(group.get_object(), "settings"));
     }
   }
+  return {};
+}
+
+std::string field_of_cluster(const json::object& cluster, const DesiredChange& change, std::string_view field) {
+  static const re2::RE2 kOfRequest(R"((?:request\.\w+\.(?:plugin\.)?|policy\.)(.+))");
+  static const re2::RE2 kKeyed(R"((settings|labels)\[(\d+)\](.*))");
+  std::string inner;
+  if (!re2::RE2::FullMatch(field, kOfRequest, &inner)) return change.path;
+  const std::string above = change.path.empty() ? "" : change.path + ".";
+  std::string list;
+  std::string rest;
+  int index = 0;
+  if (change.request.has_create() || !re2::RE2::FullMatch(inner, kKeyed, &list, &index, &rest)) return above + inner;
+  // The request has only those that differ.
+  const std::string& key = change.request.has_label() ? change.request.label().labels(index).key()
+                                                      : change.request.configure().settings(index).key();
+  std::string pointer = "/" + above + list;
+  re2::RE2::GlobalReplace(&pointer, R"(\]?\.|\[)", "/");
+  const json::value whole = cluster;
+  const json::array& all = whole.at_pointer(pointer).as_array();
+  const auto* found = std::ranges::find(all, key, [](const json::value& one) { return cell(one.as_object(), "key"); });
+  return above + list + (found == all.end() ? "" : "[" + std::to_string(found - all.begin()) + "]" + rest);
+}
+
+namespace {
+
+Result<std::vector<DesiredChange>> changes_of_body(json::object wanted, const json::object* now) {
+  for (const std::string_view section : kSections) wanted.erase(section);
+  ESAAS_CHECK(make_lists(wanted));
   model::CreateCluster read;
   ESAAS_CHECK(from_json(wanted, read));
   std::vector<DesiredChange> changes;
@@ -245,6 +282,16 @@ Result<std::vector<DesiredChange>> desired_changes(json::object wanted, const js
                                      {"labels", now->at("labels")}},
                         known));
   return Comparison(wanted, read, known).changes();
+}
+
+}  // namespace
+
+Result<std::vector<DesiredChange>> desired_changes(const json::object& wanted, const json::object* now) {
+  ESAAS_TRY(auto changes, changes_of_body(wanted, now));
+  const json::object of_none{{"companions", json::array()}, {"autoscaling", json::object()}};
+  ESAAS_TRY(const auto more, section_changes(wanted, now == nullptr ? of_none : definition_of(*now)));
+  changes.insert(changes.end(), more.begin(), more.end());
+  return changes;
 }
 
 }  // namespace esaas::api::cli

@@ -10,7 +10,6 @@
 
 #include "api/cli/change.h"
 #include "api/cli/commands.h"
-#include "api/cli/data_file.h"
 #include "api/cli/settings_text.h"
 #include "api/cli/unit_text.h"
 #include "api/http/target.h"
@@ -47,10 +46,10 @@ CLI::App* add(CLI::App& parent, const Options& options, const std::string& name,
 json::array names(const std::vector<std::string>& texts) { return json::array(texts.begin(), texts.end()); }
 
 /// Of the file, and behind it what the command line names.
-Result<json::object> settings_body(const ElasticsearchOptions& options) {
+Result<json::object> settings_body(ElasticsearchOptions& options) {
   json::object file;
   if (!options.file.empty()) {
-    ESAAS_TRY(file, read_data_object(options.file));
+    ESAAS_TRY(file, read_body(options.file, options.change));
   }
   json::object body;
   for (const auto& [scope, texts] :
@@ -229,13 +228,15 @@ void add_policy_options(CLI::App& command, PolicyOptions& policies) {
 }
 
 /// Null when no policy is named: then they are shown.
-Result<std::optional<json::object>> policies_of(const PolicyOptions& options) {
+Result<std::optional<json::object>> policies_of(const PolicyOptions& options, ChangeOptions& change) {
   json::object policies;
   if (!options.file.empty()) {
-    ESAAS_TRY(policies, read_data_object(options.file));
+    ESAAS_TRY(policies, read_body(options.file, change));
+    change.place.in_body = "policies";
     if (auto* inner = policies.if_contains("policies"); inner != nullptr && inner->is_object()) {
       json::object named = std::move(inner->get_object());
       policies = std::move(named);
+      change.place.in_file = "policies";
     }
   }
   if (options.replicas_min) policies["replicas_min"] = *options.replicas_min;
@@ -256,7 +257,7 @@ void add_policies(CLI::App& cluster, Session& session, Action& action) {
   add_policy_options(*command, options->policies);
   command->callback([options, &session, &action] {
     action = [options, &session] {
-      const auto read = policies_of(options->policies);
+      const auto read = policies_of(options->policies, options->change);
       if (!read) return print_error(read.error());
       auto policies = *read;
       if (!policies) {
@@ -292,7 +293,7 @@ void add_tenant_policies(CLI::App& tenant, Session& session, Action& action) {
   command->callback([options, &session, &action] {
     action = [options, &session] {
       const std::string target = "/v1/tenants/" + http::percent_encode(options->cluster) + "/policies";
-      const auto read = policies_of(options->policies);
+      const auto read = policies_of(options->policies, options->change);
       if (!read) return print_error(read.error());
       auto policies = *read;
       if (!policies) return session.print_object(target, {{"tenant", "tenant"}, {"policies", "policies"}});

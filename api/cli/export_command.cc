@@ -34,7 +34,7 @@ constexpr std::string_view kWorkbook = "xlsx";
 
 struct ExportOptions {
   std::string format = "csv";
-  std::string output, from, to, tenant, cluster;
+  std::string output, from, to, month, tenant, cluster;
   bool is_compressed = false;
   bool resumes = false;
 };
@@ -44,6 +44,7 @@ std::string target_of(const ExportOptions& options) {
                                           {"compression", options.is_compressed ? "zstd" : ""},
                                           {"from", options.from},
                                           {"to", options.to},
+                                          {"month", options.month},
                                           {"tenant", options.tenant},
                                           {"cluster", options.cluster}});
 }
@@ -218,10 +219,10 @@ struct Comparison {
 /// the file is all of it, or a beginning that goes on, or something else.
 Result<void> compare(const Session& session, const ExportOptions& options) {
   const std::string& output = options.output;
-  if (options.to.empty()) {
+  if (options.to.empty() && options.month.empty()) {
     return fail(ErrorCode::kInvalidArgument,
-                "resume: there is no " + state_path(output).string() + ": specify --from and --to to check " + output +
-                    " against that export",
+                "resume: there is no " + state_path(output).string() +
+                    ": specify --month, or --from and --to, to check " + output + " against that export",
                 "resume", "known_export");
   }
   std::error_code error;
@@ -318,6 +319,8 @@ void add_export_commands(CLI::App& app, const Session& session, Action& action) 
   command->add_option("--from,--since", options->from,
                       "Start: a date, an RFC 3339 time or a duration such as 7d; default: 30 days before --to");
   command->add_option("--to", options->to, "End, exclusive; default: now");
+  command->add_option("--month", options->month,
+                      "In place of --from and --to, such as 2026-11; with --tenant, by its time zone");
   command->add_option("--tenant", options->tenant, "Only this tenant's");
   command->add_option("--cluster", options->cluster, "Only this cluster's");
   command->callback([options, &session, &action] { action = [options, &session] { return run(session, *options); }; });

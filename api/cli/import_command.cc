@@ -7,6 +7,7 @@
 #include <memory>
 
 #include "api/cli/data_file.h"
+#include "api/cli/unit_text.h"
 #include "api/marathon/report.h"
 #include "core/base/proto_json.h"
 
@@ -196,6 +197,8 @@ void add_import_command(CLI::App& app, Session& session, Action& action) {
   command->add_option("--tenant", options->choices.tenant, "Default: the top group above the cluster's");
   command->add_option("--name", options->choices.name, "The cluster's name; default: its cluster.name, or its group");
   command->add_option("--version", options->choices.version, "Default: that of the image or archive");
+  command->add_option("--disk-mib", options->choices.disk_mib, "Disk of each data node for which the file has none")
+      ->transform(in_unit(Unit::kMib));
   command->add_option("--only", options->choices.only, "Import only the cluster with this proposed name");
   auto* apply = command->add_flag("--apply", options->applies, "Create what does not exist yet, and wait for it");
   command->add_flag("--dry-run,-n", options->change.dry_run, "Change nothing; the default")->excludes(apply);

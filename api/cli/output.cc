@@ -1,5 +1,6 @@
 #include "api/cli/output.h"
 
+#include <re2/re2.h>
 #include <boost/json/array.hpp>
 #include <boost/json/serialize.hpp>
 
@@ -111,6 +112,12 @@ std::string with_list(std::string_view text, std::string_view bullet) {
   return shown + without_control(std::string(text));
 }
 
+/// It begins as a formula does, and is none.
+bool is_negative_number(const std::string& cell) {
+  static const re2::RE2 kNegative(R"(-\d+(\.\d+)?)");
+  return re2::RE2::FullMatch(cell, kNegative);
+}
+
 /// An object, or a sentence.
 bool needs_own_line(const json::value& member) {
   if (const auto* text = member.if_string()) return text->ends_with('.') && text->find(' ') != json::string::npos;
@@ -194,7 +201,7 @@ std::string csv(const json::array& items, const std::vector<Column>& columns) {
   const auto add_line = [&](const std::vector<std::string>& cells) {
     for (std::size_t i = 0; i < cells.size(); ++i) {
       if (i > 0) text += ',';
-      if (cells[i] != "-") text += store::csv_field(cells[i]);
+      if (cells[i] != "-") text += is_negative_number(cells[i]) ? cells[i] : store::csv_field(cells[i]);
     }
     text += "\r\n";
   };

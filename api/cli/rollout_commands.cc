@@ -2,6 +2,7 @@
 
 #include <boost/json/array.hpp>
 
+#include <iostream>
 #include <memory>
 
 #include "api/cli/change.h"
@@ -44,7 +45,7 @@ void add_rehearsal_options(CLI::App& command, const Options& options) {
 int run_rollout(const Session& session, const RolloutOptions& options, std::string_view method, std::string target,
                 const json::object& body) {
   if (options.skip_rehearsal) target += "?rehearse=never";
-  if (!options.rehearse) return run_change(session, options.change, method, std::move(target), body);
+  if (!options.rehearse) return run_change(session, options.change, method, target, body);
   if (!options.change.dry_run) {
     return print_error({.code = ErrorCode::kInvalidArgument,
                         .detail = "--rehearse needs --dry-run: without it every new configuration is rehearsed anyway",
@@ -96,27 +97,51 @@ void add_upgrade(CLI::App& cluster, Session& session, Action& action) {
   });
 }
 
+/// Of a real elasticsearch.yml, without the keys that the controller manages.
+Result<json::array> settings_in_file(const Session& session, const RolloutOptions& options) {
+  ESAAS_TRY(const DataFile file, open_data_object(options.file));
+  ESAAS_TRY(json::array settings, settings_of(file.value));
+  json::object body{{"group", options.group}, {"settings", settings}};
+  const auto check = dry_run_of(session, options.change, "POST", cluster_path(options.cluster, "/configure"));
+  const Result<void> checked = check(body);
+  // Whatever else is wrong, the request itself will hear.
+  if (checked || !checked.error().field.starts_with("settings[")) return settings;
+  FileMistakes mistakes(file);
+  mistakes.find(checked.error(), body, {.in_body = "settings"}, check);
+  std::erase_if(mistakes.found, [&](const Mistake& one) {
+    const bool is_skipped = one.error.rule == "kept_by_controller";
+    if (is_skipped) std::cerr << file.path << ":" << one.line << ": skipped: " << one.error.detail << "\n";
+    return is_skipped;
+  });
+  if (!mistakes.found.empty()) return std::unexpected(mistakes.as_one());
+  return body.at("settings").as_array();
+}
+
+Result<json::object> configure_body(const Session& session, const RolloutOptions& options) {
+  ESAAS_TRY(json::array settings, settings_of(options.settings));
+  if (!options.file.empty()) {
+    ESAAS_TRY(const json::array of_file, settings_in_file(session, options));
+    settings.insert(settings.begin(), of_file.begin(), of_file.end());
+  }
+  return json::object{{"group", options.group}, {"settings", std::move(settings)}};
+}
+
 void add_configure(CLI::App& cluster, Session& session, Action& action) {
   auto options = std::make_shared<RolloutOptions>();
   options->group = "data";
   auto* command =
       add(cluster, options, "configure", "Change settings in elasticsearch.yml; restarts the nodes one at a time");
   command->add_option("settings", options->settings, "KEY=VALUE ...; KEY= removes a setting");
-  command->add_option("--file,-f", options->file, "Settings in the format of elasticsearch.yml; null removes one");
+  command->add_option(
+      "--file,-f", options->file,
+      "An elasticsearch.yml; null removes a setting, and keys that ESaaS manages are listed and skipped");
   command->add_option("--group", options->group, "The node group")->capture_default_str();
   add_rehearsal_options(*command, options);
   command->callback([options, &session, &action] {
     action = [options, &session] {
-      auto settings = settings_of(options->settings);
-      if (settings && !options->file.empty()) {
-        const auto file = read_data_object(options->file);
-        auto more = file ? settings_of(json::value(*file)) : std::unexpected(file.error());
-        if (more) more->insert(more->end(), settings->begin(), settings->end());
-        settings = std::move(more);
-      }
-      if (!settings) return print_error(settings.error());
-      return run_rollout(session, *options, "POST", cluster_path(options->cluster, "/configure"),
-                         {{"group", options->group}, {"settings", std::move(*settings)}});
+      const auto body = configure_body(session, *options);
+      if (!body) return print_error(body.error());
+      return run_rollout(session, *options, "POST", cluster_path(options->cluster, "/configure"), *body);
     };
   });
 }

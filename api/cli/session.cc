@@ -8,6 +8,7 @@
 #include <cstdlib>
 #include <iostream>
 
+#include "api/cli/yaml_text.h"
 #include "api/config/secret_file.h"
 #include "api/http/target.h"
 #include "core/base/proto_json.h"
@@ -88,6 +89,10 @@ int Session::print_list(const std::string& target, std::size_t limit, const std:
   return print_items(list(target, limit), columns);
 }
 
+void Session::print_data(const json::value& value) const {
+  std::cout << (output == "yaml" ? to_yaml(value) : json::serialize(value) + "\n");
+}
+
 std::string Session::text_of(const json::array& items, const std::vector<Column>& columns) const {
   if (output == "csv") return csv(items, columns);
   // NO_COLOR is what people set who want none anywhere (no-color.org).
@@ -100,7 +105,7 @@ std::string Session::text_of(const json::array& items, const std::vector<Column>
 int Session::print_items(const Result<json::array>& items, const std::vector<Column>& columns) const {
   if (!items) return print_error(items.error());
   if (json) {
-    std::cout << json::serialize(*items) << "\n";
+    print_data(*items);
   } else {
     std::cout << text_of(*items, columns);
   }
@@ -111,7 +116,7 @@ int Session::print_object(const std::string& target, const std::vector<Column>& 
   auto object = get(target);
   if (!object) return print_error(object.error());
   if (json) {
-    std::cout << json::serialize(*object) << "\n";
+    print_data(*object);
     return kSuccess;
   }
   leave_out_brief_holds(*object);

@@ -21,7 +21,7 @@ struct Session {
   std::string token_file;
   std::string ca_file;
   bool json = false;
-  std::string output;  ///< of lists: csv, or wide: every member; empty: a table
+  std::string output;  ///< csv, yaml, or wide: every member; empty: a table
   std::string at;  ///< a seq or a time: what is read is as it was then; empty: as it is
 
   /// A client with the token of the file. kInvalidArgument: a bad URL, or a file that cannot be read.
@@ -40,6 +40,8 @@ struct Session {
   [[nodiscard]] Result<void> walk(const std::string& target,
                                   const std::function<bool(boost::json::array items)>& take) const;
 
+  /// For `json`: as a line of JSON, or as YAML.
+  void print_data(const boost::json::value& value) const;
   /// The items as `output` has them.
   [[nodiscard]] std::string text_of(const boost::json::array& items, const std::vector<Column>& columns) const;
   /// Prints a list as that, or as JSON.

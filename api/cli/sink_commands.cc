@@ -11,7 +11,7 @@
 #include "api/cli/commands.h"
 #include "api/config/secret_file.h"
 #include "api/http/target.h"
-#include "core/base/encoding.h"
+#include "core/base/saved_text.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -43,11 +43,7 @@ Result<std::string> read_whole(const std::string& path, const char* option) {
   if (file.bad() || text.empty()) {
     return fail(ErrorCode::kInvalidArgument, "cannot read " + path, option, "readable");
   }
-  if (is_utf16(text)) {
-    return fail(ErrorCode::kInvalidArgument, path + " is UTF-16 text: save it as UTF-8", option, "readable");
-  }
-  if (text.starts_with(kByteOrderMark)) text.erase(0, kByteOrderMark.size());
-  return text;
+  return saved_text(text);
 }
 
 Result<json::object> kafka_of(const SinkOptions& options) {

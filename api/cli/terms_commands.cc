@@ -7,7 +7,6 @@
 #include <string>
 
 #include "api/cli/commands.h"
-#include "api/cli/data_file.h"
 #include "api/http/target.h"
 
 namespace esaas::api::cli {
@@ -32,19 +31,19 @@ std::string terms_path(const std::string& tenant) {
   return "/v1/tenants/" + http::percent_encode(tenant) + "/billing-terms";
 }
 
-int change_terms(const Session& session, const TermsOptions& options, std::string_view method, std::string target,
-                 const json::object& body, const std::string& what) {
-  const auto answer = send_change(session, options.change, method, std::move(target), body);
+int change_terms(const Session& session, const TermsOptions& options, std::string_view method,
+                 const std::string& target, const json::object& body, const std::string& what) {
+  const auto answer = send_change(session, options.change, method, target, body);
   if (!answer) return print_error(answer.error());
   const std::string outcome = options.change.dry_run ? "nothing is changed; would be accepted: " : "accepted: ";
   std::cout << (session.json ? json::serialize(*answer) : outcome + what) << "\n";
   return kSuccess;
 }
 
-int put_file(const Session& session, const TermsOptions& options, std::string target, const std::string& what) {
-  const auto body = read_data_object(options.file);
+int put_file(const Session& session, TermsOptions& options, const std::string& target, const std::string& what) {
+  const auto body = read_body(options.file, options.change);
   if (!body) return print_error(body.error());
-  return change_terms(session, options, "PUT", std::move(target), *body, what);
+  return change_terms(session, options, "PUT", target, *body, what);
 }
 
 int book(const Session& session, const TermsOptions& options, bool is_credit) {
@@ -89,6 +88,7 @@ void add_terms(CLI::App& bill, Session& session, Action& action) {
     action = [shown, &session] {
       const auto found = session.get(terms_path(shown->tenant));
       if (!found) return print_error(found.error());
+      if (found->contains("warning")) std::cerr << cell(*found, "warning") << "\n";
       std::cout << json::serialize(found->contains("terms") ? found->at("terms") : json::value(json::object())) << "\n";
       return static_cast<int>(kSuccess);
     };

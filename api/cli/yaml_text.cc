@@ -1,15 +1,20 @@
 #include "api/cli/yaml_text.h"
 
+#include <fmt/format.h>
+#include <re2/re2.h>
 #include <yaml-cpp/yaml.h>
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
+#include <boost/json/serialize.hpp>
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 #include <optional>
+#include <tuple>
 #include <vector>
 
-#include "core/base/text.h"
+#include "core/base/saved_text.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -17,8 +22,11 @@ namespace {
 namespace json = boost::json;
 
 constexpr std::size_t kDepthMax = 32;
+/// The parser holds about a hundred times its input.
+constexpr std::size_t kYamlBytesMax = std::size_t{16} << 20U;
 /// Aliases let a short file stand for a value without end.
 constexpr std::size_t kValuesMax = 1'000'000;
+constexpr std::size_t kExpandedBytesMax = std::size_t{64} << 20U;
 
 Error mistake(const YAML::Mark& mark, const std::string& what) {
   const std::string where =
@@ -50,64 +58,142 @@ json::value scalar(const YAML::Node& node) {
   return json::value(text);
 }
 
+bool is_merge_key(const YAML::Node& key) { return key.Scalar() == "<<" && key.Tag() != "!"; }
+
+/// One mapping, or a list of them.
+void add_merged(const YAML::Node& value, std::vector<YAML::Node>& merged) {
+  if (!value.IsSequence()) return merged.push_back(value);
+  for (const YAML::Node& one : value) merged.push_back(one);
+}
+
+/// Paths are only made where lines are asked for.
 class Converter {
  public:
-  Result<json::value> convert(const YAML::Node& node, std::size_t depth = 0) {
+  explicit Converter(Lines* lines) : lines_(lines) {}
+
+  Result<json::value> documents(const std::string& text) {
+    if (text.size() > kYamlBytesMax) return std::unexpected(mistake(YAML::Mark::null_mark(), "is larger than 16 MiB"));
+    if (const std::size_t line = line_that_is_not_utf8(text); line != 0) {
+      return fail(ErrorCode::kInvalidArgument, "line " + std::to_string(line) + ": is not valid UTF-8", "", "yaml");
+    }
+    try {
+      std::vector<YAML::Node> all;
+      for (const YAML::Node& document : YAML::LoadAll(text)) {
+        if (!document.IsNull()) all.push_back(document);
+      }
+      return all.size() == 1 ? convert(all.front(), "", 0) : sequence(all, "", 0);
+    } catch (const YAML::Exception& problem) {
+      return std::unexpected(mistake(problem.mark, problem.msg));
+    }
+  }
+
+ private:
+  Result<json::value> convert(const YAML::Node& node, const std::string& path, std::size_t depth) {
     if (depth > kDepthMax) return std::unexpected(mistake(node.Mark(), "is nested deeper than 32 levels"));
     if (++values_ > kValuesMax) return std::unexpected(mistake(node.Mark(), "expands to more than 1,000,000 values"));
+    bytes_ += path.size() + node.Scalar().size();
+    if (bytes_ > kExpandedBytesMax) return std::unexpected(mistake(node.Mark(), "expands to more than 64 MiB"));
+    note(path, node);
     switch (node.Type()) {
       case YAML::NodeType::Undefined:
       case YAML::NodeType::Null: return json::value(nullptr);
       case YAML::NodeType::Scalar: return scalar(node);
-      case YAML::NodeType::Sequence: return sequence(node, depth);
-      case YAML::NodeType::Map: return map(node, depth);
+      case YAML::NodeType::Sequence: return sequence(node, path, depth);
+      case YAML::NodeType::Map: return map(node, path, depth);
     }
     return json::value(nullptr);
   }
 
- private:
-  Result<json::value> sequence(const YAML::Node& node, std::size_t depth) {
+  /// The first note of a path holds: that of a key before that of its value, and a mapping's own before merged ones.
+  void note(const std::string& path, const YAML::Node& node) {
+    if (lines_ != nullptr && !node.Mark().is_null()) lines_->emplace(path, node.Mark().line + 1);
+  }
+
+  Result<json::value> sequence(const auto& nodes, const std::string& path, std::size_t depth) {
     json::array items;
-    for (const auto& member : node) {
-      ESAAS_TRY(auto item, convert(member, depth + 1));
+    for (const YAML::Node& member : nodes) {
+      const std::string inner = lines_ == nullptr ? "" : path + "[" + std::to_string(items.size()) + "]";
+      ESAAS_TRY(auto item, convert(member, inner, depth + 1));
       items.push_back(std::move(item));
     }
     return json::value(std::move(items));
   }
 
-  Result<json::value> map(const YAML::Node& node, std::size_t depth) {
+  Result<json::value> map(const YAML::Node& node, const std::string& path, std::size_t depth) {
     json::object object;
+    std::vector<YAML::Node> merged;
     for (const auto& member : node) {
       if (!member.first.IsScalar()) return std::unexpected(mistake(member.first.Mark(), "a key must be a string"));
+      if (is_merge_key(member.first)) {
+        add_merged(member.second, merged);
+        continue;
+      }
       const std::string& name = member.first.Scalar();
-      ESAAS_TRY(auto value, convert(member.second, depth + 1));
+      const std::string inner = lines_ == nullptr ? "" : path + (path.empty() ? "" : ".") + name;
+      bytes_ += name.size();
+      note(inner, member.first);
+      ESAAS_TRY(auto value, convert(member.second, inner, depth + 1));
       if (!object.emplace(name, std::move(value)).second) {
         return std::unexpected(mistake(member.first.Mark(), "\"" + name + "\" is given twice"));
       }
     }
+    for (const YAML::Node& other : merged) {
+      if (!other.IsMap()) return std::unexpected(mistake(other.Mark(), "<< merges only mappings"));
+      ESAAS_TRY(auto members, convert(other, path, depth + 1));
+      for (auto& [name, value] : members.get_object()) object.emplace(name, std::move(value));
+    }
     return json::value(std::move(object));
   }
 
+  Lines* lines_;
   std::size_t values_ = 0;
+  std::size_t bytes_ = 0;
 };
+
+/// In quotes if it would be read as something else, here or by YAML 1.1.
+void emit_text(std::string_view text, YAML::Emitter& out) {
+  static const re2::RE2 kNoText(R"((?i)true|false|yes|no|on|off|y|n|<<|[-+]?[0-9_:]*\.?[0-9_]*(e[-+]?[0-9]+)?)");
+  if (re2::RE2::FullMatch(text, kNoText)) out << YAML::DoubleQuoted;
+  out << std::string(text);
+}
+
+void emit(const json::value& value, YAML::Emitter& out) {
+  if (const auto* object = value.if_object()) {
+    if (object->empty()) out << YAML::Flow;
+    out << YAML::BeginMap;
+    for (const auto& [name, member] : *object) {
+      emit_text(name, out << YAML::Key);
+      emit(member, out << YAML::Value);
+    }
+    out << YAML::EndMap;
+  } else if (const auto* items = value.if_array()) {
+    if (std::ranges::all_of(*items, &json::value::is_primitive)) out << YAML::Flow;
+    out << YAML::BeginSeq;
+    for (const json::value& item : *items) emit(item, out);
+    out << YAML::EndSeq;
+  } else if (value.is_string()) {
+    emit_text(value.get_string(), out);
+  } else if (value.is_null()) {
+    out << YAML::Null;
+  } else {
+    out << (value.is_double() ? fmt::format("{}", value.get_double()) : json::serialize(value));
+  }
+}
 
 }  // namespace
 
-Result<json::value> parse_yaml(const std::string& text) {
-  if (!is_valid_utf8(text)) return std::unexpected(mistake(YAML::Mark::null_mark(), "is not valid UTF-8"));
-  try {
-    const std::vector<YAML::Node> documents = YAML::LoadAll(text);
-    Converter converter;
-    if (documents.size() == 1) return converter.convert(documents.front());
-    json::array all;
-    for (const YAML::Node& document : documents) {
-      ESAAS_TRY(auto value, converter.convert(document));
-      if (!value.is_null()) all.push_back(std::move(value));
-    }
-    return json::value(std::move(all));
-  } catch (const YAML::Exception& problem) {
-    return std::unexpected(mistake(problem.mark, problem.msg));
-  }
+std::string to_yaml(const json::value& value) {
+  YAML::Emitter out;
+  emit(value, out);
+  return std::string(out.c_str()) + "\n";
+}
+
+Result<json::value> parse_yaml(const std::string& text) { return Converter(nullptr).documents(text); }
+
+Lines lines_of_values(const std::string& text) {
+  Lines lines;
+  std::ignore = Converter(&lines).documents(text);
+  return lines;
 }
 
 }  // namespace esaas::api::cli

@@ -1,8 +1,10 @@
 #include "api/config/secret_file.h"
 
+#include <algorithm>
 #include <fstream>
 
 #include "core/base/encoding.h"
+#include "core/base/saved_text.h"
 
 namespace esaas::api::config {
 namespace {
@@ -20,7 +22,13 @@ Result<std::string> read_secret(std::istream& stream, const std::string& name, s
   line.resize(static_cast<std::size_t>(stream.gcount()));
   if (stream.bad()) return refuse("cannot be read");
   if (line.size() == kLineBytesMax) return refuse("has a first line that is too long for a secret");
-  if (is_utf16(line)) return refuse("is UTF-16 text: save it as UTF-8");
+  if (is_utf16(line)) {
+    // The byte of a line feed may be half of another character.
+    std::string rest(kLineBytesMax, '\0');
+    line.append(rest.data(), static_cast<std::size_t>(stream.read(rest.data(), std::ssize(rest)).gcount()));
+    line = saved_text(line);
+    line.resize(std::min(line.find('\n'), line.size()));
+  }
   if (line.starts_with(kByteOrderMark)) line.erase(0, kByteOrderMark.size());
   if (line.ends_with('\r')) line.pop_back();
   if (line.empty()) return refuse("has an empty first line");

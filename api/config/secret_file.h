@@ -11,7 +11,7 @@
 namespace esaas::api::config {
 
 /// Without a byte order mark and the end of the line; spaces are part of a password. kInvalidArgument, naming the
-/// field: it cannot be read, is empty, is longer than 4,096 bytes, or is UTF-16. Nothing of the line is repeated.
+/// field: it cannot be read, is empty, or is longer than 4,096 bytes. Nothing of the line is repeated.
 Result<std::string> read_secret(const std::string& file, std::string_view field = {});
 /// The same of a stream that is called `name`.
 Result<std::string> read_secret(std::istream& stream, const std::string& name, std::string_view field = {});

@@ -1,11 +1,11 @@
 #include "api/config/toml_text.h"
 
+#include <re2/re2.h>
+
 #include <algorithm>
 #include <charconv>
 
-#include "core/base/encoding.h"
-#include "core/base/line_ends.h"
-#include "core/base/text.h"
+#include "core/base/saved_text.h"
 
 namespace esaas::api::config {
 namespace {
@@ -31,14 +31,12 @@ std::string mask(std::string_view text) {
   return masked;
 }
 
-/// 0 when all of it is UTF-8.
-std::uint32_t line_that_is_not_utf8(std::string_view text) {
-  for (std::uint32_t line = 1;; ++line) {
-    const auto end = std::min(text.find('\n'), text.size());
-    if (!is_valid_utf8(text.substr(0, end))) return line;
-    if (end == text.size()) return 0;
-    text.remove_prefix(end + 1);
-  }
+/// The parser bounds how deep values nest, and overflows the stack on a key of many parts. 0: there is none.
+std::uint32_t line_of_deep_key(const std::string& masked) {
+  static const re2::RE2 kDeepKey(R"re(((?:(?:[\w-]+|"(?:[^"\\\n]|\\.)*"|'[^'\n]*')[ \t]*\.[ \t]*){32}))re");
+  re2::StringPiece key;
+  if (!re2::RE2::PartialMatch(masked, kDeepKey, &key)) return 0;
+  return static_cast<std::uint32_t>(1 + std::count(masked.data(), key.data(), '\n'));
 }
 
 }  // namespace
@@ -62,13 +60,16 @@ std::string unmask(std::string_view masked) {
   return text;
 }
 
-std::expected<toml::table, Mistake> parse_masked(std::string_view text) {
-  if (is_utf16(text)) return std::unexpected(Mistake{1, "", "is UTF-16 text: save it as UTF-8"});
-  if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
-  if (const std::uint32_t line = line_that_is_not_utf8(text); line != 0) {
-    return std::unexpected(Mistake{line, "", "is not UTF-8"});
+std::expected<toml::table, Mistake> parse_masked(std::string_view bytes) {
+  const std::string text = saved_text(bytes);
+  if (const std::size_t line = line_that_is_not_utf8(text); line != 0) {
+    return std::unexpected(Mistake{static_cast<std::uint32_t>(line), "", "is not UTF-8"});
   }
-  auto parsed = toml::parse(without_lone_carriage_returns(mask(text)));
+  const std::string masked = mask(text);
+  if (const std::uint32_t line = line_of_deep_key(masked); line != 0) {
+    return std::unexpected(Mistake{line, "", "has a key of more than 32 parts"});
+  }
+  auto parsed = toml::parse(masked);
   if (parsed) return std::move(parsed).table();
   const auto& error = parsed.error();
   return std::unexpected(Mistake{static_cast<std::uint32_t>(error.source().begin.line), "",

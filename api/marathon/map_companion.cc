@@ -116,6 +116,7 @@ void map_companion(Mapping mapping) {
     case Kind::kGraphite: return map_graphite(mapping);
     case Kind::kIndexer: return map_indexer(mapping);
     case Kind::kElasticsearch:
+    case Kind::kScheduler:
     case Kind::kUnknown: return;
   }
 }

@@ -70,7 +70,7 @@ void map_settings(const Mapping& mapping, model::NodeGroup& group) {
     mapping.drops("tiers and special roles", "only the roles master and data are imported");
 }
 
-void map_disk(const Mapping& mapping, Roles roles, model::NodeGroup& group) {
+void map_disk(const Mapping& mapping, Roles roles, std::uint32_t chosen_mib, model::NodeGroup& group) {
   const App& app = mapping.program.app;
   if (!app.volumes.empty() && (roles.master || roles.data)) {
     group.set_disk_type(app.volumes.front().type);
@@ -79,22 +79,22 @@ void map_disk(const Mapping& mapping, Roles roles, model::NodeGroup& group) {
         fmt::format("one new, empty volume on a {} disk", group.disk_type().empty() ? "root" : group.disk_type()));
   }
   if (group.resources().disk_mib() != 0) return;
-  group.mutable_resources()->set_disk_mib(kDiskWithoutDataMib);
-  if (!roles.data) return;
+  group.mutable_resources()->set_disk_mib(roles.data && chosen_mib != 0 ? chosen_mib : kDiskWithoutDataMib);
+  if (!roles.data || chosen_mib != 0) return;
   mapping.proposal.blockers.push_back(
-      app.id + " has neither a persistent volume nor a disk size: set its \"disk\" in the file, in MiB for each node.");
+      app.id + " has neither a persistent volume nor a disk size: give --disk-mib, or set its \"disk\" in the file.");
 }
 
 }  // namespace
 
-void map_nodes(const Mapping& mapping, bool has_masters) {
+void map_nodes(const Mapping& mapping, bool has_masters, const Choices& choices) {
   const Roles roles = roles_of(mapping.program, has_masters);
   const char* name = roles.data ? "data" : roles.master ? "master" : "coordinating";
   model::NodeGroup group = mapping.group(name, command::kNodesPerClusterMax);
   if (roles.master) group.add_roles(model::NODE_ROLE_MASTER);
   if (roles.data) group.add_roles(model::NODE_ROLE_DATA);
   if (group.roles().empty()) group.add_roles(model::NODE_ROLE_COORDINATING);
-  map_disk(mapping, roles, group);
+  map_disk(mapping, roles, choices.disk_mib, group);
   mapping.maps("app", fmt::format("group {}{}, {}", group.name(),
                                   roles.master && roles.data ? " (master-eligible)" : "", size_text(group)));
   map_settings(mapping, group);

@@ -20,7 +20,7 @@ struct Mapping {
 };
 
 /// `has_masters`: another app of the cluster is named as its masters.
-void map_nodes(const Mapping& mapping, bool has_masters);
+void map_nodes(const Mapping& mapping, bool has_masters, const Choices& choices);
 void map_companion(Mapping mapping);
 
 /// "3 x (0.5 CPU, 2048 MiB, 1024 MiB disk)".

@@ -32,6 +32,10 @@ Kind kind_of(const App& app) {
       Sign{Kind::kElasticsearch, "elasticsearch|opensearch",
            "es-(master|data|client|node)[a-z]*|elasticsearch|opensearch"},
       Sign{Kind::kIndexer, "logstash", "logstash"}};
+  // The framework mesos/elasticsearch: its app only launches the nodes.
+  if (mentions(app.image, "(^|/)mesos/elasticsearch(-scheduler)?($|[:@])") ||
+      mentions(app.image + " " + app.command, "elasticsearch-(mesos-)?scheduler|--elasticsearch(Nodes|Ram|Cpu)\\b"))
+    return Kind::kScheduler;
   for (const Sign& sign : kSigns) {
     if (mentions(leaf_of(app.image), fmt::format("(^|-)({})(-oss)?($|[:@])", sign.programs)) ||
         mentions(app.command, fmt::format(R"((^[ "]*|bin/)({})(\.py)?($|[ "]))", sign.programs)))

@@ -11,7 +11,7 @@
 
 namespace esaas::marathon {
 
-enum class Kind : std::uint8_t { kUnknown, kElasticsearch, kKibana, kProxy, kGraphite, kIndexer };
+enum class Kind : std::uint8_t { kUnknown, kElasticsearch, kKibana, kProxy, kGraphite, kIndexer, kScheduler };
 
 class Program {
  public:

@@ -129,7 +129,7 @@ Proposal propose_cluster(const Family& family, const Choices& choices) {
   settle_version(family, choices, proposal);
   const bool has_masters =
       std::ranges::any_of(family.nodes, [](const Program* node) { return is_named(node->app, "master(node)?s?"); });
-  for (const Program* node : family.nodes) map_nodes({*node, proposal}, has_masters);
+  for (const Program* node : family.nodes) map_nodes({*node, proposal}, has_masters, choices);
   make_masters_odd(proposal);
   for (const Program* companion : family.companions) map_companion({*companion, proposal});
   // Kibana is reached through the proxies.
@@ -172,6 +172,9 @@ Result<Import> propose(const Export& exported, const Choices& choices) {
     const auto leave_out = [&](const char* why) { result.left_out.push_back({program.app.id, false, "app", why}); };
     if (program.kind == Kind::kUnknown) {
       leave_out("is not recognised as Elasticsearch, Kibana, HAProxy, es2graphite or Logstash");
+    } else if (program.kind == Kind::kScheduler) {
+      leave_out(
+          "is the scheduler of a Mesos framework, whose nodes Marathon does not know: use `esaas cluster create`");
     } else if (program.app.instances <= 0) {
       leave_out("is suspended; set its \"instances\" in the file to import it");
     } else if (program.kind != Kind::kElasticsearch && !add_companion(families, program)) {

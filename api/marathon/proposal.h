@@ -3,6 +3,7 @@
 
 #include <boost/json/object.hpp>
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -19,7 +20,8 @@ struct Choices {
   std::string tenant = {};
   std::string name = {};
   std::string version = {};
-  std::string only = {};  ///< one cluster, by its proposed name
+  std::string only = {};       ///< one cluster, by its proposed name
+  std::uint32_t disk_mib = 0;  ///< of data nodes for which the export has none
 };
 
 struct Finding {

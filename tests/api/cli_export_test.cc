@@ -122,7 +122,7 @@ TEST_F(CliExport, HoldsAFileWithoutACursorAgainstTheExportThatIsAskedFor) {
   std::ofstream(file, std::ios::app) << "more\n";
   EXPECT_THAT(esaas(resumed).err, HasSubstr("does not belong to this export"));
   EXPECT_EQ(text_of(file), whole + "more\n");
-  EXPECT_THAT(esaas({"export", "usage", "-o", file, "--resume"}).err, HasSubstr("specify --from and --to"));
+  EXPECT_THAT(esaas({"export", "usage", "-o", file, "--resume"}).err, HasSubstr("specify --month, or --from and --to"));
 }
 
 TEST_F(CliExport, GoesOnWithCompressedFiles) {
@@ -192,6 +192,10 @@ TEST_F(CliExport, BillsAreShownInTheTerminal) {
   api_.add_noise(1);
   EXPECT_THAT(esaas({"bill", "show"}).out, testing::ContainsRegex(" 25\\.00 [0-9 ]* 20\\.000 +1\\.25\n"));
   EXPECT_THAT(esaas({"bill", "rate"}).out, HasSubstr("shop"));
+  esaas({"bill", "credit", "shop", "4.10", "--currency", "CNY", "--text", "-1+1", "--reason", "outage"});
+  const std::string table = esaas({"-o", "csv", "bill", "show"}).out;
+  EXPECT_THAT(table, testing::StartsWith("CLUSTER,KIND,"));
+  EXPECT_THAT(table, testing::ContainsRegex(",'-1\\+1,-4\\.10,.*,shop,2016-10,CNY\r\n"));
   api_.front.later = std::chrono::days{40};
   api_.add_noise(1);
   EXPECT_THAT(esaas({"bill", "close", "shop", "2016-10", "--dry-run"}).out, HasSubstr(" CNY would be accepted"));

@@ -5,7 +5,6 @@
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
 
-#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 
@@ -13,8 +12,7 @@
 #include "api/cli/output.h"
 #include "api/cli/settings_text.h"
 #include "api/cli/yaml_text.h"
-#include "tests/api/run_words.h"
-#include "tests/api/test_api.h"
+#include "tests/api/cli_files.h"
 #include "tests/store/temp_directory.h"
 
 namespace esaas::api::cli {
@@ -52,6 +50,16 @@ TEST(YamlText, NamesWhatIsWrongAndWhere) {
     aliases += "]\n";
   }
   EXPECT_THAT(as_json(aliases), HasSubstr("1,000,000 values"));
+  std::string copies = "s: &s " + std::string(200'000, 'x') + "\nl: [*s";
+  for (int i = 0; i < 20'000; ++i) copies += ",*s";
+  EXPECT_THAT(as_json(copies + "]"), HasSubstr("more than 64 MiB"));
+  EXPECT_THAT(as_json("a: &a {<<: *a}"), HasSubstr("32 levels"));
+  EXPECT_THAT(as_json("a: {<<: 1}"), HasSubstr("line 1, column 9: << merges only mappings"));
+}
+
+TEST(YamlText, MergesBelowAMappingsOwnKeysAndTheFirstBeforeTheSecond) {
+  EXPECT_EQ(as_json("- &a {x: 1, y: 1}\n- &b {y: 2, z: 2}\n- {<<: [*a, *b], x: 3, '<<': 4}"),
+            R"([{"x":1,"y":1},{"y":2,"z":2},{"x":3,"<<":4,"y":1,"z":2}])");
 }
 
 TEST(DataFile, TakesAnyLineEndAndNamesWhatItCannotTake) {
@@ -62,6 +70,16 @@ TEST(DataFile, TakesAnyLineEndAndNamesWhatItCannotTake) {
     return value ? json::serialize(*value) : value.error().detail;
   };
   EXPECT_EQ(read("a: 1\rb: 2\r\nc: 3\r"), R"({"a":1,"b":2,"c":3})");
+  using namespace std::string_literals;
+  EXPECT_EQ(read("\xff\xfe"
+                 "a\0:\0 \0\x1c\x64\r\0\n\0"s),
+            "{\"a\":\"\xe6\x90\x9c\"}")
+      << "as PowerShell saves it";
+  EXPECT_EQ(read("\0[\0"
+                 "1\0]"s),
+            "[1]");
+  EXPECT_THAT(read("a: 1\nb: caf\xe9\n"), HasSubstr("line 2: is not valid UTF-8"));
+  EXPECT_THAT(read_data_file("/dev/zero").error().detail, HasSubstr("larger than 64 MiB"));
   EXPECT_THAT(read(" \n"), HasSubstr("is empty"));
   EXPECT_THAT(read("// prices\n{}"), HasSubstr("comments"));
 }
@@ -76,35 +94,6 @@ TEST(SettingsText, TakesSettingsAsElasticsearchWritesThem) {
             R"([{"key":"cluster.routing.allocation.enable","value":"all"},{"key":"indices.cache","value":"1.10"},)"
             R"({"key":"hosts","value":"a,b"},{"key":"old","unset":true}])");
 }
-
-class CliFiles : public testing::Test {
- protected:
-  CliFiles() {
-    char pattern[] = "/tmp/esaas-files-XXXXXX";
-    folder_ = ::mkdtemp(pattern);
-    write("token", api_.admin_token + "\n");
-  }
-  ~CliFiles() override { std::filesystem::remove_all(folder_); }
-
-  std::string write(const std::string& name, const std::string& text) {
-    std::ofstream(folder_ / name) << text;
-    return (folder_ / name).string();
-  }
-
-  Ran esaas(std::vector<std::string> words) {
-    words.insert(words.begin(), {"--server", "http://127.0.0.1:" + std::to_string(api_.server().port()), "--token-file",
-                                 (folder_ / "token").string()});
-    return run_words(std::move(words));
-  }
-
-  Ran apply(const std::string& yaml, std::vector<std::string> more = {"--yes"}) {
-    more.insert(more.begin(), {"apply", "-f", write("clusters.yaml", yaml)});
-    return esaas(std::move(more));
-  }
-
-  TestApi api_;
-  std::filesystem::path folder_;
-};
 
 constexpr const char* kClusters = R"(clusters:
   - name: search
@@ -168,7 +157,7 @@ TEST_F(CliFiles, ApplyRefusesWhatNoOperationChangesAndSendsNothing) {
     EXPECT_EQ(refused.out, "") << to;
   }
   EXPECT_THAT(apply("clusters: 7\n").err, HasSubstr("no clusters"));
-  EXPECT_THAT(apply("- tenant: shop\n").err, HasSubstr("cluster 1: a cluster needs a name"));
+  EXPECT_THAT(apply("- tenant: shop\n").err, HasSubstr("clusters.yaml:1: a cluster needs a name"));
 }
 
 TEST_F(CliFiles, SettingsPoliciesAndOperationsComeFromFiles) {

@@ -362,6 +362,15 @@ TEST(ConfigText, ElsewhereItIsAMistakeToldAsItWasWritten) {
     EXPECT_EQ(mistakes_of(text).find("-u8-"), std::string::npos) << mistakes_of(text);
   }
   EXPECT_EQ(mistakes_of("# fine\n# \xC3\x28\n"), "f:2: is not UTF-8\n");
+  using namespace std::string_literals;
+  EXPECT_EQ(mistakes_of("\xff\xfex\0=\0"
+                        "1\0"s),
+            mistakes_of("x=1"))
+      << "UTF-16";
+  std::string parts = "a";
+  for (int i = 0; i < 100'000; ++i) parts += i % 2 == 0 ? ".a" : " . 'b'";
+  for (const std::string& deep : {"[" + parts + "]", "x = {" + parts + " = 1}"})
+    EXPECT_EQ(mistakes_of("\n" + deep), "f:2: has a key of more than 32 parts\n");
 }
 
 }  // namespace

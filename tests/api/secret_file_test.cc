@@ -18,22 +18,19 @@ TEST(SecretFile, HoldsTheSameHoweverItWasSaved) {
   for (const char* bytes : {"s3cret", "s3cret\n", "s3cret\r\n", "\xef\xbb\xbfs3cret\r\nsecond line\n"}) {
     EXPECT_EQ(read(bytes), "s3cret") << bytes;
   }
+  using namespace std::string_literals;
+  EXPECT_EQ(read("\xff\xfes\0\x0a\x4ex\0\r\0\n\0y\0"s), "s\xe4\xb8\x8ax") << "UTF-16, with a line feed's byte";
   EXPECT_EQ(read(" with spaces \n"), " with spaces ");
   EXPECT_EQ(trimmed(" \ttoken "), "token");
   EXPECT_EQ(trimmed(" \t"), "");
 }
 
 TEST(SecretFile, SaysWhatIsWrongAndNothingOfTheSecret) {
-  const std::string utf16(
-      "s\0"
-      "3\0c\0\n\0",
-      8);
   for (const auto& [bytes, what] :
        {std::pair<std::string, std::string>{"", "password.txt has an empty first line"},
         {"\n", "password.txt has an empty first line"},
         {"\xef\xbb\xbf\r\n", "password.txt has an empty first line"},
-        {std::string(5'000, 'x'), "password.txt has a first line that is too long for a secret"},
-        {utf16, "password.txt is UTF-16 text: save it as UTF-8"}}) {
+        {std::string(5'000, 'x'), "password.txt has a first line that is too long for a secret"}}) {
     const auto secret = read(bytes);
     ASSERT_FALSE(secret.has_value()) << what;
     EXPECT_EQ(secret.error().detail, what);

@@ -148,5 +148,20 @@ TEST(MarathonImport, AnyOddValueIsRefusedOrGivesAValidProposal) {
   });
 }
 
+TEST(MarathonImport, ASchedulerIsNoNodeAndAMissingDiskCanBeGiven) {
+  const json::value apps = parsed(R"([
+    {"id": "/berlin/search/elasticsearch", "instances": 1, "cpus": 0.2, "mem": 512, "disk": 2048,
+     "container": {"docker": {"image": "mesos/elasticsearch-scheduler"}}, "args": ["--elasticsearchNodes", "5"]},
+    {"id": "/berlin/logs/es", "instances": 1, "cpus": 1, "mem": 1024,
+     "container": {"docker": {"image": "elasticsearch:2.3.3"}}}])");
+  const Import without = imported(apps).value();
+  ASSERT_EQ(without.clusters.size(), 1U);
+  EXPECT_THAT(without.left_out.at(0).detail, HasSubstr("scheduler of a Mesos framework"));
+  EXPECT_THAT(without.clusters[0].blockers, ElementsAre(HasSubstr("--disk-mib")));
+  const Proposal with = imported(apps, {.disk_mib = 4096}).value().clusters.at(0);
+  EXPECT_TRUE(with.blockers.empty());
+  EXPECT_EQ(with.create.spec().node_groups(0).resources().disk_mib(), 4096U);
+}
+
 }  // namespace
 }  // namespace esaas::marathon

@@ -1,0 +1,104 @@
+// A cluster's definition goes out by `cluster show -o yaml`, and back in by `apply` and `cluster edit`.
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+#include <boost/json/parse.hpp>
+
+#include <cstdlib>
+
+#include "api/cli/output.h"
+#include "api/cli/yaml_text.h"
+#include "tests/api/cli_files.h"
+
+namespace esaas::api::cli {
+namespace {
+
+using ::testing::HasSubstr;
+
+constexpr const char* kDefinition = R"(name: search
+tenant: shop
+labels: {cost: "007", team: web}
+spec:
+  version: 2.3.3
+  node_groups:
+    - name: data
+      roles: [master, data]
+      count: 3
+      resources: {cpus_milli: 500, mem_mib: 512, disk_mib: 1024}
+      settings: {some.flag: true, some.text: "a: #b"}
+  policies: {replicas_min: 1}
+proxies: {count: 2, constraints: [{attribute: rack, operator: unique}]}
+companions:
+  - {name: stats, kind: exporter, parameters: {indices: true}}
+autoscaling:
+  data: {mode: advise, count_min: 3, count_max: 6, cpu_percent: 70}
+)";
+
+class CliDefinition : public CliFiles {
+ protected:
+  void SetUp() override {
+    const Ran created = apply(kDefinition);
+    ASSERT_EQ(created.code, kSuccess) << created.err;
+    settle();
+  }
+  void settle() {
+    for (std::string id; !(id = api_.front.cluster("search")->active_operation()).empty();) {
+      api_.finish("search", id, model::OPERATION_STATUS_SUCCEEDED);
+      api_.front.begin_next("search");
+    }
+  }
+  Ran edit(const std::string& editor) {
+    ::unsetenv("VISUAL");                    // NOLINT(concurrency-mt-unsafe): the server reads no variables
+    ::setenv("EDITOR", editor.c_str(), 1);   // NOLINT(concurrency-mt-unsafe)
+    ::setenv("TMPDIR", folder_.c_str(), 1);  // NOLINT(concurrency-mt-unsafe)
+    const Ran ran = esaas({"cluster", "edit", "search", "--yes"});
+    ::unsetenv("TMPDIR");  // NOLINT(concurrency-mt-unsafe)
+    return ran;
+  }
+  std::string shown() { return esaas({"cluster", "show", "search", "-o", "yaml"}).out; }
+};
+
+TEST(YamlText, IsReadBackAsItWasWritten) {
+  const auto value =
+      boost::json::parse(R"({"a":["1","1.0","true","no","null","~",""," x","a: b","#","2.3.3","\n\u001b"],
+      "<<":{},"1":[],"n":[1,-2,0.5,true,null],"deep":[{"x":[{"y":"\u641c"}]}]})");
+  EXPECT_EQ(parse_yaml(to_yaml(value)).value(), value) << to_yaml(value);
+}
+
+TEST_F(CliDefinition, WhatIsShownMakesNoDifference) {
+  for (const char* part :
+       {"proxies:\n  count: 2", "kind: exporter", "count_max: 6", "replicas_min: 1", "cost: \"007\""})
+    EXPECT_THAT(shown(), HasSubstr(part));
+  for (const std::string& text :
+       {shown(), esaas({"cluster", "show", "search", "-o", "json"}).out, std::string("name: search")})
+    EXPECT_EQ(apply(text).err, "No differences.\n") << text;
+}
+
+TEST_F(CliDefinition, ASectionChangesOnlyWhatItNamesAndNullRemovesIt) {
+  const Ran changed = apply(
+      "name: search\nproxies: {count: 3}\ncompanions: [{name: stats, count: 2}]\nautoscaling: {data: {count_max: 9}}");
+  ASSERT_EQ(changed.code, kSuccess) << changed.err;
+  settle();
+  for (const char* part :
+       {"proxies:\n  count: 3", "kind: exporter\n    count: 2", "indices: \"true\"", "count_max: 9", "cpu_percent: 70"})
+    EXPECT_THAT(shown(), HasSubstr(part));
+  const Ran removed = apply("name: search\nproxies: ~\ncompanions: []\nautoscaling: {}");
+  ASSERT_EQ(removed.code, kSuccess) << removed.err;
+  settle();
+  EXPECT_THAT(shown(), testing::EndsWith("companions: []\nautoscaling: {}\n"));
+  EXPECT_THAT(apply("name: search\nproxies: {}\n").err,
+              HasSubstr("clusters.yaml:2: search: proxies.count: is required"));
+}
+
+TEST_F(CliDefinition, EditAppliesWhatWasChangedAndKeepsAFileThatWasNot) {
+  EXPECT_EQ(edit("true").err, "No differences.\n");
+  EXPECT_THAT(edit("false").err, HasSubstr("the editor failed"));
+  const Ran wrong = edit("sed -i 's/mem_mib: 512/mem_mib: 1/'");
+  EXPECT_EQ(wrong.code, kRefused);
+  EXPECT_THAT(wrong.err, HasSubstr("Your version is in " + folder_.string() + "/esaas-edit-"));
+  EXPECT_EQ(edit("sed -i 's/team: web/team: app/'").code, kSuccess);
+  EXPECT_THAT(shown(), HasSubstr("team: app"));
+}
+
+}  // namespace
+}  // namespace esaas::api::cli
