@@ -7,6 +7,7 @@
 #include <boost/json/serialize.hpp>
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <iostream>
 #include <memory>
@@ -25,6 +26,11 @@ namespace esaas::api::cli {
 namespace {
 
 namespace json = boost::json;
+
+constexpr const char* kHelpForEditing =
+    "# A label, setting, plugin, companion or autoscaled group that is deleted here is removed. Anything else stays as "
+    "it is:\n"
+    "# remove proxies by `count: 0`, Kibana by `kibana: false`, and a member of a policy by `null`.\n";
 
 struct ApplyOptions {
   std::string file;
@@ -73,15 +79,20 @@ Result<void> add_clusters(const DataFile& file, const json::value& value, const 
   return {};
 }
 
-/// Of what `cluster show -o json` printed, which somebody may have edited since.
+/// As `cluster show -o json` prints it. In a definition, a list that was cut out of it would be an empty one.
+bool is_shown_whole(const json::value& cluster) {
+  json::error_code absent;
+  return std::ranges::all_of(
+      std::array{"/revision", "/name", "/tenant", "/labels", "/spec/plugins", "/spec/node_groups"},
+      [&](const char* part) { return cluster.find_pointer(part, absent) != nullptr; });
+}
+
+/// Somebody may have edited it since.
 Result<void> take_definition(json::object& shown) {
   json::object body;
-  for (const char* member : {"name", "tenant", "labels", "spec"}) {
-    if (shown.contains(member)) body[member] = shown.at(member);
-  }
+  for (const char* member : {"name", "tenant", "labels", "spec"}) body[member] = shown.at(member);
   model::CreateCluster cluster;
   ESAAS_CHECK(from_json(body, cluster));
-  cluster.mutable_spec();
   shown = definition_of(to_json(cluster));
   shown.erase("autoscaling");
   return {};
@@ -110,13 +121,19 @@ Result<json::object> send_step(const Session& session, const ChangeOptions& opti
   return send_change(session, options, "PUT", target, {{"policy", policy}});
 }
 
-/// Not what needs a cluster or a group that an earlier step makes.
-bool can_be_previewed(const DesiredChange& change, const json::object* now) {
-  if (now == nullptr) return change.request.has_create();
-  return !change.scaler ||
-         std::ranges::any_of(now->at("spec").at("node_groups").as_array(), [&](const json::value& one) {
-           return cell(one.as_object(), "name") == change.scaler->group;
-         });
+/// Of a group that an earlier step makes, the server can check only the request itself.
+bool lacks_what_comes_first(const Error& refusal, const DesiredChange& change, const json::object& wanted,
+                            bool is_new) {
+  if (refusal.code != ErrorCode::kNotFound || change.request.has_create()) return false;
+  if (!change.scaler) return is_new;
+  const json::value whole = wanted;
+  return std::ranges::any_of(std::array{"/spec/node_groups", "/companions"}, [&](const char* path) {
+    json::error_code absent;
+    const json::value* list = whole.find_pointer(path, absent);
+    return list != nullptr && list->is_array() && std::ranges::any_of(list->get_array(), [&](const json::value& one) {
+             return cell(one.as_object(), "name") == change.scaler->group;
+           });
+  });
 }
 
 /// The steps for one cluster, each with what it comes to.
@@ -140,8 +157,11 @@ Result<json::array> planned(const Session& session, const json::object& wanted,
   for (DesiredChange& change : changes) {
     if (may_stop && change.request.has_upgrade()) change.request.mutable_upgrade()->set_confirm(name);
     json::object step = step_of(name, change);
-    auto preview = can_be_previewed(change, now ? &*now : nullptr) ? send_step(session, look, step) : json::object();
+    auto preview = send_step(session, look, step);
+    if (!preview && lacks_what_comes_first(preview.error(), change, wanted, !now)) preview = json::object();
     if (!preview) {
+      if (change.scaler && preview.error().code == ErrorCode::kNotFound)
+        preview.error().detail = "autoscaling: there is no group " + change.scaler->group;
       preview.error().field = field_of_cluster(wanted, change, preview.error().field);
       return std::unexpected(std::move(preview).error());
     }
@@ -163,7 +183,7 @@ Result<json::array> plan(const Session& session, const ApplyOptions& options) {
   json::array all;
   for (auto& [value, path] : clusters) {
     json::object cluster = value.is_object() ? std::move(value.get_object()) : json::object();
-    if (cluster.contains("revision")) ESAAS_CHECK(take_definition(cluster));
+    if (is_shown_whole(cluster)) ESAAS_CHECK(take_definition(cluster));
     ESAAS_CHECK(make_lists(cluster));
     auto operations = planned(session, cluster, options.full_restarts);
     if (operations) {
@@ -243,7 +263,7 @@ int edit(const Session& session, const std::string& cluster, ApplyOptions& optio
   };
   const auto before = read();
   if (!before) return print_error(before.error());
-  const auto file = edit_in_editor(cluster + ".yaml", *before);
+  const auto file = edit_in_editor(cluster + ".yaml", kHelpForEditing + *before);
   if (!file) return print_error(file.error());
   options.file = file->string();
   auto now = read();

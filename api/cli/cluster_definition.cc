@@ -49,7 +49,9 @@ json::object companion_of(const json::object& group) {
 
 void add_group(const json::object& group, json::object& definition) {
   const std::string name = cell(group, "name");
-  if (group.at("count") == 0) return;
+  const bool is_companion =
+      group.contains("companion") || name == command::kProxyGroup || name == command::kKibanaGroup;
+  if (is_companion && group.at("count") == 0) return;
   if (group.contains("companion")) {
     definition["companions"].as_array().push_back(companion_of(group));
   } else if (name == command::kProxyGroup) {
@@ -64,12 +66,15 @@ void add_group(const json::object& group, json::object& definition) {
   }
 }
 
-/// `now` with what `wanted` says instead. Resources go member by member, as in a resize.
+/// `now` with what `wanted` says instead, and without what that has as null. Resources go member by member, as in a
+/// resize.
 json::value overlaid(const json::value* now, const json::value& wanted) {
-  if (now == nullptr || !wanted.is_object()) return wanted;
-  json::object both = now->as_object();
-  for (const auto& [name, value] : wanted.get_object())
+  if (!wanted.is_object()) return wanted;
+  json::object both = now == nullptr ? json::object() : now->as_object();
+  for (const auto& [name, value] : wanted.get_object()) {
     both[name] = name == "resources" ? overlaid(both.if_contains(name), value) : value;
+    if (value.is_null()) both.erase(name);
+  }
   return both;
 }
 
@@ -85,17 +90,25 @@ Result<void> read_section(json::value value, const std::string& path, google::pr
   return read;
 }
 
-/// Reads the part as it is to be into `after`. False: it is so already.
-Result<bool> differs(const json::value* now, const json::value& wanted, const std::string& path,
-                     google::protobuf::Message& after) {
+/// Reads the part as it is to be into `after`, and says what happens to it: "added", or "changed: count 3, now 2".
+/// Empty: it is so already.
+Result<std::string> difference(const json::value* now, const json::value& wanted, const std::string& path,
+                               google::protobuf::Message& after) {
   ESAAS_CHECK(read_section(overlaid(now, wanted), path, after));
-  if (now == nullptr) return true;
+  if (now == nullptr) return "added";
   const std::unique_ptr<google::protobuf::Message> before(after.New());
   ESAAS_CHECK(read_section(*now, path, *before));
-  return before->SerializeAsString() != after.SerializeAsString();
+  const json::object old_members = to_json(*before);
+  const json::object new_members = to_json(after);
+  std::string text;
+  for (int at = 0; at < after.GetDescriptor()->field_count(); ++at) {
+    const std::string& name = after.GetDescriptor()->field(at)->name();
+    if (cell(old_members, name) == cell(new_members, name)) continue;
+    text +=
+        (text.empty() ? "changed: " : "; ") + name + " " + cell(new_members, name) + ", now " + cell(old_members, name);
+  }
+  return text;
 }
-
-std::string verb_for(const json::value* now) { return now == nullptr ? "added" : "changed"; }
 
 class Sections {
  public:
@@ -104,34 +117,30 @@ class Sections {
   Result<void> proxies(const json::value& wanted) {
     const json::value* now = now_.if_contains("proxies");
     model::SetProxies after;
-    if (!wanted.is_null()) {
-      ESAAS_TRY(const bool is_other, differs(now, wanted, "proxies", after));
-      if (!is_other) return {};
-      if (now == nullptr && !wanted.as_object().contains("count"))
-        return fail(ErrorCode::kInvalidArgument, "proxies.count: is required", "proxies.count", "required");
-      if (after.has_access()) {
-        return fail(ErrorCode::kInvalidArgument, "set passwords with: esaas cluster proxies", "proxies.access",
-                    "no_operation_changes_it");
-      }
+    ESAAS_TRY(const std::string what, difference(now, wanted, "proxies", after));
+    if (!overlaid(now, wanted).as_object().contains("count"))
+      return fail(ErrorCode::kInvalidArgument, "proxies.count: is required", "proxies.count", "required");
+    if (after.has_access()) {
+      return fail(ErrorCode::kInvalidArgument, "set passwords with: esaas cluster proxies", "proxies.access",
+                  "no_operation_changes_it");
     }
-    if (now == nullptr && after.count() == 0) return {};
+    if (what.empty() || (now == nullptr && after.count() == 0)) return {};
     // Proxies that are placed take no constraints, not even their own.
     if (now != nullptr && cell(to_json(after), "constraints") == cell(now->as_object(), "constraints"))
       after.clear_constraints();
-    *add("proxies are " + (after.count() == 0 ? "removed" : verb_for(now)), "proxies").request.mutable_proxies() =
-        after;
+    *add("proxies are " + (after.count() == 0 ? "removed" : what), "proxies").request.mutable_proxies() = after;
     return {};
   }
 
   Result<void> kibana(const json::value& wanted) {
     const json::value* now = now_.if_contains("kibana");
-    if (wanted.is_null()) {
+    if (wanted == json::value(false)) {
       if (now != nullptr) add("Kibana is removed", "kibana").request.mutable_remove_kibana();
       return {};
     }
     model::InstallKibana after;
-    ESAAS_TRY(const bool is_other, differs(now, wanted, "kibana", after));
-    if (is_other) *add("Kibana is " + verb_for(now), "kibana").request.mutable_install_kibana() = after;
+    ESAAS_TRY(const std::string what, difference(now, wanted, "kibana", after));
+    if (!what.empty()) *add("Kibana is " + what, "kibana").request.mutable_install_kibana() = after;
     return {};
   }
 
@@ -143,8 +152,8 @@ class Sections {
       const std::string path = "companions[" + std::to_string(at) + "]";
       const json::value* now = left.if_contains(name);
       model::SetCompanion after;
-      ESAAS_TRY(const bool is_other, differs(now, wanted[at], path, after));
-      if (is_other) *add("companion " + name + " is " + verb_for(now), path).request.mutable_set_companion() = after;
+      ESAAS_TRY(const std::string what, difference(now, wanted[at], path, after));
+      if (!what.empty()) *add("companion " + name + " is " + what, path).request.mutable_set_companion() = after;
       left.erase(name);
     }
     for (const auto& one : left) {
@@ -161,10 +170,9 @@ class Sections {
       const std::string group(name);
       const json::value* now = all.if_contains(group);
       model::Autoscaling after;
-      ESAAS_TRY(const bool is_other, differs(now, policy, "autoscaling." + group, after));
-      if (is_other)
-        add("autoscaling of " + group + " is " + verb_for(now), "autoscaling." + group).scaler = {
-            group, overlaid(now, policy)};
+      ESAAS_TRY(const std::string what, difference(now, policy, "autoscaling." + group, after));
+      if (!what.empty())
+        add("autoscaling of " + group + " is " + what, "autoscaling." + group).scaler = {group, overlaid(now, policy)};
     }
     for (const auto& one : all) {
       const std::string group(one.key());
@@ -205,8 +213,11 @@ json::object definition_of(const json::object& cluster) {
 
 Result<std::vector<DesiredChange>> section_changes(const json::object& wanted, const json::object& now) {
   Sections sections(now);
-  if (const auto* proxies = wanted.if_contains("proxies")) ESAAS_CHECK(sections.proxies(*proxies));
-  if (const auto* kibana = wanted.if_contains("kibana")) ESAAS_CHECK(sections.kibana(*kibana));
+  // A heading whose lines were deleted must not take the cluster's address away.
+  if (const auto* proxies = wanted.if_contains("proxies"); proxies != nullptr && !proxies->is_null())
+    ESAAS_CHECK(sections.proxies(*proxies));
+  if (const auto* kibana = wanted.if_contains("kibana"); kibana != nullptr && !kibana->is_null())
+    ESAAS_CHECK(sections.kibana(*kibana));
   if (const auto* list = wanted.if_contains("companions")) {
     if (!list->is_array() && !list->is_null())
       return fail(ErrorCode::kInvalidArgument, "companions: must be a list", "companions", "type");

@@ -18,8 +18,8 @@ inline constexpr std::array<std::string_view, 4> kSections{"proxies", "kibana", 
 /// Of what GET answers of a cluster. It has no secrets, and so not who may use the proxies.
 boost::json::object definition_of(const boost::json::object& cluster);
 
-/// From the sections of the definition `now` to those that `wanted` has. What a section leaves out stays as it is;
-/// null removes it.
+/// From the sections of the definition `now` to those that `wanted` has. What a section leaves out stays as it is, but
+/// `companions` and `autoscaling` are whole lists.
 Result<std::vector<DesiredChange>> section_changes(const boost::json::object& wanted, const boost::json::object& now);
 
 }  // namespace esaas::api::cli

@@ -24,6 +24,7 @@ using google::protobuf::util::MessageDifferencer;
 /// {name: value} becomes the list of a body.
 Result<void> make_list(json::object& holder, std::string_view member) {
   auto* value = holder.if_contains(member);
+  if (value != nullptr && value->is_null()) value->emplace_array();  // its last line was deleted
   if (value == nullptr || !value->is_object()) return {};
   ESAAS_TRY(*value, settings_of(*value));
   return {};
@@ -290,6 +291,13 @@ Result<std::vector<DesiredChange>> desired_changes(const json::object& wanted, c
   ESAAS_TRY(auto changes, changes_of_body(wanted, now));
   const json::object of_none{{"companions", json::array()}, {"autoscaling", json::object()}};
   ESAAS_TRY(const auto more, section_changes(wanted, now == nullptr ? of_none : definition_of(*now)));
+  // Such a request has all of its part, as that is before the queue.
+  if (!more.empty() && now != nullptr && !now->at("queued_operations").as_array().empty()) {
+    return fail(ErrorCode::kConflict,
+                "it has queued operations, which the file could take back: apply it when " +
+                    cell(*now, "queued_operations") + " have ended",
+                "", "queue_is_empty");
+  }
   changes.insert(changes.end(), more.begin(), more.end());
   return changes;
 }

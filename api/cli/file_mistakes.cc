@@ -21,9 +21,11 @@ constexpr std::size_t kMistakesMax = 200;
 /// For a member that a cluster cannot lack, so that those after it are looked at too.
 const json::value* stand_in_for(std::string_view member) {
   static const json::object kResources{{"cpus_milli", 500}, {"mem_mib", 1024}, {"disk_mib", 1024}};
-  static const json::object kStandIns{{"name", "stand-in"}, {"tenant", "stand-in"},
-                                      {"version", "2.3.3"}, {"roles", json::array{"master", "data"}},
-                                      {"count", 1},         {"resources", kResources}};
+  static const json::object kStandIns{{"name", "stand-in"},
+                                      {"tenant", "stand-in"},
+                                      {"roles", json::array{"master", "data"}},
+                                      {"count", 1},
+                                      {"resources", kResources}};
   return kResources.contains(member) ? kResources.if_contains(member) : kStandIns.if_contains(member);
 }
 

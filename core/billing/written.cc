@@ -67,6 +67,8 @@ Result<void> convert_percent(json::object& object, const std::string& name, cons
   if (text.ends_with('%')) text.pop_back();
   while (text.ends_with(' ')) text.pop_back();
   ESAAS_TRY(const std::int64_t ppm, parse_amount(text, kPercentDigits, name));
+  if (ppm < 0 || ppm > 1'000'000)
+    return fail(ErrorCode::kInvalidArgument, name + ": " + text + " is not between 0 and 100", name, "range");
   object.erase(name);
   object[ppm_name] = ppm;
   return {};

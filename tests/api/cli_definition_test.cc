@@ -74,20 +74,36 @@ TEST_F(CliDefinition, WhatIsShownMakesNoDifference) {
     EXPECT_EQ(apply(text).err, "No differences.\n") << text;
 }
 
-TEST_F(CliDefinition, ASectionChangesOnlyWhatItNamesAndNullRemovesIt) {
+TEST_F(CliDefinition, ASectionChangesOnlyWhatItNames) {
   const Ran changed = apply(
       "name: search\nproxies: {count: 3}\ncompanions: [{name: stats, count: 2}]\nautoscaling: {data: {count_max: 9}}");
   ASSERT_EQ(changed.code, kSuccess) << changed.err;
+  EXPECT_THAT(changed.out, HasSubstr("autoscaling of data is changed: count_max 9, now 6\n"));
+  EXPECT_THAT(apply("name: search\ncompanions: [{name: stats, preemptible: true}]").err,
+              HasSubstr("it has queued operations"));
   settle();
   for (const char* part :
        {"proxies:\n  count: 3", "kind: exporter\n    count: 2", "indices: \"true\"", "count_max: 9", "cpu_percent: 70"})
     EXPECT_THAT(shown(), HasSubstr(part));
-  const Ran removed = apply("name: search\nproxies: ~\ncompanions: []\nautoscaling: {}");
+  EXPECT_EQ(apply("name: search\nproxies:\nkibana:\n").err, "No differences.\n");
+  EXPECT_THAT(apply("name: search\nlabels:\nautoscaling: {data: {cpu_percent: ~, disk_percent: 80}}").out,
+              testing::AllOf(HasSubstr("labels: cost= team="), HasSubstr("cpu_percent -, now 70")));
+  const Ran removed = apply("name: search\nproxies: {count: 0}\ncompanions: []\nautoscaling: {}");
   ASSERT_EQ(removed.code, kSuccess) << removed.err;
   settle();
   EXPECT_THAT(shown(), testing::EndsWith("companions: []\nautoscaling: {}\n"));
   EXPECT_THAT(apply("name: search\nproxies: {}\n").err,
               HasSubstr("clusters.yaml:2: search: proxies.count: is required"));
+}
+
+TEST_F(CliFiles, ANewClustersSectionsAreCheckedBeforeItIsCreated) {
+  const std::string cluster(kDefinition, std::string_view(kDefinition).find("proxies:"));
+  const Ran ran =
+      apply(cluster +
+            "proxies: {count: 99}\nautoscaling: {dta: {mode: advise, count_min: 3, count_max: 6, cpu_percent: 70}}");
+  EXPECT_THAT(ran.err, testing::AllOf(HasSubstr("clusters.yaml:13: search: proxies.count: 99"),
+                                      HasSubstr("clusters.yaml:14: search: autoscaling: there is no group dta")));
+  EXPECT_EQ(api_.front.cluster("search"), nullptr);
 }
 
 TEST_F(CliDefinition, EditAppliesWhatWasChangedAndKeepsAFileThatWasNot) {

@@ -130,10 +130,9 @@ TEST_F(CliFiles, ConfigureSkipsWhatTheControllerManagesAndListsTheRest) {
 }
 
 TEST_F(CliFiles, TermsInJsonAndBatchesHaveLinesToo) {
-  const std::string terms =
-      write("terms.json", "{\n \"discont\": 1,\n \"time_zone\": \"Europe/Berlin\",\n \"tax\": []\n}");
+  const std::string terms = write("terms.json", "{\n \"discont\": 1,\n \"discount_percent\": 110,\n \"tax\": []\n}");
   EXPECT_THAT(lines_about("terms.json", esaas({"bill", "terms", "set", "shop", terms, "--reason", "test"})),
-              ElementsAre(StartsWith(":2: "), StartsWith(":4: ")));
+              ElementsAre(StartsWith(":2: "), StartsWith(":3: discount_percent: 110 is not"), StartsWith(":4: ")));
   api_.create_cluster("search");
   const std::uint64_t before = api_.front.log.last_seq();
   const Ran looked = esaas({"operation", "submit", "--dry-run", "-f", write("batch.yaml", R"(operations:
