@@ -271,7 +271,7 @@ int edit(const Session& session, const std::string& cluster, ApplyOptions& optio
     now = fail(ErrorCode::kConflict, "somebody changed " + cluster + " meanwhile, and the file would take that back");
   }
   const int code = now ? apply(session, options) : print_error(now.error());
-  if (code != kSuccess) {
+  if (code != kSuccess || options.change.dry_run) {
     std::cerr << "Your version is in " << options.file << ": esaas apply -f " << options.file << "\n";
   } else {
     std::error_code ignored;

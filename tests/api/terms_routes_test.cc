@@ -76,7 +76,8 @@ TEST_F(TermsRoutes, AreReadAsTheyAreWritten) {
 
 TEST_F(TermsRoutes, AreRefusedByName) {
   const std::vector<std::pair<std::string, std::string>> bad_terms{
-      {R"({"discount_percent":101})", "discount_ppm"},
+      {R"({"discount_percent":101})", "discount_percent"},
+      {R"({"discount_ppm":1000001})", "discount_ppm"},
       {R"({"minimum":5})", "currency"},
       {R"({"minimum":"-5","currency":"EUR"})", "minimum"},
       {R"({"free_use":[{"kind":"gpu","hours":1}]})", "free_use.kind"},

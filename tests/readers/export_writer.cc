@@ -82,17 +82,27 @@ Result<json::object> expected(const EventLog& log, Time from, Time to) {
 
 Result<void> write_all(const EventLog& log, Time from, Time to, const fs::path& folder) {
   fs::create_directories(folder);
+  // Only over whole hours do CloudEvents sum to the use within their range.
+  const Time hours_from = std::chrono::floor<std::chrono::hours>(from);
+  const Time hours_to = std::chrono::ceil<std::chrono::hours>(to);
   for (const auto format : {UsageFileFormat::kCsv, UsageFileFormat::kJsonLines, UsageFileFormat::kCloudEvents,
                             UsageFileFormat::kFocus, UsageFileFormat::kFocus11}) {
     UsagePlace place{.format = format, .is_compressed = false, .from = from, .to = to};
     place.as_of_seq = log.last_seq();
+    if (format == UsageFileFormat::kCloudEvents) {
+      place.from = hours_from;
+      place.to = hours_to;
+      place.is_complete = true;
+    }
     const bool is_csv = format == UsageFileFormat::kCsv || is_focus(format);
     const fs::path path = folder / (std::string(name_of(format)) + (is_csv ? ".csv" : ".jsonl"));
     ESAAS_CHECK(write_file(log, place, path));
     place.is_compressed = true;
     ESAAS_CHECK(write_file(log, place, path.string() + ".zst"));
   }
-  ESAAS_TRY(const json::object object, expected(log, from, to));
+  ESAAS_TRY(json::object object, expected(log, from, to));
+  ESAAS_TRY(const json::object of_hours, expected(log, hours_from, hours_to));
+  object["totals_of_whole_hours"] = of_hours.at("totals");
   std::ofstream(folder / "expected.json") << json::serialize(object);
   return {};
 }

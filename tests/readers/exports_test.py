@@ -149,11 +149,12 @@ def check_charges(folder, scratch):
 
 def check(folder):
     expected = json.loads((folder / "expected.json").read_text())
-    totals = {(one["tenant"], one["cluster"], one["kind"]): Decimal(one["quantity"]) for one in expected["totals"]}
+    totals, of_whole_hours = ({(one["tenant"], one["cluster"], one["kind"]): Decimal(one["quantity"]) for one in expected[name]}
+                              for name in ("totals", "totals_of_whole_hours"))
     lines = {(one["tenant"], one["cluster"], one["sku_price"]): Decimal(one["amount"]) for one in expected["lines"]}
     assert len(totals) > 5 and len(lines) > 5, (folder, len(totals), len(lines))
     check_tables(folder, totals)
-    check_cloud_events(folder, totals)
+    check_cloud_events(folder, of_whole_hours)
     check_focus(folder, lines, folder / "validated.csv")
     check_focus_11(folder, folder / "validated.csv")
     print(folder.name, "read:", len(totals), "totals,", len(lines), "lines")
