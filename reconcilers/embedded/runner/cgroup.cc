@@ -11,6 +11,7 @@
 #include <fstream>
 #include <iterator>
 #include <sstream>
+#include <thread>
 
 #include "reconcilers/embedded/runner/core_choice.h"
 
@@ -95,6 +96,14 @@ CoreLoads loads_of_cores(const CgroupHomes& homes) {
   return loads;
 }
 
+/// So that tasks that start together do not choose the same cores. Any task can read the folder and keep its lock, so
+/// after a moment the choice is made without it.
+void wait_for_turn(int folder) {
+  constexpr int kTriesMax = 50;
+  for (int tries = 0; tries < kTriesMax && ::flock(folder, LOCK_EX | LOCK_NB) != 0; ++tries)
+    std::this_thread::sleep_for(std::chrono::milliseconds{10});
+}
+
 void remove_abandoned_groups(const fs::path& parent) {
   std::error_code error;
   for (const auto& entry : fs::directory_iterator(parent, error)) {
@@ -158,9 +167,8 @@ void Cgroup::limit_cores(const CgroupHomes& homes, const std::string& name, cons
   const CgroupHome& home = homes.cpuset;
   const fs::path group = make(home, name);
   if (group.empty()) return;
-  // Tasks that start together must not choose the same cores.
   const int turn = ::open(home.parent.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  ::flock(turn, LOCK_EX);
+  wait_for_turn(turn);
   if (!home.is_v2) tell_kernel(group / "cpuset.mems", kernel_text(home.parent / "cpuset.mems"));
   const bool has_cores = tell_kernel(group / "cpuset.cpus", choose_cores(loads_of_cores(homes), bounds.cpus_milli));
   ::close(turn);

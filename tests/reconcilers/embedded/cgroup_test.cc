@@ -3,7 +3,9 @@
 
 #include "reconcilers/embedded/runner/cgroup.h"
 
+#include <fcntl.h>
 #include <gtest/gtest.h>
+#include <sys/file.h>
 #include <unistd.h>
 
 #include <fstream>
@@ -58,6 +60,17 @@ TEST_F(Cgroups, OfV1StayBelowThisProcesssOwn) {
   const Cgroup group = limited("4:memory:/box\n3:cpuset:/\n2:cpu,cpuacct:/\n0::/\n");
   EXPECT_EQ(told("cpu/esaas-task-t/cpu.cfs_quota_us"), "25000");
   EXPECT_EQ(told("memory/box/esaas-task-t/memory.limit_in_bytes"), "2097152");
+}
+
+TEST_F(Cgroups, AreMadeWhileAnotherTaskKeepsTheLockOfTheirFolder) {
+  given_group("", "cpuset cpu memory");
+  given_group("esaas-tasks");
+  const int held = ::open((root() / "esaas-tasks").c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  ASSERT_EQ(::flock(held, LOCK_EX), 0);
+  const Cgroup group = limited("0::/\n");
+  ::close(held);
+  EXPECT_TRUE(group.limits_cpu() && group.limits_memory());
+  EXPECT_NE(told("esaas-tasks/esaas-task-t/cpuset.cpus"), "nothing");
 }
 
 TEST_F(Cgroups, LimitNothingWhereNoneCanBeMade) {
