@@ -228,14 +228,14 @@ Answer get_usage(Call& call) {
     response.stream = make_interval_stream(call, usage.query, format);
     co_return response;
   }
-    std::function<Result<std::vector<store::UsageTotal>>()> read = [&log = call.foundation.log, query = usage.query,
-                                                                    by_tenant = usage.group == "tenant"] {
-      return store::UsageView(log).totals(query, by_tenant);
-    };
-    ESAAS_CO_TRY(auto totals, co_await call.foundation.reads.run<std::vector<store::UsageTotal>>(
-                                  call.exchange, std::move(read), ReadKind::kScan));
-    response.stream = make_totals_stream(usage.query, usage.format, std::move(totals));
-    co_return response;
+  std::function<Result<std::vector<store::UsageTotal>>()> read = [&log = call.foundation.log, query = usage.query,
+                                                                  by_tenant = usage.group == "tenant"] {
+    return store::UsageView(log).totals(query, by_tenant);
+  };
+  ESAAS_CO_TRY(auto totals, co_await call.foundation.reads.run<std::vector<store::UsageTotal>>(
+                                call.exchange, std::move(read), ReadKind::kScan));
+  response.stream = make_totals_stream(usage.query, usage.format, std::move(totals));
+  co_return response;
 }
 
 using http::Verb;

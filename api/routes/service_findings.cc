@@ -131,9 +131,10 @@ void add_task_findings(const loop::Picture& fleet, const mesos::Survey& survey, 
   }
   if (unlisted.empty()) return;
   findings.push_back({"agents", "",
-                      "The master does not list " + reconcile::listed(std::vector(unlisted.begin(), unlisted.end())) +
+                      "When it was last asked, the master did not list " +
+                          reconcile::listed(std::vector(unlisted.begin(), unlisted.end())) +
                           " as active, so the limits of the tasks there are not known.",
-                      "Bring the agents back, or give them up: esaas agent lost HOST"});
+                      "Check those agents, and that the controller may ask the master for its agents."});
 }
 
 void add_certificate_finding(const Setup& setup, Time now, std::vector<Finding>& findings) {
