@@ -23,8 +23,8 @@ struct AgentSetup {
   bool images_share_processes = false;  ///< in Mesos's own containerizer; through /proc they then reach others' files
   /// By id, tasks that started before the agent had the limit, and keep running without it.
   std::set<std::string> beyond_cpu_limit = {};
-  std::set<std::string> beyond_memory_limit =
-      {};                     ///< has those of the Docker containerizer too, which limits them itself
+  /// Has those of the Docker containerizer too, which limits them itself.
+  std::set<std::string> beyond_memory_limit = {};
   Duration clock_ahead = {};  ///< of the controller's, to a second; 0 also when it tells no time
 };
 
