@@ -12,27 +12,36 @@ add_custom_command(OUTPUT ${description} BYPRODUCTS ${routes}
 add_library(esaas_description STATIC ${description})
 target_include_directories(esaas_description PRIVATE ${PROJECT_SOURCE_DIR})
 
+# The ids of the server's sentences, and their Chinese for the console.
+file(GLOB message_files CONFIGURE_DEPENDS messages/*.json)
+set(message_ids ${CMAKE_CURRENT_BINARY_DIR}/message_ids.cc)
+set(chinese ${CMAKE_CURRENT_BINARY_DIR}/zh_server.json)
+add_custom_command(OUTPUT ${message_ids} BYPRODUCTS ${chinese}
+  COMMAND ${python_with_yaml} ${CMAKE_CURRENT_SOURCE_DIR}/messages/collect.py ${message_ids} ${chinese}
+  DEPENDS messages/collect.py ${message_files} VERBATIM)
+target_sources(esaas_description PRIVATE ${message_ids})
+
 # The web console, from npm's packages.
 file(GLOB_RECURSE console_files CONFIGURE_DEPENDS console/src/*)
 set(console ${CMAKE_CURRENT_BINARY_DIR}/console)
 add_custom_command(OUTPUT ${console}.cc
-  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/console/build ${console} ${routes} ${console}.cc
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/console/build ${console} ${routes} ${chinese} ${console}.cc
   DEPENDS ${console_files} console/build console/embed.py console/generate.mjs console/index.html console/package-lock.json console/tsconfig.json
-          console/vite.config.ts ${routes}
+          console/vite.config.ts ${routes} ${chinese}
   VERBATIM)
 add_library(esaas_console STATIC ${console}.cc)
 add_dependencies(esaas_console esaas_description)
 target_include_directories(esaas_console PRIVATE ${PROJECT_SOURCE_DIR})
 
 esaas_library(esaas_server PRECOMPILED edge
-  SOURCES auth/*.cc config/*.cc ha/*.cc http/*.cc logging/*.cc monitor/*.cc routes/*.cc serve/*.cc
+  SOURCES auth/*.cc config/*.cc ha/*.cc http/*.cc logging/*.cc messages/*.cc monitor/*.cc routes/*.cc serve/*.cc
   DEPS esaas_effects esaas_console esaas_description PkgConfig::PROMETHEUS
-  PRIVATE_DEPS esaas_embedded re2 spdlog::spdlog PkgConfig::CJOSE PkgConfig::SODIUM ICU::uc)
+  PRIVATE_DEPS esaas_embedded re2 spdlog::spdlog PkgConfig::CJOSE PkgConfig::XLSXWRITER PkgConfig::SODIUM ICU::uc)
 
 esaas_library(esaas_cli PRECOMPILED edge
   SOURCES cli/*.cc marathon/*.cc
   DEPS esaas_server
-  PRIVATE_DEPS re2 yaml-cpp PkgConfig::SODIUM PkgConfig::XLSXWRITER)
+  PRIVATE_DEPS re2 yaml-cpp PkgConfig::SODIUM ICU::uc)
 
 esaas_program(esaas PRECOMPILED edge SOURCES main.cc DEPS esaas_cli esaas_embedded esaas_allocator)
 target_compile_definitions(esaas PRIVATE ESAAS_VERSION="${PROJECT_VERSION}")

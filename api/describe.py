@@ -162,6 +162,24 @@ def add_examples(document: Schema, examples: dict[str, dict[str, Any]]) -> None:
             operation["responses"][status] = place
 
 
+def offer_messages(document: Schema) -> None:
+    """Each answer that is a JSON object may have them (api/messages)."""
+    def add(schema: Schema) -> None:
+        if "$ref" in schema:
+            add(document["components"]["schemas"][schema["$ref"].rsplit("/", 1)[1]])
+        elif "properties" in schema:
+            schema["properties"]["messages"] = {"$ref": "#/components/schemas/messages"}
+        for part in schema.get("allOf", [])[-1:] + schema.get("oneOf", []):
+            add(part)
+
+    answers = [answer for path in document["paths"].values() for verb, operation in path.items() if verb != "parameters"
+               for answer in operation["responses"].values()]
+    for answer in [*answers, *document["components"]["responses"].values()]:
+        for media, content in answer.get("content", {}).items():
+            if media.endswith("json"):
+                add(content["schema"])
+
+
 def mark_integers(value: Any) -> None:
     """Generators take 32 bits for an integer without a format."""
     if isinstance(value, dict) and value.get("type") == "integer":
@@ -173,6 +191,7 @@ def mark_integers(value: Any) -> None:
 def describe() -> Schema:
     document: Schema = yaml.safe_load((TOP / "api/openapi.yaml").read_text())
     add_messages(document)
+    offer_messages(document)
     mark_integers(document)
     add_examples(document, json.loads((TOP / "api/openapi_examples.json").read_text()))
     return document

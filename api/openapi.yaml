@@ -14,6 +14,9 @@ info:
     rule. Unknown fields and query parameters are refused, and so is a field that one object has twice. A token of one tenant
     finds other tenants' things as 404.
 
+    Sentences are English. With the header `ESaaS-Messages: true`, a JSON answer also has the member `messages`, with the id
+    and the values of each sentence in it, so that a client can show them in another language.
+
     Where several controllers share a log, any of them takes any request. Answers have the headers ESaaS-Controller and
     ESaaS-Role (who answered), ESaaS-Log-Seq (its newest event) and, from a standby, ESaaS-Lag-Ms (how old its copy is at
     most). A 503 with the rule `no_leader` changed nothing. After one with the rule `outcome_unknown`, repeat the request
@@ -772,6 +775,14 @@ paths:
       - $ref: '#/components/parameters/Cluster'
       - {name: repository, in: path, required: true, schema: {type: string}}
       - {name: snapshot, in: path, required: true, schema: {type: string}}
+    get:
+      operationId: get_snapshot
+      summary: Get a snapshot with its indices
+      x-roles: VOA
+      x-no-at: Elasticsearch is asked, and tells only what is
+      responses:
+        '200': {description: The snapshot, content: {application/json: {schema: {$ref: '#/components/schemas/snapshot_with_indices'}}}}
+        default: {$ref: '#/components/responses/problem'}
     delete:
       operationId: delete_snapshot
       summary: Delete a snapshot; cannot be reversed
@@ -806,6 +817,45 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/preview'}
         '202': {$ref: '#/components/responses/accepted'}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/snapshots/{repository}/{snapshot}/restore-into:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+      - {name: repository, in: path, required: true, schema: {type: string}}
+      - {name: snapshot, in: path, required: true, schema: {type: string}}
+    post:
+      operationId: restore_into
+      summary: Restore a snapshot into a new cluster
+      description: Creates a cluster with this one's version, nodes and plugins, registers the repository there read-only, and restores. The answer names the last of these three operations; a dry run is that of the first
+      x-roles: OA
+      parameters:
+        - $ref: '#/components/parameters/dry_run'
+        - $ref: '#/components/parameters/rehearse'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/Reason'
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/restore_into'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/preview'}
+        '202': {$ref: '#/components/responses/accepted'}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/clusters/{cluster}/timeline:
+    parameters:
+      - $ref: '#/components/parameters/Cluster'
+    get:
+      operationId: get_timeline
+      summary: List crashes, restarts, changes of health, moves, alerts and changes, newest first
+      x-roles: VOA
+      parameters:
+        - $ref: '#/components/parameters/timeline_kind'
+        - $ref: '#/components/parameters/node'
+        - $ref: '#/components/parameters/from'
+        - $ref: '#/components/parameters/to'
+        - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/cursor'
+        - $ref: '#/components/parameters/at'
+      responses:
+        '200': {description: 'A page may be short, even empty, and have a next_cursor', content: {application/json: {schema: {$ref: '#/components/schemas/timeline'}}}}
         default: {$ref: '#/components/responses/problem'}
   /v1/clusters/{cluster}/policies:
     parameters:
@@ -883,6 +933,8 @@ paths:
       x-no-at: the agent is asked, and has only what is there
       parameters:
         - $ref: '#/components/parameters/lines'
+        - $ref: '#/components/parameters/task'
+        - $ref: '#/components/parameters/previous'
       responses:
         '200': {$ref: '#/components/responses/node_log'}
         default: {$ref: '#/components/responses/problem'}
@@ -1229,6 +1281,8 @@ paths:
         Tags are the cluster's labels at the end of the row. Both ends of the range are cut to whole seconds.
         Discounts, minimum fees, bookings and taxes are rows at the moment when their month is closed.
 
+        `xlsx`: the records of `jsonl` as one workbook of at most 50,000 rows, without pages. Its cells repeat, but not its bytes.
+
         `month` takes the place of `from` and `to`; a month that is not over ends now.
 
         The file is complete up to `to`, and the same to the byte for ever; a `to` that is still to come is refused (rule
@@ -1272,6 +1326,7 @@ paths:
             text/csv: {schema: {type: string}}
             application/x-ndjson: {schema: {type: string}}
             application/zstd: {schema: {type: string, format: binary}}
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet: {schema: {type: string, format: binary}}
         default: {$ref: '#/components/responses/problem'}
   /v1/events:
     get:
@@ -1428,6 +1483,21 @@ paths:
         - $ref: '#/components/parameters/at'
       responses:
         '200': {description: The digest, content: {application/json: {schema: {$ref: '#/components/schemas/digest'}}}}
+        default: {$ref: '#/components/responses/problem'}
+  /v1/capacity:
+    get:
+      operationId: get_capacity
+      summary: Get each agent's total, reserved and free resources, what still fits, and when the fleet will be full
+      x-roles: voa
+      x-no-at: the master is asked, and tells only what is
+      parameters:
+        - $ref: '#/components/parameters/cpus_milli'
+        - $ref: '#/components/parameters/mem_mib'
+        - $ref: '#/components/parameters/disk_mib'
+        - $ref: '#/components/parameters/wide_limit'
+        - $ref: '#/components/parameters/cursor'
+      responses:
+        '200': {description: 'One page of agents, with the figures of all', content: {application/json: {schema: {$ref: '#/components/schemas/capacity'}}}}
         default: {$ref: '#/components/responses/problem'}
   /v1/agents:
     get:
@@ -2657,7 +2727,7 @@ components:
     rehearse: {name: rehearse, in: query, description: 'only: test the configuration on a temporary node and change nothing; never: skip this test. Default: test each new configuration before the first node restarts', schema: {type: string, enum: [only, never]}}
     dry_run: {name: dry_run, in: query, description: 'Return the consequences without changing anything', schema: {type: boolean, default: false}}
     export_cursor: {name: cursor, in: query, description: 'Value of ESaaS-Cursor or ESaaS-Next-Cursor', schema: {type: string}}
-    export_format: {name: format, in: query, schema: {type: string, enum: [csv, jsonl, cloudevents, focus, focus-1.1], default: csv}}
+    export_format: {name: format, in: query, schema: {type: string, enum: [csv, jsonl, cloudevents, focus, focus-1.1, xlsx], default: csv}}
     export_limit: {name: limit, in: query, description: 'Records per page; default: all records as a stream', schema: {type: integer, minimum: 1, maximum: 10000}}
     format: {name: format, in: query, schema: {type: string, enum: [json, text, csv, jsonl, otlp], default: json}}
     from: {name: from, in: query, description: 'Start: a date or time; for events an event number', schema: {type: string}}
@@ -2682,6 +2752,13 @@ components:
     skip: {name: skip, in: query, description: 'Number of records after the cursor to skip', schema: {type: integer, minimum: 0, default: 0}}
     tenant: {name: tenant, in: query, description: 'A name that no tenant ever had is 404, and so is that of another tenant than the caller''s', schema: {type: string}}
     text: {name: text, in: query, description: Part of the name, schema: {type: string}}
+    task: {name: task, in: query, description: 'An earlier task of the node, as the timeline names it', schema: {type: string}}
+    previous: {name: previous, in: query, description: 'The task before the latest', schema: {type: boolean, default: false}}
+    timeline_kind: {name: kind, in: query, schema: {type: string, enum: [crash, health, restart, move, alert, change]}}
+    node: {name: node, in: query, description: Only this node, schema: {type: string}}
+    cpus_milli: {name: cpus_milli, in: query, description: 'Of the nodes that are counted; default: as most data nodes have', schema: {type: integer, minimum: 1}}
+    mem_mib: {name: mem_mib, in: query, description: 'Of the nodes that are counted; default: as most data nodes have', schema: {type: integer, minimum: 1}}
+    disk_mib: {name: disk_mib, in: query, description: 'Of the nodes that are counted; default: as most data nodes have', schema: {type: integer, minimum: 1}}
     lines: {name: lines, in: query, description: 'Number of last lines per file, at most 5000', schema: {type: integer, minimum: 1, default: 100}}
     month: {name: month, in: query, description: 'Such as 2026-11; by the time zone of the tenant that it is of, else in UTC', schema: {type: string, pattern: '^[0-9]{4}-[0-9]{2}$'}}
     words: {name: text, in: query, description: 'Full-text search in request, user, reason and result: all words must match, in any letter case', schema: {type: string}}
@@ -2811,12 +2888,17 @@ components:
       allOf:
         - $ref: '#/components/schemas/state.Node'
         - type: object
-          required: [cluster, tenant, runs_as_wanted]
+          required: [cluster, tenant, runs_as_wanted, restarts]
           properties:
             cluster: {type: string}
             tenant: {type: string}
             roles: {type: array, items: {type: string}}
             runs_as_wanted: {type: boolean, description: 'False if the node has to restart for another version, settings or plugins'}
+            restarts: {type: integer, description: 'Launches after the first, planned or not'}
+            usage:
+              type: object
+              description: 'By the last sample; absent before the first, and in the past. 1 is all of the heap, the volume or the reserved CPU'
+              properties: {heap_ratio: {type: number}, disk_ratio: {type: number}, cpu_ratio: {type: number}}
     operation:
       allOf:
         - $ref: '#/components/schemas/state.Operation'
@@ -3184,6 +3266,16 @@ components:
             What it comes to, in plain sentences; which nodes restart and how, how much data moves, what cannot be taken
             back
         data: {$ref: '#/components/schemas/data_moved'}
+        fit:
+          type: object
+          description: Whether the agents have room for an operation or an evacuation now. Each dry run is judged by itself
+          required: [text]
+          properties:
+            fits: {type: boolean, description: Absent when it is not known}
+            text: {type: string}
+            group: {type: string, description: The first that lacks room}
+            count: {type: integer, description: The most nodes of the wanted size with which that group fits}
+            resources: {$ref: '#/components/schemas/model.Resources', description: The nearest size with which the wanted number fits}
         nodes: {type: object, description: 'Absent while the operation would be queued', required: [restarted, added, removed, all_at_once], properties: {restarted: {type: integer}, added: {type: integer}, removed: {type: integer}, all_at_once: {type: boolean}}}
         cost: {type: object, description: 'Absent while the operation would be queued', required: [after], properties: {before: {$ref: '#/components/schemas/quote'}, after: {$ref: '#/components/schemas/quote'}}}
     data_moved:
@@ -3206,25 +3298,113 @@ components:
         operation_id: {type: string}
         policy: {type: string}
         seq: {type: integer, description: 'Event number'}
+    listed_snapshot:
+      type: object
+      required: [repository, snapshot, state, taken_by, shards, failed_shards]
+      properties:
+        repository: {type: string}
+        snapshot: {type: string}
+        state: {type: string, enum: [in_progress, success, partial, failed, incompatible]}
+        taken_by: {$ref: '#/components/schemas/made_by'}
+        started_at: {type: string, format: date-time}
+        ended_at: {type: string, format: date-time, description: Absent while it is taken}
+        shards: {type: integer}
+        failed_shards: {type: integer}
+        reason: {type: string, description: 'Elasticsearch''s reason for a partial snapshot'}
+    snapshot_with_indices:
+      allOf:
+        - $ref: '#/components/schemas/listed_snapshot'
+        - type: object
+          required: [indices]
+          properties:
+            indices:
+              type: array
+              items: {type: object, required: [index, in_cluster], properties: {index: {type: string}, in_cluster: {type: string, enum: [absent, closed, open], description: An open index is not restored over}}}
+    restore_into:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {type: string, description: Of the new cluster}
+        indices: {type: array, maxItems: 256, items: {type: string}, description: 'Names or patterns; none, all'}
+        reason: {type: string, maxLength: 500}
+    timeline:
+      type: object
+      required: [items]
+      properties:
+        next_cursor: {type: string}
+        items:
+          type: array
+          items:
+            type: object
+            required: [seq, at, kind, severity, text]
+            properties:
+              seq: {type: integer}
+              at: {type: string, format: date-time}
+              kind: {type: string, enum: [crash, health, restart, move, alert, change]}
+              severity: {type: string, enum: [info, warning, critical]}
+              text: {type: string}
+              node: {type: string}
+              task_id: {type: string, description: "Of a crash: the node's log takes it as `task`"}
+              lines: {type: array, items: {type: string}, description: The last errors of that task}
+              operation_id: {type: string}
+              request: {$ref: '#/components/schemas/model.Request'}
+              reason: {type: string}
+              user: {type: string}
+              user_name: {type: string}
+    shares:
+      type: object
+      description: What is neither reserved nor free belongs to other frameworks, or is on an agent that is evacuated
+      required: [total, reserved, free, nodes, more_nodes]
+      properties:
+        total: {$ref: '#/components/schemas/amounts'}
+        reserved: {$ref: '#/components/schemas/amounts'}
+        free: {$ref: '#/components/schemas/amounts'}
+        nodes: {type: integer}
+        more_nodes: {type: integer, description: How many more of the size `node` fit on the root disk}
+    capacity:
+      allOf:
+        - $ref: '#/components/schemas/shares'
+        - type: object
+          required: [items, agents, node, more_in_one_cluster, asked_at]
+          properties:
+            next_cursor: {type: string}
+            items:
+              type: array
+              items:
+                allOf:
+                  - $ref: '#/components/schemas/shares'
+                  - {type: object, required: [agent_id, hostname, is_evacuated], properties: {agent_id: {type: string}, hostname: {type: string}, zone: {type: string}, is_evacuated: {type: boolean}}}
+            agents: {type: integer}
+            node: {$ref: '#/components/schemas/model.Resources'}
+            more_in_one_cluster: {type: integer, description: A cluster has at most one node on an agent}
+            largest_node: {$ref: '#/components/schemas/model.Resources', description: 'On the agent with the most free memory; absent when no node fits'}
+            asked_at: {type: string, format: date-time, description: When the master was asked}
+            forecast:
+              type: object
+              description: 'Absent in the first days of an installation'
+              required: [since, growth]
+              properties:
+                since: {type: string, format: date-time}
+                growth: {$ref: '#/components/schemas/amounts', description: Of what is reserved in 30 days}
+                full_at: {type: string, format: date-time, description: Absent when nothing is used up within ten years}
+                resource: {type: string, enum: [cpu, memory, disk], description: That is used up first}
+    messages:
+      type: object
+      description: By the English text. A value may be a key here itself
+      additionalProperties:
+        type: object
+        required: [id, values]
+        properties:
+          id: {type: string, description: "The sentence with its values named, as: Node {node} joined the cluster."}
+          values: {type: object, additionalProperties: {type: string}}
     snapshots:
       type: object
       required: [items]
       properties:
         items:
           type: array
-          items:
-            type: object
-            required: [repository, snapshot, state, taken_by, shards, failed_shards]
-            properties:
-              repository: {type: string}
-              snapshot: {type: string}
-              state: {type: string, enum: [in_progress, success, partial, failed, incompatible]}
-              taken_by: {$ref: '#/components/schemas/made_by'}
-              started_at: {type: string, format: date-time}
-              ended_at: {type: string, format: date-time, description: Absent while it is taken}
-              shards: {type: integer}
-              failed_shards: {type: integer}
-              reason: {type: string, description: 'Elasticsearch''s reason for a partial snapshot'}
+          items: {$ref: '#/components/schemas/listed_snapshot'}
         unread_repositories: {type: array, items: {type: string}, description: 'Repositories that Elasticsearch could not read; absent if none'}
     repositories:
       type: object
@@ -3742,7 +3922,7 @@ components:
       properties:
         replicas_min: {type: integer, minimum: 0, description: Of every index}
         shards_per_node_max: {type: integer, minimum: 1}
-        snapshots: {type: object, description: 'repository, every_s (interval in seconds) and keep (number of successful snapshots to keep)'}
+        snapshots: {$ref: '#/components/schemas/asked.SnapshotSchedule'}
         correct: {type: boolean, description: 'Correct violations; default: only report them'}
     set_policies:
       type: object
@@ -4178,8 +4358,9 @@ components:
         seq: {type: integer}
     alerts:
       type: object
-      required: [items, firing, silences]
+      required: [items, firing, silences, is_monitored]
       properties:
+        is_monitored: {type: boolean, description: 'False: no Alertmanager is configured'}
         items: {type: array, items: {$ref: '#/components/schemas/alert'}}
         firing: {type: integer, description: Including those beyond the limit}
         silences: {type: array, items: {$ref: '#/components/schemas/listed_silence'}}
@@ -4295,7 +4476,7 @@ components:
           type: object
           required: [kind, text]
           properties:
-            kind: {type: string, enum: [red, node_fails, unreachable, alert, blocked, yellow, scaling]}
+            kind: {type: string, enum: [red, node_fails, unreachable, node_down, alert, blocked, yellow, scaling]}
             text: {type: string}
             blocked_by: {type: string, description: The rule}
     fleet:
@@ -4345,6 +4526,12 @@ components:
               shards: {type: integer}
               replicas: {type: integer}
               data_bytes: {type: integer}
+              health: {type: string, enum: [green, yellow, red], description: Absent while it is closed}
+              refresh_interval: {type: string, description: 'Absent: the default'}
+              filters: {type: array, items: {type: string}, description: Allocation filters}
+              aliases: {type: array, items: {type: string}}
+              blocks_writes: {type: boolean, description: Absent when false}
+              created_at: {type: string, format: date-time}
               copies:
                 type: array
                 items:

@@ -93,7 +93,7 @@ set(answers ${CMAKE_CURRENT_BINARY_DIR}/answers.jsonl)
 esaas_unit_test(api_routes_test)
 set_property(TEST api_routes_test APPEND PROPERTY ENVIRONMENT ESAAS_RECORDED_ANSWERS=${answers})
 esaas_add_test(openapi_answers_test unit ${python_with_yaml} ${CMAKE_CURRENT_SOURCE_DIR}/api/openapi_answers_test.py ${answers}
-               ${answers}.served)
+               ${answers}.served ${CMAKE_CURRENT_SOURCE_DIR}/api/terminal/answers.jsonl)
 esaas_add_test(served_answers_test manual ${python_with_yaml} -B ${CMAKE_CURRENT_SOURCE_DIR}/api/served_answers_test.py
                $<TARGET_FILE:esaas> ${PROJECT_BINARY_DIR}/api/openapi.yaml ${answers}.served)
 esaas_add_test(openapi_valid_test manual ${python_with_yaml} -B ${CMAKE_CURRENT_SOURCE_DIR}/api/openapi_valid_test.py
@@ -108,6 +108,9 @@ esaas_unit_test(api_test SHARDS 3)
 
 # What the README and the manual tell people to type, and what users' programs rely on.
 esaas_add_test(manual_test manual ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/api/manual_test.py $<TARGET_FILE:esaas>)
+esaas_add_test(terminal_test manual ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/api/terminal_test.py $<TARGET_FILE:esaas>
+               $<TARGET_FILE:shifted_clock>)
+esaas_add_test(messages_test manual ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/api/messages_test.py)
 esaas_add_test(kept_contract_test manual ${python_with_yaml} ${CMAKE_CURRENT_SOURCE_DIR}/api/kept_contract_test.py
                $<TARGET_FILE:esaas> ${PROJECT_BINARY_DIR}/api/openapi.yaml)
 

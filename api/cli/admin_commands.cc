@@ -103,7 +103,7 @@ void add_delete_tenant(CLI::App& tenant, Session& session, Action& action) {
   const auto reason = std::make_shared<ChangeOptions>();
   auto* command = tenant.add_subcommand(
       "delete", "Delete a tenant that has no clusters and no quota; its tokens are revoked immediately");
-  command->add_option("name", *name, "The tenant")->required();
+  command->add_option("tenant", *name, "The tenant")->required();
   command->add_option("--reason", reason->reason, "Reason for the change, kept in the audit log");
   command->callback([name, reason, &session, &action] {
     action = [name, reason, &session] {

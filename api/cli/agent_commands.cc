@@ -97,10 +97,7 @@ int print_agents(const Session& session, const std::string& only) {
 
 int change_agent(const Session& session, const AgentOptions& options, const std::string& target,
                  const std::string& done) {
-  const auto answer = send_change(session, options.change, "POST", target, {});
-  if (!answer) return print_error(answer.error());
-  std::cout << (session.json ? json::serialize(*answer) : done) << "\n";
-  return kSuccess;
+  return run_logged_change(session, options.change, "POST", target, {}, done);
 }
 
 std::string path_of(const AgentOptions& options, std::string_view verb) {
@@ -149,6 +146,9 @@ Options add(CLI::App& parent, const std::string& name, const std::string& what, 
   auto* command = parent.add_subcommand(name, what);
   command->add_option("agent", options->agent, "Agent id or host name, as `esaas agent list` shows them")->required();
   command->add_option("--reason", options->change.reason, "Reason for the change, kept in the audit log");
+  if (name == "evacuate")
+    command->add_flag("--dry-run,-n", options->change.dry_run,
+                      "Show where its nodes would go, without changing anything");
   if (name == "lost")
     command->add_flag("--confirm", options->confirm, "Confirm that the machine, or its data, never comes back");
   command->callback(
@@ -180,7 +180,7 @@ void add_agent_commands(CLI::App& app, Session& session, Action& action) {
 void add_node_lost_command(CLI::App& cluster, Session& session, Action& action) {
   const auto options = std::make_shared<AgentOptions>();
   auto* command = cluster.add_subcommand("node-lost", "Give up the data of one node whose disk or machine is lost");
-  command->add_option("name", options->cluster, "The cluster")->required();
+  command->add_option("cluster", options->cluster, "The cluster")->required();
   command->add_option("node", options->node, "As `esaas cluster nodes` shows it")->required();
   command->add_option("--reason", options->change.reason, "Reason for the change, kept in the audit log");
   command->add_flag("--confirm", options->confirm, "Confirm that the node's data never comes back");

@@ -1,5 +1,6 @@
 // esaas prices|bill ..., and esaas tenant budget ...
 
+#include <fmt/format.h>
 #include <boost/json/array.hpp>
 #include <boost/json/serialize.hpp>
 
@@ -128,6 +129,8 @@ json::value price_text(const json::object& object, std::string_view path) {
 
 /// A line of use gets its core-hours, GiB-hours or cluster-hours, and the price of one.
 void add_use(json::object& line) {
+  if (const auto* permille = line.if_contains("factor_permille"); permille != nullptr && line.contains("unit"))
+    line["factor"] = fmt::format("{}", permille->to_number<double>() / 1000);
   const auto* kind = std::ranges::find(billing::kBillKinds, cell(line, "kind"),
                                        [](billing::BillKind one) { return billing::name_of(one); });
   const auto quantity = billing::parse_quantity(cell(line, "quantity"));
@@ -163,9 +166,15 @@ int print_prices(const Session& session) {
 }
 
 std::vector<Column> line_columns() {
-  return {{"CLUSTER", "cluster"},        {"KIND", "kind"},       {"PRICE LIST", "price_list"},
-          {"FACTOR", "factor_permille"}, {"TEXT", "text"},       {"AMOUNT", "amount"},
-          {"FROM SEQ", "first_seq"},     {"TO SEQ", "last_seq"}, {"UNIT-HOURS", "unit_hours"},
+  return {{"CLUSTER", "cluster"},
+          {"KIND", "kind"},
+          {"PRICE LIST", "price_list", Shown::kInPipe},
+          {"FACTOR", "factor"},
+          {"TEXT", "text"},
+          {"AMOUNT", "amount"},
+          {"FROM SEQ", "first_seq", Shown::kInPipe},
+          {"TO SEQ", "last_seq", Shown::kInPipe},
+          {"UNIT-HOURS", "unit_hours"},
           {"UNIT PRICE", "unit_price"}};
 }
 
@@ -186,6 +195,7 @@ std::string bills_as_csv(const json::array& bills) {
     }
   }
   std::vector<Column> columns = line_columns();
+  std::ranges::find(columns, "FACTOR", &Column::head)->path = "factor_permille";  // as spreadsheets have always had it
   columns.insert(columns.end(), of_bill.begin(), of_bill.end());
   return csv(lines, columns);
 }

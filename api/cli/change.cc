@@ -11,6 +11,7 @@
 #include <thread>
 #include <vector>
 
+#include "api/cli/plain_words.h"
 #include "api/http/target.h"
 
 namespace esaas::api::cli {
@@ -49,23 +50,6 @@ std::vector<std::string> step_lines(const json::object& operation) {
     lines.push_back(std::move(line));
   }
   return lines;
-}
-
-void print_preview(const json::object& preview) {
-  const auto show = [&](std::string_view member, std::string_view head, std::string_view path) {
-    const auto* list = preview.if_contains(member);
-    if (list == nullptr || !list->is_array() || list->get_array().empty()) return;
-    std::cout << head << "\n";
-    for (const auto& item : list->get_array()) {
-      if (item.is_object()) std::cout << "  " << cell(item.get_object(), path) << "\n";
-      if (item.is_string()) std::cout << "  " << std::string_view(item.get_string()) << "\n";
-    }
-  };
-  show("changes", "would be undone:", "");
-  show("consequences", "consequences:", "");
-  show("events", "would be logged:", "kind");
-  show("next", "first actions:", "kind");
-  show("holds", "held back:", "why");
 }
 
 int finish(const Session& session, const json::object& operation) {
@@ -173,7 +157,7 @@ int run_change(const Session& session, const ChangeOptions& options, std::string
     if (session.json) {
       std::cout << json::serialize(*answer) << "\n";
     } else {
-      print_preview(*answer);
+      for (const std::string& line : preview_lines(*answer)) std::cout << session.prose(line);
     }
     return kSuccess;
   }

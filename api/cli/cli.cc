@@ -58,6 +58,7 @@ void add_serve(CLI::App& app, const Programs& programs, std::string& config_file
 void add_client_commands(CLI::App& app, Session& session, Action& action) {
   add_cluster_commands(app, session, action);
   add_logs_command(*app.get_subcommand("cluster"), session, action);
+  add_timeline_command(*app.get_subcommand("cluster"), session, action);
   add_apply_command(app, session, action);
   add_operation_commands(app, session, action);
   add_batch_command(*app.get_subcommand("operation"), session, action);
@@ -79,6 +80,8 @@ void add_client_commands(CLI::App& app, Session& session, Action& action) {
   add_installation_commands(app, session, action);
   add_controllers_command(app, session, action);
   add_agent_commands(app, session, action);
+  add_capacity_command(app, session, action);
+  add_names_command(app, session, action);
   add_firewall_command(app, session, action);
   add_node_lost_command(*app.get_subcommand("cluster"), session, action);
   add_log_commands(app, session, action);

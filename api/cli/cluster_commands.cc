@@ -12,9 +12,11 @@
 #include "api/cli/cluster_definition.h"
 #include "api/cli/commands.h"
 #include "api/cli/desired_changes.h"
+#include "api/cli/node_table.h"
 #include "api/cli/settings_text.h"
 #include "api/cli/unit_text.h"
 #include "api/http/target.h"
+#include "core/model/engine.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -25,7 +27,7 @@ namespace json = boost::json;
 struct ClusterOptions {
   std::string cluster;
   ChangeOptions change;
-  std::string tenant, version = "2.3.3", file, group = "data", confirm, phase, health, label, text, disk_type;
+  std::string tenant, version, file, group = "data", confirm, phase, health, label, text, disk_type;
   std::uint32_t nodes = 3, masters = 0, coordinating = 0, count = 0, cpus_milli = 0, mem_mib = 0, disk_mib = 0;
   std::vector<std::string> labels, constraints;
   std::uint32_t warm = 0, cold = 0;
@@ -77,6 +79,21 @@ json::object group_of(std::string_view name, json::array roles, std::uint32_t co
       {"name", name}, {"roles", std::move(roles)}, {"count", count}, {"resources", std::move(resources)}};
 }
 
+/// Scripts from before there were other engines name none and mean 2.3.3.
+std::string default_version(const Session& session) {
+  constexpr std::string_view kFirstEngine = "2.3.3";
+  const auto catalogue = session.get("/v1/catalogue");
+  std::map<std::string, std::string> newest;  // by product
+  for (const json::value& item : catalogue ? catalogue->at("items").as_array() : json::array()) {
+    const std::string product = cell(item.as_object(), "product");
+    std::string version = cell(item.as_object(), "version");
+    if (product == "kibana") continue;
+    if (version == kFirstEngine) return version;
+    if (!newest.contains(product) || model::is_older(newest[product], version)) newest[product] = version;
+  }
+  return newest.empty() ? std::string(kFirstEngine) : newest.begin()->second;
+}
+
 /// The body of a create: from a file, or from the options of a common shape.
 Result<json::object> create_body(ClusterOptions& options) {
   if (!options.file.empty()) {
@@ -116,10 +133,9 @@ void add_create(CLI::App& parent, Session& session, Action& action) {
   options->disk_mib = 10'240;
   auto* command = add(parent, options, "create", "Create a cluster", true);
   command->add_option("--tenant", options->tenant, "Owner; default: the token's tenant");
-  command
-      ->add_option("--version", options->version,
-                   "Engine from `esaas catalogue`: 8.19.0 is Elasticsearch, opensearch-2.19.4 is OpenSearch")
-      ->capture_default_str();
+  command->add_option("--version", options->version,
+                      "Engine from `esaas catalogue`: 8.19.0 is Elasticsearch, opensearch-2.19.4 is OpenSearch; "
+                      "default: 2.3.3 if the catalogue has it, else its newest");
   command
       ->add_option("--nodes", options->nodes,
                    "Number of data nodes; they are also master-eligible unless --masters is given")
@@ -144,6 +160,7 @@ void add_create(CLI::App& parent, Session& session, Action& action) {
                       "Cluster definition as YAML or JSON, in the format of POST /v1/clusters");
   command->callback([options, &session, &action] {
     action = [options, &session] {
+      if (options->version.empty() && options->file.empty()) options->version = default_version(session);
       const auto body = create_body(*options);
       if (!body) return print_error(body.error());
       return run_change(session, options->change, "POST", "/v1/clusters", *body);
@@ -167,17 +184,24 @@ void add_list(CLI::App& parent, Session& session, Action& action) {
                                                       {"health", options->health},
                                                       {"label", options->label},
                                                       {"text", options->text}});
-      return session.print_list(target, options->limit,
-                                {{"NAME", "name"},
-                                 {"TENANT", "tenant"},
-                                 {"VERSION", "version"},
-                                 {"PHASE", "phase"},
-                                 {"HEALTH", "health"},
-                                 {"JOINED", "nodes_joined"},
-                                 {"WANTED", "nodes_wanted"},
-                                 {"HOLDS", "holds"},
-                                 {"OPERATION", "active_operation"},
-                                 {"LABELS", "labels"}});
+      auto clusters = session.list(target, options->limit);
+      if (clusters && session.terminal()) {
+        for (json::value& value : *clusters) {
+          json::object& cluster = value.as_object();
+          cluster["nodes"] = cell(cluster, "nodes_joined") + "/" + cell(cluster, "nodes_wanted");
+        }
+      }
+      return session.print_items(clusters, {{"NAME", "name"},
+                                            {"TENANT", "tenant"},
+                                            {"VERSION", "version"},
+                                            {"PHASE", "phase"},
+                                            {"HEALTH", "health"},
+                                            {"NODES", "nodes", Shown::kOnTerminal},
+                                            {"JOINED", "nodes_joined", Shown::kInPipe},
+                                            {"WANTED", "nodes_wanted", Shown::kInPipe},
+                                            {"HOLDS", "holds", Shown::kInPipe},
+                                            {"OPERATION", "active_operation"},
+                                            {"LABELS", "labels"}});
     };
   });
 }
@@ -202,34 +226,49 @@ int print_definition(const Session& session, const std::string& name) {
   return kSuccess;
 }
 
+Session::Tables shown_tables() {
+  return {{"spec.node_groups",
+           {{"GROUP", "name"},
+            {"ROLES", "roles"},
+            {"NODES", "count"},
+            {"CPU", "resources.cpus_milli"},
+            {"MEMORY", "resources.mem_mib"},
+            {"DISK", "resources.disk_mib"},
+            {"SETTINGS", "settings"},
+            {"CONSTRAINTS", "constraints"}}},
+          {"holds", {{"NODE", "node"}, {"WHY", "why"}}}};
+}
+
 void add_show(CLI::App& parent, Session& session, Action& action) {
   auto shown = std::make_shared<ClusterOptions>();
   add(parent, shown, "show", "Show one cluster; with -o yaml, its definition for `esaas apply`", false)
       ->callback([shown, &session, &action] {
         action = [shown, &session] {
           if (session.output == "yaml") return print_definition(session, shown->cluster);
-          return session.print_object(cluster_path(shown->cluster), {{"name", "name"},
-                                                                     {"tenant", "tenant"},
-                                                                     {"version", "spec.version"},
-                                                                     {"security", "spec.security"},
-                                                                     {"follows", "following.source"},
-                                                                     {"phase", "phase"},
-                                                                     {"deleted, and kept until", "deleted.until_at"},
-                                                                     {"protected", "is_protected"},
-                                                                     {"health", "health.status"},
-                                                                     {"nodes", "health.nodes"},
-                                                                     {"active shards", "health.active_shards"},
-                                                                     {"unassigned shards", "health.unassigned_shards"},
-                                                                     {"revision", "revision"},
-                                                                     {"created", "created_at"},
-                                                                     {"operation", "active_operation"},
-                                                                     {"side operations", "side_operations"},
-                                                                     {"queued", "queued_operations"},
-                                                                     {"labels", "labels"},
-                                                                     {"groups", "spec.node_groups"},
-                                                                     {"plugins", "spec.plugins"},
-                                                                     {"policies", "spec.policies"},
-                                                                     {"holds", "holds"}});
+          return session.print_object(cluster_path(shown->cluster),
+                                      {{"name", "name"},
+                                       {"tenant", "tenant"},
+                                       {"version", "spec.version"},
+                                       {"security", "spec.security"},
+                                       {"follows", "following.source"},
+                                       {"phase", "phase"},
+                                       {"deleted, and kept until", "deleted.until_at"},
+                                       {"protected", "is_protected"},
+                                       {"health", "health.status"},
+                                       {"nodes", "health.nodes"},
+                                       {"active shards", "health.active_shards"},
+                                       {"unassigned shards", "health.unassigned_shards"},
+                                       {"revision", "revision"},
+                                       {"created", "created_at"},
+                                       {"operation", "active_operation"},
+                                       {"side operations", "side_operations"},
+                                       {"queued", "queued_operations"},
+                                       {"labels", "labels"},
+                                       {"groups", "spec.node_groups"},
+                                       {"plugins", "spec.plugins"},
+                                       {"policies", "spec.policies"},
+                                       {"holds", "holds"}},
+                                      shown_tables());
         };
       });
 }
@@ -243,18 +282,18 @@ void add_reads(CLI::App& parent, Session& session, Action& action) {
       const auto known = session.get("/v1/clusters/" + http::percent_encode(nodes->cluster));
       if (!known) return print_error(known.error());
       // One cluster's nodes come at once; the list of all nodes comes in pages and takes the same filter.
-      return session.print_list(with_query("/v1/nodes", {{"cluster", nodes->cluster}}), 0,
-                                {{"NODE", "name"},
-                                 {"GROUP", "group"},
-                                 {"STATE", "task.state"},
-                                 {"JOINED", "task.joined"},
-                                 {"ADDRESS", "place.hostname"},
-                                 {"HTTP", "place.http_port"},
-                                 {"TRANSPORT", "place.transport_port"},
-                                 {"ATTEMPT", "attempt"},
-                                 {"LEAVES", "removing"},
-                                 {"TRANSIENT", "place.transient"},
-                                 {"AGENT", "place.agent_id"}});
+      return print_nodes(session, with_query("/v1/nodes", {{"cluster", nodes->cluster}}),
+                         {{"NODE", "name"},
+                          {"GROUP", "group", Shown::kInPipe},
+                          {"STATE", "task.state", Shown::kInPipe},
+                          {"JOINED", "task.joined", Shown::kInPipe},
+                          {"ADDRESS", "place.hostname", Shown::kInPipe},
+                          {"HTTP", "place.http_port", Shown::kInPipe},
+                          {"TRANSPORT", "place.transport_port", Shown::kInPipe},
+                          {"ATTEMPT", "attempt", Shown::kInPipe},
+                          {"LEAVES", "removing", Shown::kInPipe},
+                          {"TRANSIENT", "place.transient", Shown::kInPipe},
+                          {"AGENT", "place.agent_id", Shown::kInPipe}});
     };
   });
   auto holds = std::make_shared<ClusterOptions>();
@@ -273,7 +312,7 @@ void add_reads(CLI::App& parent, Session& session, Action& action) {
                                                                          {"NODE", "node"},
                                                                          {"SINCE", "since_at"},
                                                                          {"WHY", "why"},
-                                                                         {"FIGURES", "figures"}}));
+                                                                         {"FIGURES", "figures", Shown::kInPipe}}));
       return static_cast<int>(kSuccess);
     };
   });

@@ -24,6 +24,7 @@ void add_copy_commands(CLI::App& cluster, Session& session, Action& action);
 void add_security_commands(CLI::App& cluster, Session& session, Action& action);
 void add_keeping_commands(CLI::App& cluster, Session& session, Action& action);
 void add_logs_command(CLI::App& cluster, Session& session, Action& action);
+void add_timeline_command(CLI::App& cluster, const Session& session, Action& action);
 /// Below `esaas cluster` too.
 void add_rollout_commands(CLI::App& cluster, Session& session, Action& action);
 void add_elasticsearch_commands(CLI::App& cluster, Session& session, Action& action);
@@ -62,6 +63,8 @@ void add_verify_command(CLI::App& log, const Session& session, Action& action);
 void add_move_command(CLI::App& log, const Session& session, Action& action);
 void add_refill_command(CLI::App& log, const Session& session, Action& action);
 void add_controllers_command(CLI::App& app, const Session& session, Action& action);
+void add_capacity_command(CLI::App& app, const Session& session, Action& action);
+void add_names_command(CLI::App& app, const Session& session, Action& action);
 void add_plan_command(CLI::App& app, const Session& session, Action& action);
 void add_past_commands(CLI::App& app, const Session& session, Action& action);
 void add_replay_command(CLI::App& app, const Session& session, Action& action);

@@ -247,23 +247,47 @@ void add_companion(CLI::App& parent, Session& session, Action& action) {
       ->callback([&session, &action] { action = [&session] { return list_companion_kinds(session); }; });
 }
 
+/// Of the nodes of Elasticsearch.
+json::array node_endpoints(const json::object& cluster) {
+  std::set<std::string> groups;
+  for (const json::value& group : cluster.at("spec").at("node_groups").as_array()) {
+    const std::string roles = cell(group.as_object(), "roles");
+    if (roles != "kibana" && roles != "companion" && roles != "proxy") groups.insert(cell(group.as_object(), "name"));
+  }
+  json::array items;
+  for (const json::value& value : cluster.at("nodes").as_array()) {
+    const json::object& node = value.as_object();
+    if (!groups.contains(cell(node, "group")) || !node.contains("place")) continue;
+    std::string host = cell(node, cell(node, "place.address") == "-" ? "place.hostname" : "place.address");
+    if (host.contains(':')) host = "[" + host + "]";
+    const std::string scheme = cell(cluster, "spec.security") == "true" ? "https://" : "http://";
+    items.push_back(json::object{{"node", cell(node, "name")},
+                                 {"url", scheme + host + ":" + cell(node, "place.http_port")},
+                                 {"serves", cell(node, "task.joined") == "true"}});
+  }
+  return items;
+}
+
+int print_endpoints(const Session& session, const std::string& name) {
+  const auto cluster = session.get(cluster_path(name));
+  if (!cluster) return print_error(cluster.error());
+  json::array items = cluster->at("endpoints").as_array();
+  if (items.empty() && !session.json) {
+    items = node_endpoints(*cluster);
+    if (!items.empty())
+      std::cerr << session.prose("These addresses change when nodes move. For stable ones: esaas cluster proxies " +
+                                 name);
+  }
+  return session.print_items(items, {{"NODE", "node"}, {"URL", "url"}, {"KIBANA", "kibana_url"}, {"SERVES", "serves"}});
+}
+
 }  // namespace
 
 void add_companion_commands(CLI::App& cluster, Session& session, Action& action) {
   auto options = std::make_shared<CompanionOptions>();
   add(cluster, options, "endpoints", "List the addresses at which clients reach the cluster")
       ->callback([options, &session, &action] {
-        action = [options, &session] {
-          const auto object = session.get(cluster_path(options->cluster, "/endpoints"));
-          if (!object) return print_error(object.error());
-          const auto& items = object->at("items").as_array();
-          std::cout << (session.json
-                            ? json::serialize(items) + "\n"
-                            : session.text_of(
-                                  items,
-                                  {{"NODE", "node"}, {"URL", "url"}, {"KIBANA", "kibana_url"}, {"SERVES", "serves"}}));
-          return static_cast<int>(kSuccess);
-        };
+        action = [options, &session] { return print_endpoints(session, options->cluster); };
       });
   add_proxies(cluster, session, action);
   add_kibana(cluster, session, action);

@@ -87,7 +87,7 @@ void add_digest_commands(CLI::App& app, Session& session, Action& action) {
                                  {"TO", "through_seq"},
                                  {"SIGNED", "signed_at"},
                                  {"KEY", "key_id"},
-                                 {"ROOT", "root"}});
+                                 {"ROOT", "root", Shown::kInPipe}});
     };
   });
   auto* show = digest->add_subcommand("show", "Show one digest as JSON");

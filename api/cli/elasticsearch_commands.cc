@@ -27,7 +27,7 @@ struct PolicyOptions {
 };
 
 struct ElasticsearchOptions {
-  std::string cluster, confirm, repository, snapshot, location, file;
+  std::string cluster, confirm, repository, snapshot, location, file, into;
   std::vector<std::string> persistent, transient, indices;
   std::uint32_t replicas = 1;
   bool read_only = false;
@@ -135,9 +135,9 @@ void add_snapshot_lists(CLI::App& snapshot, Session& session, Action& action) {
                           {"SNAPSHOT", "snapshot"},
                           {"STATE", "state"},
                           {"BY", "taken_by.kind"},
-                          {"OPERATION", "taken_by.operation_id"},
+                          {"OPERATION", "taken_by.operation_id", Shown::kInPipe},
                           {"STARTED", "started_at"},
-                          {"ENDED", "ended_at"},
+                          {"ENDED", "ended_at", Shown::kInPipe},
                           {"SHARDS", "shards"},
                           {"FAILED", "failed_shards"},
                           {"REASON", "reason"}});
@@ -155,7 +155,25 @@ void add_snapshot_lists(CLI::App& snapshot, Session& session, Action& action) {
                           {"READ-ONLY", "read_only"},
                           {"WRITER", "writer"},
                           {"BY", "registered_by.kind"},
-                          {"OPERATION", "registered_by.operation_id"}});
+                          {"OPERATION", "registered_by.operation_id", Shown::kInPipe}});
+    };
+  });
+}
+
+void add_snapshot_show(CLI::App& snapshot, Session& session, Action& action) {
+  auto options = std::make_shared<ElasticsearchOptions>();
+  auto* show = snapshot.add_subcommand("show", "List the indices of a snapshot, and whether the cluster has them");
+  show->add_option("cluster", options->cluster, "The cluster's name")->required();
+  show->add_option("repository", options->repository, "The repository's name")->required();
+  show->add_option("snapshot", options->snapshot, "The snapshot's name")->required();
+  show->callback([options, &session, &action] {
+    action = [options, &session] {
+      const auto shown = session.get(snapshot_path(*options));
+      if (!shown) return print_error(shown.error());
+      if (!session.json)
+        return session.print_items(shown->at("indices").as_array(), {{"INDEX", "index"}, {"IN CLUSTER", "in_cluster"}});
+      session.print_data(*shown);
+      return static_cast<int>(kSuccess);
     };
   });
 }
@@ -165,6 +183,7 @@ void add_snapshots(CLI::App& cluster, Session& session, Action& action) {
       cluster.add_subcommand("snapshot", "Register and list repositories; take, list, delete and restore snapshots");
   snapshot->require_subcommand(1);
   add_snapshot_lists(*snapshot, session, action);
+  add_snapshot_show(*snapshot, session, action);
   auto registered = std::make_shared<ElasticsearchOptions>();
   auto* reg = add(*snapshot, registered, "register", "Register a repository on a file system that all nodes share");
   reg->add_option("repository", registered->repository, "Its name")->required();
@@ -203,8 +222,13 @@ void add_snapshots(CLI::App& cluster, Session& session, Action& action) {
     };
   });
   const auto [restore, restored] = add_one("restore", "Restore indices that are closed or do not exist", true);
+  restore->add_option("--into", restored->into, "Restore into a new cluster of this name, with nodes like this one's");
   restore->callback([restored, &session, &action] {
     action = [restored, &session] {
+      if (!restored->into.empty()) {
+        return run_change(session, restored->change, "POST", snapshot_path(*restored, "/restore-into"),
+                          {{"name", restored->into}, {"indices", names(restored->indices)}});
+      }
       return run_change(session, restored->change, "POST", snapshot_path(*restored, "/restore"),
                         {{"indices", names(restored->indices)}});
     };

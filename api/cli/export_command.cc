@@ -16,7 +16,7 @@
 #include <vector>
 
 #include "api/cli/commands.h"
-#include "api/cli/workbook.h"
+#include "api/routes/workbook.h"
 #include "core/base/proto_json.h"
 #include "store/export/usage_file.h"
 #include "store/export/zstd_frames.h"

@@ -1,5 +1,7 @@
 #include "api/cli/help_texts.h"
 
+#include <fmt/format.h>
+
 #include <functional>
 #include <vector>
 
@@ -30,6 +32,62 @@ std::string words_after(const CLI::App& app) {
   if (!words.empty()) words.pop_back();
   return words;
 }
+
+std::string arguments_of(const CLI::App& app) {
+  std::string names;
+  for (const CLI::Option* option : shown_options(app)) {
+    if (option->get_positional()) names += option->get_name() + " ";
+  }
+  return names;
+}
+
+std::string options_with_values(const CLI::App& app) {
+  std::string names = " ";
+  for (const CLI::Option* option : shown_options(app)) {
+    if (option->get_items_expected_max() == 0) continue;
+    for (const std::string& name : option->get_lnames()) names += "--" + name + " ";
+    for (const std::string& name : option->get_snames()) names += "-" + name + " ";
+  }
+  return names;
+}
+
+/// Runs in bash, and in zsh through bashcompinit. Bash splits words at = and :, so it joins them again.
+constexpr std::string_view kCompleter = R"script(_esaas() {
+  local command=esaas current=${COMP_WORDS[COMP_CWORD]} word option='' kind='' cluster='' last='' given=0
+  local -a line=() server=()
+  for word in "${COMP_WORDS[@]:1:$((COMP_CWORD - 1))}"; do
+    if [[ $word == : || $last == *: ]]; then last+=$word
+    elif [[ $word != = ]]; then line+=("$last"); last=$word; fi
+  done
+  [[ $current != = ]] || current=''
+  for word in "${line[@]}" "$last"; do
+    if [[ -z $word ]]; then continue
+    elif [[ -n $option ]]; then
+      [[ " --server --token-file --ca-file " != *" $option "* ]] || server+=("$option" "${word/#\~/$HOME}")
+      [[ $option != --cluster ]] || cluster=$word
+      option=''
+    elif [[ $word == -* ]]; then
+      [[ ${_esaas_valued[$command]}${_esaas_valued[esaas]} != *" $word "* ]] || option=$word
+    elif [[ -n ${_esaas_words[$command $word]+known} ]]; then command+=" $word"
+    else
+      [[ $given != 0 ]] || cluster=$word
+      given=$((given + 1))
+    fi
+  done
+  if [[ -n $option ]]; then kind=${option#--}
+  elif [[ $current != -* ]]; then kind=$(cut -d ' ' -f $((given + 1)) <<<"${_esaas_arguments[$command]} "); fi
+  COMPREPLY=()
+  if [[ -n $kind && $_esaas_kinds == *" $kind "* ]]; then
+    compopt +o default 2>/dev/null
+    COMPREPLY=($(timeout 3 "${COMP_WORDS[0]}" "${server[@]}" list-names "$kind" --cluster "$cluster" --begin "$current" 2>/dev/null))
+  elif [[ -z $option ]]; then
+    word=${_esaas_words[$command]}
+    [[ $command == esaas ]] || word+=" --server --token-file --ca-file --json --at"
+    COMPREPLY=($(compgen -W "$word" -- "$current"))
+  fi
+}
+complete -o default -F _esaas esaas
+)script";
 
 /// Where words stand for themselves: a backslash, a hyphen that is typed, and a dot that begins a line.
 std::string escaped(std::string_view text) {
@@ -70,22 +128,19 @@ std::string describe(const CLI::App& app) {
 
 std::string completion_for_bash(const CLI::App& app) {
   std::string words;
+  std::string arguments;
+  std::string valued;
   visit(app, "", [&](const CLI::App& command, const std::string& path) {
-    words += "  ['" + app.get_name() + path + "']='" + words_after(command) + "'\n";
+    const std::string key = "  ['" + app.get_name() + path + "']='";
+    words += key + words_after(command) + "'\n";
+    // The name of what is created is not there yet.
+    if (command.get_name() != "create") arguments += key + arguments_of(command) + "'\n";
+    valued += key + options_with_values(command) + "'\n";
   });
-  // Words that are no command, such as names and values of options, lead nowhere and change nothing.
-  return "declare -A _esaas_words=(\n" + words + R"()
-_esaas() {
-  local path=esaas word
-  for word in "${COMP_WORDS[@]:1:COMP_CWORD-1}"; do
-    [[ $word != -* && -n ${_esaas_words[$path $word]+known} ]] && path+=" $word"
-  done
-  local words=${_esaas_words[$path]}
-  [ "$path" = esaas ] || words+=" --server --token-file --ca-file --json --at"
-  mapfile -t COMPREPLY < <(compgen -W "$words" -- "${COMP_WORDS[COMP_CWORD]}")
-}
-complete -o default -F _esaas esaas
-)";
+  return fmt::format(
+      "declare -A _esaas_words=(\n{})\ndeclare -A _esaas_arguments=(\n{})\ndeclare -A _esaas_valued=(\n{})\n"
+      "_esaas_kinds=' {} '\n{}",
+      words, arguments, valued, fmt::join(kNamedKinds, " "), kCompleter);
 }
 
 std::string completion_for_zsh(const CLI::App& app) {

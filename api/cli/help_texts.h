@@ -3,10 +3,15 @@
 
 #include <CLI/CLI.hpp>
 
+#include <array>
 #include <string>
 #include <string_view>
 
 namespace esaas::api::cli {
+
+/// Arguments and options of these names are completed with what the server has.
+inline constexpr std::array<std::string_view, 9> kNamedKinds{"cluster", "operation", "subject",    "tenant",  "node",
+                                                             "agent",   "version",   "repository", "snapshot"};
 
 /// A script for bash that completes commands and options; zsh takes the same with a line before it.
 std::string completion_for_bash(const CLI::App& app);

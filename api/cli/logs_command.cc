@@ -20,14 +20,16 @@ namespace {
 namespace json = boost::json;
 
 struct LogOptions {
-  std::string cluster, node;
+  std::string cluster, node, task;
   std::uint32_t lines = 100;
   bool all = false;
+  bool previous = false;
 };
 
 std::string node_path(const LogOptions& options, const std::string& node) {
-  return cluster_path(options.cluster, "/nodes/" + http::percent_encode(node) + "/log") +
-         "?lines=" + std::to_string(options.lines);
+  return with_query(
+      cluster_path(options.cluster, "/nodes/" + http::percent_encode(node) + "/log"),
+      {{"lines", std::to_string(options.lines)}, {"task", options.task}, {"previous", options.previous ? "true" : ""}});
 }
 
 /// As tail prints several files.
@@ -99,6 +101,7 @@ int print_cluster(const Session& session, const LogOptions& options) {
   } else if (failed.empty()) {
     std::cout << "No node has failed since it joined. The log of a node: esaas cluster logs " << options.cluster
               << " NODE\n";
+    std::cerr << "Earlier crashes: esaas cluster timeline " << options.cluster << " --kind crash\n";
   }
   return outcome;
 }
@@ -109,7 +112,14 @@ void add_logs_command(CLI::App& cluster, Session& session, Action& action) {
   auto options = std::make_shared<LogOptions>();
   auto* logs = cluster.add_subcommand("logs", "Show the last errors of failed nodes, or the log of one node");
   logs->add_option("cluster", options->cluster, "The cluster's name")->required();
-  logs->add_option("node", options->node, "The node's name, such as data-0");
+  auto* node = logs->add_option("node", options->node, "The node's name, such as data-0");
+  auto* previous =
+      logs->add_flag("--previous,-p", options->previous, "The log of the node's process before the present one")
+          ->needs(node);
+  logs->add_option("--task", options->task,
+                   "The log of this earlier process, as `esaas cluster timeline -o wide` names it")
+      ->needs(node)
+      ->excludes(previous);
   logs->add_option("--lines", options->lines, "Number of lines from stdout and stderr")
       ->check(CLI::Range(1, 5000))
       ->capture_default_str();

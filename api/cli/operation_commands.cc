@@ -8,6 +8,7 @@
 #include "api/cli/change.h"
 #include "api/cli/commands.h"
 #include "api/cli/output.h"
+#include "api/cli/plain_words.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -62,15 +63,18 @@ void add_list(CLI::App& parent, Session& session, Action& action) {
           "/v1/operations", {{"tenant", options->tenant}, {"cluster", options->cluster}, {"status", options->status}});
       auto operations = list_operations(session, target, options->limit);
       if (operations && !session.json) add_brief(*operations, "request", "asked");
+      if (operations && session.terminal()) add_plain_words(*operations, "requested_by");
       return session.print_items(operations, {{"ID", "id"},
                                               {"CLUSTER", "cluster"},
-                                              {"TENANT", "tenant"},
+                                              {"TENANT", "tenant", Shown::kInPipe},
                                               {"STATUS", "status"},
-                                              {"BY", "requested_by"},
+                                              {"BY", "requested_by", Shown::kInPipe},
                                               {"REQUESTED", "requested_at"},
-                                              {"FINISHED", "finished_at"},
-                                              {"DETAIL", "detail"},
-                                              {"ASKED", "asked"}});
+                                              {"FINISHED", "finished_at", Shown::kInPipe},
+                                              {"DETAIL", "detail", Shown::kInPipe},
+                                              {"ASKED", "asked", Shown::kInPipe},
+                                              {"BY", "by", Shown::kOnTerminal},
+                                              {"CHANGE", "change", Shown::kOnTerminal}});
     };
   });
 }
@@ -114,22 +118,26 @@ void add_operation_commands(CLI::App& app, Session& session, Action& action) {
   auto shown = std::make_shared<OperationOptions>();
   add(*operation, shown, "show", "Show one operation")->callback([shown, &session, &action] {
     action = [shown, &session] {
-      return session.print_object(operation_path(shown->operation), {{"id", "id"},
-                                                                     {"cluster", "cluster"},
-                                                                     {"tenant", "tenant"},
-                                                                     {"status", "status"},
-                                                                     {"paused", "paused"},
-                                                                     {"waits for", "waits_for"},
-                                                                     {"requested by", "requested_by"},
-                                                                     {"requested", "requested_at"},
-                                                                     {"started", "started_at"},
-                                                                     {"finished", "finished_at"},
-                                                                     {"detail", "detail"},
-                                                                     {"request", "request"},
-                                                                     {"steps", "steps"},
-                                                                     {"undoes", "undoes"},
-                                                                     {"overridden", "overrides"},
-                                                                     {"holds", "holds"}});
+      return session.print_object(
+          operation_path(shown->operation),
+          {{"id", "id"},
+           {"cluster", "cluster"},
+           {"tenant", "tenant"},
+           {"status", "status"},
+           {"paused", "paused"},
+           {"waits for", "waits_for"},
+           {"requested by", "requested_by"},
+           {"requested", "requested_at"},
+           {"started", "started_at"},
+           {"finished", "finished_at"},
+           {"detail", "detail"},
+           {"request", "request"},
+           {"steps", "steps"},
+           {"undoes", "undoes"},
+           {"overridden", "overrides"},
+           {"holds", "holds"}},
+          {{"steps", {{"STEP", "name"}, {"DONE", "done"}, {"OF", "total"}, {"SINCE", "since_at"}}},
+           {"holds", {{"NODE", "node"}, {"WHY", "why"}}}});
     };
   });
 

@@ -19,14 +19,6 @@ namespace {
 
 namespace json = boost::json;
 
-const json::value* find(const json::object& item, std::string_view path) {
-  const auto dot = path.find('.');
-  const auto* value = item.if_contains(path.substr(0, dot));
-  if (value == nullptr || dot == std::string_view::npos) return value;
-  const auto* object = value->if_object();
-  return object == nullptr ? nullptr : find(*object, path.substr(dot + 1));
-}
-
 /// 0.644129, where JSON's text is 6.44129E-1; as many digits as tell the number apart from its neighbours.
 std::string plain_decimal(double number) {
   std::array<char, 1100> digits;  // a double has at most 309 before the point and 767 after it that matter
@@ -94,14 +86,6 @@ std::vector<std::string> cells_of(const json::value& item, const std::vector<Col
   return cells;
 }
 
-/// Of a cell that is one of these words; nothing for all others.
-std::string_view colour_of(std::string_view cell) {
-  if (cell == "green" || cell == "succeeded") return "\x1b[32m";
-  if (cell == "yellow" || cell == "cancelled") return "\x1b[33m";
-  if (cell == "red" || cell == "failed" || cell == "refused" || cell == "lost") return "\x1b[31m";
-  return "";
-}
-
 /// The lines after the first as the items of a list.
 std::string with_list(std::string_view text, std::string_view bullet) {
   std::string shown;
@@ -126,20 +110,28 @@ bool needs_own_line(const json::value& member) {
 
 }  // namespace
 
+const json::value* value_at(const json::object& item, std::string_view path) {
+  const auto dot = path.find('.');
+  const auto* value = item.if_contains(path.substr(0, dot));
+  if (value == nullptr || dot == std::string_view::npos) return value;
+  const auto* object = value->if_object();
+  return object == nullptr ? nullptr : value_at(*object, path.substr(dot + 1));
+}
+
 std::string cell(const json::object& item, std::string_view path) {
-  const auto* value = find(item, path);
+  const auto* value = value_at(item, path);
   std::string text = value == nullptr || value->is_null() ? "" : without_control(to_cell(*value));
   return text.empty() ? "-" : text;
 }
 
 std::string paragraph(const json::object& item, std::string_view path) {
-  const auto* value = find(item, path);
+  const auto* value = value_at(item, path);
   return value != nullptr && value->is_string() && !value->get_string().empty() ? with_list(value->get_string(), "  - ")
                                                                                 : cell(item, path);
 }
 
 std::string field(const json::object& item, const Column& column) {
-  const auto* value = find(item, column.path);
+  const auto* value = value_at(item, column.path);
   const auto* list = value == nullptr ? nullptr : value->if_array();
   if (list != nullptr && !list->empty() && needs_own_line(list->front())) {
     std::string text = std::string(column.head) + ":\n";
@@ -173,6 +165,13 @@ void leave_out_brief_holds(json::object& holder, std::string_view member) {
     if (!is_brief) lasting.push_back(std::move(hold));
   }
   *holds = std::move(lasting);
+}
+
+std::string_view colour_of(std::string_view cell) {
+  if (cell == "green" || cell == "succeeded") return "\x1b[32m";
+  if (cell == "yellow" || cell == "cancelled" || cell == "warning") return "\x1b[33m";
+  if (cell == "red" || cell == "failed" || cell == "refused" || cell == "lost" || cell == "critical") return "\x1b[31m";
+  return "";
 }
 
 std::string table(const json::array& items, const std::vector<Column>& columns, bool has_colours) {

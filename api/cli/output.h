@@ -22,11 +22,18 @@ enum ExitCode : int {
   kWaitEnded = 5,        ///< --timeout was over before the operation
 };
 
+/// A terminal has little room and is read by a person; scripts rely on what a pipe gets. `-o wide` is as in a pipe.
+enum class Shown : std::uint8_t { kAlways, kInPipe, kOnTerminal };
+
 /// One column: its head, and where its value is ("health.status"); a missing value is "-".
 struct Column {
   std::string_view head;
   std::string_view path;
+  Shown shown = Shown::kAlways;
 };
+
+/// Null when it is missing.
+const boost::json::value* value_at(const boost::json::object& item, std::string_view path);
 
 /// The value as one cell of text: no quotes, no line breaks; lists with commas, objects as "name=data count=3".
 std::string cell(const boost::json::object& item, std::string_view path);
@@ -46,6 +53,9 @@ void leave_out_brief_holds(boost::json::object& holder, std::string_view member 
 /// Lines of aligned columns with a head; "none" when there are no items. With `has_colours` health and failures stand
 /// out.
 std::string table(const boost::json::array& items, const std::vector<Column>& columns, bool has_colours = false);
+
+/// The escape sequence for a cell that is a health or an outcome; empty for all others.
+std::string_view colour_of(std::string_view cell);
 
 /// The same lines for a spreadsheet: RFC 4180, and no cell is run as a formula.
 std::string csv(const boost::json::array& items, const std::vector<Column>& columns);

@@ -1,6 +1,8 @@
 // esaas trace, diff: what led to what, and what differs between two moments.
 
 #include <algorithm>
+#include <array>
+#include <iostream>
 #include <memory>
 
 #include "api/cli/commands.h"
@@ -45,6 +47,36 @@ struct DiffOptions {
   std::string from, to, cluster, tenant;
 };
 
+/// Parts of the paths of fields that only the controller cares for.
+constexpr std::array<std::string_view, 10> kInternal{"clock",     "revision",  "_seq",       "_at",    "_id",
+                                                     "_intended", "requests[", "_operation", "digest", ".inputs"};
+
+/// A row for each field that a person would know; what is added or removed as a whole is only named.
+int print_diff_table(const Session& session, const std::string& target) {
+  auto diff = session.get(target);
+  if (!diff) return print_error(diff.error());
+  boost::json::array rows;
+  for (boost::json::value& value : diff->at("items").as_array()) {
+    boost::json::object& item = value.as_object();
+    std::string path = cell(item, "path");
+    const auto is_in_path = [&](std::string_view part) { return path.contains(part); };
+    if (std::ranges::any_of(kInternal, is_in_path)) continue;
+    std::ranges::replace(path, '_', ' ');
+    const std::string change = cell(item, "change");
+    rows.push_back(boost::json::object{
+        {"of", cell(item, "object") + (item.contains("name") ? " " + cell(item, "name") : "")},
+        {"field", path},
+        {"change", change == "changed" ? cell(item, "before") + " -> " + cell(item, "after") : change}});
+  }
+  std::cout << session.prose("From event " + cell(*diff, "from.seq") + " (" + cell(*diff, "from.at") + ") to event " +
+                             cell(*diff, "to.seq") + " (" + cell(*diff, "to.at") + ")")
+            << session.text_of(rows, {{"OF", "of"}, {"FIELD", "field"}, {"CHANGE", "change"}});
+  if (rows.size() < diff->at("items").as_array().size())
+    std::cout << "(-o wide also shows the controller's own fields)\n";
+  if (cell(*diff, "truncated") == "true") std::cout << "There are more differences: name a cluster or a tenant.\n";
+  return kSuccess;
+}
+
 void add_diff(CLI::App& app, const Session& session, Action& action) {
   auto options = std::make_shared<DiffOptions>();
   auto* command = app.add_subcommand("diff", "Show the differences between two points in time");
@@ -54,11 +86,13 @@ void add_diff(CLI::App& app, const Session& session, Action& action) {
   command->add_option("--tenant", options->tenant, "Only this tenant's");
   command->callback([options, &session, &action] {
     action = [options, &session] {
-      return print_stream(session, with_query("/v1/diff", {{"from", options->from},
-                                                           {"to", options->to},
-                                                           {"cluster", options->cluster},
-                                                           {"tenant", options->tenant},
-                                                           {"format", session.json ? "json" : "text"}}));
+      const bool is_table = session.terminal().has_value();
+      const std::string target = with_query("/v1/diff", {{"from", options->from},
+                                                         {"to", options->to},
+                                                         {"cluster", options->cluster},
+                                                         {"tenant", options->tenant},
+                                                         {"format", session.json || is_table ? "json" : "text"}});
+      return is_table ? print_diff_table(session, target) : print_stream(session, target);
     };
   });
 }

@@ -1,4 +1,4 @@
-// esaas cluster indices: changes that are one message each (api/plain_changes.h).
+// esaas cluster indices: their list, and the changes that are one message each (api/plain_changes.h).
 
 #include <google/protobuf/descriptor.h>
 #include <boost/json/array.hpp>
@@ -76,11 +76,37 @@ void add_one(CLI::App& parent, const PlainChange& change, Session& session, Acti
   });
 }
 
+void add_index_list(CLI::App& indices, Session& session, Action& action) {
+  auto cluster = std::make_shared<std::string>();
+  auto* list = indices.add_subcommand("list", "List the indices with their health, size and settings");
+  list->add_option("cluster", *cluster, "The cluster's name")->required();
+  list->callback([cluster, &session, &action] {
+    action = [cluster, &session] {
+      json::array all;
+      const auto walked = session.walk(cluster_path(*cluster, "/shards?limit=200"), [&all](json::array page) {
+        all.insert(all.end(), page.begin(), page.end());
+        return true;
+      });
+      if (!walked) return print_error(walked.error());
+      return session.print_items(all, {{"INDEX", "index"},
+                                       {"HEALTH", "health"},
+                                       {"OPEN", "open"},
+                                       {"SIZE", "data_bytes"},
+                                       {"SHARDS", "shards"},
+                                       {"REPLICAS", "replicas"},
+                                       {"REFRESH", "refresh_interval"},
+                                       {"CREATED", "created_at"},
+                                       {"ALIASES", "aliases"}});
+    };
+  });
+}
+
 }  // namespace
 
 void add_plain_changes(CLI::App& cluster, Session& session, Action& action) {
-  auto* indices = cluster.add_subcommand("indices", "Open and close indices, and change their settings");
+  auto* indices = cluster.add_subcommand("indices", "List, open and close indices, and change their settings");
   indices->require_subcommand(1);
+  add_index_list(*indices, session, action);
   for (const PlainChange& change : kPlainChanges) add_one(*indices, change, session, action);
 }
 

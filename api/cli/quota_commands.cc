@@ -41,14 +41,18 @@ json::object to_json(const Amounts& amounts) {
 }
 
 void print_quota(const Session& session, const json::object& quota) {
+  const auto terminal = session.terminal();
   json::array rows;
   for (const char* resource : kResources) {
     json::object row{{"resource", resource}};
     const std::string name(resource);
-    row["guarantee"] = cell(quota, "quota.guarantee." + name);
-    row["limit"] = cell(quota, "quota.limit." + name);
-    for (const char* sum : {"wanted", "reserved", "used", "left"})
-      row[sum] = cell(quota, std::string(sum) + "." + name);
+    const auto amount = [&](const std::string& of) {
+      return terminal ? human_cell(quota, of + "." + name, terminal->now) : cell(quota, of + "." + name);
+    };
+    if (terminal) row["resource"] = name == "cpus_milli" ? "CPU" : name == "mem_mib" ? "memory" : "disk";
+    row["guarantee"] = amount("quota.guarantee");
+    row["limit"] = amount("quota.limit");
+    for (const char* sum : {"wanted", "reserved", "used", "left"}) row[sum] = amount(sum);
     rows.push_back(std::move(row));
   }
   std::cout << session.text_of(rows, {{"RESOURCE", "resource"},

@@ -8,6 +8,8 @@
 
 #include "api/cli/commands.h"
 #include "api/cli/event_reader.h"
+#include "api/cli/node_table.h"
+#include "api/cli/plain_words.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -73,17 +75,20 @@ void add_audit(CLI::App& app, Session& session, Action& action) {
       auto entries = session.list(target, options->limit);
       // --json and --format csv have all of it.
       if (entries && !session.json) add_brief(*entries, "request", "asked");
-      return session.print_items(entries, {{"SEQ", "seq"},
+      if (entries && session.terminal()) add_plain_words(*entries, "user");
+      return session.print_items(entries, {{"SEQ", "seq", Shown::kInPipe},
                                            {"TIME", "at"},
-                                           {"USER", "user"},
-                                           {"NAME", "user_name"},
-                                           {"ACTION", "action"},
+                                           {"USER", "user", Shown::kInPipe},
+                                           {"NAME", "user_name", Shown::kInPipe},
+                                           {"BY", "by", Shown::kOnTerminal},
+                                           {"ACTION", "action", Shown::kInPipe},
                                            {"CLUSTER", "cluster"},
-                                           {"OPERATION", "operation_id"},
+                                           {"OPERATION", "operation_id", Shown::kInPipe},
                                            {"OUTCOME", "outcome"},
-                                           {"REASON", "reason"},
-                                           {"DETAIL", "detail"},
-                                           {"ASKED", "asked"}});
+                                           {"REASON", "reason", Shown::kInPipe},
+                                           {"DETAIL", "detail", Shown::kInPipe},
+                                           {"ASKED", "asked", Shown::kInPipe},
+                                           {"CHANGE", "change", Shown::kOnTerminal}});
     };
   });
 }
@@ -159,8 +164,8 @@ void add_ledger(CLI::App& app, Session& session, Action& action) {
       return session.print_list(target, 0,
                                 {{"CLUSTER", "cluster"},
                                  {"NODE", "node"},
-                                 {"PLACE", "place"},
-                                 {"AGENT", "agent_id"},
+                                 {"PLACE", "place", Shown::kInPipe},
+                                 {"AGENT", "agent_id", Shown::kInPipe},
                                  {"STATUS", "status"},
                                  {"MEM", "ours.mem_mib"},
                                  {"MEM (MESOS)", "theirs.mem_mib"},
@@ -178,14 +183,14 @@ void add_nodes(CLI::App& app, Session& session, Action& action) {
   command->add_option("--agent", options->agent, "Only on this agent (its id, or its address)");
   command->callback([options, &session, &action] {
     action = [options, &session] {
-      return session.print_list(with_query("/v1/nodes", {{"tenant", options->tenant}, {"agent", options->agent}}), 0,
-                                {{"CLUSTER", "cluster"},
-                                 {"NODE", "name"},
-                                 {"STATE", "task.state"},
-                                 {"JOINED", "task.joined"},
-                                 {"ADDRESS", "place.hostname"},
-                                 {"HTTP", "place.http_port"},
-                                 {"AGENT", "place.agent_id"}});
+      return print_nodes(session, with_query("/v1/nodes", {{"tenant", options->tenant}, {"agent", options->agent}}),
+                         {{"CLUSTER", "cluster"},
+                          {"NODE", "name"},
+                          {"STATE", "task.state", Shown::kInPipe},
+                          {"JOINED", "task.joined", Shown::kInPipe},
+                          {"ADDRESS", "place.hostname", Shown::kInPipe},
+                          {"HTTP", "place.http_port", Shown::kInPipe},
+                          {"AGENT", "place.agent_id", Shown::kInPipe}});
     };
   });
 }

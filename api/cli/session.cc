@@ -1,5 +1,6 @@
 #include "api/cli/session.h"
 
+#include <sys/ioctl.h>
 #include <unistd.h>
 
 #include <boost/json/array.hpp>
@@ -7,6 +8,7 @@
 
 #include <cstdlib>
 #include <iostream>
+#include <sstream>
 
 #include "api/cli/yaml_text.h"
 #include "api/config/secret_file.h"
@@ -31,6 +33,12 @@ Result<std::string> read_token(const std::string& file) {
     return fail(ErrorCode::kInvalidArgument, file + " contains no token", "token-file");
   }
   return token;
+}
+
+/// NO_COLOR is what people set who want none anywhere (no-color.org).
+bool wants_colours() {
+  const char* no_colour = std::getenv("NO_COLOR");
+  return no_colour == nullptr || *no_colour == '\0';
 }
 
 }  // namespace
@@ -93,13 +101,36 @@ void Session::print_data(const json::value& value) const {
   std::cout << (output == "yaml" ? to_yaml(value) : json::serialize(value) + "\n");
 }
 
+std::optional<Terminal> Session::terminal() const {
+  if (json || (!output.empty() && output != "table") || ::isatty(STDOUT_FILENO) == 0) return std::nullopt;
+  ::winsize size{};
+  const bool is_known = ::ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0;
+  return Terminal{is_known ? size.ws_col : 80U, std::chrono::floor<Duration>(std::chrono::system_clock::now()),
+                  wants_colours()};
+}
+
+std::string Session::prose(std::string_view lines) const {
+  const auto screen = terminal();
+  if (!screen) return std::string(lines) + (lines.ends_with('\n') ? "" : "\n");
+  std::string text;
+  std::istringstream stream(with_local_times(std::string(lines)));
+  for (std::string line; std::getline(stream, line);) {
+    const std::size_t indent = std::min(line.find_first_not_of(' '), line.size());
+    if (indent == line.size()) text += '\n';
+    for (const std::string& part : wrapped(line.substr(indent), screen->width - std::min(indent, screen->width - 1)))
+      text.append(indent, ' ').append(part).append("\n");
+  }
+  return text;
+}
+
 std::string Session::text_of(const json::array& items, const std::vector<Column>& columns) const {
-  if (output == "csv") return csv(items, columns);
-  // NO_COLOR is what people set who want none anywhere (no-color.org).
-  const char* no_colour = std::getenv("NO_COLOR");
-  const bool has_colours = ::isatty(STDOUT_FILENO) == 1 && (no_colour == nullptr || *no_colour == '\0');
-  if (output != "wide") return table(items, columns, has_colours);
-  return table(items, WideColumns(items, columns).columns, has_colours);
+  const auto screen = terminal();
+  std::vector<Column> shown = columns;
+  std::erase_if(shown, [&](const Column& one) { return one.shown == (screen ? Shown::kInPipe : Shown::kOnTerminal); });
+  if (screen) return terminal_table(items, shown, *screen);
+  if (output == "csv") return csv(items, shown);
+  if (output != "wide") return table(items, shown);
+  return table(items, WideColumns(items, shown).columns, ::isatty(STDOUT_FILENO) == 1 && wants_colours());
 }
 
 int Session::print_items(const Result<json::array>& items, const std::vector<Column>& columns) const {
@@ -112,7 +143,7 @@ int Session::print_items(const Result<json::array>& items, const std::vector<Col
   return kSuccess;
 }
 
-int Session::print_object(const std::string& target, const std::vector<Column>& columns) const {
+int Session::print_object(const std::string& target, const std::vector<Column>& columns, const Tables& tables) const {
   auto object = get(target);
   if (!object) return print_error(object.error());
   if (json) {
@@ -125,7 +156,14 @@ int Session::print_object(const std::string& target, const std::vector<Column>& 
     return kSuccess;
   }
   std::string text;
-  for (const auto& column : columns) text += field(*object, column);
+  for (const auto& column : columns) {
+    const std::string lines = field(*object, column);
+    if (lines.empty()) continue;
+    const auto table = tables.find(column.path);
+    text += table == tables.end() || !terminal()
+                ? prose(lines)
+                : std::string(column.head) + ":\n" + text_of(value_at(*object, column.path)->as_array(), table->second);
+  }
   std::cout << (text.empty() ? "none\n" : text);
   return kSuccess;
 }

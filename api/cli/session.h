@@ -5,13 +5,16 @@
 #include <boost/json/object.hpp>
 
 #include <functional>
+#include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "api/cli/client.h"
 #include "api/cli/output.h"
+#include "api/cli/terminal_table.h"
 #include "core/base/result.h"
 
 namespace esaas::api::cli {
@@ -42,14 +45,20 @@ struct Session {
 
   /// For `json`: as a line of JSON, or as YAML.
   void print_data(const boost::json::value& value) const;
+  /// Where a table is printed for a person. Nothing: to a pipe or a file, or in another format.
+  [[nodiscard]] std::optional<Terminal> terminal() const;
+  /// Sentences, with a line break at the end. For a terminal they are wrapped, and have local times.
+  [[nodiscard]] std::string prose(std::string_view lines) const;
   /// The items as `output` has them.
   [[nodiscard]] std::string text_of(const boost::json::array& items, const std::vector<Column>& columns) const;
   /// Prints a list as that, or as JSON.
   int print_items(const Result<boost::json::array>& items, const std::vector<Column>& columns) const;
   /// GET of a list, printed as a table, or as JSON.
   int print_list(const std::string& target, std::size_t limit, const std::vector<Column>& columns) const;
+  /// By the path of a list within an object: its columns at a terminal.
+  using Tables = std::map<std::string_view, std::vector<Column>>;
   /// GET of an object, printed as "name: value" lines of these columns, or as JSON.
-  int print_object(const std::string& target, const std::vector<Column>& columns) const;
+  int print_object(const std::string& target, const std::vector<Column>& columns, const Tables& tables = {}) const;
 };
 
 /// "/v1/audit" and {"user", "x"}, {"text", ""} become "/v1/audit?user=x": empty values are left out.

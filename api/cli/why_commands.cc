@@ -30,7 +30,7 @@ int print_why(const Session& session, const std::string& path) {
   if (!reply) return print_error(reply.error());
   const auto good = expect_success(std::move(*reply));
   if (!good) return print_error(good.error());
-  std::cout << good->body;
+  std::cout << session.prose(good->body);
   return kSuccess;
 }
 

@@ -26,7 +26,8 @@ std::size_t distance(std::string_view a, std::string_view b) {
 std::string suggestion(std::string_view wrong, const std::vector<std::string>& names) {
   if (wrong.size() > 64) return {};
   const std::string* nearest = nullptr;
-  std::size_t least = 3;
+  // Two changes turn a word of three letters into any other, as --all into --full.
+  std::size_t least = wrong.size() - std::min(wrong.find_first_not_of('-'), wrong.size()) <= 3 ? 2 : 3;
   for (const auto& name : names) {
     const auto steps = distance(wrong, name);
     if (steps < least) {

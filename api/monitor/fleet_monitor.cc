@@ -170,6 +170,7 @@ class FleetMonitor final : public Monitor {
     if (nodes.empty()) ++watched.failures;
     if (!nodes.empty()) reading.answered_at = now;
     reading.groups = watched.meter.totals();
+    reading.nodes = watched.meter.by_node();
     reading.complete_at = complete_at(cluster);
     // After the machine has slept, one sample must not stand for all that time.
     reading.sample = watched.meter.sample(cluster, now, std::min<Duration>(now - previous, 3 * settings_.interval));

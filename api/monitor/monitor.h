@@ -23,6 +23,7 @@ struct ClusterReading {
   std::uint64_t failed_operations = 0;
   /// Of a follower: it has all that its source acknowledged before then.
   std::optional<Time> complete_at = {};
+  signals::NodeValues nodes = {};
 };
 
 class Monitor {

@@ -57,8 +57,12 @@ Result<http::Response> list_alerts(Call& call) {
   json::array items;
   for (const ListedAlert& one : std::span(firing).first(std::min(limit, firing.size())))
     items.push_back(present_alert(*one.alert, *one.monitoring, one.cluster, now));
-  return http::json_response(
-      json::object{{"items", std::move(items)}, {"firing", firing.size()}, {"silences", std::move(silences)}});
+  const Monitor* monitor = call.foundation.monitor;
+  const bool is_monitored = monitor != nullptr && !monitor->settings().alertmanager_url.empty();
+  return http::json_response(json::object{{"items", std::move(items)},
+                                          {"firing", firing.size()},
+                                          {"silences", std::move(silences)},
+                                          {"is_monitored", is_monitored}});
 }
 
 /// Alertmanager should not need a token that can delete clusters.

@@ -3,14 +3,18 @@
 #include <algorithm>
 #include <chrono>
 
+#include <boost/json/serialize.hpp>
 #include "api/auth/credential.h"
+
 #include "api/http/co_try.h"
 #include "api/http/problem.h"
+#include "api/messages/recognise.h"
 #include "api/routes/metrics.h"
 #include "api/routes/operation_routes.h"
 #include "api/routes/past_call.h"
 #include "api/routes/route_table.h"
 #include "api/routes/visible.h"
+#include "core/base/proto_json.h"
 #include "core/base/redaction.h"
 
 namespace esaas::api {
@@ -32,6 +36,22 @@ std::string needed_for(const auth::Access& access) {
     if (access.roles.contains(role)) text.append(text.empty() ? "" : " or ").append(auth::name_of(role));
   }
   return text + (access.all_tenants ? " of all tenants" : "");
+}
+
+Result<std::string> with_messages(const std::string& body) {
+  ESAAS_TRY(boost::json::value answer, parse_json(body));
+  boost::json::object messages = messages_in(answer);
+  if (!answer.is_object() || messages.empty()) return body;
+  answer.get_object()["messages"] = std::move(messages);
+  return boost::json::serialize(answer);
+}
+
+/// Off the HTTP thread, since a trace has thousands of sentences. If that fails, the answer is still of use in English.
+asio::awaitable<void> add_messages(const Reads& reads, std::shared_ptr<http::Exchange> exchange,
+                                   http::Response& response) {
+  std::function<Result<std::string>()> read = [body = response.body] { return with_messages(body); };
+  auto body = co_await reads.run<std::string>(std::move(exchange), std::move(read));
+  if (body) response.body = std::move(*body);
 }
 
 }  // namespace
@@ -59,6 +79,8 @@ asio::awaitable<http::Response> ApiService::handle(std::shared_ptr<http::Exchang
   refusals_.tell_rest();
   auto response =
       result ? std::move(*result) : http::problem_response(result.error(), path_of(exchange->request.target));
+  if (exchange->request.messages == "true" && response.content_type.ends_with("json") && !response.body.empty())
+    co_await add_messages(foundation_.reads, exchange, response);
   foundation_.metrics.count_request(way.route_index, response.status, std::chrono::steady_clock::now() - begin);
   co_return response;
 }

@@ -13,8 +13,10 @@
 namespace esaas::api {
 namespace {
 
-/// Yellow or unknown health for less than this is part of every restart.
-constexpr std::chrono::seconds kPatience{60};
+/// It has been a member, is none now, and nothing has stopped it on purpose. The cluster may be green without it.
+bool is_down(const state::Node& node) {
+  return node.ever_joined() && !node.task().joined() && !node.removing() && !node.has_restart() && !node.has_growth();
+}
 
 }  // namespace
 
@@ -23,7 +25,6 @@ std::optional<Attention> attention_of(const state::Cluster& cluster, Time now) {
   const bool runs = cluster.phase() == state::CLUSTER_PHASE_RUNNING;
   const bool serves = runs && cluster.bootstrapped() && !state::is_released(cluster);
   const model::HealthStatus health = cluster.health().status();
-  const bool lasts = serves && from_us(cluster.health_since_at_us()) + kPatience <= now;
   // What else is known of a cluster that is set aside may be old.
   for (const state::Hold& hold : cluster.holds()) {
     if (hold.rule() == command::kPlanningHung || hold.rule() == command::kPlanningFailed)
@@ -32,7 +33,10 @@ std::optional<Attention> attention_of(const state::Cluster& cluster, Time now) {
   if (serves && health == model::HEALTH_STATUS_RED) return Attention{kRed};
   const auto failing = std::ranges::find_if(cluster.nodes(), &state::Node::has_failure);
   if (runs && failing != cluster.nodes().end()) return Attention{.kind = kNodeFails, .node = &*failing};
-  if (lasts && health == model::HEALTH_STATUS_UNKNOWN) return Attention{kUnreachable};
+  if (serves && health <= model::HEALTH_STATUS_UNKNOWN) return Attention{kUnreachable};
+  const auto down = std::ranges::find_if(cluster.nodes(), is_down);
+  if (serves && cluster.active_operation().empty() && down != cluster.nodes().end())
+    return Attention{.kind = kNodeDown, .node = &*down};
   if (const auto* alert = most_urgent_alert(cluster.monitoring(), now))
     return Attention{.kind = kAlert, .alert = alert};
   const state::Hold* blocking = nullptr;
@@ -42,7 +46,7 @@ std::optional<Attention> attention_of(const state::Cluster& cluster, Time now) {
       blocking = &hold;
   }
   if (blocking != nullptr) return Attention{.kind = kBlocked, .hold = blocking};
-  if (lasts && health == model::HEALTH_STATUS_YELLOW) return Attention{kYellow};
+  if (serves && health == model::HEALTH_STATUS_YELLOW) return Attention{kYellow};
   for (const state::Scaler& scaler : cluster.monitoring().scalers()) {
     if (state::has_open_advice(cluster, scaler)) return Attention{.kind = kScaling, .scaler = &scaler};
   }
@@ -58,6 +62,7 @@ boost::json::object present(const Attention& attention, const state::Cluster& cl
     case kNodeFails:
       return {{"kind", "node_fails"}, {"text", attention.node->name() + " failed: " + attention.node->failure().why()}};
     case kUnreachable: return {{"kind", "unreachable"}, {"text", "No node responds."}};
+    case kNodeDown: return {{"kind", "node_down"}, {"text", "Node " + attention.node->name() + " is down."}};
     case kAlert: return {{"kind", "alert"}, {"text", alert_sentence(*attention.alert)}};
     case kScaling: return {{"kind", "scaling"}, {"text", attention.scaler->decision().why()}};
     case kBlocked:

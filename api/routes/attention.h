@@ -13,10 +13,10 @@ namespace esaas::api {
 
 struct Attention {
   /// Most urgent first.
-  enum class Kind : std::uint8_t { kRed, kNodeFails, kUnreachable, kAlert, kBlocked, kYellow, kScaling };
+  enum class Kind : std::uint8_t { kRed, kNodeFails, kUnreachable, kNodeDown, kAlert, kBlocked, kYellow, kScaling };
 
   Kind kind = Kind::kRed;
-  const state::Node* node = nullptr;  ///< that fails; points into the cluster
+  const state::Node* node = nullptr;  ///< that fails or is down; points into the cluster
   const state::Hold* hold = nullptr;  ///< that blocks; points into the cluster
   const model::Alert* alert = nullptr;
   const state::Scaler* scaler = nullptr;  ///< whose advice waits

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 
 #include "api/http/co_try.h"
+#include "api/monitor/monitor.h"
 #include "api/routes/body.h"
 #include "api/routes/cluster_filter.h"
 #include "api/routes/page.h"
@@ -84,11 +86,29 @@ std::string key_of(const state::Node& node) { return padded(node.added_seq()) + 
 /// A space sorts before all that a name may hold.
 std::string key_of(const state::Hold& hold) { return hold.rule() + " " + hold.node(); }
 
+/// With what the last sample says of its load, unless that is of an earlier process.
+boost::json::object present_measured(const Call& call, const state::Node& node, const state::Cluster& cluster) {
+  using enum signals::Signal;
+  auto object = present(node, cluster);
+  const Monitor* monitor = is_of_the_past(call) ? nullptr : call.foundation.monitor;
+  const auto reading = monitor == nullptr ? nullptr : monitor->reading(cluster);
+  if (reading == nullptr || !node.task().joined() || reading->answered_at < from_us(node.task().launched_at_us()))
+    return object;
+  const auto values = reading->nodes.find(node.name());
+  if (values == reading->nodes.end()) return object;
+  auto& usage = object["usage"].emplace_object();
+  for (const auto& [name, signal] :
+       {std::pair{"heap_ratio", kHeapRatio}, {"disk_ratio", kDiskRatio}, {"cpu_ratio", kCpuRatio}}) {
+    if (const auto value = values->second[signal]) usage[name] = std::round(*value * 1000) / 1000;
+  }
+  return object;
+}
+
 Result<http::Response> list_nodes(Call& call) {
   return list_parts(
       call, [](const state::Cluster& cluster) -> auto& { return cluster.nodes(); },
       [](const state::Node& node) { return key_of(node); },
-      [](const state::Node& node, const state::Cluster& cluster) { return present(node, cluster); });
+      [&](const state::Node& node, const state::Cluster& cluster) { return present_measured(call, node, cluster); });
 }
 
 Result<http::Response> list_holds(Call& call) {
@@ -123,7 +143,8 @@ Result<http::Response> list_all_nodes(Call& call) {
       if (!is_there(node)) continue;
       auto key = cluster->name() + " " + key_of(node);
       if (!builder.is_after_cursor(key)) continue;
-      if (!builder.add(std::move(key), present(node, *cluster))) return http::json_response(builder.finish());
+      if (!builder.add(std::move(key), present_measured(call, node, *cluster)))
+        return http::json_response(builder.finish());
     }
   }
   return http::json_response(builder.finish());

@@ -13,6 +13,7 @@
 #include "api/routes/submit.h"
 #include "api/routes/turn.h"
 #include "api/routes/visible.h"
+#include "api/routes/workbook.h"
 #include "store/billing/calendars.h"
 #include "store/export/usage_file.h"
 #include "store/views/pace.h"
@@ -28,11 +29,14 @@ using store::UsagePlace;
 
 constexpr std::uint64_t kPageMax = 10'000;
 constexpr std::uint64_t kPieceRecords = 500;
+/// A workbook is made in memory, and sent as a whole.
+constexpr std::uint64_t kWorkbookRowsMax = 50'000;
 
 struct ExportRequest {
   UsagePlace place;
   bool is_new = false;      ///< neither a cursor nor an event says where and as of when
   std::uint64_t limit = 0;  ///< 0: all of it, as a stream
+  bool is_workbook = false;
 };
 
 UsageFileFormat format_of(std::string_view name) {
@@ -96,7 +100,9 @@ Result<ExportRequest> read_request(const Call& call, const std::optional<store::
     return fail(ErrorCode::kInvalidArgument, "month: cannot be combined with from or to", "month", "month_or_range");
   }
   if (month) from = month->first;
-  place.format = format_of(query.choice("format", "csv|jsonl|cloudevents|focus|focus-1.1"));
+  const std::string format = query.choice("format", "csv|jsonl|cloudevents|focus|focus-1.1|xlsx");
+  request.is_workbook = format == "xlsx";
+  place.format = format_of(request.is_workbook ? "jsonl" : format);
   place.is_compressed = query.choice("compression", "none|zstd") == "zstd";
   place.tenant = query.text("tenant");
   place.cluster = query.text("cluster");
@@ -105,6 +111,11 @@ Result<ExportRequest> read_request(const Call& call, const std::optional<store::
   const std::uint64_t skip = query.number("skip", 0, INT64_MAX, 0);
   request.limit = query.number("limit", 1, kPageMax, 0);
   ESAAS_CHECK(query.done());
+  if (request.is_workbook && (place.is_compressed || !cursor.empty() || skip != 0 || request.limit != 0)) {
+    return fail(ErrorCode::kInvalidArgument, "format: xlsx comes as one whole file, without pages or compression",
+                "format", "whole_file");
+  }
+  if (request.is_workbook) request.limit = kWorkbookRowsMax;
   bind_tenant(call, place.tenant);
   if (!cursor.empty()) {
     ESAAS_CHECK(place_by_cursor(cursor, from, to, until_seq, place));
@@ -233,6 +244,21 @@ asio::awaitable<Result<void>> complete(const Call& call, UsagePlace& place) {
   co_return Result<void>();
 }
 
+Answer answer_workbook(const Call& call, std::shared_ptr<Reading> reading) {
+  if (!reading->file->at_end()) {
+    co_return fail(ErrorCode::kInvalidArgument,
+                   "format: the workbook would have more than " + std::to_string(kWorkbookRowsMax) +
+                       " rows; choose fewer days or one tenant, or use esaas export usage --format xlsx",
+                   "format", "workbook_rows_max");
+  }
+  std::function<Result<std::string>()> write = [reading] { return workbook_of(reading->page, {"from", "to"}); };
+  http::Response response;
+  response.content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+  ESAAS_CO_TRY(response.body,
+               co_await call.foundation.reads.run<std::string>(call.exchange, std::move(write), ReadKind::kScan));
+  co_return response;
+}
+
 Answer export_usage(Call& call) {
   ESAAS_CO_TRY(const auto month, co_await read_month(call));
   ESAAS_CO_TRY(auto request, read_request(call, month));
@@ -250,6 +276,7 @@ Answer export_usage(Call& call) {
     std::function<Result<bool>(Reading&)> step = [end](Reading& one) { return read_on(one, end); };
     ESAAS_CO_CHECK(co_await read_in_turns(call.foundation.reads, call.exchange, reading, std::move(step)));
   }
+  if (request.is_workbook) co_return co_await answer_workbook(call, reading);
   http::Response response;
   response.content_type = content_type(request.place);
   response.headers.emplace_back("ESaaS-Cursor", request.place.to_text());

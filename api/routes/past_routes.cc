@@ -7,6 +7,7 @@
 #include <charconv>
 
 #include "api/http/co_try.h"
+#include "api/routes/present.h"
 #include "api/routes/query.h"
 #include "api/routes/trace_text.h"
 #include "api/routes/visible.h"
@@ -123,7 +124,9 @@ Answer get_diff(Call& call) {
     ESAAS_TRY(const auto before, states->at(answer.from.seq));
     ESAAS_TRY(const auto after, states->at(answer.to.seq));
     answer.diff = store::diff(*before, *after, request.query);
-    std::erase_if(answer.diff.differences, [&](const auto& difference) { return !may_see(caller, difference); });
+    std::erase_if(answer.diff.differences, [&](const auto& difference) {
+      return is_bookkeeping(difference.path) || !may_see(caller, difference);
+    });
     return answer;
   };
   ESAAS_CO_TRY(const auto answer, co_await foundation.reads.run<DiffAnswer>(call.exchange, std::move(read)));

@@ -13,9 +13,15 @@
 namespace esaas::api {
 namespace json = boost::json;
 
+constexpr std::array<std::string_view, 3> kBookkeeping{"next_ordinals", "restart_seqs", "followers"};
+
+bool is_bookkeeping(std::string_view path) {
+  return std::ranges::count(kBookkeeping, path.substr(0, path.find('.'))) > 0;
+}
+
 json::object present(const state::Cluster& cluster) {
   auto object = esaas::to_json(cluster);
-  for (const char* bookkeeping : {"next_ordinals", "restart_seqs", "followers"}) object.erase(bookkeeping);
+  for (const std::string_view member : kBookkeeping) object.erase(member);
   if (cluster.has_health()) object["health"].as_object()["status"] = health_name(cluster);
   object["endpoints"] = endpoints_of(cluster);
   return object;
@@ -76,6 +82,7 @@ json::object present(const state::Node& node, const state::Cluster& cluster) {
     object["roles"] = esaas::to_json(*group)["roles"];
   }
   object["runs_as_wanted"] = state::runs_as_wanted(cluster, node);
+  object["restarts"] = std::max(node.attempt(), 1U) - 1;
   return object;
 }
 

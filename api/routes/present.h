@@ -40,4 +40,7 @@ boost::json::object present(const store::AuditEntry& entry);
 /// The trace as a tree: each event holds those that it caused.
 boost::json::object present(store::Trace trace);
 
+/// The path begins with a member of a cluster that only the controller needs, and no answer shows.
+bool is_bookkeeping(std::string_view path);
+
 }  // namespace esaas::api

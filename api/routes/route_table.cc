@@ -7,6 +7,7 @@
 #include "api/routes/autoscaling_routes.h"
 #include "api/routes/backup_routes.h"
 #include "api/routes/billing_routes.h"
+#include "api/routes/capacity_routes.h"
 #include "api/routes/catalogue_routes.h"
 #include "api/routes/change_routes.h"
 #include "api/routes/cluster_routes.h"
@@ -39,6 +40,7 @@
 #include "api/routes/snapshot_routes.h"
 #include "api/routes/tenant_routes.h"
 #include "api/routes/terms_routes.h"
+#include "api/routes/timeline_routes.h"
 #include "api/routes/undo_route.h"
 #include "api/routes/why_routes.h"
 
@@ -55,7 +57,7 @@ std::vector<Route> all_routes() {
         catalogue_routes(),  settings_routes(),     session_routes(),      oidc_routes(),        people_routes(),
         fleet_routes(),      search_routes(),       shard_routes(),        cost_routes(),        security_routes(),
         metric_routes(),     signal_routes(),       alert_routes(),        autoscaling_routes(), advice_routes(),
-        controller_routes(), keeping_routes()}) {
+        controller_routes(), capacity_routes(),     timeline_routes(),     keeping_routes()}) {
     routes.insert(routes.end(), part.begin(), part.end());
   }
   return routes;

@@ -42,6 +42,25 @@ std::string index_key(const std::string& index, const Copies& copies) {
   return urgency + index;
 }
 
+/// As Elasticsearch has it for an index.
+std::string_view health_of(const Copies& copies) {
+  std::string_view health = "green";
+  for (const reconcile::ShardCopy* copy : copies) {
+    if (copy->state == reconcile::ShardState::kStarted || copy->state == reconcile::ShardState::kRelocating) continue;
+    if (copy->primary) return "red";
+    health = "yellow";
+  }
+  return health;
+}
+
+void add_settings(const reconcile::IndexInfo& index, json::object& object) {
+  if (!index.refresh_interval.empty()) object["refresh_interval"] = index.refresh_interval;
+  if (!index.filters.empty()) object["filters"] = json::array(index.filters.begin(), index.filters.end());
+  if (!index.aliases.empty()) object["aliases"] = json::array(index.aliases.begin(), index.aliases.end());
+  if (index.blocks_writes) object["blocks_writes"] = true;
+  if (index.created_at_us > 0) object["created_at"] = to_rfc3339(from_us(index.created_at_us));
+}
+
 json::object index_json(const reconcile::IndexInfo& index, Copies copies, const reconcile::Observation& seen) {
   json::object object{
       {"index", index.name}, {"open", index.open}, {"shards", index.shards}, {"replicas", index.replicas}};
@@ -50,6 +69,8 @@ json::object index_json(const reconcile::IndexInfo& index, Copies copies, const 
     if (const auto found = store.indices.find(index.name); found != store.indices.end()) bytes += found->second;
   }
   if (seen.asked.stores && index.open) object["data_bytes"] = bytes;
+  if (index.open) object["health"] = health_of(copies);
+  add_settings(index, object);
   std::ranges::sort(copies, {},
                     [](const reconcile::ShardCopy* copy) { return std::pair(copy->shard, !copy->primary); });
   auto& items = object["copies"].emplace_array();

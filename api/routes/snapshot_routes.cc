@@ -15,6 +15,7 @@
 #include "api/routes/look.h"
 #include "api/routes/query.h"
 #include "api/routes/read_pool.h"
+#include "api/routes/restore_into.h"
 #include "core/base/time.h"
 #include "core/commands/repositories.h"
 #include "reconcilers/policies/policies.h"
@@ -166,9 +167,49 @@ Answer list_snapshots(Call& call) {
   co_return http::json_response(object);
 }
 
+/// Each with what the cluster has of that name now, since only what is closed or absent can be restored.
+json::array indices_json(const SnapshotInfo& snapshot, const reconcile::Observation& seen) {
+  json::array items;
+  for (const std::string& name : std::set(snapshot.indices.begin(), snapshot.indices.end())) {
+    const auto found = std::ranges::lower_bound(seen.indices, name, {}, &reconcile::IndexInfo::name);
+    const bool exists = found != seen.indices.end() && found->name == name;
+    items.push_back(json::object{{"index", name},
+                                 {"in_cluster", !exists       ? "absent"
+                                                : found->open ? "open"
+                                                              : "closed"}});
+  }
+  return items;
+}
+
+Answer get_snapshot(Call& call) {
+  ESAAS_CO_CHECK(Query(call.target).done());
+  ESAAS_CO_TRY(const auto cluster, find_cluster(call, call.parameters[0]));
+  const std::string& repository = call.parameters[1];
+  const std::string& snapshot = call.parameters[2];
+  std::string name = cluster->name();
+  ESAAS_CO_CHECK(co_await repositories_of(call, name, repository));
+  reconcile::Questions questions;
+  questions.snapshots.emplace_back(repository, snapshot);
+  ESAAS_CO_TRY(const auto seen, co_await look_at(call, name, std::move(questions)));
+  if (seen.asked.snapshots.empty())
+    co_return fail(ErrorCode::kUnavailable, "Elasticsearch cannot read repository " + repository + " now");
+  const auto found = std::ranges::find(seen.snapshots, snapshot, &SnapshotInfo::name);
+  if (found == seen.snapshots.end() || found->state == "MISSING")
+    co_return fail(ErrorCode::kNotFound, "repository " + repository + " has no snapshot " + snapshot);
+  std::set<std::string> subjects;
+  subjects.insert(subject_of(*found));
+  ESAAS_CO_TRY(const auto origins, co_await read_origins(call, std::move(name), std::move(subjects)));
+  json::object object = present(*found, origins);
+  object["indices"] = indices_json(*found, seen);
+  co_return http::json_response(object);
+}
+
 constexpr std::array kRoutes{
     Route{http::Verb::kGet, "/v1/clusters/{cluster}/repositories", auth::kReaders, &list_repositories},
     Route{http::Verb::kGet, "/v1/clusters/{cluster}/snapshots", auth::kReaders, &list_snapshots},
+    Route{http::Verb::kGet, "/v1/clusters/{cluster}/snapshots/{repository}/{snapshot}", auth::kReaders, &get_snapshot},
+    Route{http::Verb::kPost, "/v1/clusters/{cluster}/snapshots/{repository}/{snapshot}/restore-into", auth::kOperators,
+          &restore_into},
 };
 
 }  // namespace

@@ -8,6 +8,7 @@
 
 #include "api/http/co_try.h"
 #include "api/routes/body.h"
+#include "api/routes/fit_preview.h"
 #include "api/routes/look.h"
 #include "api/routes/present.h"
 #include "api/routes/query.h"
@@ -15,6 +16,7 @@
 #include "core/base/hash.h"
 #include "core/base/proto_json.h"
 #include "core/events/event.pb.h"
+#include "core/model/request.h"
 #include "core/model/rule_names.h"
 #include "reconcilers/preview/consequences.h"
 #include "reconcilers/preview/data_moved.h"
@@ -69,14 +71,40 @@ asio::awaitable<Result<loop::Preview>> preview(const Call& call, loop::Submissio
 }
 
 /// Elasticsearch is asked only when the figures need it.
-asio::awaitable<std::optional<reconcile::DataMoved>> find_data_moved(const Call& call, const state::Cluster& cluster,
-                                                                     const model::Request& request) {
-  if (!reconcile::moves_what_nodes_keep(request)) co_return reconcile::data_moved(cluster, request, nullptr, "");
+asio::awaitable<Result<reconcile::Observation>> look_at_stores(const Call& call, std::string cluster,
+                                                               const model::Request& request) {
+  if (!reconcile::moves_what_nodes_keep(request)) co_return fail(ErrorCode::kUnavailable, "");
   reconcile::Questions questions;
   questions.stores = true;
-  std::string name = cluster.name();
-  const auto seen = co_await look_at(call, std::move(name), std::move(questions));
-  co_return reconcile::data_moved(cluster, request, seen ? &*seen : nullptr, seen ? "" : seen.error().detail);
+  co_return co_await look_at(call, std::move(cluster), std::move(questions));
+}
+
+bool has_single_copies(const reconcile::Observation& seen) {
+  const auto is_single = [](const reconcile::IndexInfo& index) { return index.open && index.replicas == 0; };
+  return std::ranges::any_of(seen.indices, is_single) || (seen.health.data_nodes() == 1 && !seen.indices.empty());
+}
+
+bool is_queued(const loop::Preview& previewed) {
+  return previewed.cluster != nullptr &&
+         std::ranges::count(previewed.cluster->queued_operations(), previewed.events.front().operation_id()) > 0;
+}
+
+/// A queued change of size often corrects one that does not fit, so it is judged as if it began now.
+asio::awaitable<json::object> fit_of(const Call& call, std::shared_ptr<const state::Cluster> before,
+                                     const loop::Preview& previewed, const model::Request& request, bool is_single) {
+  std::shared_ptr<const state::Cluster> after = previewed.cluster;
+  if (is_queued(previewed) && !model::runs_alongside(request)) {
+    if (!request.has_scale() && !request.has_resize()) co_return unknown_fit("it waits for another operation");
+    auto changed = std::make_shared<state::Cluster>(*after);
+    for (model::NodeGroup& group : *changed->mutable_spec()->mutable_node_groups()) {
+      if (group.name() == request.scale().group()) group.set_count(request.scale().count());
+      if (group.name() != request.resize().group()) continue;
+      if (request.resize().count() != 0) group.set_count(request.resize().count());
+      group.mutable_resources()->MergeFrom(request.resize().resources());
+    }
+    after = std::move(changed);
+  }
+  co_return co_await preview_fit(call, std::move(before), std::move(after), is_single);
 }
 
 json::object data_json(const reconcile::DataMoved& moved) {
@@ -103,9 +131,7 @@ Error with_other_obstacles(Error refusal, const state::Cluster& cluster, const s
 /// An operation that would be queued has no figures yet: they depend on those before it.
 Result<void> add_figures(const Call& call, const state::Cluster* before, const loop::Preview& previewed,
                          const model::Request& request, json::object& object) {
-  if (previewed.cluster == nullptr ||
-      std::ranges::count(previewed.cluster->queued_operations(), previewed.events.front().operation_id()) > 0)
-    return {};
+  if (previewed.cluster == nullptr || is_queued(previewed)) return {};
   const auto nodes = reconcile::node_changes(before, *previewed.cluster, request);
   object["nodes"] = {{"restarted", nodes.restarted},
                      {"added", nodes.added},
@@ -144,14 +170,20 @@ asio::awaitable<Result<json::object>> preview_operation(const Call& call, loop::
   auto object = to_json(*previewed);
   ESAAS_CO_CHECK(add_figures(call, before.get(), *previewed, request, object));
   auto told = reconcile::consequences(before.get(), request, seen ? &*seen : nullptr);
+  bool is_single = false;
   if (before != nullptr) {
-    const auto moved = co_await find_data_moved(call, *before, request);
+    const auto stores = co_await look_at_stores(call, name, request);
+    is_single = stores && has_single_copies(*stores);
+    const auto moved =
+        reconcile::data_moved(*before, request, stores ? &*stores : nullptr, stores ? "" : stores.error().detail);
     if (moved) {
       told.push_back(reconcile::sentence_of(*moved));
       object["data"] = data_json(*moved);
     }
   }
   if (!told.empty()) object["consequences"] = json::array(told.begin(), told.end());
+  auto fit = co_await fit_of(call, before, *previewed, request, is_single);
+  object["fit"] = std::move(fit);
   co_return object;
 }
 
@@ -230,6 +262,8 @@ json::object to_json(const loop::Preview& preview) {
   for (const auto& event : preview.next) next.push_back(present(event));
   auto& holds = object["holds"].emplace_array();
   for (const auto& hold : preview.holds) {
+    // A dry run has no offers for a rehearsal, and has applied nothing that could be seen.
+    if (hold.rule() == "rehearsal_waits_for_room" || hold.why().ends_with("it is seen in the cluster.")) continue;
     holds.emplace_back(esaas::to_json(hold)).as_object()["blocked_by"] = model::block_name(hold.rule());
   }
   return object;
@@ -237,7 +271,10 @@ json::object to_json(const loop::Preview& preview) {
 
 asio::awaitable<Result<http::Response>> answer_preview(const Call& call, loop::Submission submission) {
   ESAAS_CO_TRY(const auto previewed, co_await preview(call, std::move(submission)));
-  co_return http::json_response(to_json(previewed));
+  json::object object = to_json(previewed);
+  if (!previewed.events.empty() && previewed.events.front().has_evacuation_began())
+    co_await add_evacuation(call, previewed.events.front().evacuation_began().agent_id(), object);
+  co_return http::json_response(object);
 }
 
 http::Response answer_accepted(json::object answer, const loop::Accepted& accepted) {

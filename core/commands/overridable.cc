@@ -31,6 +31,7 @@ constexpr std::array kBinding{
     Binding{"side_operation_paused", kPaused},
     Binding{"side_operation_waits_for_health", kBeside},
     Binding{"side_operation_waits_for_resume", kBeside},
+    Binding{"side_operation_waits_for_another", kBeside},
     Binding{"side_operation_waits_for_security", kBeside},
     Binding{"side_operation_waits_for_shards", kBeside},
     Binding{"side_operation_waits_for_repository", kBeside},

@@ -115,6 +115,14 @@ GroupStats Meter::totals() const {
   return groups;
 }
 
+NodeValues Meter::by_node() const {
+  NodeValues nodes;
+  for (const auto& [name, source] : nodes_) {
+    if (source.answered) nodes.emplace(name, values_of(source.current));
+  }
+  return nodes;
+}
+
 Sample Meter::sample(const state::Cluster& cluster, Time now, Duration span) const {
   Sample sample{.at = now, .span = span, .is_changing = !cluster.active_operation().empty()};
   GroupStats groups = current();

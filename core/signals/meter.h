@@ -49,6 +49,7 @@ struct Stats : std::array<double, kStats> {
   Stats() : array{} { fill(std::numeric_limits<double>::quiet_NaN()); }
 };
 using GroupStats = std::map<std::string, Stats, std::less<>>;
+using NodeValues = std::map<std::string, Values, std::less<>>;
 
 struct NodeStats {
   std::string name;
@@ -67,6 +68,8 @@ class Meter {
 
   /// Of the groups that answered last time. Counters only grow, whatever happens to nodes.
   [[nodiscard]] GroupStats totals() const;
+  /// Of each node that answered last time, by its name.
+  [[nodiscard]] NodeValues by_node() const;
   [[nodiscard]] Sample sample(const state::Cluster& cluster, Time now, Duration span) const;
 
  private:

@@ -148,7 +148,7 @@ std::vector<Check> availability_checks() {
       {"cluster_red", "The cluster stays red", kSettled, cluster_red},
       {"cluster_silent", "The cluster does not answer", kSettled, cluster_silent},
       {"crash_loop", "A node keeps failing", 0, crash_loop},
-      {"few_masters", "No master can be lost", 0, few_masters},
+      {"few_masters", "Losing one master stops the cluster", 0, few_masters},
       {"masters_in_one_zone", "One zone decides the quorum", kSettled, masters_in_one_zone},
       {"single_proxy", "The cluster has one proxy", 0, single_proxy},
       {"no_snapshots", "No snapshots are scheduled", 0, no_snapshots},

@@ -3,6 +3,7 @@
 #include <charconv>
 #include <utility>
 
+#include "core/model/ids.h"
 #include "reconcilers/loop/disk_source.h"
 #include "reconcilers/loop/offer_pool.h"
 #include "reconcilers/loop/static_reservations.h"
@@ -33,6 +34,35 @@ mesos::wire::Offer as_offer(const mesos::wire::master::Response::GetAgents::Agen
   return whole;
 }
 
+void add_as_free(const mesos::wire::Resource& resource, mesos::wire::Offer& offer) {
+  mesos::wire::Resource& added = *offer.add_resources() = resource;
+  added.clear_reservations();
+}
+
+/// `view` is of the whole agent. What our tasks use of unreserved resources is in the state.
+reconcile::AgentStock stock_of(const mesos::wire::master::Response::GetAgents::Agent& agent,
+                               const reconcile::Offer& view) {
+  mesos::wire::Offer total;
+  mesos::wire::Offer used_by_others;
+  std::map<std::string, mesos::wire::Offer> by_tenant;
+  for (const mesos::wire::Resource& resource : agent.total_resources()) {
+    add_as_free(resource, total);
+    const std::string tenant =
+        is_static_and_free(resource) ? model::tenant_of_role(resource.reservations(0).role()) : "";
+    if (!tenant.empty()) add_as_free(resource, by_tenant[tenant]);
+  }
+  for (const mesos::wire::Resource& resource : agent.allocated_resources()) {
+    const bool is_ours = !model::tenant_of_role(tenant_role(resource.allocation_info().role())).empty();
+    if (resource.reservations().empty() && !is_ours) add_as_free(resource, used_by_others);
+  }
+  reconcile::AgentStock stock{.room = view, .total = reconcile::free_of(to_view(total, {}, {}))};
+  stock.room.reserved.clear();
+  stock.room.is_evacuated = agent.deactivated();
+  reconcile::add_free(stock.room, to_view(used_by_others, {}, {}), -1);
+  for (const auto& [tenant, fixed] : by_tenant) stock.by_tenant.emplace(tenant, to_view(fixed, {}, {}));
+  return stock;
+}
+
 }  // namespace
 
 void take_address(reconcile::Offer& agent, const std::string& attribute) {
@@ -46,6 +76,7 @@ AgentBooks AgentReader::operator()(const mesos::wire::master::Response::GetAgent
     if (!agent.active() && !agent.deactivated()) continue;
     reconcile::Offer& view = books.agents.emplace_back(to_view(as_offer(agent), principal, master_domain));
     take_address(view, address_attribute);
+    books.stock.push_back(stock_of(agent, view));
     books.is_drained.emplace(view.agent_id, agent.deactivated());
     for (const mesos::wire::Resource& resource : agent.total_resources()) {
       if (is_static(resource)) books.static_roles.insert(resource.reservations(0).role());

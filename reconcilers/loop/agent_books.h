@@ -10,6 +10,7 @@
 #include "core/model/model.pb.h"
 #include "reconcilers/effects/mesos/wire/master.pb.h"
 #include "reconcilers/offers/offer.h"
+#include "reconcilers/offers/stock.h"
 
 namespace esaas::loop {
 
@@ -18,6 +19,7 @@ struct AgentBooks {
   std::map<std::string, bool, std::less<>> is_drained;  ///< by agent
   std::map<std::string, model::DiskSource> sources;     ///< by volume, unless that is on its agent's root disk
   std::set<std::string> static_roles;                   ///< for which an operator has reserved something
+  std::vector<reconcile::AgentStock> stock = {};        ///< in the order of `agents`, and still without our places
 };
 
 /// Holds no reference, so it may outlive the controller.

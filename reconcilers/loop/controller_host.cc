@@ -398,9 +398,9 @@ class ControllerHost::Impl final : public Ports, public mesos::Client::Handler {
     });
   }
 
-  void read_log(std::string cluster, std::string node, std::function<void(Result<TaskLog>)> answer) {
-    asio::post(io_, [this, cluster = std::move(cluster), node = std::move(node), answer = std::move(answer)]() mutable {
-      live_reads_.read_log(cluster, node, std::move(answer));
+  void read_log(TaskOnAgent task, std::function<void(Result<TaskLog>)> answer) {
+    asio::post(io_, [this, task = std::move(task), answer = std::move(answer)]() mutable {
+      live_reads_.read_log(task, std::move(answer));
     });
   }
 
@@ -583,8 +583,8 @@ void ControllerHost::observe(std::string cluster, reconcile::Questions questions
   if (auto owed = impl_->owe(std::move(answer)))
     impl_->observe(std::move(cluster), std::move(questions), std::move(owed));
 }
-void ControllerHost::read_log(std::string cluster, std::string node, std::function<void(Result<TaskLog>)> answer) {
-  if (auto owed = impl_->owe(std::move(answer))) impl_->read_log(std::move(cluster), std::move(node), std::move(owed));
+void ControllerHost::read_log(TaskOnAgent task, std::function<void(Result<TaskLog>)> answer) {
+  if (auto owed = impl_->owe(std::move(answer))) impl_->read_log(std::move(task), std::move(owed));
 }
 void ControllerHost::refresh_survey(std::function<void()> done) { impl_->refresh_survey(std::move(done)); }
 void ControllerHost::sign_digest(command::Caller caller, std::function<void(Result<std::uint64_t>)> answer) {

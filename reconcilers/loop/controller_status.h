@@ -15,6 +15,7 @@ inline void note_status(Controller& controller, ControllerStatus& status) {
   status.use_known_until = controller.use_known_until();
   status.leader_term = controller.state().head.leader_term();
   status.ledger_lines = controller.audit().newest().by_status;
+  status.stock = controller.audit().newest().stock;
   status.copies_complete_at = controller.copies().complete_times();
 }
 

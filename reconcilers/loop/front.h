@@ -108,11 +108,16 @@ struct ControllerStatus {
   /// Copies::complete_times; null: not known here.
   std::shared_ptr<const std::map<std::string, Time>> copies_complete_at = {};
   std::shared_ptr<const mesos::Survey> survey = {};  ///< the newest; null: there is none here
+  std::shared_ptr<const reconcile::Stock> stock = {};  ///< of the newest ledger; null: there is none
+};
+
+struct TaskOnAgent {
+  std::string task_id;
+  std::string agent_id;
 };
 
 /// The ends of what a task wrote.
 struct TaskLog {
-  std::string task_id;
   std::string out;
   std::string err;
 };
@@ -140,13 +145,11 @@ class Front {
   virtual void observe(std::string cluster, reconcile::Questions questions,
                        std::function<void(Result<reconcile::Observation>)> answer) = 0;
 
-  /// Reads the log of a node's latest task from its sandbox, running or not. Nothing of it is kept. kNotFound: there is
-  /// no such node, task or sandbox; kUnavailable, kDeadlineExceeded: the master or the agent does not answer;
+  /// Reads the log of a task from its sandbox, running or not. Nothing of it is kept. kNotFound: the sandbox is
+  /// gone; kUnavailable, kDeadlineExceeded: the master or the agent does not answer;
   /// kResourceExhausted: too many ask. A front without agents has none.
   // NOLINTNEXTLINE(performance-unnecessary-value-param): who overrides it keeps them
-  virtual void read_log(std::string cluster, std::string node, std::function<void(Result<TaskLog>)> answer) {
-    static_cast<void>(cluster);
-    static_cast<void>(node);
+  virtual void read_log(TaskOnAgent /*task*/, std::function<void(Result<TaskLog>)> answer) {
     answer(fail(ErrorCode::kUnavailable, "There is no agent to read logs from."));
   }
 

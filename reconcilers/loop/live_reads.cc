@@ -38,22 +38,16 @@ void LiveReads::observe(const std::string& name, reconcile::Questions questions,
       });
 }
 
-void LiveReads::read_log(const std::string& cluster_name, const std::string& name,
-                         std::function<void(Result<TaskLog>)> answer) {
-  const auto cluster = published_.cluster(cluster_name);
-  const state::Node* node = cluster ? state::find_node(*cluster, name) : nullptr;
-  if (node == nullptr) return answer(fail(ErrorCode::kNotFound, "there is no node " + name));
-  if (!node->has_task()) return answer(fail(ErrorCode::kNotFound, "node " + name + " has not been started yet"));
+void LiveReads::read_log(const TaskOnAgent& task, std::function<void(Result<TaskLog>)> answer) {
   if (logs_under_way_ >= kLogsMax) {
     return answer(fail(ErrorCode::kResourceExhausted, "too many pending log reads", "", "logs_max"));
   }
   ++logs_under_way_;
-  const state::Task& task = node->task();
-  sandboxes_.read({.framework_id = config_.framework.id, .agent_id = task.agent_id(), .task_id = task.task_id()},
-                  [this, id = task.task_id(), answer = std::move(answer)](const Result<mesos::SandboxLog>& log) {
+  sandboxes_.read({.framework_id = config_.framework.id, .agent_id = task.agent_id, .task_id = task.task_id},
+                  [this, answer = std::move(answer)](const Result<mesos::SandboxLog>& log) {
                     --logs_under_way_;
                     if (!log) return answer(std::unexpected(log.error()));
-                    answer(TaskLog{.task_id = id, .out = log->out, .err = log->err});
+                    answer(TaskLog{.out = log->out, .err = log->err});
                   });
 }
 

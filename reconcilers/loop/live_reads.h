@@ -23,7 +23,7 @@ class LiveReads {
   /// As in Front.
   void observe(const std::string& name, reconcile::Questions questions,
                std::function<void(Result<reconcile::Observation>)> answer);
-  void read_log(const std::string& cluster_name, const std::string& name, std::function<void(Result<TaskLog>)> answer);
+  void read_log(const TaskOnAgent& task, std::function<void(Result<TaskLog>)> answer);
 
  private:
   const HostConfig& config_;

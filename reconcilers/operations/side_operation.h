@@ -16,6 +16,7 @@ namespace esaas::reconcile {
 /// Rules by which a side operation waits. The sentence of the hold, and its figure "operation", tell which.
 inline constexpr std::string_view kSideOperationPaused = "side_operation_paused";
 inline constexpr std::string_view kSideOperationWaitsForHealth = "side_operation_waits_for_health";
+inline constexpr std::string_view kSideOperationWaitsForAnother = "side_operation_waits_for_another";
 inline constexpr std::string_view kSideOperationWaitsForResume = "side_operation_waits_for_resume";
 inline constexpr std::string_view kSideOperationWaitsForSecurity = "side_operation_waits_for_security";
 inline constexpr std::string_view kSideOperationWaitsForSnapshot = "side_operation_waits_for_snapshot";

@@ -45,7 +45,9 @@ Selection select(const model::SetReplicas& wanted, const Observation& seen) {
 
 std::string detail_of(const SideOperation& operation, const Selection& selection, const Observation& seen) {
   const std::uint32_t replicas = operation.request().replicas().replicas();
-  std::string detail = fmt::format("{} indices have {} replicas.", selection.matching, replicas);
+  std::string detail =
+      fmt::format("{} {} {} replica{}.", selection.matching, selection.matching == 1 ? "index has" : "indices have",
+                  replicas, replicas == 1 ? "" : "s");
   if (!selection.missing.empty()) detail += " Elasticsearch has set the replicas of " + listed(selection.missing) + ".";
   if (!selection.left_alone.empty()) detail += " Left alone: " + listed(selection.left_alone) + ".";
   const std::uint32_t others = seen.health.data_nodes() == 0 ? 0 : seen.health.data_nodes() - 1;

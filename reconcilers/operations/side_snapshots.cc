@@ -206,6 +206,22 @@ std::string why_restore_waits(const View& view, const Primaries& primaries, cons
       listed({primaries.unassigned.begin(), primaries.unassigned.end()}), operation);
 }
 
+/// A restore may be asked for together with its cluster and its repository. True: it is held.
+bool waits_for_its_grounds(SideOperation& operation, const std::string& repository) {
+  const View& view = operation.view();
+  if (!view.cluster().bootstrapped() && !view.cluster().active_operation().empty()) {
+    operation.hold(kSideOperationWaitsForAnother, "The restore begins when all nodes of the new cluster have joined.");
+    return true;
+  }
+  const auto registers = [&](const state::Operation* other) {
+    return other->request().register_repository().repository() == repository &&
+           other->requested_seq() < operation.record().requested_seq();
+  };
+  if (std::ranges::none_of(view.input().side_operations, registers)) return false;
+  operation.hold(kSideOperationWaitsForAnother, "The restore begins when repository " + repository + " is registered.");
+  return true;
+}
+
 }  // namespace
 
 void reconcile_repository(SideOperation& operation) {
@@ -307,6 +323,7 @@ void reconcile_restore(SideOperation& operation) {
   WantedRequest request = restore_request(operation, wanted);
   const auto costly = refuse_costly_patterns(wanted.indices(), operation.view(), operation.record());
   if (operation.find(kRestore, request.subject) == nullptr) {
+    if (waits_for_its_grounds(operation, wanted.repository())) return;
     if (costly) return operation.fail(*costly);
     if (request.subject.size() > kSubjectBytesMax) {
       return operation.fail(

@@ -81,6 +81,8 @@ struct SnapshotInfo {
   std::int64_t ended_at_us = 0;  ///< 0 while it is taken
   std::uint32_t shards = 0;      ///< that it is of
   std::uint32_t failed = 0;      ///< of them
+  /// Only when it was asked for by its name: a repository's list would repeat them for each snapshot.
+  std::vector<std::string> indices = {};
 };
 
 /// What is asked besides, because somebody waits for it.

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <span>
 
 #include "core/commands/companions.h"
 #include "core/commands/official_plugins.h"
@@ -11,7 +10,6 @@
 #include "core/model/address.h"
 #include "core/model/index_changes.h"
 #include "core/model/request.h"
-#include "core/model/rule_names.h"
 #include "core/model/upgrade_path.h"
 #include "core/state/companions.h"
 #include "core/state/fleet_state.h"
@@ -20,8 +18,6 @@
 #include "core/state/launch_inputs.h"
 #include "reconcilers/requests/index_replicas.h"
 #include "reconcilers/rollout/upgrade_obstacles.h"
-#include "reconcilers/rules/rollout_rules.h"
-#include "reconcilers/rules/stop_rules.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -40,16 +36,20 @@ Sentences told(const Texts&... texts) {
 void add_sentence(Sentences& sentences, std::string_view text) { sentences.emplace_back(text); }
 
 constexpr std::string_view kNoWayBack = "This cannot be undone.";
+// What the rules of each step (reconcilers/rules) come to.
+constexpr std::string_view kRestartWaits =
+    "Each restart waits until all other nodes are in the cluster and all shards have recovered, and as long as it "
+    "would stop the last copy of a shard or a master that the quorum needs.";
+constexpr std::string_view kFullRestartWaits =
+    "The restart waits while the cluster is red or silent, a snapshot is being taken, or another node is away.";
+constexpr std::string_view kRemovalWaits =
+    "Each removal waits while the cluster is red or silent, the other nodes cannot take the shards, or the quorum "
+    "needs "
+    "the node.";
 
 std::string nodes(std::uint64_t count) { return count == 1 ? "1 node" : fmt::format("{} nodes", count); }
 std::string all_stop(std::uint64_t count) { return count == 1 ? "The node stops" : "All " + nodes(count) + " stop"; }
 std::string restart(std::uint64_t count) { return nodes(count) + (count == 1 ? " restarts" : " restart"); }
-
-std::string names(std::span<const NodeRule> rules) {
-  std::string text;
-  for (const NodeRule& rule : rules) text += (text.empty() ? "" : ", ") + std::string(model::block_name(rule.name));
-  return text;
-}
 
 /// Nodes of Elasticsearch; of one group when it is named.
 std::uint64_t nodes_of(const state::Cluster& cluster, const std::string& group = {}) {
@@ -103,14 +103,14 @@ Sentences rolling(const state::Cluster& cluster, const std::string& group = {}, 
   const std::uint64_t count = nodes_of(cluster, group);
   return told(restart(count) + (count == 1 ? " with its own data; " : ", one at a time, each with its own data; ") +
                   meanwhile(cluster, group, seen),
-              "Each restart can be delayed by the rules " + names(kRolloutRules) + ".");
+              kRestartWaits);
 }
 
 Sentences all_at_once(std::uint64_t count) {
   return told(
       restart(count) + (count == 1 ? ": the cluster is unavailable until it is back."
                                    : ", all at once: the cluster is unavailable until enough of them are back."),
-      "It can be delayed by the rules " + names(kFullRestartRules) + ".");
+      kFullRestartWaits);
 }
 
 Sentences of_count(std::uint64_t before, std::uint64_t after) {
@@ -121,8 +121,7 @@ Sentences of_count(std::uint64_t before, std::uint64_t after) {
   if (after == before) return {};
   return told(nodes(before - after) + (before - after == 1 ? " leaves" : " leave, one at a time") +
                   ": shards move to the remaining nodes first.",
-              "Each removal can be delayed by the rules " + names(kExclusionRules) + ", and then by " +
-                  names(kStopRules) + ".");
+              kRemovalWaits);
 }
 
 Sentences of(const state::Cluster& cluster, const model::ResizeNodeGroup& request) {
@@ -135,7 +134,7 @@ Sentences of(const state::Cluster& cluster, const model::ResizeNodeGroup& reques
                  restart(kept) +
                      ", one at a time, each in place with its own data if its agent has room for it to grow. "
                      "Otherwise a new node replaces it, and its shards move there first.");
-    add_sentence(sentences, "Each restart can be delayed by the rules " + names(kRestartRules) + ".");
+    add_sentence(sentences, kRestartWaits);
   }
   for (std::string& sentence : of_count(group.count(), count)) sentences.push_back(std::move(sentence));
   return sentences;
@@ -202,10 +201,12 @@ Sentences of(const state::Cluster& cluster, const model::SetReplicas& request) {
         sentences,
         "Without replicas each shard is on one node only: it is unavailable while that node restarts, and if the node "
         "is lost the data is lost.");
-    add_sentence(sentences, "The rule last_started_copy_is_here will then hold every restart of a node with data.");
+    add_sentence(sentences,
+                 "Every restart of a node with data will then wait, since it would stop the last copy of a shard.");
   } else if (request.replicas() + 1 > data) {
-    add_sentence(sentences, fmt::format("{} can hold {} only, so the cluster stays yellow.", nodes(data),
-                                        data == 1 ? "no replica" : fmt::format("{} of them", data - 1)));
+    add_sentence(sentences, data == 1 ? "A single node can hold no replica, so the cluster stays yellow."
+                                      : fmt::format("{} can hold {} of them only, so the cluster stays yellow.",
+                                                    nodes(data), data - 1));
   }
   if (request.replicas() > 0) add_sentence(sentences, "New replicas are copied over the network.");
   return sentences;
@@ -240,8 +241,8 @@ Sentences of(const state::Cluster&, const model::PutClusterSettings& request) {
 Sentences of(const state::Cluster& cluster, const model::CloseIndices&) {
   Sentences sentences =
       told("Closed indices are unavailable until they are opened again; their data is kept.",
-           "Before Elasticsearch 7.2 their shards do not move: the rule closed_indices_do_not_move blocks any "
-           "operation that drains a node.");
+           "Before Elasticsearch 7.2 their shards do not move, so any operation that drains a node waits until they "
+           "are opened.");
   if (cluster.has_followers())
     add_sentence(sentences, "A follower does not copy closed indices, and they block a planned switch to it.");
   return sentences;
@@ -333,7 +334,7 @@ Sentences of(const state::Cluster& cluster, const model::RestoreKept& request) {
 Sentences of(const state::Cluster& cluster, const model::SuspendCluster&) {
   Sentences sentences =
       told(fmt::format("{}; the cluster is unavailable until it is resumed.", all_stop(nodes_of(cluster))),
-           "Reservations and data are kept, and are still billed.");
+           "Reservations and data are kept. Disks and the cluster fee are still billed; CPU and memory are not.");
   add_address(sentences, cluster, !cluster.has_following());
   if (cluster.has_following()) add_sentence(sentences, "It copies nothing meanwhile, and cannot take over.");
   return sentences;

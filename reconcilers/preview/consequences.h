@@ -1,6 +1,6 @@
 #pragma once
 // What a change would come to, in plain sentences, before anybody asks for it: which nodes restart and how, what moves,
-// what cannot be taken back, which rules each step waits for. For the dry run. Pure.
+// what cannot be taken back, what each step waits for. For the dry run. Pure.
 
 #include <cstdint>
 #include <string>

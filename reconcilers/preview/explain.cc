@@ -10,6 +10,7 @@
 #include "core/events/event.pb.h"
 #include "core/model/engine.h"
 #include "core/model/request.h"
+#include "core/model/resources.h"
 #include "core/model/rule_names.h"
 #include "core/state/fleet_state.h"
 #include "core/state/following.h"
@@ -106,9 +107,8 @@ void add_doing(const Cluster& cluster, const Node& node, std::vector<std::string
                                 node.restart().prepared() ? "flushed and stopping" : "being prepared"));
   }
   if (node.has_growth()) {
-    doing.push_back(fmt::format("The reservation of {} becomes cpus_milli {}, mem_mib {}, disk_mib {}.", node.name(),
-                                node.growth().after().cpus_milli(), node.growth().after().mem_mib(),
-                                node.growth().after().disk_mib()));
+    doing.push_back(
+        fmt::format("The reservation of {} grows to {}.", node.name(), model::text_of(node.growth().after())));
   }
   if (node.has_task() && !state::runs_as_wanted(cluster, node)) {
     doing.push_back(title + " runs with an outdated configuration and will be restarted.");

@@ -8,6 +8,7 @@
 
 #include <array>
 #include <cstdint>
+#include <memory>
 #include <set>
 #include <string>
 #include <string_view>
@@ -16,6 +17,7 @@
 
 #include "core/state/fleet_state.h"
 #include "reconcilers/offers/offer.h"
+#include "reconcilers/offers/stock.h"
 #include "reconcilers/plan/ledger_line.h"
 #include "reconcilers/reservations/adoption.h"
 
@@ -39,6 +41,7 @@ struct Ledger {
   std::size_t imbalances = 0;
   /// Lines by status, those of none too; empty before the first comparison.
   std::vector<std::pair<LedgerStatus, std::size_t>> by_status = {};
+  std::shared_ptr<const Stock> stock = {};  ///< by the same books; null before the first
 };
 
 /// The volume ids of all places that are reserved: to be taken when the master is asked.

@@ -218,6 +218,20 @@ Result<Trace> TraceView::around(std::uint64_t seq, const MayShow& may_show) cons
   return trace;
 }
 
+namespace {
+
+bool is_brief_hold(const Trace& trace, const TraceNode& node) {
+  constexpr Duration kBrief = std::chrono::seconds{5};
+  const auto is_only_its_end = [&](std::size_t position) {
+    const TraceNode& child = trace.nodes[position];
+    return child.kind == "hold_ended" && child.children.empty();
+  };
+  return trace.subject_seq == 0 && node.kind == "hold_began" && !node.is_open && Duration{node.duration_us} < kBrief &&
+         std::ranges::all_of(node.children, is_only_its_end);
+}
+
+}  // namespace
+
 std::string to_text(const Trace& trace) {
   std::string text;
   const std::int64_t began_us = trace.nodes.empty() ? 0 : trace.nodes.front().at_us;
@@ -227,6 +241,8 @@ std::string to_text(const Trace& trace) {
     const auto [position, depth] = open.back();
     open.pop_back();
     const TraceNode& node = trace.nodes[position];
+    // A wait of a moment, as for the first offers, is part of all that is done. The other formats have it.
+    if (is_brief_hold(trace, node)) continue;
     text += "+" + esaas::to_text(Duration(node.at_us - began_us)) + "  ";
     text.append(2 * depth, ' ');
     if (node.seq == trace.subject_seq) text += "> ";

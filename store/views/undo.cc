@@ -12,6 +12,7 @@
 #include "core/model/engine.h"
 #include "core/model/index_changes.h"
 #include "core/model/request.h"
+#include "core/model/resources.h"
 #include "core/state/fleet_state.h"
 #include "store/views/index_walk.h"
 #include "store/views/operation_view.h"
@@ -452,11 +453,7 @@ std::string told(const Change& change) {
     return change.before.empty() ? "The cluster is no longer suspended." : "The cluster is suspended again.";
   }
   std::string text = "The " + change.thing;
-  if (change.size_before) {
-    return text + " becomes cpus_milli " + std::to_string(change.size_before->cpus_milli()) + ", mem_mib " +
-           std::to_string(change.size_before->mem_mib()) + ", disk_mib " +
-           std::to_string(change.size_before->disk_mib()) + " again.";
-  }
+  if (change.size_before) return text + " becomes " + model::text_of(*change.size_before) + " again.";
   if (change.policies_before || change.access_before || change.definition_before)
     return text + " returns to its previous value.";
   if (change.thing.starts_with("plugin ")) {

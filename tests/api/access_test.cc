@@ -57,6 +57,10 @@ const std::map<std::string, std::string> kExpected{
     {"POST /v1/clusters/{cluster}/snapshots", "OA"},
     {"DELETE /v1/clusters/{cluster}/snapshots/{repository}/{snapshot}", "OA"},
     {"POST /v1/clusters/{cluster}/snapshots/{repository}/{snapshot}/restore", "OA"},
+    {"GET /v1/clusters/{cluster}/snapshots/{repository}/{snapshot}", "VOA"},
+    {"POST /v1/clusters/{cluster}/snapshots/{repository}/{snapshot}/restore-into", "OA"},
+    {"GET /v1/clusters/{cluster}/timeline", "VOA"},
+    {"GET /v1/capacity", "voa"},
     {"PUT /v1/clusters/{cluster}/policies", "OA"},
     {"GET /v1/clusters/{cluster}/endpoints", "VOA"},
     {"PUT /v1/clusters/{cluster}/proxies", "OA"},
@@ -239,6 +243,7 @@ struct Fixture {
     const auto created = api.create_cluster("search");
     api.make_token(TOKEN_ROLE_VIEWER, "shop");
     api.add_nodes("search", 1);
+    api.launch("search", "data-0");
     command::ConfigureSink sink;
     sink.sink.set_name("alerts");
     sink.sink.set_tenant("shop");

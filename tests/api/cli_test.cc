@@ -81,7 +81,7 @@ TEST_F(Cli, CreatesListsAndShows) {
   EXPECT_NE(created.out.find("accepted"), std::string::npos);
   const auto list = esaas({"cluster", "list"});
   EXPECT_TRUE(list.out.starts_with("NAME    TENANT  VERSION")) << list.out;
-  EXPECT_NE(list.out.find("search  shop    2.3.3    running"), std::string::npos) << list.out;
+  EXPECT_NE(list.out.find("search  shop    7.17.28  running"), std::string::npos) << "of the catalogue: " << list.out;
   EXPECT_NE(list.out.find("team=web"), std::string::npos);
   const auto shown = esaas({"--json", "cluster", "show", "search"});
   const auto cluster = json::parse(shown.out).as_object();
@@ -264,7 +264,7 @@ TEST_F(Cli, DryRunPrintsWhatWouldHappen) {
   const auto seq = api_.front.log.last_seq();
   const auto ran = esaas({"cluster", "label", "search", "a=b", "--dry-run"});
   EXPECT_EQ(ran.code, kSuccess) << ran.err;
-  EXPECT_NE(ran.out.find("operation_requested"), std::string::npos);
+  EXPECT_THAT(ran.out, HasSubstr("would be logged:\n  Requested: set labels.\n"));
   EXPECT_EQ(api_.front.log.last_seq(), seq);
 }
 
@@ -345,7 +345,7 @@ TEST_F(Cli, OperationsAreListedAndControlled) {
   EXPECT_NE(esaas({"operation", "list"}).out.find(created.operation_id), std::string::npos);
   const auto seq = api_.front.log.last_seq();
   const auto preview = esaas({"operation", "pause", created.operation_id, "--dry-run"});
-  EXPECT_NE(preview.out.find("operation_paused"), std::string::npos) << preview.out << preview.err;
+  EXPECT_NE(preview.out.find(created.operation_id + " was paused."), std::string::npos) << preview.out << preview.err;
   EXPECT_EQ(api_.front.log.last_seq(), seq);
   EXPECT_EQ(esaas({"operation", "pause", created.operation_id}).code, kSuccess);
   EXPECT_NE(esaas({"operation", "show", created.operation_id}).out.find("paused: true"), std::string::npos);

@@ -50,6 +50,14 @@ TEST_F(ExportRoutes, StreamAWholeFileInEveryFormat) {
   EXPECT_THAT(compressed.body, StartsWith("\x28\xb5\x2f\xfd"));
 }
 
+TEST_F(ExportRoutes, AWorkbookComesWhole) {
+  const auto workbook = get(target("xlsx"));
+  ASSERT_EQ(workbook.status, 200U) << workbook.body;
+  EXPECT_THAT(workbook.headers.at("content-type"), HasSubstr("spreadsheetml"));
+  EXPECT_THAT(workbook.body, StartsWith("PK"));
+  EXPECT_EQ(get(target("xlsx", "&limit=5")).problem_rule(), "whole_file");
+}
+
 TEST_F(ExportRoutes, GiveTheSameFileInPages) {
   for (const char* format : {"csv", "jsonl", "cloudevents", "focus"}) {
     const std::string whole = get(target(format)).body;

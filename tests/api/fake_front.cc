@@ -172,11 +172,13 @@ void FakeFront::ledger(std::function<void(Result<reconcile::Ledger>)> answer) {
   const std::lock_guard lock(mutex_);
   Result<reconcile::Ledger> result = fail(ErrorCode::kUnavailable, "there is no master");
   if (books) result = reconcile::balance(state_, *books, reconcile::reserved_places(state_));
+  if (books) result->stock = std::make_shared<reconcile::Stock>(stock);
   answer_later([answer = std::move(answer), result = std::move(result)] { answer(result); });
 }
 
-void FakeFront::read_log(std::string, std::string, std::function<void(Result<loop::TaskLog>)> answer) {
+void FakeFront::read_log(loop::TaskOnAgent task, std::function<void(Result<loop::TaskLog>)> answer) {
   const std::lock_guard lock(mutex_);
+  log_asked_of = std::move(task);
   Result<loop::TaskLog> result = fail(ErrorCode::kUnavailable, "the agent does not answer");
   if (node_log) result = *node_log;
   answer_later([answer = std::move(answer), result = std::move(result)] { answer(result); });

@@ -38,7 +38,7 @@ class FakeFront : public loop::Front {
   void observe(std::string cluster, reconcile::Questions questions,
                std::function<void(Result<reconcile::Observation>)> answer) override;
   /// Answers `node_log`; kUnavailable while there is none.
-  void read_log(std::string cluster, std::string node, std::function<void(Result<loop::TaskLog>)> answer) override;
+  void read_log(loop::TaskOnAgent task, std::function<void(Result<loop::TaskLog>)> answer) override;
   /// Signs at once, with a key that `signing_secrets` keeps.
   void sign_digest(command::Caller caller, std::function<void(Result<std::uint64_t>)> answer) override;
   [[nodiscard]] std::shared_ptr<const state::Cluster> cluster(std::string_view name) const override;
@@ -57,8 +57,10 @@ class FakeFront : public loop::Front {
   store::MemoryEventLog log;
   FakeSecrets signing_secrets;
   std::optional<reconcile::MasterBooks> books;
+  reconcile::Stock stock;                             ///< comes with the books
   std::optional<reconcile::Observation> observation;  ///< without snapshots of repositories that it does not list
   std::optional<loop::TaskLog> node_log;
+  loop::TaskOnAgent log_asked_of;                                        ///< by the last read_log
   std::optional<std::set<std::pair<std::string, std::string>>> plugins;  ///< of the catalogue; else none is checked
   bool notes_token_uses = false;              ///< else their first use is as good as in the log
   std::atomic<std::size_t> most_at_once = 0;  ///< submissions of one call

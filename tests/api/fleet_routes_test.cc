@@ -94,13 +94,27 @@ TEST_F(FleetRoutes, TheFirstPageOfFiveThousandClustersIsSmall) {
   EXPECT_LT(page.body.size(), 50'000U);
 }
 
-TEST_F(FleetRoutes, RedNeedsAttentionAtOnceAndYellowWhenItLasts) {
+TEST_F(FleetRoutes, WhatIsNotGreenNeedsAttentionAtOnce) {
   report_health(model::HEALTH_STATUS_RED);
   EXPECT_EQ(get("/v1/fleet?limit=1", "/attention/0/attention/kind"), "red");
   report_health(model::HEALTH_STATUS_YELLOW);
-  EXPECT_EQ(get("/v1/fleet?attention=true", "/count"), 0);
-  api_.ahead = std::chrono::minutes{2};
   EXPECT_EQ(get("/v1/fleet?attention=true", "/items/0/attention/kind"), "yellow");
+  report_health(model::HEALTH_STATUS_GREEN);
+  EXPECT_EQ(get("/v1/fleet?attention=true", "/count"), 0);
+}
+
+TEST_F(FleetRoutes, ANodeThatIsDownNeedsAttentionInAGreenCluster) {
+  report_health(model::HEALTH_STATUS_GREEN);
+  api_.add_nodes("logs", 1);
+  event::Event event;
+  event.set_cluster("logs");
+  event.set_tenant("shop");
+  event.mutable_node_joined()->set_node("data-0");
+  event.mutable_node_joined()->set_task_id(api_.launch("logs", "data-0"));
+  api_.front.append(event);
+  EXPECT_EQ(get("/v1/fleet?attention=true", "/count"), 0);
+  api_.launch("logs", "data-0");
+  EXPECT_EQ(get("/v1/fleet?attention=true", "/items/0/attention/text"), "Node data-0 is down.");
 }
 
 TEST_F(FleetRoutes, DataIsMeasuredInTheBackground) {
@@ -117,6 +131,8 @@ TEST_F(FleetRoutes, MissingAndMovingShardsComeFirst) {
   EXPECT_EQ(shards.at_pointer("/items/0/copies/1/state"), "unassigned");
   EXPECT_EQ(shards.at_pointer("/items/1/copies/0/relocating_to"), "data-1");
   EXPECT_EQ(shards.at_pointer("/nodes/0/data_bytes"), 120);
+  EXPECT_EQ(shards.at_pointer("/items/0/health"), "yellow");
+  EXPECT_EQ(shards.at_pointer("/items/1/health"), "green");
   EXPECT_EQ(
       get("/v1/clusters/logs/shards?cursor=" + std::string(shards.at("next_cursor").as_string()), "/items/0/index"),
       "a");

@@ -165,6 +165,8 @@ TEST(OpenApi, EveryReadIsOfAnyMomentOrSaysWhyNot) {
   std::set<std::string> only_now{"/v1/clusters/{cluster}/repositories",
                                  "/v1/clusters/{cluster}/snapshots",
                                  "/v1/clusters/{cluster}/nodes/{node}/log",
+                                 "/v1/clusters/{cluster}/snapshots/{repository}/{snapshot}",
+                                 "/v1/capacity",
                                  "/v1/ledger",
                                  "/v1/diff",
                                  "/v1/metrics/targets",
@@ -231,7 +233,7 @@ TEST(OpenApi, DocumentsTheLargestPageOfEachList) {
       EXPECT_EQ(client->request("GET", target + std::to_string(most->second + 1)).problem_rule(), "range") << key;
     }
   }
-  EXPECT_EQ(lists, 27);
+  EXPECT_EQ(lists, 29);
 }
 
 }  // namespace

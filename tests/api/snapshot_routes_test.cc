@@ -163,6 +163,48 @@ TEST_F(SnapshotRoutes, ARepositoryIsRegisteredWithoutALocationAndReadOnlyWhenTha
   EXPECT_TRUE(operation->request().register_repository().read_only());
 }
 
+TEST_F(SnapshotRoutes, ASnapshotSaysWhichOfItsIndicesTheClusterHas) {
+  reconcile::Observation& seen = *api_.front.observation;
+  seen.asked.snapshots = {{"backup", "monday"}, {"backup", "never"}};
+  seen.snapshots[0].indices = {"logs", "books"};
+  seen.indices.emplace_back().name = "logs";
+  const auto answer = client_->request("GET", "/v1/clusters/search/snapshots/backup/monday");
+  EXPECT_EQ(boost::json::serialize(answer.json().at("indices")),
+            R"([{"index":"books","in_cluster":"absent"},{"index":"logs","in_cluster":"open"}])");
+  EXPECT_EQ(client_->request("GET", "/v1/clusters/search/snapshots/backup/never").status, 404U);
+}
+
+TEST_F(SnapshotRoutes, ARestoreIntoANewClusterCreatesItOnceAndOnlyReadsTheRepository) {
+  api_.front.observation->asked.snapshots = {{"backup", "monday"}, {"backup", "never"}};
+  event::Event found;
+  found.set_cluster("search");
+  found.set_tenant("shop");
+  model::Repository& repository = *found.mutable_repositories_found()->add_repositories();
+  repository.set_name("backup");
+  repository.set_type("fs");
+  repository.set_location("/shared/shop/backup");
+  api_.front.append(std::move(found));
+  const auto restore = [&](const std::string& path, const char* body, const TestClient::Headers& headers = {}) {
+    return client_->request("POST", "/v1/clusters/search/snapshots/" + path, body, headers);
+  };
+  const char* body = R"({"name":"twin","indices":["logs"]})";
+  EXPECT_EQ(restore("backup/never/restore-into", body).status, 404U);
+  EXPECT_EQ(restore("nowhere/monday/restore-into", body).status, 404U);
+  EXPECT_EQ(restore("backup/monday/restore-into", R"({"name":"twin","indices":["a b"]})").status, 400U);
+  EXPECT_EQ(restore("backup/monday/restore-into?dry_run=true", body).status, 200U);
+  EXPECT_EQ(api_.front.cluster("twin"), nullptr);
+
+  const auto accepted = restore("backup/monday/restore-into", body, {{"Idempotency-Key", "k"}});
+  ASSERT_EQ(accepted.status, 202U) << accepted.body;
+  const auto again = restore("backup/monday/restore-into", body, {{"Idempotency-Key", "k"}});
+  EXPECT_EQ(again.json().at("operation_id"), accepted.json().at("operation_id")) << again.body;
+  const auto twin = api_.front.cluster("twin");
+  EXPECT_EQ(twin->spec().node_groups(0).count(), 3U);
+  ASSERT_EQ(twin->side_operations_size(), 2);
+  EXPECT_TRUE(api_.front.operation(twin->side_operations(0))->request().register_repository().read_only());
+  EXPECT_EQ(api_.front.operation(twin->side_operations(1))->request().restore_snapshot().indices(0), "logs");
+}
+
 TEST_F(SnapshotRoutes, NothingIsShownToOthersNorMadeUpWhileNobodyAnswers) {
   auto stranger = api_.connect(api_.make_token(model::TOKEN_ROLE_VIEWER, "games"));
   EXPECT_EQ(stranger->request("GET", "/v1/clusters/search/snapshots").status, 404U);

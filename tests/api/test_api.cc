@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "api/auth/token.h"
+#include "core/model/ids.h"
 #include "tests/api/test_companions.h"
 
 namespace esaas::api {
@@ -116,6 +117,18 @@ void TestApi::add_nodes(const std::string& cluster, int count) {
     event.mutable_actor()->set_kind(event::ACTOR_KIND_CONTROLLER);
     front.append(std::move(event));
   }
+}
+
+std::string TestApi::launch(const std::string& cluster, const std::string& node) {
+  std::string id = model::task_id(cluster, node, front.log.last_seq() + 1);
+  event::Event event;
+  event.mutable_task_launch_intended()->set_node(node);
+  event.mutable_task_launch_intended()->set_task_id(id);
+  event.mutable_task_launch_intended()->set_agent_id("agent-1");
+  event.set_cluster(cluster);
+  event.set_tenant(front.cluster(cluster)->tenant());
+  front.append(std::move(event));
+  return id;
 }
 
 void TestApi::add_noise(int count) {

@@ -39,6 +39,8 @@ class TestApi {
   loop::Accepted create_cluster(const std::string& name, const std::string& tenant = "shop");
   /// Nodes data-0, data-1, ... as a reconciler would add them.
   void add_nodes(const std::string& cluster, int count);
+  /// A new task of the node on agent-1. Returns its id.
+  std::string launch(const std::string& cluster, const std::string& node);
   /// Events that change nothing but the log.
   void add_noise(int count);
   /// Ends an operation as a reconciler would.

@@ -10,6 +10,7 @@ import json
 import os
 import secrets
 import shutil
+import signal
 import socket
 import struct
 import subprocess
@@ -104,7 +105,7 @@ class History:
         session, headers = self.send("POST", "/v1/session", {"name": name, "password": self.passwords[name]}, {})
         return {"Cookie": headers["Set-Cookie"].split(";")[0], "X-CSRF-Token": session["csrf_token"]}
 
-    def live(self):
+    def live(self, with_crash):
         self.sleep_until(self.age_days)
         self.esaas.start()
         self.passwords["admin"] = (self.esaas.data / "admin-password").read_text().strip()
@@ -121,7 +122,15 @@ class History:
         change = {"persistent": [{"key": "indices.recovery.max_bytes_per_sec", "value": "80mb"}], "reason": "Faster recovery"}
         accepted, _ = self.send("PUT", "/v1/clusters/orders/settings", change, self.signed_in("shop-admin"))
         self.esaas.run("operation", "wait", accepted["operation_id"], "--timeout", "280")
+        if with_crash:
+            self.sleep_until(1)
+            self.crash("orders")
         self.sleep_until(0)
+
+    def crash(self, cluster):
+        [node] = self.esaas.processes(cluster)
+        os.kill(node, signal.SIGKILL)
+        self.esaas.wait("the node is back", lambda: all(one["attempt"] > 1 and one["task"]["joined"] for one in self.esaas.cluster(cluster)["nodes"]))
 
     def hang_on(self, cluster):
         """Starts the controller again as its watchdog does when planning `cluster` has hung."""
@@ -143,11 +152,11 @@ def main():
 
     esaas = Installation(options.esaas, "127.0.78.11", agents=4, master=os.environ.get("ESAAS_MESOS_MASTER"),
                          version=kibana_test.VERSION if options.story == "kibana" else "2.3.3",
-                         embedded_settings="mem_mib = 4096\ndisk_mib = 8192\n")
+                         embedded_settings=f"mem_mib = 4096\ndisk_mib = {32768 if options.story == 'daily' else 8192}\n")
     try:
         configure(esaas, options.story)
         history = History(esaas, options.shifted_clock)
-        history.live()
+        history.live(with_crash=options.story == "daily")
         if options.story == "keeping":
             history.hang_on("orders")
         setup |= {"server": history.server, "passwords": history.passwords,

@@ -42,12 +42,12 @@ std::string told(const state::Cluster& cluster, const model::Request& request) {
   return text;
 }
 
-TEST(Consequences, ARestartCountsNodesOfElasticsearchAndNamesTheRules) {
+TEST(Consequences, ARestartCountsNodesOfElasticsearchAndSaysWhatEachWaitsFor) {
   model::Request request;
   request.mutable_restart();
   const std::string text = told(cluster_of(3, 2), request);
   EXPECT_THAT(text, HasSubstr("3 nodes restart, one at a time"));
-  EXPECT_THAT(text, HasSubstr("last_started_copy_is_here"));
+  EXPECT_THAT(text, HasSubstr("as long as it would stop the last copy of a shard"));
   request.mutable_restart()->set_full(true);
   EXPECT_THAT(told(cluster_of(3), request), HasSubstr("3 nodes restart, all at once"));
   EXPECT_THAT(told(cluster_of(1), request), HasSubstr("1 node restarts: the cluster is unavailable until it is back"));
@@ -109,7 +109,7 @@ TEST(Consequences, ScaleOutMovesShardsToAndScaleInAway) {
   EXPECT_THAT(told(cluster_of(3), request), HasSubstr("2 nodes are added; no other node restarts"));
   request.mutable_scale()->set_count(2);
   EXPECT_THAT(told(cluster_of(3), request), HasSubstr("1 node leaves: shards move to the remaining nodes first"));
-  EXPECT_THAT(told(cluster_of(3), request), HasSubstr("too_few_nodes_for_replicas"));
+  EXPECT_THAT(told(cluster_of(3), request), HasSubstr("the other nodes cannot take the shards"));
 }
 
 TEST(Consequences, UpAndOutRestartsWhatWasThere) {

@@ -95,7 +95,7 @@ TEST_F(ManyIndices, ReplicasAreSetByTwentyRequestsAtATime) {
   start(one_replica());
   EXPECT_EQ(answer_all(true), 20U);
   EXPECT_THAT(side.intended(), SizeIs(50));
-  EXPECT_EQ(side.outcome(), "succeeded: 350 indices have 1 replicas.");
+  EXPECT_EQ(side.outcome(), "succeeded: 350 indices have 1 replica.");
 }
 
 TEST_F(ManyIndices, AnOperationThatWouldFillTheStateFailsBeforeItAsks) {

@@ -160,7 +160,7 @@ TEST(ReplicasOperation, AsksOncePerNumberBeforeAndLooksWhetherItIsSoEverywhere) 
   for (auto& index : side.scene.observation.indices) index.replicas = 1;
   side.look();
   side.reconcile();
-  EXPECT_EQ(side.outcome(), "succeeded: 4 indices have 1 replicas.");
+  EXPECT_EQ(side.outcome(), "succeeded: 4 indices have 1 replica.");
 }
 
 /// Planning runs on the controller's thread, for all tenants.

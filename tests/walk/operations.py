@@ -86,6 +86,14 @@ def return_agent(world, host):
         world.request("agent", "return", host)
 
 
+def look_around(world, service, dice):
+    """What a person reads before and after a change has an answer in every state."""
+    cluster = some_cluster(world, service, dice)
+    world.request("cluster", "timeline", cluster["name"])
+    world.request("cluster", "scale", cluster["name"], dice.choice([2, 4, 50]), "--dry-run")
+    world.request("agent", "evacuate", pick(dice, (node["place"]["hostname"] for node in cluster["nodes"] if "place" in node)), "--dry-run")
+
+
 # --- what restarts nothing ---
 
 def label(world, service, dice):

@@ -159,7 +159,7 @@ asio::awaitable<void> ask_about_snapshots(Node& node, std::pair<std::string, std
   if (answer->head.status == 404 && says_snapshot_is_missing(answer->body)) {
     observation.snapshots.push_back({repository, snapshot, "MISSING", reason_of_error(answer->body)});
   } else {
-    auto snapshots = answer->head.status == 200 ? parse_snapshots(answer->body, repository)
+    auto snapshots = answer->head.status == 200 ? parse_snapshots(answer->body, repository, !snapshot.empty())
                                                 : fail(ErrorCode::kUnavailable, "no answer");
     if (!snapshots) co_return;
     for (reconcile::SnapshotInfo& one : *snapshots) observation.snapshots.push_back(std::move(one));

@@ -191,7 +191,8 @@ Result<std::vector<reconcile::ShardName>> parse_shards_without_files(std::string
   return names;
 }
 
-Result<std::vector<SnapshotInfo>> parse_snapshots(std::string_view body, std::string_view repository) {
+Result<std::vector<SnapshotInfo>> parse_snapshots(std::string_view body, std::string_view repository,
+                                                  bool with_indices) {
   ESAAS_TRY(const json::value answer, parse_object(body));
   ESAAS_CHECK(check_repository(answer.get_object(), repository));
   const json::array* list = array_in(answer.get_object(), "snapshots");
@@ -211,6 +212,11 @@ Result<std::vector<SnapshotInfo>> parse_snapshots(std::string_view body, std::st
     if (const json::object* shards = object_in(*object, "shards")) {
       snapshot.shards = count_in(*shards, "total");
       snapshot.failed = count_in(*shards, "failed");
+    }
+    const json::array* indices = with_indices ? array_in(*object, "indices") : nullptr;
+    if (indices == nullptr) continue;
+    for (const json::value& index : *indices) {
+      if (index.is_string()) snapshot.indices.emplace_back(index.get_string());
     }
   }
   return snapshots;

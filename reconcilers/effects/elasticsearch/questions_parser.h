@@ -47,7 +47,8 @@ Result<std::vector<reconcile::ShardName>> parse_shards_without_files(std::string
 
 /// The body of snapshots_path when the status was 200, in the order of the answer. kNotFound when there is no such
 /// repository.
-Result<std::vector<reconcile::SnapshotInfo>> parse_snapshots(std::string_view body, std::string_view repository);
+Result<std::vector<reconcile::SnapshotInfo>> parse_snapshots(std::string_view body, std::string_view repository,
+                                                             bool with_indices = false);
 
 /// Whether an answer of status 404 says that the repository is there and has no such snapshot.
 bool says_snapshot_is_missing(std::string_view body);

@@ -5,6 +5,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
+#include "core/state/kept.h"
 #include "reconcilers/reservations/kept_room.h"
 
 namespace esaas::loop {
@@ -33,6 +34,27 @@ std::set<std::string> known_places(const state::FleetState& state) {
   }
   for (const state::OrphanRelease& release : state.head.orphan_releases()) places.insert(release.volume_id());
   return places;
+}
+
+/// Of a node or a kept volume. What has no owner in the state is no more ours to use than what others have.
+bool has_owner(const state::FleetState& state, const reconcile::ReservedPart& part) {
+  const state::Cluster* cluster = state.find_cluster(part.cluster);
+  if (cluster == nullptr) return false;
+  const auto is_there = [&](const state::Node& node) { return node.place().volume_id() == part.place; };
+  return std::ranges::any_of(cluster->nodes(), is_there) || state::find_kept(*cluster, part.place) != nullptr;
+}
+
+std::shared_ptr<const reconcile::Stock> take_stock(AgentBooks& books, const state::FleetState& state,
+                                                   const std::set<std::string>& known, Time asked_at) {
+  reconcile::Stock stock{asked_at, std::move(books.stock)};
+  for (std::size_t i = 0; i < stock.agents.size(); ++i) {
+    for (const reconcile::ReservedPart& part : books.agents[i].reserved) {
+      if (!known.contains(part.place) && !has_owner(state, part)) continue;
+      const auto source = books.sources.find(part.place);
+      add_free(stock.agents[i].room, part.quantities, source == books.sources.end() ? nullptr : &source->second);
+    }
+  }
+  return std::make_shared<const reconcile::Stock>(std::move(stock));
 }
 
 }  // namespace
@@ -123,8 +145,10 @@ void ReservationAudit::answered(Result<AgentBooks> agents, Time now) {
     return;
   }
   const std::size_t imbalances_before = ledger_.imbalances;
+  auto stock = take_stock(*agents, journal_.state(), check->known, check->asked_at);
   const auto books = take_in(std::move(*agents), *check, now);
   ledger_ = reconcile::balance(journal_.state(), books, check->asked_about, options_.orphans);
+  ledger_.stock = std::move(stock);
   reconcile::mark_kept_in_the_way(journal_.state(), books, ledger_);
   for (reconcile::LedgerLine& line : ledger_.lines) {
     if (line.wants_offer) offers_.seek(model::role_of_tenant(line.tenant));

@@ -50,7 +50,7 @@ void Standby::observe(std::string /*cluster*/, reconcile::Questions /*questions*
                       std::function<void(Result<reconcile::Observation>)> answer) {
   answer(std::unexpected(no_leader()));
 }
-void Standby::read_log(std::string /*cluster*/, std::string /*node*/, std::function<void(Result<TaskLog>)> answer) {
+void Standby::read_log(TaskOnAgent /*task*/, std::function<void(Result<TaskLog>)> answer) {
   answer(std::unexpected(no_leader()));
 }
 void Standby::sign_digest(command::Caller /*caller*/, std::function<void(Result<std::uint64_t>)> answer) {

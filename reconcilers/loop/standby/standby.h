@@ -36,7 +36,7 @@ class Standby final : public PublishedFront {
   void ledger(std::function<void(Result<reconcile::Ledger>)> answer) override;
   void observe(std::string cluster, reconcile::Questions questions,
                std::function<void(Result<reconcile::Observation>)> answer) override;
-  void read_log(std::string cluster, std::string node, std::function<void(Result<TaskLog>)> answer) override;
+  void read_log(TaskOnAgent task, std::function<void(Result<TaskLog>)> answer) override;
   void sign_digest(command::Caller caller, std::function<void(Result<std::uint64_t>)> answer) override;
   [[nodiscard]] ControllerStatus status() const override;
 

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "reconcilers/effects/mesos/resources.h"
+#include "reconcilers/preview/room.h"
 #include "tests/reconcilers/loop/controller_fixture.h"
 
 namespace esaas::loop {
@@ -51,6 +53,24 @@ class AgentsTest : public ControllerFixture {
     return controller_->state().head.evacuations();
   }
 };
+
+TEST_F(AgentsTest, TheStockLeavesOutWhatOthersHaveReservedOrUse) {
+  place_search();
+  Agents agents;
+  auto& agent = add_agent(agents, "agent-1", "127.0.0.11");
+  const auto memory = [](double mib, const std::string& role) { return mesos::scalar_resource("mem", mib, role); };
+  *agent.add_total_resources() = memory(8000, "");
+  *agent.add_total_resources() = mesos::reserved(memory(300, ""), {"batch", "other", {}});
+  for (const wire::Resource& ours : reserved_for(search_node().place())) *agent.add_total_resources() = ours;
+  *agent.add_allocated_resources() = memory(1000, "batch");
+  std::shared_ptr<const reconcile::Stock> stock;
+  controller_->audit().ask([&stock](const Result<reconcile::Ledger>& ledger) { stock = ledger->stock; }, now_);
+  answer(agents);
+  ASSERT_NE(stock, nullptr);
+  EXPECT_EQ(stock->agents.at(0).total.mem_mib, 8000 + 300 + 512);
+  const std::array clusters{std::make_shared<const state::Cluster>(*controller_->state().find_cluster("search"))};
+  EXPECT_EQ(reconcile::free_room(*stock, {}, clusters, "shop").at(0).unreserved.mem_mib, 7000);
+}
 
 TEST_F(AgentsTest, APlannedMaintenanceIsAReasonToLeaveTheAgentUntilItIsCalledOff) {
   place_search();

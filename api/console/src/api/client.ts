@@ -2,6 +2,7 @@
 import { signal } from "@preact/signals";
 import routes from "../generated/routes.json";
 import { t } from "../i18n";
+import { noteMessages, wantsMessages } from "../i18n/server";
 import type { Answer, Body, Params, Preview, Route, Schema } from "./types";
 
 /** Who is signed in. The secret itself is in a cookie that no script can read. */
@@ -36,18 +37,24 @@ export function urlOf<R extends Route>(route: R, params: Params<R>): string {
 async function refusalOf(response: Response): Promise<ApiError> {
   // A proxy in between may answer with something other than JSON.
   const problem: Partial<Schema<"problem">> = await response.json().catch(() => ({}));
+  noteMessages(problem.messages);
   return new ApiError(problem.detail ?? `HTTP ${response.status}`, response.status, problem.field, problem.rule);
 }
 
 async function request<T>(url: string, init: RequestInit): Promise<T> {
   const sender = session.peek();
-  const response = await fetch(url, init).catch(() => {
+  const headers = new Headers(init.headers);
+  if (wantsMessages()) headers.set("ESaaS-Messages", "true");
+  const response = await fetch(url, { ...init, headers }).catch(() => {
     throw new ApiError(t("The server does not answer. Check your connection."));
   });
   // A late refusal of an earlier session must not end the current one.
   if (response.status === 401 && session.peek() === sender) session.value = undefined;
   if (!response.ok) throw await refusalOf(response);
-  return response.status === 204 ? (undefined as T) : response.json();
+  if (response.status === 204) return undefined as T;
+  const { messages, ...answer } = await response.json();
+  noteMessages(messages);
+  return answer;
 }
 
 export function get<R extends Route>(route: R, params: Params<R>, signal?: AbortSignal): Promise<Answer<R>> {
@@ -85,4 +92,17 @@ export async function send<R extends Route>(route: R, params: Params<R>, body?: 
 
 export function dryRun<R extends Route>(route: R, params: Params<R>, body: Body<R>, signal: AbortSignal) {
   return request<Preview>(urlOf(route, { ...params, dry_run: true }), { ...writing(route, body), signal });
+}
+
+/** Saves an answer as a file. Unlike a link, it shows a refusal instead of saving it. */
+export async function download<R extends Route>(route: R, params: Params<R>, name: string): Promise<void> {
+  const response = await fetch(urlOf(route, params), { headers: { "ESaaS-Messages": String(wantsMessages()) } });
+  if (!response.ok) throw await refusalOf(response);
+  save(await response.blob(), name);
+}
+
+export function save(content: Blob, name: string): void {
+  const link = Object.assign(document.createElement("a"), { href: URL.createObjectURL(content), download: name });
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }

@@ -1,6 +1,7 @@
 // Reading for components: live in the present; in the past, together with today's answer to compare with.
 import { useLayoutEffect, useState } from "preact/hooks";
 import routes from "../generated/routes.json";
+import { language } from "../i18n";
 import { moment } from "../router";
 import { may } from "./access";
 import { ApiError, get, urlOf } from "./client";
@@ -95,7 +96,8 @@ export function useReader<R extends Route, T>(
     const { cluster } = params as { cluster?: string };
     keepFresh(load, { cluster, ...options }, signal);
     return () => stop.abort();
-  }, [key]);
+    // In another language the answer has other messages.
+  }, [key, language.value]);
 
   return { ...state, loading: key !== "" && key !== state.key };
 }

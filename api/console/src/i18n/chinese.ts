@@ -1,7 +1,7 @@
 // One chunk, loaded only by those who read Chinese.
-import titles from "./zh_checks.json";
-import sentences from "./zh_rules.json";
+import sentences from "../generated/zh_server.json";
+import advice from "./zh_rules.json";
 
 export { default as messages } from "./zh.json";
-export const rules: Record<string, string> = sentences;
-export const checks: Record<string, string> = titles;
+export const rules: Record<string, string> = advice;
+export const ofServer: Record<string, string> = sentences;

@@ -68,8 +68,8 @@ export function duration(ms: number): string {
 
 function dateFormat(options: Intl.DateTimeFormatOptions) {
   return (at: string | number | undefined): string => {
-    const date = new Date(at ?? NaN);
-    return isNaN(date.getTime()) ? NONE : dates(options).format(date);
+    const moment = new Date(at ?? NaN);
+    return isNaN(moment.getTime()) ? NONE : dates(options).format(moment);
   };
 }
 export const time = dateFormat({ dateStyle: "medium", timeStyle: "short" });
@@ -77,13 +77,15 @@ export const exactTime = dateFormat({ dateStyle: "long", timeStyle: "long" });
 export const clock = dateFormat({ timeStyle: "medium" });
 export const hourAndMinute = dateFormat({ timeStyle: "short" });
 export const day = dateFormat({ month: "short", day: "numeric" });
+export const longDay = dateFormat({ dateStyle: "full" });
+export const date = dateFormat({ dateStyle: "medium" });
 export const utcDay = dateFormat({ month: "short", day: "numeric", timeZone: "UTC" });
 export const monthName = dateFormat({ year: "numeric", month: "long", timeZone: "UTC" });
 
 /** The value of an <input type="datetime-local">. */
-export function localInput(date: Date): string {
-  if (isNaN(date.getTime())) return "";
-  return new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 19);
+export function localInput(moment: Date): string {
+  if (isNaN(moment.getTime())) return "";
+  return new Date(moment.getTime() - moment.getTimezoneOffset() * 60_000).toISOString().slice(0, 19);
 }
 
 export const list = (items: readonly (string | undefined)[] = []) => items.filter(Boolean).join(", ") || NONE;

@@ -40,8 +40,8 @@ export function labelOf(labels: Record<string, Label>, value = ""): string {
 /** What a rule means and what to do about it. In English, see advice.ts. */
 export const translatedRule = (rule: string): string | undefined => chinese.value?.rules[rule];
 
-/** The title of a check behind the advice. In English, the server has it. */
-export const translatedCheck = (check: string): string | undefined => chinese.value?.checks[check];
+/** One of the server's messages, by its id. */
+export const serverMessage = (id: string): string | undefined => chinese.value?.ofServer[id];
 
 async function load(wanted: Language): Promise<void> {
   const catalogue = wanted === "zh" ? await import("./chinese") : undefined;

@@ -3,16 +3,17 @@ import { may } from "../api/access";
 import { engineOptions, engineTitle } from "../api/engines";
 import { useQuery } from "../api/query";
 import type { Schema } from "../api/types";
-import { t, translatedRule, type Label } from "../i18n";
+import { t, type Label } from "../i18n";
 import { bytes, list, money, number } from "../i18n/format";
 import { choiceParam, href, hrefWith, param, setParams } from "../router";
 import { Copyable } from "../ui/copy";
 import { Empty, Loaded } from "../ui/feedback";
 import { Checkbox, optionsOf } from "../ui/fields";
-import { ChoiceFilter, TenantFilter, TextFilter } from "../ui/filters";
+import { ChoiceFilter, Filters, TenantFilter, TextFilter } from "../ui/filters";
 import { PageHead, Section } from "../ui/layout";
 import { lazy } from "../ui/lazy";
 import { pageCursor, Pager } from "../ui/pager";
+import { Said } from "../ui/sentences";
 import { clusterState, HEALTH, PHASES, Protected, State, stateText, Status, type Tone } from "../ui/status";
 import { Facts, Table, type Column } from "../ui/table";
 import { setsAside } from "./cluster/model";
@@ -29,6 +30,7 @@ const TROUBLES: Record<NonNullable<Line["attention"]>["kind"], [Tone, Label]> = 
   red: ["bad", "Data is unavailable"],
   node_fails: ["bad", "A node fails to start"],
   unreachable: ["bad", "Not responding"],
+  node_down: ["bad", "A node is down"],
   alert: ["warn", "An alert is firing"],
   blocked: ["warn", "Blocked"],
   yellow: ["warn", "Replicas are missing"],
@@ -93,9 +95,11 @@ function Attention({ fleet }: { fleet: Fleet }) {
           <li key={line.name}>
             {clusterLink(line)}
             <Activity line={line} />
-            <span class="quiet">{translatedRule(line.attention?.blocked_by ?? "") ?? line.attention?.text}</span>
-            {line.active_operation && may("get_operation") && (
+            <Said as="span" class="quiet" text={line.attention?.text} />
+            {line.active_operation && may("get_operation") ? (
               <a href={href(`/operations/${line.active_operation}`)}>{t("See the operation")}</a>
+            ) : (
+              <a href={href(`/clusters/${line.name}/timeline`)}>{t("See what happened")}</a>
             )}
           </li>
         ))}
@@ -149,7 +153,7 @@ export function FleetPage() {
           </a>
         )}
       </PageHead>
-      <div class="filters">
+      <Filters>
         <TextFilter name="text" label={t("Search")} placeholder={t("Cluster name")} />
         <TenantFilter />
         <ChoiceFilter name="health" label={t("Health")} options={optionsOf(HEALTH)} />
@@ -160,7 +164,7 @@ export function FleetPage() {
           value={filters.attention ?? false}
           onValue={(on) => setParams({ attention: on ? "true" : "" })}
         />
-      </div>
+      </Filters>
       <Loaded query={query}>
         {(fleet, today) =>
           fleet.count === 0 && !filtered && !today ? (

@@ -15,6 +15,7 @@ import { PastBanner } from "./time_travel";
 const AccountPage = lazy(() => import("../pages/account"));
 const AdminPage = lazy(() => import("../pages/admin"));
 const AlertsPage = lazy(() => import("../pages/monitoring/alerts_page"));
+const CapacityPage = lazy(() => import("../pages/capacity"));
 const ClusterPage = lazy(() => import("../pages/cluster"));
 const CostPage = lazy(() => import("../pages/cost"));
 const CreatePage = lazy(() => import("../pages/change/create"));
@@ -32,6 +33,8 @@ function pageOf([area = "clusters", name, tab, part]: string[]) {
       return name ? <ClusterPage name={name} tab={tab} part={part} /> : <FleetPage />;
     case "alerts":
       return may("list_alerts") && <AlertsPage />;
+    case "capacity":
+      return may("get_capacity") && <CapacityPage />;
     case "kept":
       return may("list_fleet_kept") && <KeptPage />;
     case "create":

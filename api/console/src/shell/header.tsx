@@ -13,8 +13,9 @@ export function Header() {
   const areas: (Tab | false)[] = [
     { id: "clusters", label: "Clusters" },
     may("list_operations") && { id: "operations", label: "Operations" },
-    { id: "log", label: "Log" },
+    may("get_capacity") && { id: "capacity", label: "Capacity" },
     { id: "cost", label: "Cost" },
+    { id: "log", label: "Audit" },
     { id: "admin", label: "Admin" },
   ];
   return (

@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { useQuery } from "../api/query";
 import type { Item } from "../api/types";
 import { t, type Label } from "../i18n";
+import { said } from "../i18n/server";
 import { go, href } from "../router";
 
 type Match = Item<"search">;
@@ -98,7 +99,7 @@ export function JumpBox() {
       </ul>
       {open && !found.loading && matches.length === 0 && (
         <p class="popup quiet" role="status">
-          {found.error?.message ?? t("Nothing has this name.")}
+          {said(found.error?.message) || t("Nothing has this name.")}
         </p>
       )}
     </div>

@@ -5,6 +5,8 @@ import { refresh } from "../api/events";
 import type { Query } from "../api/query";
 import { t } from "../i18n";
 import { clock } from "../i18n/format";
+import { said } from "../i18n/server";
+import { Said } from "./sentences";
 
 export function Notice({ tone = "info", children }: { tone?: "info" | "warn" | "bad"; children: ComponentChildren }) {
   return (
@@ -17,7 +19,7 @@ export function Notice({ tone = "info", children }: { tone?: "info" | "warn" | "
 export function Problem({ error }: { error?: ApiError }) {
   return error ? (
     <Notice tone="bad">
-      <p class="sentence">{error.message}</p>
+      <Said text={error.message} quotes />
     </Notice>
   ) : null;
 }
@@ -50,7 +52,7 @@ export function Loaded<T>({
         {children(data, today)}
         {error && (
           <p class="quiet small">
-            {t("Last updated at {time}.", { time: clock(query.loadedAt) })} {error.message}
+            {t("Last updated at {time}.", { time: clock(query.loadedAt) })} {said(error.message)}
           </p>
         )}
       </div>
@@ -59,9 +61,9 @@ export function Loaded<T>({
   if (!error) return query.loading ? <Placeholder /> : null;
   return (
     <Empty title={error.status === 404 ? t("Not found") : t("This could not be loaded")}>
-      <p class="sentence" role="alert">
-        {error.message}
-      </p>
+      <div role="alert">
+        <Said text={error.message} quotes />
+      </div>
       <button type="button" onClick={() => refresh()}>
         {t("Try again")}
       </button>

@@ -3,6 +3,7 @@ import { createContext, type ComponentChildren, type InputHTMLAttributes } from 
 import { useContext, useId, useState } from "preact/hooks";
 import type { ApiError } from "../api/client";
 import { t, type Label } from "../i18n";
+import { said } from "../i18n/server";
 
 export const FormError = createContext<ApiError | undefined>(undefined);
 
@@ -38,13 +39,13 @@ function Field({ label, hint, name, children }: Labelled & { children: (attribut
   const id = useId();
   const error = useContext(FormError);
   const invalid = isAbout(error, name);
-  const note = invalid ? error?.message.replace(`${error.field}: `, "") : hint;
+  const note = invalid ? said(error?.message).replace(`${error?.field}: `, "") : hint;
   return (
     <div class="field">
       <label for={id}>{label}</label>
       {children({ id, name, "aria-invalid": invalid, "aria-describedby": note && `${id}-note` })}
       {note && (
-        <p id={`${id}-note`} class={invalid ? "invalid sentence" : "quiet"} role={invalid ? "alert" : undefined}>
+        <p id={`${id}-note`} class={invalid ? "invalid" : "quiet"} role={invalid ? "alert" : undefined}>
           {note}
         </p>
       )}
@@ -114,10 +115,20 @@ export function Select<Value extends string>(
   );
 }
 
-export function Checkbox({ label, value, onValue }: { label: string } & Binding<boolean>) {
+export function Checkbox({
+  label,
+  disabled,
+  value,
+  onValue,
+}: { label: string; disabled?: boolean } & Binding<boolean>) {
   return (
     <label class="check">
-      <input type="checkbox" checked={value} onChange={(event) => onValue(event.currentTarget.checked)} />
+      <input
+        type="checkbox"
+        checked={value}
+        disabled={disabled}
+        onChange={(event) => onValue(event.currentTarget.checked)}
+      />
       {label}
     </label>
   );

@@ -1,4 +1,5 @@
 // Inputs whose value is a parameter of the page's address.
+import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { session } from "../api/client";
 import { useList } from "../api/query";
@@ -7,6 +8,19 @@ import { param, setParams } from "../router";
 import { Input, Select, type Binding, type Option } from "./fields";
 
 export const TYPING_PAUSE_MS = 250;
+
+/** On a telephone only the first is shown until the others are asked for. */
+export function Filters({ children }: { children: ComponentChildren }) {
+  const [open, setOpen] = useState(false);
+  return (
+    <div class={open ? "filters" : "filters folded"}>
+      {children}
+      <button type="button" class="unfold" aria-expanded={open} onClick={() => setOpen(!open)}>
+        {t("Filters")}
+      </button>
+    </div>
+  );
+}
 
 export function bindParam(name: string, fallback = ""): Binding {
   return { value: param(name) || fallback, onValue: (value) => setParams({ [name]: value }) };

@@ -8,13 +8,14 @@ import { Empty } from "./feedback";
 
 interface HeadProps {
   title: string;
+  hint?: string;
   above?: ComponentChildren;
   status?: ComponentChildren;
   /** The actions of the page. */
   children?: ComponentChildren;
 }
 
-export function PageHead({ title, above, status, children }: HeadProps) {
+export function PageHead({ title, hint, above, status, children }: HeadProps) {
   useEffect(() => void (document.title = `${title} · ESaaS`), [title]);
   return (
     <div class="page-head">
@@ -24,6 +25,7 @@ export function PageHead({ title, above, status, children }: HeadProps) {
           <h1>{title}</h1>
           {status}
         </div>
+        {hint && <p class="quiet">{hint}</p>}
       </div>
       <div class="row">{children}</div>
     </div>
@@ -54,16 +56,31 @@ export function Section(props: {
 export interface Tab {
   id: string;
   label: Label;
+  /** The job that it is for. Tabs of one group stand together under its name. */
+  group?: Label;
 }
 
 export function Tabs(props: { label: string; base: string; tabs: Tab[]; current?: string; class?: string }) {
-  return (
-    <nav class={props.class ?? "tabs"} aria-label={props.label}>
-      {props.tabs.map(({ id, label }) => (
+  const links = (group?: Label) =>
+    props.tabs
+      .filter((tab) => tab.group === group)
+      .map(({ id, label }) => (
         <a key={id} href={href(`${props.base}/${id}`)} aria-current={id === props.current ? "page" : undefined}>
           {t(label)}
         </a>
-      ))}
+      ));
+  return (
+    <nav class={props.class ?? "tabs"} aria-label={props.label}>
+      {[...new Set(props.tabs.map(({ group }) => group))].map((group) =>
+        group ? (
+          <div key={group} role="group" aria-label={t(group)}>
+            <span aria-hidden="true">{t(group)}</span>
+            <div>{links(group)}</div>
+          </div>
+        ) : (
+          links()
+        ),
+      )}
     </nav>
   );
 }

@@ -1,39 +1,58 @@
 // The server's sentences, with a mark on each difference that blocks the switch of a copy.
 import { language, t } from "../i18n";
 import { time } from "../i18n/format";
+import { said } from "../i18n/server";
 import { Status } from "./status";
 
 const BLOCKS = "Blocks the switch: ";
 
 export const blocksSwitch = (sentence: string) => sentence.startsWith(BLOCKS);
 
-/** Shows a deadline in the reader's time zone, and a command as code. Not for a person's own words. */
-export function Prose({ text }: { text: string }) {
-  const parts = text.replace(/(?<= until )\d{4}-[\d-]+T[\d:.]+Z/g, time).split(/`(esaas [^`]+)`/);
-  return <>{parts.map((part, index) => (index % 2 === 0 ? part : <code>{part}</code>))}</>;
+/** The server often begins in lower case, but the name of a setting or a node keeps its spelling. */
+const beginsWithWord = (text: string) => /^[a-z]+[ ,]/.test(text);
+
+/** Shows a deadline in the reader's time zone, a command as code, and no more of a UUID than tells it apart. */
+function prose(text: string) {
+  const parts = text
+    .replace(/(?<= until )\d{4}-[\d-]+T[\d:.]+Z/g, time)
+    .replace(/(?<=\b[\da-f]{8})(-[\da-f]{4}){3}-[\da-f]{12}(?=-)/g, "…")
+    .split(/`(esaas [^`]+)`/);
+  return parts.map((part, index) => (index % 2 === 0 ? part : <code>{part}</code>));
 }
 
-/** An item of a list in English. */
-export function Sentence({ text, ...item }: { text: string; class?: string }) {
-  if (!blocksSwitch(text))
-    return (
-      <li {...item}>
-        <Prose text={text} />
-      </li>
-    );
+interface SaidProps {
+  text?: string;
+  as?: "p" | "span" | "strong" | "li";
+  class?: string;
+  /** It has a person's own words, which stay as they are. */
+  quotes?: boolean;
+}
+
+/** A sentence of the server, in the reader's language if that has it. */
+export function Said({ text = "", as: Tag = "p", class: name = "", quotes }: SaidProps) {
+  const shown = said(text);
+  return (
+    <Tag class={beginsWithWord(shown) ? `${name} sentence` : name} lang={shown === text ? "en" : language.value}>
+      {quotes ? shown : prose(shown)}
+    </Tag>
+  );
+}
+
+export function Sentence({ text }: { text: string }) {
+  if (!blocksSwitch(text)) return <Said as="li" text={text} />;
   return (
     <li class="blocking">
-      <strong lang={language.value}>
+      <strong>
         <Status tone="bad">{t("Blocking difference")}</Status>
       </strong>
-      <p>{text.slice(BLOCKS.length)}</p>
+      <Said text={text.slice(BLOCKS.length)} />
     </li>
   );
 }
 
 export const Sentences = ({ of }: { of: string[] }) =>
   of.length === 0 ? null : (
-    <ul class="bullets" lang="en">
+    <ul class="bullets">
       {of.map((text) => (
         <Sentence text={text} />
       ))}

@@ -104,11 +104,24 @@ export function Table<Row>({ label, columns, rows, id, today, partial, actions, 
   );
 }
 
+interface FactsProps<Row> {
+  of: Row;
+  today?: Row;
+  facts: Column<Row>[];
+  figures?: boolean;
+  /** With it, facts without a text are left out, and it is said when none is left. */
+  none?: string;
+}
+
 /** One object: as labelled lines, or as a strip of large `figures`. */
-export function Facts<Row>(props: { of: Row; today?: Row; facts: Column<Row>[]; figures?: boolean }) {
+export function Facts<Row>(props: FactsProps<Row>) {
+  const hasValue = ({ text }: Column<Row>) =>
+    [props.of, props.today].some((one) => one && ![undefined, "", NONE].includes(text?.(one)));
+  const facts = props.none ? props.facts.filter(hasValue) : props.facts;
+  if (facts.length === 0) return <p class="panel padded quiet">{props.none}</p>;
   return (
     <dl class={props.figures ? "figures panel" : "facts panel"}>
-      {props.facts.map((fact) => (
+      {facts.map((fact) => (
         <div key={fact.label}>
           <dt>{fact.label}</dt>
           <dd>

@@ -104,6 +104,8 @@ export default {
     await admin.area.getByRole("alert").waitFor();
     await admin.page.keyboard.press("Escape");
     await admin.press("Evacuate");
+    await admin.sees(/orders\/data-0 .*127\.0\./);
+    await admin.look("evacuation");
     await admin.submit("Evacuate", { "Reason (optional)": "New disks" });
     await admin.sees("Evacuated", admin.row(hostname));
     await admin.look("agents");

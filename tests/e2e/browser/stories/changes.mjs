@@ -88,15 +88,13 @@ export default {
   },
 
   async "install and remove a plugin"() {
-    for (const [action, shown] of [
-      ["Install {name}", "delete-by-query"],
-      ["Remove {name}", "–"],
-    ]) {
+    for (const action of ["Install {name}", "Remove {name}"]) {
       await change("Plugins");
       await operator.area.getByRole("radio", { name: "delete-by-query" }).check();
       await operator.look("plugins");
       await operator.apply(action, { name: "delete-by-query" });
-      await colleague.sees(shown, colleague.fact("Plugins"));
+      if (action === "Install {name}") await colleague.sees("delete-by-query", colleague.fact("Plugins"));
+      else await colleague.misses(colleague.fact("Plugins"));
     }
   },
 
@@ -217,7 +215,7 @@ export default {
     await operator.fill({ State: "Failed" });
     await operator.misses(operator.row("Succeeded"));
     await operator.row("much").waitFor();
-    await operator.open("Clusters", "orders", "Log");
+    await operator.open("Clusters", "orders", "Audit");
     await operator.look("cluster-log");
   },
 

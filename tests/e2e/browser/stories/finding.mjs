@@ -79,7 +79,7 @@ export default {
   },
 
   async "page through the log, filter it, and open an entry's trace"() {
-    await admin.open("Log");
+    await admin.open("Audit");
     await admin.fill({ Change: "Create cluster", Result: "In progress" });
     await admin.sees(admin.say("{count} {entry|entries}", { count: 52 }));
     for (const rows of [20, 12]) {
@@ -87,7 +87,7 @@ export default {
       await admin.settled();
       await hasRows(rows);
     }
-    await admin.open("Log");
+    await admin.open("Audit");
     await admin.fill({ Person: "shop-admin" });
     await hasRows(1);
     await admin.fill({ "Include sign-ins and refused requests": true });

@@ -85,7 +85,7 @@ export default {
   },
 
   async "find who changed a setting last week"() {
-    await operator.open("Log");
+    await operator.open("Audit");
     await operator.look("log");
     await operator.fill({ Search: "max_bytes_per_sec", From: daysAgo(9), To: daysAgo(5) });
     await operator.page.waitForURL(/text=max_bytes/);

@@ -95,7 +95,7 @@ export default {
     await operator.open("Admin", "Retention");
     await operator.sees(time, operator.fact("Deleted clusters"));
     await operator.misses(operator.find("button", "Set retention"));
-    await operator.open("Log");
+    await operator.open("Audit");
     await operator.sees(`${operator.say("not kept")} → ${time}`, operator.row(MARKUP));
   },
 
@@ -197,7 +197,7 @@ export default {
     await operator.look("operation-purge");
     await open("Kept data");
     await operator.misses(operator.row("scratch"));
-    await operator.open("Log");
+    await operator.open("Audit");
     await operator.sees(operator.say("Purge {name}", { name: "scratch" }));
     await operator.look("log");
   },

@@ -33,6 +33,7 @@ export default {
     await operator.open("Clusters", "orders", "Change", "Kibana");
     await operator.apply("Remove {name}", { name: "Kibana" });
     await operator.follow("orders");
-    await operator.sees("Not installed", operator.fact("Kibana"));
+    await operator.fact("Proxies").waitFor();
+    await operator.misses(operator.fact("Kibana"));
   },
 };

@@ -46,7 +46,7 @@ export default {
     await operator.sees("95% full", operator.row("EsaasDiskAlmostFull"));
     await operator.misses(operator.row("EsaasSinkStalled"));
     await operator.look("fleet-alerts");
-    await operator.follow("Timeline");
+    await operator.follow("Trace");
     await operator.sees("EsaasDiskAlmostFull", operator.area.getByRole("listitem"));
     await viewer.open("Clusters", "orders");
     await viewer.sees("EsaasDiskAlmostFull");
@@ -208,7 +208,7 @@ export default {
   },
 
   async "the tenant's log has its silences and policies"() {
-    await viewer.follow("Log");
+    await viewer.follow("Audit");
     for (const action of ["Silence alert", "End silence", "Set autoscaling"])
       await viewer.row(action).first().waitFor();
   },

@@ -1,14 +1,22 @@
-import { useQuery } from "../../api/query";
-import type { Schema } from "../../api/types";
+import { useEffect, useState } from "preact/hooks";
+import { ApiError, dryRun, send } from "../../api/client";
+import { useQuery, type Query } from "../../api/query";
+import type { Preview, Schema } from "../../api/types";
 import { t } from "../../i18n";
 import { list, NONE, resources } from "../../i18n/format";
 import { href } from "../../router";
 import { ConfirmButton } from "../../ui/confirm";
+import { DialogButton } from "../../ui/dialog";
+import { Loaded } from "../../ui/feedback";
+import { ReasonInput, useFields } from "../../ui/fields";
+import { Form } from "../../ui/form";
 import { Section } from "../../ui/layout";
 import { PagedTable } from "../../ui/paged_table";
 import { pageCursor } from "../../ui/pager";
+import { Sentences } from "../../ui/sentences";
 import { Status } from "../../ui/status";
 import type { Column } from "../../ui/table";
+import { Fit } from "../change/fit";
 
 type Agent = Schema<"agent">;
 
@@ -63,6 +71,36 @@ const columns = (): Column<Agent>[] => [
   { label: t("Reserved"), minor: true, text: (agent) => resources(agent.reserved) },
 ];
 
+function Evacuation({ agent }: { agent: string }) {
+  const [{ reason }, bind] = useFields({ reason: "" });
+  const [outlook, setOutlook] = useState<Query<Preview>>({ loading: true });
+  useEffect(() => {
+    const stop = new AbortController();
+    dryRun("evacuate_agent", { agent }, {}, stop.signal).then(
+      (data) => setOutlook({ data }),
+      (error) => setOutlook({ error: ApiError.from(error) }),
+    );
+    return () => stop.abort();
+  }, [agent]);
+  return (
+    <Form
+      action={t("Evacuate")}
+      disabled={outlook.loading}
+      onSubmit={() => send("evacuate_agent", { agent }, { reason })}
+    >
+      <Loaded query={outlook}>
+        {({ fit, consequences = [] }) => (
+          <>
+            <Fit fit={fit} />
+            <Sentences of={consequences} />
+          </>
+        )}
+      </Loaded>
+      <ReasonInput {...bind("reason")} />
+    </Form>
+  );
+}
+
 function actions({ agent_id, hostname, evacuations, nodes }: Agent) {
   const target = { subject: hostname, params: { agent: agent_id }, body: (reason: string) => ({ reason }) };
   return (
@@ -76,13 +114,14 @@ function actions({ agent_id, hostname, evacuations, nodes }: Agent) {
           consequence={t("New nodes may be placed on this agent again.")}
         />
       ) : (
-        <ConfirmButton
+        <DialogButton
           key="evacuate"
           label={t("Evacuate")}
-          route="evacuate_agent"
-          {...target}
-          consequence={t("Its nodes move to other agents with their data, and no new ones are placed here.")}
-        />
+          title={`${t("Evacuate")} · ${hostname}`}
+          needs="evacuate_agent"
+        >
+          <Evacuation agent={agent_id} />
+        </DialogButton>
       )}
       {nodes.length > 0 && (
         <ConfirmButton
@@ -100,7 +139,11 @@ function actions({ agent_id, hostname, evacuations, nodes }: Agent) {
 export function Agents() {
   const query = useQuery("list_agents", { cursor: pageCursor(), limit: 50 });
   return (
-    <Section title={t("Agents")} hint={t("The Mesos agents that hold nodes or are being evacuated.")}>
+    <Section
+      title={t("Agents")}
+      hint={t("The Mesos agents that hold nodes or are being evacuated.")}
+      actions={<a href={href("/capacity")}>{t("All agents, with what is free")}</a>}
+    >
       <PagedTable
         query={query}
         label={t("Agents")}

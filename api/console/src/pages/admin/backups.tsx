@@ -3,6 +3,7 @@ import { useObservation } from "../../api/query";
 import type { Schema } from "../../api/types";
 import { t } from "../../i18n";
 import { bytes, number } from "../../i18n/format";
+import { said } from "../../i18n/server";
 import { DialogButton } from "../../ui/dialog";
 import { Notice } from "../../ui/feedback";
 import { Checkbox, Input, useFields } from "../../ui/fields";
@@ -52,7 +53,7 @@ export function Backups() {
       {under_way && <Notice>{t("Backup {name} is in progress.", { name: under_way.name ?? "" })}</Notice>}
       {failed && (
         <Notice tone="bad">
-          {t("Backup {name} failed: {why}", { name: failed.name ?? "", why: failed.why ?? "" })}
+          {t("Backup {name} failed: {why}", { name: failed.name ?? "", why: said(failed.why) })}
         </Notice>
       )}
       <PagedTable query={query} label={t("Backups")} columns={columns()} id={({ name }) => name} />

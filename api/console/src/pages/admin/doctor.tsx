@@ -5,6 +5,7 @@ import { href } from "../../router";
 import { Section } from "../../ui/layout";
 import { PagedTable } from "../../ui/paged_table";
 import { pageCursor } from "../../ui/pager";
+import { Said } from "../../ui/sentences";
 import type { Column } from "../../ui/table";
 
 const columns = (): Column<Item<"list_findings">>[] => [
@@ -24,8 +25,8 @@ const columns = (): Column<Item<"list_findings">>[] => [
     wrap: true,
     view: ({ problem, remedy }) => (
       <>
-        {problem}
-        <p class="quiet small">{remedy}</p>
+        <Said text={problem} />
+        <Said class="quiet small" text={remedy} />
       </>
     ),
   },

@@ -7,6 +7,7 @@ import { DialogButton } from "../../ui/dialog";
 import { Section } from "../../ui/layout";
 import { PagedTable } from "../../ui/paged_table";
 import { pageCursor } from "../../ui/pager";
+import { Said } from "../../ui/sentences";
 import { Status } from "../../ui/status";
 import type { Column } from "../../ui/table";
 import { SinkForm } from "./sink_form";
@@ -24,7 +25,7 @@ function delivery({ stalled, failures, last_error, lag_events }: Sink) {
   return (
     <>
       <Status tone={stalled ? "bad" : "warn"}>{stalled ? t("Stalled") : t("Retrying")}</Status>
-      <p class="quiet small">{stalled?.why ?? last_error}</p>
+      <Said class="quiet small" text={stalled?.why ?? last_error} />
     </>
   );
 }

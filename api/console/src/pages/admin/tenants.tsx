@@ -27,7 +27,7 @@ function Links({ tenant }: { tenant: string }) {
       {may("get_quota") && <a href={href("/admin/quotas", { tenant })}>{t("Quota")}</a>}
       {may("get_retention") && <a href={href("/admin/retention", { tenant })}>{t("Retention")}</a>}
       <a href={href("/cost", { tenant })}>{t("Cost")}</a>
-      <a href={href("/log", { tenant })}>{t("Log")}</a>
+      <a href={href("/log", { tenant })}>{t("Audit")}</a>
     </div>
   );
 }

@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { ApiError, dryRun, send } from "../../api/client";
 import type { Answer, Body, Params, Preview, Route, Schema } from "../../api/types";
-import { t } from "../../i18n";
+import { language, t } from "../../i18n";
 import { go, href } from "../../router";
 import { Problem } from "../../ui/feedback";
 import { FormError, NameCheck, ReasonInput, useFields } from "../../ui/fields";
@@ -11,6 +11,7 @@ import { TYPING_PAUSE_MS } from "../../ui/filters";
 import { unclaimed, useAction } from "../../ui/form";
 import { OperationLine } from "../operations/progress";
 import { Consequences } from "./consequences";
+import { Fit, type Adopt } from "./fit";
 
 /** The routes that start an operation. */
 type ChangeRoute = { [R in Route]: Answer<R> extends Schema<"accepted"> ? R : never }[Route];
@@ -34,7 +35,7 @@ interface Outlook {
 }
 
 function useDryRun<R extends ChangeRoute>({ route, params, body, cluster, confirm }: Change<R>, attempt: number) {
-  const key = JSON.stringify([route, params, body, cluster.revision, attempt]);
+  const key = JSON.stringify([route, params, body, cluster.revision, attempt, language.value]);
   const [outlook, setOutlook] = useState<Outlook>({});
   useEffect(() => {
     if (!body) return setOutlook({});
@@ -68,6 +69,9 @@ interface Props<R extends ChangeRoute> extends Change<R> {
   rehearsable?: boolean;
   /** Shown above the consequences. */
   summary?: ComponentChildren;
+  /** How the form takes what would fit, for a group that does not. */
+  adopt?: (group: string) => Adopt | undefined;
+  danger?: boolean;
   children?: ComponentChildren;
 }
 
@@ -119,6 +123,7 @@ export function ChangeForm<R extends ChangeRoute>(props: Props<R>) {
             {t("Try again")}
           </button>
         )}
+        {outlook.preview && <Fit fit={outlook.preview.fit} adopt={props.adopt} />}
         {outlook.preview && <Consequences preview={outlook.preview} ofCompanion={route.endsWith("_companion")} />}
         {!outlook.preview && !general && (
           <p class="quiet">
@@ -130,7 +135,10 @@ export function ChangeForm<R extends ChangeRoute>(props: Props<R>) {
         <ReasonInput {...bind("reason")} />
         {confirm && <NameCheck expected={cluster.name} {...bind("typed")} />}
         <div class="row">
-          <button class={confirm ? "danger" : "primary"} disabled={!ready || (confirm && typed !== cluster.name)}>
+          <button
+            class={confirm || props.danger ? "danger" : "primary"}
+            disabled={!ready || (confirm && typed !== cluster.name)}
+          >
             {props.action}
           </button>
           {props.rehearsable && (

@@ -2,14 +2,16 @@
 import { useQuery } from "../../api/query";
 import type { NodeGroup, Schema } from "../../api/types";
 import { t } from "../../i18n";
+import { said } from "../../i18n/server";
 import { param } from "../../router";
 import { DialogButton } from "../../ui/dialog";
 import { Empty, Loaded, Notice } from "../../ui/feedback";
 import { Checkbox, Input, NumberInput, Select, splitList, useFields, type Binding } from "../../ui/fields";
 import { bindParam } from "../../ui/filters";
+import { Said } from "../../ui/sentences";
 import { companionGroups, type ClusterProps } from "../cluster/model";
 import { ChangeForm } from "./change_form";
-import { sizeFields, SizeInputs, sizeOf } from "./size";
+import { adoptInto, sizeFields, SizeInputs, sizeOf } from "./size";
 
 type Kind = Schema<"companion_kind">;
 
@@ -18,17 +20,27 @@ function Parameters({ kind, value, onValue }: { kind: Kind } & Binding<Record<st
   return (
     <fieldset>
       <legend>{t("Parameters")}</legend>
-      {kind.parameters.map(({ name, description, required }) => (
-        <Input
-          key={name}
-          label={name}
-          name={`parameters.${name}`}
-          hint={description}
-          required={required}
-          value={value[name] ?? ""}
-          onValue={(text) => onValue({ ...value, [name]: text })}
-        />
-      ))}
+      {kind.parameters.map(({ name, description, required, pattern }) => {
+        const set = (text: string) => onValue({ ...value, [name]: text });
+        return pattern === "true|false" ? (
+          <Checkbox
+            key={name}
+            label={`${name}: ${said(description)}`}
+            value={value[name] === "true"}
+            onValue={(on) => set(String(on))}
+          />
+        ) : (
+          <Input
+            key={name}
+            label={name}
+            name={`parameters.${name}`}
+            hint={said(description)}
+            required={required}
+            value={value[name] ?? ""}
+            onValue={set}
+          />
+        );
+      })}
     </fieldset>
   );
 }
@@ -50,7 +62,9 @@ function fieldsOf({ kind, kafkas, group }: Props) {
     parameters: Object.fromEntries(
       kind.parameters.map((one) => [
         one.name,
-        parameters.find(({ key }) => key === one.name)?.value ?? one.default ?? "",
+        parameters.find(({ key }) => key === one.name)?.value ??
+          one.default ??
+          (one.pattern === "true|false" ? "false" : ""),
       ]),
     ),
     "kafka.name": kafka?.name ?? kafkas[0] ?? "",
@@ -89,9 +103,10 @@ function Definition(props: Props) {
       params={{ cluster: cluster.name, name }}
       cluster={cluster}
       body={complete && changes ? body : undefined}
+      adopt={(lacking) => (lacking === name ? adoptInto(bind("count"), bind("resources")) : undefined)}
       action={group ? t("Update {name}", { name }) : t("Add {name}", { name })}
     >
-      <p lang="en">{kind.description}</p>
+      <Said text={kind.description} />
       <div class="field-row">
         {!group && <Input label={t("Name")} required {...bind("companion")} />}
         <NumberInput label={t("Instances")} min={1} required {...bind("count")} />

@@ -1,6 +1,6 @@
 // The answer of a dry run: figures first, then the server's sentences.
 import type { Preview, Schema } from "../../api/types";
-import { t, translatedRule } from "../../i18n";
+import { t } from "../../i18n";
 import { bytes, money, number } from "../../i18n/format";
 import { Sentence } from "../../ui/sentences";
 
@@ -17,8 +17,8 @@ function rate(cost: Preview["cost"], period: "hourly" | "monthly", digits?: numb
   return before && before !== after ? `${before} → ${after}` : after;
 }
 
-/** These sentences list rules by name, which few readers need at first sight. */
-const listsRules = (sentence: string) => sentence.includes("by the rules");
+/** Few readers need these at first sight. */
+const isAboutWaits = (sentence: string) => /^(Each|The) (restart|removal) waits /.test(sentence);
 
 export function Consequences({ preview, ofCompanion }: { preview: Preview; ofCompanion?: boolean }) {
   const { nodes, data, cost, changes = [], consequences = [], holds = [] } = preview;
@@ -27,14 +27,14 @@ export function Consequences({ preview, ofCompanion }: { preview: Preview; ofCom
     [t(ofCompanion ? "Instances added" : "Nodes added"), nodes?.added],
     [t(ofCompanion ? "Instances removed" : "Nodes removed"), nodes?.removed],
     [t(ofCompanion ? "Instances that restart" : restarting), nodes && number(nodes.restarted)],
-    [t("Data that moves"), data && moved(data)],
+    [t("Data that moves"), data && (data.unknown || data.moved_bytes_max) && moved(data)],
+    [t("Data that is deleted"), data?.dropped_bytes && bytes(data.dropped_bytes)],
     [t("Per hour"), rate(cost, "hourly", 4)],
     [t("Per month"), rate(cost, "monthly")],
   ].filter(([, value]) => value);
-  const waits = new Set([
-    ...holds.map((hold) => translatedRule(hold.blocked_by ?? hold.rule) ?? hold.why),
-    ...consequences.filter(listsRules),
-  ]);
+  // A dry run has no offers; its fit says whether there is room.
+  const held = holds.filter(({ rule }) => rule !== "waits_for_offer").map(({ why }) => why);
+  const waits = new Set([...held, ...consequences.filter(isAboutWaits)]);
   return (
     <>
       {figures.length > 0 && (
@@ -48,9 +48,9 @@ export function Consequences({ preview, ofCompanion }: { preview: Preview; ofCom
         </dl>
       )}
       {cost && !cost.after.currency && <p class="quiet">{t("No price list applies.")}</p>}
-      <ul class="bullets quiet" lang="en">
-        {[...changes, ...consequences.filter((sentence) => !listsRules(sentence))].map((sentence) => (
-          <Sentence class="sentence" text={sentence} />
+      <ul class="bullets quiet">
+        {[...changes, ...consequences.filter((sentence) => !isAboutWaits(sentence))].map((sentence) => (
+          <Sentence text={sentence} />
         ))}
       </ul>
       {waits.size > 0 && (
@@ -58,7 +58,7 @@ export function Consequences({ preview, ofCompanion }: { preview: Preview; ofCom
           <summary>{t("What can delay it")}</summary>
           <ul class="bullets quiet">
             {[...waits].map((sentence) => (
-              <li>{sentence}</li>
+              <Sentence text={sentence} />
             ))}
           </ul>
         </details>

@@ -1,4 +1,4 @@
-import { engineOptions } from "../../api/engines";
+import { engineOptions, hasTiers } from "../../api/engines";
 import { useList } from "../../api/query";
 import type { Resources, Schema } from "../../api/types";
 import { t, type Label } from "../../i18n";
@@ -10,7 +10,7 @@ import { PageHead } from "../../ui/layout";
 import { securityText } from "../cluster/connection";
 import { engineNames, findEngine, useCatalogue } from "./catalogue";
 import { ChangeForm } from "./change_form";
-import { isSize, sizeFields, SizeInputs, sizeOf, type SizeFields } from "./size";
+import { adoptInto, isSize, sizeFields, SizeInputs, sizeOf, type SizeFields } from "./size";
 
 const SMALL: Resources = { cpus_milli: 1000, mem_mib: 2048, disk_mib: 10_240 };
 const SIZES: [Label, Resources][] = [
@@ -40,7 +40,11 @@ function Sizes({ value, onValue }: Binding<SizeFields>) {
           <label>
             <input type="radio" name="size" checked={isSize(value, size)} onChange={() => onValue(sizeFields(size))} />
             <strong>{t(label)}</strong>
-            <small>{resources(size)}</small>
+            {resources(size)
+              .split(" · ")
+              .map((amount) => (
+                <small>{amount}</small>
+              ))}
           </label>
         ))}
       </div>
@@ -67,7 +71,7 @@ function CreateForm({ tenants }: { tenants: string[] }) {
   const { name, tenant, version, disk_type, masters } = values;
   const securable = findEngine(catalogue.data, version)?.has_security ?? false;
   const security = securable && values.security;
-  const tiers = TIERS.filter(({ role }) => Number(values[role]) > 0);
+  const tiers = TIERS.filter(({ role }) => hasTiers(version) && Number(values[role]) > 0);
   const dataRole = tiers.length > 0 ? "hot" : "data";
   const data: Schema<"asked.NodeGroup"> = {
     name: "data",
@@ -85,6 +89,10 @@ function CreateForm({ tenants }: { tenants: string[] }) {
   const spec = { version, security, node_groups: [data, ...tierGroups, ...(masters ? [MASTERS] : [])] };
   const fieldOf = (group: string, field: string) =>
     `node_groups[${spec.node_groups.findIndex((one) => one.name === group)}].${field}`;
+  const adopt = (group: string) => {
+    if (group === "warm" || group === "cold") return adoptInto(bind(group), bindTierSize(group));
+    return group === "data" ? adoptInto(bind("count"), bind("resources")) : undefined;
+  };
   return (
     <ChangeForm
       route="create_cluster"
@@ -92,6 +100,7 @@ function CreateForm({ tenants }: { tenants: string[] }) {
       cluster={{ name }}
       body={name && version ? { name, tenant, spec } : undefined}
       action={t("Create cluster")}
+      adopt={adopt}
     >
       <Problem error={catalogue.error} />
       <Input label={t("Name")} hint={t("Lower-case letters, digits and hyphens.")} required {...bind("name")} />
@@ -113,17 +122,17 @@ function CreateForm({ tenants }: { tenants: string[] }) {
         {...bind("disk_type")}
       />
       <Checkbox label={t("Add three dedicated masters")} {...bind("masters")} />
-      <fieldset>
-        <legend>{t("Data tiers (optional)")}</legend>
-        <p class="quiet">
-          {t("For older indices, with OpenSearch or Elasticsearch 8 and later. The nodes above become the hot tier.")}
-        </p>
-        <div class="field-row">
-          {TIERS.map(({ role, count }) => (
-            <NumberInput label={t(count)} {...bind(role)} name={fieldOf(role, "count")} />
-          ))}
-        </div>
-      </fieldset>
+      {hasTiers(version) && (
+        <fieldset>
+          <legend>{t("Data tiers (optional)")}</legend>
+          <p class="quiet">{t("For older indices. The nodes above become the hot tier.")}</p>
+          <div class="field-row">
+            {TIERS.map(({ role, count }) => (
+              <NumberInput label={t(count)} {...bind(role)} name={fieldOf(role, "count")} />
+            ))}
+          </div>
+        </fieldset>
+      )}
       {tiers.map(({ role, size }) => (
         <SizeInputs key={role} label={t(size)} {...bindTierSize(role)} name={fieldOf(role, "resources")} />
       ))}

@@ -1,4 +1,5 @@
 // Replicas, and the policies that watch over them.
+import { useObservation } from "../../api/query";
 import { t } from "../../i18n";
 import { Notice } from "../../ui/feedback";
 import { Checkbox, Input, NumberInput, scaled, splitList, unscaled, useFields } from "../../ui/fields";
@@ -8,6 +9,10 @@ import { ChangeForm } from "./change_form";
 export function Replicas({ cluster }: ClusterProps) {
   const [values, bind] = useFields({ replicas: "", indices: "" });
   const replicas = scaled(values.replicas);
+  const indices = useObservation("list_shards", { cluster: cluster.name, limit: 1000 }, { ignoreEvents: true }).data
+    ?.items;
+  const present = [...new Set(indices?.map((index) => index.replicas))].sort((one, other) => one - other);
+  const currently = present.length > 0 ? t("Currently {count}.", { count: present.join(", ") }) : "";
   return (
     <ChangeForm
       route="set_replicas"
@@ -19,7 +24,7 @@ export function Replicas({ cluster }: ClusterProps) {
     >
       <NumberInput
         label={t("Replicas")}
-        hint={t("Copies of each shard besides the primary.")}
+        hint={`${t("Copies of each shard besides the primary.")} ${currently}`}
         required
         {...bind("replicas")}
       />

@@ -15,6 +15,7 @@ import { Companions } from "./companions";
 import { Copy, Release, Switch } from "./copies";
 import { Policies, Replicas } from "./data_safety";
 import { Delete, Protection, Undelete } from "./deletion";
+import { Labels } from "./labels";
 import { Restart } from "./life_cycle";
 import { Kibana, Proxies } from "./proxies";
 import { Scale } from "./scale";
@@ -26,27 +27,35 @@ const canHaveKibana = (cluster: Cluster) =>
 
 /** Without `fits`, a form is for every cluster that is not released. */
 const FORMS: (Tab & { Form: FunctionComponent<ClusterProps>; fits?: (cluster: Cluster) => boolean })[] = [
-  { id: "scale", label: "Scale", Form: Scale },
-  { id: "settings", label: "Settings", Form: Settings },
-  { id: "replicas", label: "Replicas", Form: Replicas },
-  { id: "policies", label: "Policies", Form: Policies },
-  { id: "plugins", label: "Plugins", Form: Plugins },
-  { id: "kibana", label: "Kibana", Form: Kibana, fits: canHaveKibana },
-  { id: "proxies", label: "Proxies", Form: Proxies, fits: () => true },
+  { id: "scale", label: "Scale", group: "Nodes", Form: Scale },
+  { id: "restart", label: "Restart", group: "Nodes", Form: Restart },
+  { id: "upgrade", label: "Upgrade", group: "Nodes", Form: Upgrade },
+  { id: "plugins", label: "Plugins", group: "Nodes", Form: Plugins },
+  { id: "settings", label: "Settings", group: "Configuration", Form: Settings },
+  { id: "replicas", label: "Replicas", group: "Configuration", Form: Replicas },
+  { id: "policies", label: "Policies", group: "Configuration", Form: Policies },
+  { id: "labels", label: "Labels", group: "Configuration", Form: Labels },
+  { id: "proxies", label: "Proxies", group: "Beside the cluster", Form: Proxies, fits: () => true },
+  { id: "kibana", label: "Kibana", group: "Beside the cluster", Form: Kibana, fits: canHaveKibana },
   {
     id: "companions",
     label: "Companions",
+    group: "Beside the cluster",
     Form: Companions,
     fits: (cluster) => !isReleased(cluster) || companionGroups(cluster).length > 0,
   },
-  { id: "upgrade", label: "Upgrade", Form: Upgrade },
-  { id: "copy", label: "Copy or standby", Form: Copy, fits: ({ following }) => !following },
-  { id: "switch", label: "Switch", Form: Switch, fits: isFollower },
-  { id: "release", label: "Release", Form: Release, fits: isFollower },
-  { id: "restart", label: "Restart", Form: Restart },
-  { id: "protection", label: "Protection", Form: Protection, fits: () => true },
-  { id: "undelete", label: "Undelete", Form: Undelete, fits: ({ deleted }) => deleted !== undefined },
-  { id: "delete", label: "Delete", Form: Delete, fits: () => true },
+  { id: "copy", label: "Copy or standby", group: "Life cycle", Form: Copy, fits: ({ following }) => !following },
+  { id: "switch", label: "Switch", group: "Life cycle", Form: Switch, fits: isFollower },
+  { id: "release", label: "Release", group: "Life cycle", Form: Release, fits: isFollower },
+  { id: "protection", label: "Protection", group: "Life cycle", Form: Protection, fits: () => true },
+  {
+    id: "undelete",
+    label: "Undelete",
+    group: "Life cycle",
+    Form: Undelete,
+    fits: ({ deleted }) => deleted !== undefined,
+  },
+  { id: "delete", label: "Delete", group: "Life cycle", Form: Delete, fits: () => true },
 ];
 
 export default function Changes({ cluster, part }: ClusterProps & { part?: string }) {

@@ -23,7 +23,7 @@ export function OpenSwitch({ cluster }: ClusterProps) {
         aria-checked={open}
         onClick={() => setRoute(open ? "suspend_cluster" : "resume_cluster")}
       >
-        {t("Cluster open")}
+        {open ? t("Cluster open") : t("Cluster closed")}
       </button>
       {route && (
         <Dialog title={`${action} · ${cluster.name}`} onClose={() => setRoute(undefined)}>

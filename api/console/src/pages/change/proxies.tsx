@@ -1,6 +1,7 @@
 // Proxies, and Kibana behind them.
 import { t } from "../../i18n";
 import { href } from "../../router";
+import { Copyable } from "../../ui/copy";
 import { Empty, Loaded } from "../../ui/feedback";
 import { Input, NumberInput, Rows, Select, splitList, useFields } from "../../ui/fields";
 import { companionCount, groupsOf, isSecured, type ClusterProps } from "../cluster/model";
@@ -26,7 +27,17 @@ export function Kibana({ cluster }: ClusterProps) {
       </ChangeForm>
     );
   }
-  if (!fitting) return <Loaded query={catalogue}>{() => <Empty title={t("The catalogue has no Kibana.")} />}</Loaded>;
+  if (!fitting)
+    return (
+      <Loaded query={catalogue}>
+        {() => (
+          <Empty title={t("The catalogue has no Kibana.")}>
+            <p>{t("An administrator adds one under [[kibana]] in the server's configuration. In the demo:")}</p>
+            <Copyable block text=".ci/demo --with-kibana" />
+          </Empty>
+        )}
+      </Loaded>
+    );
   if (companionCount(cluster, "proxy") === 0) {
     return (
       <Empty title={t("Kibana is reached through the cluster's proxies.")}>

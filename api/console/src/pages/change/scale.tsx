@@ -6,7 +6,7 @@ import { bindParam } from "../../ui/filters";
 import { companionGroups, elasticsearchGroups, holdsData, type ClusterProps } from "../cluster/model";
 import { ChangeForm } from "./change_form";
 import { Companions } from "./companions";
-import { isSize, sizeFields, SizeInputs, sizeOf } from "./size";
+import { adoptInto, isSize, sizeFields, SizeInputs, sizeOf } from "./size";
 
 function ScaleGroup({ cluster, group }: ClusterProps & { group: NodeGroup }) {
   const [values, bind] = useFields({ count: String(group.count), resources: sizeFields(group.resources) });
@@ -18,6 +18,7 @@ function ScaleGroup({ cluster, group }: ClusterProps & { group: NodeGroup }) {
       route={resized ? "resize_cluster" : "scale_cluster"}
       params={{ cluster: cluster.name }}
       cluster={cluster}
+      adopt={(name) => (name === group.name ? adoptInto(bind("count"), bind("resources")) : undefined)}
       body={values.count && (resized || count !== group.count) ? body : undefined}
       action={resized ? t("Resize {count} {node|nodes}", { count }) : t("Scale to {count} {node|nodes}", { count })}
     >

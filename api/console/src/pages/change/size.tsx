@@ -2,6 +2,7 @@
 import type { Resources } from "../../api/types";
 import { t } from "../../i18n";
 import { NumberInput, scaled, unscaled, type Binding } from "../../ui/fields";
+import type { Adopt } from "./fit";
 
 export type SizeFields = Record<keyof Resources, string>;
 
@@ -43,3 +44,9 @@ export function SizeInputs({ label, name, value, onValue }: { label: string } & 
     </fieldset>
   );
 }
+
+/** For a group whose count and size are these fields of a form. */
+export const adoptInto = (count: Binding, size: Binding<SizeFields>): Adopt => ({
+  count: (nodes) => count.onValue(String(nodes)),
+  resources: (resources) => size.onValue(sizeFields(resources)),
+});

@@ -4,7 +4,7 @@ import { compareVersions, engineOptions, engineTitle, productOf } from "../../ap
 import { t } from "../../i18n";
 import { Empty, Loaded } from "../../ui/feedback";
 import { Select, useFields } from "../../ui/fields";
-import type { ClusterProps } from "../cluster/model";
+import { writableRepositories, type ClusterProps } from "../cluster/model";
 import { engineNames, findEngine, useCatalogue } from "./catalogue";
 import { ChangeForm } from "./change_form";
 
@@ -17,7 +17,7 @@ export function Upgrade({ cluster }: ClusterProps) {
     ...names.filter((name) => productOf(name) === productOf(current) && compareVersions(name, current) > 0),
     ...names.filter((name) => productOf(name) !== productOf(current)),
   ];
-  const repositories = cluster.repositories.filter(({ read_only }) => !read_only).map(({ name }) => name);
+  const repositories = writableRepositories(cluster);
   const [values, bind] = useFields({ version: targets[0] ?? "", repository: repositories[0] ?? "" });
   return (
     <Loaded query={catalogue}>

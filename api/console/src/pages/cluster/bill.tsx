@@ -31,11 +31,12 @@ export function Bill({ name }: { name: string }) {
   );
   const hours = month.data?.totals.reduce((sum, line) => sum + (line.hours.cluster ?? 0), 0);
   const facts: Column<Quote>[] = [
-    share(t("Time this month"), "cluster", () => (hours === undefined ? NONE : duration(hours * 3_600_000))),
+    { label: t("Time this month"), text: () => (hours === undefined ? NONE : duration(hours * 3_600_000)) },
     share(t("CPU"), "cpu", (quote) => cores(quote.cpus_milli)),
     share(t("Memory"), "memory", (quote) => mebibytes(quote.mem_mib)),
     share(t("Storage"), "storage", (quote) => mebibytes(quote.storage_mib)),
     share(t("SSD"), "ssd", (quote) => mebibytes(quote.ssd_mib)),
+    { label: t("Cluster fee a month"), text: (quote) => money(quote.monthly_by_kind?.cluster ?? 0, quote.currency) },
     { label: t("High availability"), text: (quote) => `× ${number(quote.high_availability_permille / 1000, 3)}` },
     { label: t("Per hour"), text: (quote) => money(quote.hourly, quote.currency, 4) },
     { label: t("Per month"), text: (quote) => money(quote.monthly, quote.currency) },

@@ -4,6 +4,7 @@ import { useQuery } from "../../api/query";
 import type { Cluster, Schema } from "../../api/types";
 import { t } from "../../i18n";
 import { list, number } from "../../i18n/format";
+import { said } from "../../i18n/server";
 import { href } from "../../router";
 import { Section } from "../../ui/layout";
 import { Status } from "../../ui/status";
@@ -33,8 +34,8 @@ function Details({ companion, form }: { companion: Companion; form?: string }) {
         ({ node, healthy, failure, why }) =>
           !healthy &&
           (failure || why) && (
-            <p key={node} class="small" lang="en">
-              {node}: {failure || why}
+            <p key={node} class="small">
+              {node}: {said(failure || why)}
             </p>
           ),
       )}
@@ -47,8 +48,10 @@ export function Companions({ cluster, today }: ClusterProps) {
   const query = useQuery("list_companions", { cluster: cluster.name }, { everyMs: 5000, skip: groups.length === 0 });
   const form = may("set_companion") ? `/clusters/${cluster.name}/change/companions` : undefined;
   const kibanaUrl = cluster.endpoints.find(({ serves }) => serves)?.kibana_url;
-  const kibana = (one: Cluster) => (companionCount(one, "kibana") > 0 ? t("Installed") : t("Not installed"));
-  const facts: Column<Cluster>[] = [{ label: t("Proxies"), text: (one) => number(companionCount(one, "proxy")) }];
+  const kibana = (one: Cluster) => (companionCount(one, "kibana") > 0 ? t("Installed") : undefined);
+  const facts: Column<Cluster>[] = [
+    { label: t("Proxies"), text: (one) => number(companionCount(one, "proxy") || undefined) },
+  ];
   if (!isSecured(cluster))
     facts.push({ label: t("Proxy users"), text: ({ spec }) => list(spec?.access?.users.map(({ name }) => name)) });
   if (!isSecured(cluster) && !isReleased(cluster))
@@ -79,7 +82,7 @@ export function Companions({ cluster, today }: ClusterProps) {
       title={t("Companions")}
       actions={form && !isReleased(cluster) && <a href={href(form)}>{t("Add a companion")}</a>}
     >
-      <Facts of={cluster} today={today} facts={facts} />
+      <Facts of={cluster} today={today} facts={facts} none={t("No proxies, Kibana or other companions.")} />
     </Section>
   );
 }

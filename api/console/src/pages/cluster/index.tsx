@@ -18,6 +18,7 @@ import { isReleased, isSetAside, phaseOf, type ClusterProps } from "./model";
 import { NodeLogs } from "./node_logs";
 import { Overview } from "./overview";
 import { Shards } from "./shards";
+import { Timeline } from "./timeline";
 
 const Cost = ({ name }: { name: string }) => (
   <>
@@ -27,28 +28,64 @@ const Cost = ({ name }: { name: string }) => (
 );
 
 const TABS: (Tab & { needs: Route; View: FunctionComponent<ClusterProps & { part?: string }> })[] = [
-  { id: "overview", label: "Overview", needs: "get_cluster", View: Overview },
-  { id: "metrics", label: "Metrics", needs: "get_signals", View: lazy(() => import("../monitoring/metrics")) },
-  { id: "advice", label: "Advice", needs: "get_advice", View: lazy(() => import("../monitoring/advice")) },
-  { id: "shards", label: "Shards", needs: "list_shards", View: Shards },
-  { id: "security", label: "Security", needs: "get_security", View: lazy(() => import("./security")) },
-  { id: "change", label: "Change", needs: "scale_cluster", View: lazy(() => import("../change")) },
+  { id: "overview", label: "Overview", group: "Watch", needs: "get_cluster", View: Overview },
+  { id: "timeline", label: "Timeline", group: "Watch", needs: "get_timeline", View: Timeline },
+  {
+    id: "metrics",
+    label: "Metrics",
+    group: "Watch",
+    needs: "get_signals",
+    View: lazy(() => import("../monitoring/metrics")),
+  },
+  {
+    id: "advice",
+    label: "Advice",
+    group: "Watch",
+    needs: "get_advice",
+    View: lazy(() => import("../monitoring/advice")),
+  },
+  { id: "nodes", label: "Node logs", group: "Watch", needs: "node_log", View: NodeLogs },
+  { id: "indices", label: "Indices", group: "Data", needs: "list_shards", View: lazy(() => import("../data/indices")) },
+  { id: "shards", label: "Shards", group: "Data", needs: "list_shards", View: Shards },
+  {
+    id: "snapshots",
+    label: "Snapshots",
+    group: "Data",
+    needs: "list_snapshots",
+    View: lazy(() => import("../data/snapshots")),
+  },
+  { id: "change", label: "Change", group: "Manage", needs: "scale_cluster", View: lazy(() => import("../change")) },
   {
     id: "autoscaling",
     label: "Autoscaling",
+    group: "Manage",
     needs: "get_autoscaling",
     View: lazy(() => import("../monitoring/autoscaling")),
   },
-  { id: "log", label: "Log", needs: "list_audit", View: ({ cluster }) => <Log cluster={cluster.name} /> },
-  { id: "nodes", label: "Node logs", needs: "node_log", View: NodeLogs },
-  { id: "cost", label: "Cost", needs: "get_costs", View: ({ cluster }) => <Cost name={cluster.name} /> },
+  { id: "security", label: "Security", group: "Manage", needs: "get_security", View: lazy(() => import("./security")) },
+  {
+    id: "cost",
+    label: "Cost",
+    group: "Records",
+    needs: "get_costs",
+    View: ({ cluster }) => <Cost name={cluster.name} />,
+  },
+  {
+    id: "log",
+    label: "Audit",
+    group: "Records",
+    needs: "list_audit",
+    View: ({ cluster }) => <Log cluster={cluster.name} />,
+  },
 ];
 
 export default function ClusterPage({ name, tab, part }: { name: string; tab?: string; part?: string }) {
   const query = useQuery("get_cluster", { cluster: name });
   const { data: cluster, today } = query;
   const hidden =
-    cluster && (isReleased(cluster) || cluster.deleted) ? ["advice", "shards", "security", "autoscaling"] : [];
+    cluster && (isReleased(cluster) || cluster.deleted)
+      ? ["advice", "indices", "shards", "snapshots", "security", "autoscaling"]
+      : [];
   const tabs = TABS.filter(({ id, needs }) => may(needs) && !hidden.includes(id));
   // Whoever may not change the cluster, or has just gone to the past, sees its overview.
   const current = currentTab(tabs, tab === "change" && !may("scale_cluster") ? undefined : tab);
@@ -60,7 +97,7 @@ export default function ClusterPage({ name, tab, part }: { name: string; tab?: s
         above={
           <>
             <a href={href("/clusters")}>{t("Clusters")}</a>
-            {cluster && <a href={href("/clusters", { tenant: cluster.tenant })}>{cluster.tenant}</a>}
+            {cluster && <a href={href("/clusters", { tenant: cluster.tenant })}>{t("Tenant {tenant}", cluster)}</a>}
           </>
         }
         status={

@@ -90,3 +90,6 @@ export function nodeState({ task, removing, restart, failure, place }: ClusterNo
       return ["idle", "Stopped"];
   }
 }
+
+export const writableRepositories = ({ repositories }: Cluster) =>
+  repositories.filter(({ read_only }) => !read_only).map(({ name }) => name);

@@ -2,15 +2,17 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { useObservation } from "../../api/query";
 import { t } from "../../i18n";
-import { choiceParam, param } from "../../router";
+import { choiceParam, param, setParams } from "../../router";
 import { Empty, Loaded, Notice } from "../../ui/feedback";
-import { Checkbox, optionsOf, Segments, Select } from "../../ui/fields";
+import { Checkbox, optionsOf, Segments, Select, type Option } from "../../ui/fields";
 import { bindParam, TextFilter } from "../../ui/filters";
 import { Time } from "../../ui/layout";
 import type { ClusterProps } from "./model";
 
 /** Elasticsearch runs in the foreground and writes its log to stdout. */
 const STREAMS = { stdout: "Log (stdout)", stderr: "Errors (stderr)" } as const;
+
+const PREVIOUS = "previous";
 
 function severity(line: string): string | undefined {
   if (/\b(ERROR|FATAL)\b|Exception\b/.test(line)) return "bad";
@@ -42,9 +44,14 @@ function Lines({ lines }: { lines: string[] }) {
   );
 }
 
-function Tail({ cluster, node, lines }: { cluster: string; node: string; lines: number }) {
+function Tail({ cluster, node, lines, process }: { cluster: string; node: string; lines: number; process: string }) {
   const [live, setLive] = useState(true);
-  const query = useObservation("node_log", { cluster, node, lines }, { everyMs: 2000, skip: !live });
+  const which = process === PREVIOUS ? { previous: true } : { task: process };
+  const query = useObservation(
+    "node_log",
+    { cluster, node, lines, ...which },
+    { everyMs: process ? 600_000 : 2000, skip: !live },
+  );
   const stream = choiceParam("stream", STREAMS) ?? "stdout";
   const wanted = param("text").toLowerCase();
   return (
@@ -61,7 +68,7 @@ function Tail({ cluster, node, lines }: { cluster: string; node: string; lines: 
           )}
           <div class="row spread">
             <Segments label={t("Source")} options={optionsOf(STREAMS)} {...bindParam("stream", stream)} />
-            <Checkbox label={t("Live")} value={live} onValue={setLive} />
+            {!process && <Checkbox label={t("Live")} value={live} onValue={setLive} />}
           </div>
           <Lines key={stream} lines={all.filter((line) => line.toLowerCase().includes(wanted))} />
         </div>
@@ -74,15 +81,33 @@ export function NodeLogs({ cluster }: ClusterProps) {
   const names = cluster.nodes.filter(({ task }) => task).map(({ name }) => name);
   const node = bindParam("node", names[0]);
   const lines = bindParam("lines", "200");
-  if (names.length === 0) return <Empty title={t("No node has started yet.")} />;
+  const task = param("task");
+  const processes: Option[] = [
+    ["", t("The present one")],
+    [PREVIOUS, t("The one before")],
+  ];
+  if (task && task !== PREVIOUS) processes.push([task, t("The one that ended")]);
+  if (names.length === 0 && !task) return <Empty title={t("No node has started yet.")} />;
   return (
     <>
       <div class="filters">
         <TextFilter name="text" label={t("Search")} />
-        <Select label={t("Node")} options={names} {...node} />
+        <Select
+          label={t("Node")}
+          options={names}
+          value={node.value}
+          onValue={(name) => setParams({ node: name, task: "" })}
+        />
+        <Select label={t("Process")} options={processes} {...bindParam("task")} />
         <Select label={t("Lines")} options={["50", "200", "1000"]} {...lines} />
       </div>
-      <Tail key={`${node.value} ${lines.value}`} cluster={cluster.name} node={node.value} lines={Number(lines.value)} />
+      <Tail
+        key={`${node.value} ${lines.value} ${task}`}
+        process={task}
+        cluster={cluster.name}
+        node={node.value}
+        lines={Number(lines.value)}
+      />
     </>
   );
 }

@@ -1,13 +1,42 @@
 // The nodes of a cluster as tiles, by group.
-import type { ClusterNode, NodeGroup } from "../../api/types";
+import { useObservation } from "../../api/query";
+import type { ClusterNode, NodeGroup, Schema } from "../../api/types";
 import { t } from "../../i18n";
-import { list, resources } from "../../i18n/format";
+import { list, NONE, percent, resources } from "../../i18n/format";
 import { href } from "../../router";
+import { optionsOf } from "../../ui/fields";
 import { Status } from "../../ui/status";
 import { Since } from "../../ui/table";
 import { groupsOf, NODE_ROLES, nodeAddress, nodeState, type ClusterProps } from "./model";
 
-function Tile({ cluster, today, node }: ClusterProps & { node: ClusterNode }) {
+type Usage = Schema<"node">["usage"];
+
+const LOADS = { heap_ratio: "Heap", disk_ratio: "Disk", cpu_ratio: "CPU" } as const;
+const HIGH = 0.85;
+
+function Load({ usage }: { usage: Usage }) {
+  if (!usage) return null;
+  return (
+    <dl class="load">
+      {optionsOf(LOADS).map(([key, label]) => (
+        <div>
+          <dt>{label}</dt>
+          <dd class={(usage[key] ?? 0) >= HIGH ? "invalid" : undefined}>
+            {usage[key] === undefined ? NONE : percent(Math.round(usage[key] * 100) / 100)}
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+function Tile({
+  cluster,
+  today,
+  node,
+  usage,
+  isElected,
+}: ClusterProps & { node: ClusterNode; usage: Usage; isElected: boolean }) {
   const [tone, label] = nodeState(node);
   const later = today?.nodes.find(({ name }) => name === node.name);
   return (
@@ -19,6 +48,15 @@ function Tile({ cluster, today, node }: ClusterProps & { node: ClusterNode }) {
         <Status tone={tone}>{t(label)}</Status>
       </div>
       <code class="quiet">{list([nodeAddress(node), node.place?.zone])}</code>
+      <Load usage={usage} />
+      <div class="row small">
+        {isElected && <span class="tag">{t("Elected master")}</span>}
+        {node.attempt > 1 && (
+          <a href={href(`/clusters/${cluster.name}/timeline`, { node: node.name })}>
+            {t("{count} {restart|restarts}", { count: node.attempt - 1 })}
+          </a>
+        )}
+      </div>
       {today && <Since then={t(label)} today={t(later ? nodeState(later)[1] : "Removed")} />}
     </li>
   );
@@ -26,8 +64,10 @@ function Tile({ cluster, today, node }: ClusterProps & { node: ClusterNode }) {
 
 const sizeOf = (group?: NodeGroup) => group && `${group.count} × ${resources(group.resources)}`;
 
-export function Nodes(props: ClusterProps) {
+export function Nodes({ master, ...props }: ClusterProps & { master?: string }) {
   const { cluster, today } = props;
+  const measured = useObservation("list_cluster_nodes", { cluster: cluster.name }, { everyMs: 10_000 }).data?.items;
+  const usages = new Map(measured?.map(({ name, usage }) => [name, usage]));
   const groups = groupsOf(cluster).map((group) => {
     const nodes = cluster.nodes.filter((node) => node.group === group.name);
     if (group.count === 0 && nodes.length === 0) return null;
@@ -46,7 +86,13 @@ export function Nodes(props: ClusterProps) {
         </div>
         <ul class="tiles">
           {nodes.map((node) => (
-            <Tile key={node.name} node={node} {...props} />
+            <Tile
+              key={node.name}
+              node={node}
+              usage={usages.get(node.name)}
+              isElected={node.name === master}
+              {...props}
+            />
           ))}
         </ul>
       </div>

@@ -5,6 +5,7 @@ import type { Cluster, Schema } from "../../api/types";
 import { t } from "../../i18n";
 import { bytes, duration, list, time } from "../../i18n/format";
 import { href } from "../../router";
+import { Notice } from "../../ui/feedback";
 import { Section, Time } from "../../ui/layout";
 import { Facts, type Column } from "../../ui/table";
 import { KeptData } from "../kept/table";
@@ -67,13 +68,27 @@ function policyText(policies?: Schema<"model.Policies">): string {
   ]);
 }
 
-function Summary({ cluster, today }: ClusterProps) {
-  const silent = cluster.phase !== "running" || (cluster.health?.status ?? "unknown") === "unknown";
-  const shards = useObservation(
-    "list_shards",
-    { cluster: cluster.name, limit: 1 },
-    { skip: silent, ignoreEvents: true },
+/** What is not as it should be stands out, and leads to how it came about. */
+function Health({ cluster }: ClusterProps) {
+  const status = cluster.health?.status;
+  const serves = cluster.phase === "running" && cluster.bootstrapped && !isReleased(cluster);
+  return (
+    <div role="status">
+      {serves && status !== "green" ? (
+        <Notice tone={status === "yellow" ? "warn" : "bad"}>
+          <div class="row spread">
+            <p class="lead">{healthSentence(cluster)}</p>
+            <a href={href(`/clusters/${cluster.name}/timeline`)}>{t("See what happened")}</a>
+          </div>
+        </Notice>
+      ) : (
+        <p class="lead">{healthSentence(cluster)}</p>
+      )}
+    </div>
   );
+}
+
+function Summary({ cluster, today, dataBytes }: ClusterProps & { dataBytes?: number }) {
   const facts: Column<Cluster>[] = [
     { label: t("Version"), text: ({ spec }) => engineTitle(spec?.version) },
     { label: t("Nodes"), text: nodeCount },
@@ -87,7 +102,7 @@ function Summary({ cluster, today }: ClusterProps) {
               missing: health.unassigned_shards,
             }),
     },
-    { label: t("Data"), view: () => bytes(shards.data?.data_bytes) },
+    { label: t("Data"), view: () => bytes(dataBytes) },
     { label: t("Created"), view: ({ created_at }) => <Time at={created_at} /> },
     { label: t("Labels"), text: ({ labels }) => list(labels.map(({ key, value }) => `${key}=${value}`)) },
   ];
@@ -116,32 +131,44 @@ function Configuration({ cluster, today }: ClusterProps) {
   ];
   return (
     <Section title={t("Configuration")}>
-      <Facts of={cluster} today={today} facts={facts} />
+      <Facts of={cluster} today={today} facts={facts} none={t("No plugins, policies or node settings.")} />
     </Section>
   );
 }
 
 /** What a deleted cluster does not have. */
 function Parts(props: ClusterProps) {
+  const { name, phase, health } = props.cluster;
   const released = isReleased(props.cluster);
+  const silent = phase !== "running" || (health?.status ?? "unknown") === "unknown";
+  const seen = useObservation(
+    "list_shards",
+    { cluster: name, limit: 1 },
+    { skip: silent || released, ignoreEvents: true },
+  );
+  const shards = silent ? undefined : seen.data;
   return (
     <>
       <div class="columns">
-        {released ? <Companions {...props} /> : <Summary {...props} />}
+        {released ? <Companions {...props} /> : <Summary {...props} dataBytes={shards?.data_bytes} />}
         <Connection {...props} />
       </div>
       <Section
         title={t("Nodes")}
         actions={
-          may("scale_cluster") &&
           !released && (
-            <a class="button" href={href(`/clusters/${props.cluster.name}/change/scale`)}>
-              {t("Scale")}
-            </a>
+            <>
+              <a href={href(`/clusters/${name}/metrics`)}>{t("Dashboard")}</a>
+              {may("scale_cluster") && (
+                <a class="button" href={href(`/clusters/${name}/change/scale`)}>
+                  {t("Scale")}
+                </a>
+              )}
+            </>
           )
         }
       >
-        <Nodes {...props} />
+        <Nodes {...props} master={shards?.master} />
       </Section>
       {!released && (
         <div class="columns">
@@ -162,9 +189,7 @@ export function Overview(props: ClusterProps) {
   return (
     <>
       <div class="stack">
-        <p class="lead" role="status">
-          {healthSentence(props.cluster)}
-        </p>
+        <Health {...props} />
         {operations.map((id) => (
           <OperationLine key={id} id={id} />
         ))}

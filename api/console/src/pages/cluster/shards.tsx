@@ -7,6 +7,7 @@ import { param } from "../../router";
 import { Loaded, Notice } from "../../ui/feedback";
 import { TextFilter } from "../../ui/filters";
 import { pageCursor, Pager } from "../../ui/pager";
+import { Said } from "../../ui/sentences";
 import { Table, type Column } from "../../ui/table";
 import type { ClusterProps } from "./model";
 
@@ -96,7 +97,11 @@ export function Shards({ cluster }: ClusterProps) {
       <Loaded query={query}>
         {(shards) => (
           <>
-            {shards.unassigned_because && <Notice tone="warn">{shards.unassigned_because}</Notice>}
+            {shards.unassigned_because && (
+              <Notice tone="warn">
+                <Said text={shards.unassigned_because} />
+              </Notice>
+            )}
             <Table
               label={t("Shards")}
               columns={columns(shards)}

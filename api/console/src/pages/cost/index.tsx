@@ -3,7 +3,9 @@ import { t } from "../../i18n";
 import { currentTab, NotFound, PageHead, Tabs, type Tab } from "../../ui/layout";
 import { Bills } from "./bills";
 import { Budgets } from "./budgets";
+import { ExportsPage } from "./exports";
 import { Invoices } from "./invoices";
+import { Terms } from "./terms";
 import { Usage } from "./usage";
 
 const TABS: (Tab & { View: FunctionComponent })[] = [
@@ -11,6 +13,8 @@ const TABS: (Tab & { View: FunctionComponent })[] = [
   { id: "budgets", label: "Budgets", View: Budgets },
   { id: "bills", label: "Monthly charges", View: Bills },
   { id: "invoices", label: "Invoices", View: Invoices },
+  { id: "terms", label: "Billing terms", View: Terms },
+  { id: "exports", label: "Exports", View: ExportsPage },
 ];
 
 export default function CostPage({ tab }: { tab?: string }) {

@@ -7,12 +7,13 @@ import { money, monthName } from "../../i18n/format";
 import { param } from "../../router";
 import { ConfirmButton } from "../../ui/confirm";
 import { DialogButton } from "../../ui/dialog";
+import { Notice } from "../../ui/feedback";
 import { Select, useFields } from "../../ui/fields";
 import { ChoiceFilter, TenantFilter, useTenantNames } from "../../ui/filters";
 import { Form } from "../../ui/form";
 import { PagedTable } from "../../ui/paged_table";
 import { pageCursor } from "../../ui/pager";
-import { recentMonths } from "./period";
+import { addDays, recentMonths } from "./period";
 
 const pastMonths = () =>
   recentMonths()
@@ -21,15 +22,29 @@ const pastMonths = () =>
 
 function IssueForm() {
   const tenants = useTenantNames();
-  const months = pastMonths();
-  const [values, bind] = useFields({ tenant: param("tenant") || (tenants[0] ?? ""), month: months[0]?.[0] ?? "" });
+  const [{ tenant }, bindTenant] = useFields({ tenant: param("tenant") || (tenants[0] ?? "") });
+  const creation = useQuery(
+    "list_audit",
+    { tenant, action: "create_tenant", limit: 1 },
+    { ignoreEvents: true, skip: !tenant },
+  );
+  // A day earlier, since its months may be those of a time zone behind UTC.
+  const since = addDays(creation.data?.items[0]?.at.slice(0, 10) ?? "2000-01-01", -1).slice(0, 7);
+  const months = pastMonths().filter(([month]) => month >= since);
+  const [chosen, bind] = useFields({ month: "" });
+  const month = months.find(([one]) => one === chosen.month)?.[0] ?? months[0]?.[0];
   return (
-    <Form action={t("Issue invoice")} onSubmit={() => send("close_invoice", {}, values)}>
+    <Form
+      action={t("Issue invoice")}
+      disabled={!month || creation.loading}
+      onSubmit={() => send("close_invoice", {}, { tenant, month })}
+    >
       <p class="quiet">{t("This closes the month for good. Months are closed in order.")}</p>
       <div class="field-row">
-        <Select label={t("Tenant")} options={tenants} {...bind("tenant")} />
-        <Select label={t("Month")} options={months} {...bind("month")} />
+        <Select label={t("Tenant")} options={tenants} {...bindTenant("tenant")} />
+        {month && <Select<string> label={t("Month")} options={months} {...bind("month")} value={month} />}
       </div>
+      {!month && <Notice>{t("This tenant's first month is not over yet.")}</Notice>}
     </Form>
   );
 }

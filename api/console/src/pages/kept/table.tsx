@@ -7,6 +7,7 @@ import { href } from "../../router";
 import { DialogButton } from "../../ui/dialog";
 import { Notice } from "../../ui/feedback";
 import { Section, Time } from "../../ui/layout";
+import { Said } from "../../ui/sentences";
 import { Status } from "../../ui/status";
 import { Table, type Column, type TableProps } from "../../ui/table";
 import { ChangeForm } from "../change/change_form";
@@ -73,7 +74,7 @@ function columns(ofOneCluster: boolean): Column<Kept>[] {
   return [
     ...(ofOneCluster ? [] : [owner]),
     { label: t("Name"), wrap: true, view: Subject },
-    { label: t("Reason"), wrap: true, view: ({ why }) => <span lang="en">{why}</span> },
+    { label: t("Reason"), wrap: true, view: ({ why }) => <Said text={why} /> },
     { label: t("Disk"), numeric: true, text: ({ volume }) => (volume ? mebibytes(volume.resources?.disk_mib) : NONE) },
     {
       label: t("Kept until"),

@@ -9,10 +9,7 @@ export default function EventPage({ seq }: { seq: number }) {
   const query = useQuery("get_event_trace", { event: seq }, { ignoreEvents: true });
   return (
     <>
-      <PageHead
-        title={t("Event {seq}", { seq: String(seq) })}
-        above={<a href={href("/log")}>{t("Operation log")}</a>}
-      />
+      <PageHead title={t("Event {seq}", { seq: String(seq) })} above={<a href={href("/log")}>{t("Audit")}</a>} />
       <Timeline query={query} />
     </>
   );

@@ -5,12 +5,14 @@ import { useQuery } from "../../api/query";
 import type { Schema } from "../../api/types";
 import { labelOf, locale, t } from "../../i18n";
 import { exactDuration, NONE } from "../../i18n/format";
+import { said } from "../../i18n/server";
 import { choiceParam, href, hrefWith, moment, param, setParams } from "../../router";
 import { Loaded } from "../../ui/feedback";
 import { Checkbox, Input, optionsOf } from "../../ui/fields";
-import { bindParam, ChoiceFilter, TenantFilter, TextFilter } from "../../ui/filters";
+import { bindParam, ChoiceFilter, Filters, TenantFilter, TextFilter } from "../../ui/filters";
 import { PageHead, Time } from "../../ui/layout";
 import { pageCursor, Pager } from "../../ui/pager";
+import { Said } from "../../ui/sentences";
 import { OUTCOMES, State, stateText } from "../../ui/status";
 import { Table, type Column } from "../../ui/table";
 import { actionOf, ACTIONS, sentenceOf } from "../operations/sentences";
@@ -29,7 +31,7 @@ function midnight(day: string, later = 0): string | undefined {
 function Values({ entry: { action, tenant, request, before, after } }: { entry: Entry }) {
   if (action !== "set_retention") return <>{`${before} → ${after || NONE}`}</>;
   const text = (seconds: unknown) => (seconds ? exactDuration(Number(seconds)) : t("not kept"));
-  return <span lang={locale()}>{`${tenant}: ${text(request?.keep_s_before)} → ${text(request?.keep_s_after)}`}</span>;
+  return <>{`${tenant}: ${text(request?.keep_s_before)} → ${text(request?.keep_s_after)}`}</>;
 }
 
 function Change({ entry }: { entry: Entry }) {
@@ -41,22 +43,18 @@ function Change({ entry }: { entry: Entry }) {
   return (
     <>
       {may("get_trace") ? (
-        <a class="name" href={trace}>
+        <a class="name" href={trace} title={entry.url && `${entry.method} ${entry.url}`}>
           {sentence}
         </a>
       ) : (
         <strong>{sentence}</strong>
       )}
       {entry.reason && <q>{entry.reason}</q>}
-      <p class="quiet small" lang="en">
-        {entry.url && <code>{`${entry.method} ${entry.url}`}</code>}{" "}
-        {entry.before ? <Values entry={entry} /> : !isOperation && entry.change}
+      <p class="quiet small">
+        {entry.url && entry.action === "request" && <code>{`${entry.method} ${entry.url}`}</code>}{" "}
+        {entry.before ? <Values entry={entry} /> : !isOperation && said(entry.change)}
       </p>
-      {wentWrong && (
-        <p class="invalid small sentence words" lang="en">
-          {entry.detail}
-        </p>
-      )}
+      {wentWrong && <Said class="invalid small words" text={entry.detail} />}
     </>
   );
 }
@@ -107,7 +105,7 @@ export function Log({ cluster }: { cluster?: string }) {
   const actions = optionsOf(ACTIONS).sort(([, one], [, other]) => one.localeCompare(other, locale()));
   return (
     <>
-      <div class="filters">
+      <Filters>
         <TextFilter name="text" label={t("Search")} placeholder={t("Setting, reason, error…")} />
         <TextFilter name="user" label={t("Person")} placeholder={t("User name")} />
         {!cluster && <TenantFilter />}
@@ -115,7 +113,7 @@ export function Log({ cluster }: { cluster?: string }) {
         <ChoiceFilter name="outcome" label={t("Result")} options={optionsOf(OUTCOMES)} />
         <Input type="date" label={t("From")} {...bindParam("from")} />
         <Input type="date" label={t("To")} {...bindParam("to")} />
-      </div>
+      </Filters>
       <div class="stack tight entries">
         <div class="row spread">
           <Checkbox
@@ -140,7 +138,7 @@ export function Log({ cluster }: { cluster?: string }) {
                 </p>
               )}
               <Table
-                label={t("Log")}
+                label={t("Audit")}
                 columns={columns(Boolean(cluster))}
                 rows={page.items}
                 id={({ seq }) => seq}
@@ -160,7 +158,7 @@ export function Log({ cluster }: { cluster?: string }) {
 export default function LogPage() {
   return (
     <>
-      <PageHead title={t("Operation log")} />
+      <PageHead title={t("Audit")} hint={t("Who asked for what, and what came of it.")} />
       <Log />
     </>
   );

@@ -9,11 +9,11 @@ import { href } from "../../router";
 import { Loaded, Notice } from "../../ui/feedback";
 import { Checkbox } from "../../ui/fields";
 import { Section } from "../../ui/layout";
-import { Prose } from "../../ui/sentences";
+import { Said } from "../../ui/sentences";
 
 type Event = Schema<"trace_node">;
 
-/** Bookkeeping. Like waits of less than a second, it is shown on request. */
+/** Bookkeeping. Like waits of less than 5 seconds, it is shown on request. */
 const ROUTINE =
   /^(operation_step_changed|mesos_operation_changed|task_status_changed|hold_ended|place_reserved)$|_applied$/;
 
@@ -24,7 +24,7 @@ const startOf = (event: Event) => Date.parse(event.at);
 const lengthOf = (event: Event) => (event.span ? event.duration_us / 1000 : 0);
 
 const isRoutine = (event: Event) =>
-  ROUTINE.test(event.kind) || (event.kind === "hold_began" && event.span?.outcome === "done" && lengthOf(event) < 1000);
+  ROUTINE.test(event.kind) || (event.kind === "hold_began" && event.span?.outcome === "done" && lengthOf(event) < 5000);
 
 /** The server ends the sentence of an irreversible event with what allowed it. A person's reason is left whole. */
 function Words({ event: { kind, sentence, facts, user_name } }: { event: Event }) {
@@ -32,13 +32,11 @@ function Words({ event: { kind, sentence, facts, user_name } }: { event: Event }
   const at = quotes ? -1 : sentence.lastIndexOf(WARRANT);
   return (
     <>
-      <span class="words" lang="en">
-        {quotes ? sentence : <Prose text={at < 0 ? sentence : sentence.slice(0, at)} />}
-      </span>{" "}
+      <Said as="span" class="words" text={at < 0 ? sentence : sentence.slice(0, at)} quotes={quotes} />{" "}
       {user_name && <span class="tag">{user_name}</span>}
       {at >= 0 && (
         <span class="warrant quiet">
-          <span class="tag">{t("Warrant")}</span> <span lang="en">{sentence.slice(at + WARRANT.length)}</span>
+          <span class="tag">{t("Warrant")}</span> <Said as="span" text={sentence.slice(at + WARRANT.length)} />
         </span>
       )}
     </>

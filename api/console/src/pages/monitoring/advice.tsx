@@ -3,12 +3,14 @@ import { refresh } from "../../api/events";
 import { momentTime } from "../../api/moment";
 import { useObservation, useQuery } from "../../api/query";
 import type { Schema } from "../../api/types";
-import { t, translatedCheck } from "../../i18n";
+import { t } from "../../i18n";
 import { list, time } from "../../i18n/format";
+import { said } from "../../i18n/server";
 import { moment } from "../../router";
 import { DialogButton } from "../../ui/dialog";
 import { Empty, Loaded, Notice } from "../../ui/feedback";
 import { Section, Time } from "../../ui/layout";
+import { Said } from "../../ui/sentences";
 import { Table, type Column } from "../../ui/table";
 import { ChangeForm } from "../change/change_form";
 import type { ClusterProps } from "../cluster/model";
@@ -21,7 +23,7 @@ type Episode = Schema<"episode">;
 const RARELY = { ignoreEvents: true, everyMs: 300_000 };
 const ENDINGS = { change: "after a change", itself: "by itself" } as const;
 
-const titleOf = ({ check, title }: { check: string; title: string }) => translatedCheck(check) ?? title;
+const titleOf = ({ title }: { title: string }) => said(title);
 const subjectOf = ({ subject }: { subject: string }) => subject !== "cluster" && <code>{subject}</code>;
 
 function Finding({ cluster, finding }: ClusterProps & { finding: Schema<"finding"> }) {
@@ -35,12 +37,10 @@ function Finding({ cluster, finding }: ClusterProps & { finding: Schema<"finding
         {subjectOf(finding)}
         <code class="quiet end minor">{finding.check}</code>
       </div>
-      <p lang="en">{finding.cause}</p>
+      <Said text={finding.cause} />
       <Figures of={finding.figures} />
       <div class="row spread">
-        <p class="quiet" lang="en">
-          {finding.remedy}
-        </p>
+        <Said class="quiet" text={finding.remedy} />
         {repair && (
           <DialogButton label={t("Preview the repair")} title={titleOf(finding)} needs="repair_finding">
             <ChangeForm
@@ -73,7 +73,7 @@ function NotJudged({ names }: { names: string[] }) {
       <summary>{t("{count} {check lacks|checks lack} data", { count: names.length })}</summary>
       <ul class="bullets quiet">
         {names.map((check) => (
-          <li key={check}>{titleOf({ check, title: checks?.find(({ name }) => name === check)?.title ?? check })}</li>
+          <li key={check}>{said(checks?.find(({ name }) => name === check)?.title ?? check)}</li>
         ))}
       </ul>
     </details>

@@ -9,6 +9,7 @@ import { DialogButton } from "../../ui/dialog";
 import { optionsOf, ReasonInput, Select, useFields } from "../../ui/fields";
 import { Form } from "../../ui/form";
 import { Section, Time } from "../../ui/layout";
+import { Said } from "../../ui/sentences";
 import { Table, type Column } from "../../ui/table";
 import { Severity } from "./evidence";
 
@@ -56,7 +57,7 @@ const alertActions = (alert: Alert) => (
       </DialogButton>
     )}
     <a class="button" href={href(`/log/${alert.seq}`)}>
-      {t("Timeline")}
+      {t("Trace")}
     </a>
   </>
 );
@@ -78,9 +79,7 @@ function endSilence({ cluster, alert }: Silence) {
 const alertText = ({ name, summary, silence }: Alert) => (
   <>
     <strong>{name}</strong> {silence && <span class="tag">{t("Silenced")}</span>}
-    <p class="quiet" lang="en">
-      {summary}
-    </p>
+    <Said class="quiet" text={summary} />
   </>
 );
 
@@ -113,7 +112,11 @@ export function Firing(props: Props) {
         today={today?.items}
         partial={[alerts, today].some((one) => one && one.firing > one.items.length)}
         actions={alertActions}
-        empty={t("No alert is firing.")}
+        empty={
+          alerts.is_monitored
+            ? t("No alert is firing.")
+            : t("Nothing raises alerts: set monitoring.alertmanager_url in the configuration.")
+        }
       />
     </div>
   );

@@ -8,6 +8,7 @@ import { DialogButton } from "../../ui/dialog";
 import { Notice, Problem } from "../../ui/feedback";
 import { useAction } from "../../ui/form";
 import { Time } from "../../ui/layout";
+import { Said } from "../../ui/sentences";
 import { ChangeForm } from "../change/change_form";
 import type { ClusterProps } from "../cluster/model";
 import { Figures } from "./evidence";
@@ -72,9 +73,7 @@ export function Decision({ cluster, scaler }: ClusterProps & { scaler: Scaler })
       <strong>
         {headline(decision, can_accept)} {hold && t(hold)}
       </strong>
-      <p class="sentence" lang="en">
-        {decision.why}
-      </p>
+      <Said text={decision.why} />
       <Figures of={decision.basis.filter(({ name }) => !isBookkeeping(name))} />
       <div class="row">
         {can_accept && may("accept_scaling") && (
@@ -95,7 +94,7 @@ export function Decision({ cluster, scaler }: ClusterProps & { scaler: Scaler })
             </DialogButton>
           </>
         )}
-        <a href={href(`/log/${decision_seq}`)}>{t("Timeline")}</a>
+        <a href={href(`/log/${decision_seq}`)}>{t("Trace")}</a>
         <span class="quiet">
           <Time at={scaler.decided_at} />
         </span>

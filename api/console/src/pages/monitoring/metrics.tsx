@@ -10,6 +10,7 @@ import { Empty, Loaded, Notice } from "../../ui/feedback";
 import { optionsOf, Segments } from "../../ui/fields";
 import { bindParam } from "../../ui/filters";
 import { Section } from "../../ui/layout";
+import { Said } from "../../ui/sentences";
 import type { ClusterProps } from "../cluster/model";
 import { SECTIONS } from "./signals";
 import { TimeChart } from "./time_chart";
@@ -40,8 +41,15 @@ function useSignals(cluster: string, range: keyof typeof RANGES) {
   );
 }
 
-function Charts({ from, step_s, series }: Schema<"signals">) {
-  const known = series.filter(({ values }) => values.some((value) => value !== null));
+const STEPS_SHOWN_MIN = 10;
+
+function Charts({ from, step_s, series, createdAt = from }: Schema<"signals"> & { createdAt?: string }) {
+  // A young cluster's few minutes fill the charts.
+  const before = Math.floor((Date.parse(createdAt) - Date.parse(from)) / 1000 / step_s);
+  const skipped = Math.max(0, Math.min(before, (series[0]?.values.length ?? 0) - STEPS_SHOWN_MIN));
+  const known = series
+    .map((one) => ({ ...one, values: one.values.slice(skipped) }))
+    .filter(({ values }) => values.some((value) => value !== null));
   if (!known[0]) {
     return (
       <Empty title={t("No values in this period.")}>
@@ -49,7 +57,7 @@ function Charts({ from, step_s, series }: Schema<"signals">) {
       </Empty>
     );
   }
-  const times = known[0].values.map((_, step) => Date.parse(from) / 1000 + step * step_s);
+  const times = known[0].values.map((_, step) => Date.parse(from) / 1000 + (skipped + step) * step_s);
   return (
     <>
       {SECTIONS.map(([heading, charts]) => (
@@ -89,12 +97,10 @@ export default function Metrics({ cluster }: ClusterProps) {
       {data?.note && (
         <Notice tone="warn">
           <strong>{t("Prometheus was not used.")}</strong>
-          <p class="sentence" lang="en">
-            {data.note}
-          </p>
+          <Said text={data.note} />
         </Notice>
       )}
-      <Loaded query={query}>{(signals) => <Charts {...signals} />}</Loaded>
+      <Loaded query={query}>{(signals) => <Charts {...signals} createdAt={cluster.created_at} />}</Loaded>
     </>
   );
 }

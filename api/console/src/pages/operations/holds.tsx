@@ -3,10 +3,11 @@ import type { Schema } from "../../api/types";
 import { t, translatedRule } from "../../i18n";
 import { adviceFor } from "../../i18n/advice";
 import { cores, list, mebibytes, time } from "../../i18n/format";
+import { said } from "../../i18n/server";
 import { href } from "../../router";
 import { ConfirmButton } from "../../ui/confirm";
 import { Notice } from "../../ui/feedback";
-import { Sentences, splitLines } from "../../ui/sentences";
+import { Said, Sentences, splitLines } from "../../ui/sentences";
 import { setsAside } from "../cluster/model";
 import { SetAside } from "./set_aside";
 
@@ -25,7 +26,6 @@ function shortages({ basis }: Held): string[] {
 
 function Hold({ hold, nodes, operation }: { hold: Held; nodes: string[]; operation?: string }) {
   const rule = hold.blocked_by ?? hold.rule;
-  const translated = translatedRule(rule);
   // The advice of this rule is for a copy that is stalled as a whole.
   if (rule === "copy_is_stalled" && hold.basis.some(({ name }) => name === "indices")) {
     return (
@@ -38,18 +38,18 @@ function Hold({ hold, nodes, operation }: { hold: Held; nodes: string[]; operati
   }
   return (
     <Notice tone={hold.brief ? "info" : "warn"}>
-      <strong>{translated ?? hold.why}</strong>
+      <Said as="strong" text={hold.why} />
       {shortages(hold).map((sentence) => (
         <p>{sentence}</p>
       ))}
-      <p lang="en">
-        {translated
-          ? hold.why
-          : (adviceFor(rule) ?? hold.what_can_be_done ?? t("It continues by itself when the reason is gone."))}
+      <p>
+        {translatedRule(rule) ??
+          adviceFor(rule) ??
+          (said(hold.what_can_be_done) || t("It continues by itself when the reason is gone."))}
       </p>
       <details>
         <summary>{list([...nodes, t("waiting since {time}", { time: time(hold.since_at) })])}</summary>
-        <p lang="en">{hold.rule_is_there_because}</p>
+        <Said text={hold.rule_is_there_because} />
         <p>
           <code>{list([rule, ...hold.basis.map(({ name, value }) => `${name}=${value}`)])}</code>
         </p>
@@ -82,7 +82,7 @@ export function Holds({ why, cluster, operation }: { why?: Why; cluster: string;
       {why?.failed?.map(({ node, text }) => (
         <Notice key={node} tone="bad">
           <strong>{t("Node {node} fails to start.", { node })}</strong>
-          <p lang="en">{text}</p>
+          <Said text={text} />
           <a href={href(`/clusters/${cluster}/nodes`, { node })}>{t("Read its log")}</a>
         </Notice>
       ))}

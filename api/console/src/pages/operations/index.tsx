@@ -45,7 +45,7 @@ export default function OperationsPage() {
   });
   return (
     <>
-      <PageHead title={t("Operations")} />
+      <PageHead title={t("Operations")} hint={t("Changes to clusters: follow, pause, cancel or undo them.")} />
       <div class="filters">
         <TextFilter name="cluster" label={t("Cluster")} placeholder={t("Cluster name")} />
         <TenantFilter />

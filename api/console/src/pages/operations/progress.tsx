@@ -3,7 +3,7 @@ import { useQuery } from "../../api/query";
 import type { Operation } from "../../api/types";
 import { labelOf, t, type Label } from "../../i18n";
 import { href } from "../../router";
-import { Prose, Sentences, splitLines } from "../../ui/sentences";
+import { Said, Sentences, splitLines } from "../../ui/sentences";
 import { State } from "../../ui/status";
 import { sentenceOf } from "./sentences";
 
@@ -49,11 +49,7 @@ export function Progress({ operation }: { operation: Operation }) {
       {waits_for && (
         <a href={href(`/operations/${waits_for}`)}>{t("Queued behind {operation}", { operation: waits_for })}</a>
       )}
-      {detail && (
-        <p class={status === "failed" ? "sentence invalid" : "sentence quiet"} lang="en">
-          <Prose text={detail} />
-        </p>
-      )}
+      <Said class={status === "failed" ? "invalid" : "quiet"} text={detail} />
       <Sentences of={differences} />
     </>
   );

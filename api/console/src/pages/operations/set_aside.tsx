@@ -4,6 +4,7 @@ import { t } from "../../i18n";
 import { time } from "../../i18n/format";
 import { ConfirmButton } from "../../ui/confirm";
 import { Notice } from "../../ui/feedback";
+import { Said } from "../../ui/sentences";
 
 export function SetAside({ hold, cluster }: { hold: Schema<"state.Hold">; cluster: string }) {
   const since = { time: time(hold.since_at) };
@@ -11,7 +12,7 @@ export function SetAside({ hold, cluster }: { hold: Schema<"state.Hold">; cluste
     return (
       <Notice tone="bad">
         <strong>{t("Planning this cluster has failed since {time}.", since)}</strong>
-        <p lang="en">{hold.why}</p>
+        <Said text={hold.why} />
         <p>{t("It is tried again automatically. Please report this fault.")}</p>
       </Notice>
     );

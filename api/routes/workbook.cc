@@ -1,14 +1,18 @@
-#include "api/cli/workbook.h"
+#include "api/routes/workbook.h"
 
 #include <boost/json/serialize.hpp>
 
 #include <xlsxwriter.h>
 
+#include <cstdio>
+#include <fstream>
+#include <sstream>
 #include <utility>
 
+#include "core/base/proto_json.h"
 #include "core/base/time.h"
 
-namespace esaas::api::cli {
+namespace esaas::api {
 namespace {
 
 namespace json = boost::json;
@@ -86,4 +90,20 @@ Result<void> Workbook::finish() {
   return fail(ErrorCode::kInternal, "cannot write " + path_ + ": " + lxw_strerror(failed));
 }
 
-}  // namespace esaas::api::cli
+Result<std::string> workbook_of(std::string_view lines, std::set<std::string_view> moments) {
+  // The library writes only to a path. This file has no name, so nobody else can open it and nothing is left of it.
+  const std::unique_ptr<std::FILE, int (*)(std::FILE*)> file(std::tmpfile(), &std::fclose);
+  if (file == nullptr) return fail(ErrorCode::kInternal, "cannot write a temporary file");
+  const std::string path = "/proc/self/fd/" + std::to_string(::fileno(file.get()));
+  Workbook workbook(path, std::move(moments));
+  for (std::size_t end = 0; (end = lines.find('\n')) != std::string_view::npos; lines.remove_prefix(end + 1)) {
+    ESAAS_TRY(const json::value record, parse_json(lines.substr(0, end)));
+    workbook.add(record.as_object());
+  }
+  ESAAS_CHECK(workbook.finish());
+  std::ostringstream bytes;
+  bytes << std::ifstream(path, std::ios::binary).rdbuf();
+  return std::move(bytes).str();
+}
+
+}  // namespace esaas::api

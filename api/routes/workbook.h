@@ -12,7 +12,7 @@
 
 #include "core/base/result.h"
 
-namespace esaas::api::cli {
+namespace esaas::api {
 
 class Workbook {
  public:
@@ -37,4 +37,7 @@ class Workbook {
   std::unique_ptr<Book> book_;
 };
 
-}  // namespace esaas::api::cli
+/// The bytes of a workbook of these JSON lines. Errors: those of `finish`.
+Result<std::string> workbook_of(std::string_view lines, std::set<std::string_view> moments);
+
+}  // namespace esaas::api
