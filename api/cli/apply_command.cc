@@ -204,13 +204,13 @@ Result<json::array> plan(const Session& session, const ApplyOptions& options) {
   return all;
 }
 
-void print_plan(const json::array& operations) {
+void print_plan(const Session& session, const json::array& operations) {
   for (const json::value& value : operations) {
     const json::object& operation = value.as_object();
     std::cout << cell(operation, "cluster") << ": " << cell(operation, "what") << "\n";
     for (const json::value& sentence : operation.at("consequences").as_array()) {
-      std::cout << "    " << (sentence.is_string() ? std::string(sentence.get_string()) : json::serialize(sentence))
-                << "\n";
+      std::cout << session.prose(
+          "    " + (sentence.is_string() ? std::string(sentence.get_string()) : json::serialize(sentence)));
     }
   }
 }
@@ -230,7 +230,7 @@ int apply(const Session& session, const ApplyOptions& options) {
     std::cout << json::serialize(*operations) << "\n";
     return kSuccess;
   }
-  if (!session.json) print_plan(*operations);
+  if (!session.json) print_plan(session, *operations);
   if (operations->empty()) {
     std::cerr << "No differences.\n";
     return kSuccess;

@@ -40,9 +40,15 @@ Result<json::object> read_capacity(const Session& session, const CapacityOptions
 
 std::string amount_of(const json::object& object, const std::string& path) { return human_cell(object, path, Time{}); }
 
+/// Not rounded, since it is typed into a command next.
+std::string exact_size(const json::object& object, const std::string& path) {
+  const auto mib = value_at(object, path)->to_number<std::uint64_t>();
+  return mib % 1024 == 0 ? fmt::format("{}GiB", mib / 1024) : fmt::format("{}MiB", mib);
+}
+
 std::string size_in(const json::object& object, const std::string& member) {
   return fmt::format("{} CPU, {} memory, {} disk", amount_of(object, member + ".cpus_milli"),
-                     amount_of(object, member + ".mem_mib"), amount_of(object, member + ".disk_mib"));
+                     exact_size(object, member + ".mem_mib"), exact_size(object, member + ".disk_mib"));
 }
 
 /// Three amounts to a cell, so that all of them fit into 80 columns.
@@ -59,10 +65,10 @@ std::string for_terminal(const Session& session, const json::object& capacity) {
     }
     if (cell(row, "is_evacuated") == "true") row["more_nodes"] = "evacuated";
   }
-  return session.text_of(
+  return "Amounts are total/reserved/free.\n" +
+         session.text_of(
              rows,
-             {{"AGENT", "hostname"}, {"CPU", "cpu"}, {"MEMORY", "memory"}, {"DISK", "disk"}, {"FITS", "more_nodes"}}) +
-         "(total/reserved/free)\n";
+             {{"AGENT", "hostname"}, {"FITS", "more_nodes"}, {"CPU", "cpu"}, {"MEMORY", "memory"}, {"DISK", "disk"}});
 }
 
 std::string forecast_text(const json::object& capacity) {

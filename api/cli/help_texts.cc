@@ -51,6 +51,19 @@ std::string options_with_values(const CLI::App& app) {
   return names;
 }
 
+/// " --format=csv,jsonl " for each option that takes one of some words.
+std::string choices_of(const CLI::App& app) {
+  std::string choices = " ";
+  for (const CLI::Option* option : shown_options(app)) {
+    const std::string type = option->get_type_name();
+    if (!type.starts_with("TEXT:{")) continue;
+    const std::string words = "=" + type.substr(6, type.find('}') - 6) + " ";
+    for (const std::string& name : option->get_lnames()) choices.append("--").append(name).append(words);
+    for (const std::string& name : option->get_snames()) choices.append("-").append(name).append(words);
+  }
+  return choices;
+}
+
 /// Runs in bash, and in zsh through bashcompinit. Bash splits words at = and :, so it joins them again.
 constexpr std::string_view kCompleter = R"script(_esaas() {
   local command=esaas current=${COMP_WORDS[COMP_CWORD]} word option='' kind='' cluster='' last='' given=0
@@ -63,7 +76,7 @@ constexpr std::string_view kCompleter = R"script(_esaas() {
   for word in "${line[@]}" "$last"; do
     if [[ -z $word ]]; then continue
     elif [[ -n $option ]]; then
-      [[ " --server --token-file --ca-file " != *" $option "* ]] || server+=("$option" "${word/#\~/$HOME}")
+      [[ " --server --token-file --ca-file " != *" $option "* ]] || { word=${word//[\"\']/}; server+=("$option" "${word/#\~/$HOME}"); }
       [[ $option != --cluster ]] || cluster=$word
       option=''
     elif [[ $word == -* ]]; then
@@ -80,9 +93,17 @@ constexpr std::string_view kCompleter = R"script(_esaas() {
   if [[ -n $kind && $_esaas_kinds == *" $kind "* ]]; then
     compopt +o default 2>/dev/null
     COMPREPLY=($(timeout 3 "${COMP_WORDS[0]}" "${server[@]}" list-names "$kind" --cluster "$cluster" --begin "$current" 2>/dev/null))
-  elif [[ -z $option ]]; then
+  elif [[ -n $option ]]; then
+    word=${_esaas_choices[$command]}
+    [[ ${_esaas_valued[$command]} == *" $option "* ]] || word=${_esaas_choices[esaas]}
+    if [[ $word == *" $option="* ]]; then
+      word=${word#*" $option="}
+      word=${word%% *}
+      COMPREPLY=($(compgen -W "${word//,/ }" -- "$current"))
+    fi
+  else
     word=${_esaas_words[$command]}
-    [[ $command == esaas ]] || word+=" --server --token-file --ca-file --json --at"
+    [[ $command == esaas ]] || word+=" --server --token-file --ca-file --json --output --at"
     COMPREPLY=($(compgen -W "$word" -- "$current"))
   fi
 }
@@ -130,17 +151,19 @@ std::string completion_for_bash(const CLI::App& app) {
   std::string words;
   std::string arguments;
   std::string valued;
+  std::string choices;
   visit(app, "", [&](const CLI::App& command, const std::string& path) {
     const std::string key = "  ['" + app.get_name() + path + "']='";
     words += key + words_after(command) + "'\n";
     // The name of what is created is not there yet.
     if (command.get_name() != "create") arguments += key + arguments_of(command) + "'\n";
     valued += key + options_with_values(command) + "'\n";
+    choices += key + choices_of(command) + "'\n";
   });
   return fmt::format(
       "declare -A _esaas_words=(\n{})\ndeclare -A _esaas_arguments=(\n{})\ndeclare -A _esaas_valued=(\n{})\n"
-      "_esaas_kinds=' {} '\n{}",
-      words, arguments, valued, fmt::join(kNamedKinds, " "), kCompleter);
+      "declare -A _esaas_choices=(\n{})\n_esaas_kinds=' {} '\n{}",
+      words, arguments, valued, choices, fmt::join(kNamedKinds, " "), kCompleter);
 }
 
 std::string completion_for_zsh(const CLI::App& app) {

@@ -99,8 +99,8 @@ int print_cluster(const Session& session, const LogOptions& options) {
   if (session.json) {
     std::cout << json::serialize(json::object{{"items", std::move(failed)}}) << "\n";
   } else if (failed.empty()) {
-    std::cout << "No node has failed since it joined. The log of a node: esaas cluster logs " << options.cluster
-              << " NODE\n";
+    std::cout << session.prose("No node has failed at its last start. The log of a node: esaas cluster logs " +
+                               options.cluster + " NODE");
     std::cerr << "Earlier crashes: esaas cluster timeline " << options.cluster << " --kind crash\n";
   }
   return outcome;

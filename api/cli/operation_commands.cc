@@ -108,15 +108,9 @@ void add_override_options(CLI::App& command, OperationOptions& options) {
   add_control_options(command, options.change);
 }
 
-}  // namespace
-
-void add_operation_commands(CLI::App& app, Session& session, Action& action) {
-  auto* operation = app.add_subcommand("operation", "List, wait for and control operations");
-  operation->require_subcommand(1);
-  add_list(*operation, session, action);
-
+void add_show_operation(CLI::App& operation, Session& session, Action& action) {
   auto shown = std::make_shared<OperationOptions>();
-  add(*operation, shown, "show", "Show one operation")->callback([shown, &session, &action] {
+  add(operation, shown, "show", "Show one operation")->callback([shown, &session, &action] {
     action = [shown, &session] {
       return session.print_object(
           operation_path(shown->operation),
@@ -140,6 +134,15 @@ void add_operation_commands(CLI::App& app, Session& session, Action& action) {
            {"holds", {{"NODE", "node"}, {"WHY", "why"}}}});
     };
   });
+}
+
+}  // namespace
+
+void add_operation_commands(CLI::App& app, Session& session, Action& action) {
+  auto* operation = app.add_subcommand("operation", "List, wait for and control operations");
+  operation->require_subcommand(1);
+  add_list(*operation, session, action);
+  add_show_operation(*operation, session, action);
 
   auto waited = std::make_shared<OperationOptions>();
   auto* wait = add(*operation, waited, "wait",

@@ -1,7 +1,8 @@
 // esaas trace, diff: what led to what, and what differs between two moments.
 
+#include <re2/re2.h>
+
 #include <algorithm>
-#include <array>
 #include <iostream>
 #include <memory>
 
@@ -47,9 +48,17 @@ struct DiffOptions {
   std::string from, to, cluster, tenant;
 };
 
-/// Parts of the paths of fields that only the controller cares for.
-constexpr std::array<std::string_view, 10> kInternal{"clock",     "revision",  "_seq",       "_at",    "_id",
-                                                     "_intended", "requests[", "_operation", "digest", ".inputs"};
+/// False for what only the controller cares for.
+bool is_for_people(const boost::json::object& difference) {
+  static const re2::RE2 kOfCluster(
+      R"(-|(spec|labels|phase|is_protected|deleted|repositories|users|kept|following\.stage|health\.(status|nodes)).*|)"
+      R"(nodes\[[^]]*\](\.attempt|\.place\.hostname|\.task\.state|\.resources.*)?)");
+  static const re2::RE2 kBookkeeping("clock|digest|_seq|_id$");
+  const std::string object = cell(difference, "object");
+  const std::string path = cell(difference, "path");
+  return object == "cluster" ? re2::RE2::FullMatch(path, kOfCluster)
+                             : object != "operation" && !re2::RE2::PartialMatch(path, kBookkeeping);
+}
 
 /// A row for each field that a person would know; what is added or removed as a whole is only named.
 int print_diff_table(const Session& session, const std::string& target) {
@@ -58,9 +67,8 @@ int print_diff_table(const Session& session, const std::string& target) {
   boost::json::array rows;
   for (boost::json::value& value : diff->at("items").as_array()) {
     boost::json::object& item = value.as_object();
+    if (!is_for_people(item)) continue;
     std::string path = cell(item, "path");
-    const auto is_in_path = [&](std::string_view part) { return path.contains(part); };
-    if (std::ranges::any_of(kInternal, is_in_path)) continue;
     std::ranges::replace(path, '_', ' ');
     const std::string change = cell(item, "change");
     rows.push_back(boost::json::object{

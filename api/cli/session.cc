@@ -57,7 +57,7 @@ Result<json::object> to_object(const Reply& reply) {
 
 std::string Session::as_of(const std::string& target) const {
   if (at.empty()) return target;
-  return target + (target.find('?') == std::string::npos ? "?at=" : "&at=") + http::percent_encode(at);
+  return target + (target.find('?') == std::string::npos ? "?at=" : "&at=") + http::percent_encode(from_local_time(at));
 }
 
 Result<json::object> Session::get(const std::string& target) const {
@@ -172,7 +172,8 @@ std::string with_query(std::string path, const std::vector<std::pair<std::string
   char separator = '?';
   for (const auto& [name, value] : parameters) {
     if (value.empty()) continue;
-    path += separator + name + "=" + http::percent_encode(value);
+    path +=
+        separator + name + "=" + http::percent_encode(name == "from" || name == "to" ? from_local_time(value) : value);
     separator = '&';
   }
   return path;

@@ -64,6 +64,10 @@ struct Laid {
 
   [[nodiscard]] bool is_empty() const { return std::ranges::count(cells, "-") + 1 == std::ssize(cells); }
   [[nodiscard]] bool is_prose() const { return least < width; }
+  [[nodiscard]] bool has_sentence() const {
+    return is_prose() && std::ranges::any_of(
+                             cells, [](const std::string& text) { return text.contains(' ') && !text.contains('='); });
+  }
 };
 
 Laid lay_out(const json::array& items, const Column& column, Time now) {
@@ -93,7 +97,7 @@ std::string narrow(std::vector<Laid>& columns, std::size_t width) {
   std::string gone;
   while (columns.size() > 1 && total(columns, &Laid::least) > width) {
     // A sentence at the end says more than the value before it.
-    const bool keeps_last = columns.back().is_prose() && columns.size() > 2;
+    const bool keeps_last = columns.back().has_sentence() && columns.size() > 2;
     const auto last = columns.end() - (keeps_last ? 2 : 1);
     gone = std::string(last->head) + (gone.empty() ? "" : ", ") + gone;
     columns.erase(last);
@@ -152,6 +156,16 @@ std::string with_local_times(std::string text) {
     const std::size_t begin = end + 1 - kLength;
     if (const auto time = parse_rfc3339(text.substr(begin, kLength)))
       text.replace(begin, kLength, local_time(*time, true));
+  }
+  return text;
+}
+
+std::string from_local_time(const std::string& text) {
+  for (const char* format : {"%Y-%m-%d %H:%M:%S", "%Y-%m-%d %H:%M"}) {
+    std::tm local{};
+    const char* end = ::strptime(text.c_str(), format, &local);
+    local.tm_isdst = -1;
+    if (end != nullptr && *end == '\0') return to_rfc3339(Time{std::chrono::seconds{std::mktime(&local)}});
   }
   return text;
 }

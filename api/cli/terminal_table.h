@@ -29,6 +29,9 @@ std::string terminal_table(const boost::json::array& items, const std::vector<Co
 /// The text with each of the server's times as "2016-10-09 14:00:00".
 std::string with_local_times(std::string text);
 
+/// Such a time, also without its seconds, as the server takes it. Any other text stays as it is.
+std::string from_local_time(const std::string& text);
+
 /// At spaces, into lines of at most `width` columns.
 std::vector<std::string> wrapped(std::string_view text, std::size_t width);
 

@@ -49,7 +49,8 @@ void add_timeline_command(CLI::App& cluster, const Session& session, Action& act
   auto* command =
       cluster.add_subcommand("timeline", "Show what happened: crashes, restarts, health, moves, alerts and changes");
   command->add_option("cluster", options->cluster, "The cluster's name")->required();
-  command->add_option("--kind", options->kind, "Only crash, health, restart, move, alert or change");
+  command->add_option("--kind", options->kind, "Only entries of this kind")
+      ->check(CLI::IsMember({"crash", "health", "restart", "move", "alert", "change"}));
   command->add_option("--node", options->node, "Only this node");
   command->add_option("--from,--since", options->from,
                       "Start: a date, an RFC 3339 time, yesterday, or a duration such as 7d");

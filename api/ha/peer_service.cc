@@ -31,6 +31,8 @@ constexpr auto kOfTheLeader = std::to_array<std::string_view>({"/v1/agents",
                                                                "/v1/fleet",
                                                                "/v1/installation/findings",
                                                                "/v1/ledger",
+                                                               "/v1/nodes",
+                                                               "/v1/clusters/{cluster}/nodes",
                                                                "/v1/oidc/start",
                                                                "/v1/signals",
                                                                "/v1/sinks",
@@ -95,7 +97,8 @@ asio::awaitable<http::Response> PeerService::answer_client(std::shared_ptr<http:
   }
   if (forwarded && forwarded->status != 503) co_return std::move(*forwarded);
   if (!own) own = co_await answer_here(exchange);
-  co_return std::move(*own);
+  // If neither can answer, the leader knows why; a standby would only say that it does not lead.
+  co_return forwarded && own->status == 503 ? std::move(*forwarded) : std::move(*own);
 }
 
 asio::awaitable<Result<http::Response>> PeerService::answer_peer(std::shared_ptr<http::Exchange> exchange) {

@@ -24,6 +24,7 @@ constexpr std::size_t kTextsMax = 5'000;
 constexpr int kDepthMax = 24;
 
 constexpr std::string_view kWarrant = " Warrant: ";
+constexpr std::string_view kBlocksSwitch = "Blocks the switch: ";
 
 constexpr auto kSentenceMembers = std::to_array<std::string_view>({"answer",       "cause",
                                                                    "change",       "changes",
@@ -126,6 +127,9 @@ class Recogniser {
       return note(text, "{what*} Warrant: {why*}",
                   {{"what", true, text.substr(0, at)}, {"why", true, text.substr(at + kWarrant.size())}}, depth);
     }
+    // Likewise for any finding of a copy, and its first value.
+    if (text.starts_with(kBlocksSwitch))
+      return note(text, "Blocks the switch: {what*}", {{"what", true, text.substr(kBlocksSwitch.size())}}, depth);
     for (const Pattern* pattern : patterns()) {
       const auto values = pattern->match(text);
       if (values && !swallows_a_sentence(*pattern, *values)) return note(text, pattern->id(), *values, depth);

@@ -41,6 +41,8 @@ std::optional<Attention> attention_of(const state::Cluster& cluster, Time now) {
     return Attention{.kind = kAlert, .alert = alert};
   const state::Hold* blocking = nullptr;
   for (const state::Hold& hold : cluster.holds()) {
+    // A restore into a new cluster waits for its start, whose own holds tell if that is stuck.
+    if (!cluster.bootstrapped() && hold.rule().starts_with("side_operation_")) continue;
     // A policy only reports; any other hold stops something.
     if (reconcile::is_shown(hold, now) && (blocking == nullptr || blocking->rule().starts_with("policy_")))
       blocking = &hold;

@@ -8,7 +8,7 @@
 #include "api/http/co_try.h"
 #include "api/routes/body.h"
 #include "api/routes/cluster_routes.h"
-#include "api/routes/look.h"
+#include "api/routes/restore_outlook.h"
 #include "api/routes/submit.h"
 #include "core/base/proto_json.h"
 #include "core/state/fleet_state.h"
@@ -69,16 +69,16 @@ Result<Requests> read_requests(const Call& call, const state::Cluster& original,
   return requests;
 }
 
-/// No cluster is created for a name with a typing error. An original that does not answer may be why it is needed.
-asio::awaitable<Result<void>> check_snapshot(const Call& call) {
-  reconcile::Questions questions;
-  questions.snapshots.emplace_back(call.parameters[1], call.parameters[2]);
-  std::string cluster = call.parameters[0];
-  const auto seen = co_await look_at(call, std::move(cluster), std::move(questions));
-  if (!seen || seen->asked.snapshots.empty()) co_return Result<void>{};
-  const auto found = std::ranges::find(seen->snapshots, call.parameters[2], &reconcile::SnapshotInfo::name);
-  if (found != seen->snapshots.end() && found->state != "MISSING") co_return Result<void>{};
-  co_return fail(ErrorCode::kNotFound, "repository " + call.parameters[1] + " has no snapshot " + call.parameters[2]);
+/// To the preview of the creation.
+Result<http::Response> with_later_steps(const http::Response& preview, const model::RestoreSnapshot& wanted,
+                                        bool is_checked) {
+  ESAAS_TRY(json::value body, parse_json(preview.body));
+  json::array& sentences = body.at("consequences").as_array();
+  sentences.emplace_back("Then repository " + wanted.repository() + " is registered there as read-only, and snapshot " +
+                         wanted.snapshot() + " is restored. If that fails, the cluster stays until it is deleted.");
+  if (!is_checked)
+    sentences.emplace_back("The original does not answer, so it is not known whether it has this snapshot.");
+  return http::json_response(body.as_object());
 }
 
 /// Each step has an idempotency key of its own, so that a repeated request goes on where the first one ended.
@@ -106,10 +106,13 @@ Answer restore_into(Call& call) {
   if (const auto tried = co_await submit_step(call, look, "", operation, requests.restore);
       !tried && (tried.error().code == ErrorCode::kInvalidArgument || tried.error().field == "If-Match"))
     co_return std::unexpected(tried.error());
-  ESAAS_CO_CHECK(co_await check_snapshot(call));
+  // No cluster is created for a name with a typing error. An original that does not answer may be why it is needed.
+  const auto outlook = co_await look_at_restore(call, original->name(), requests.restore.restore_snapshot());
+  if (outlook && !outlook->lacks.empty()) co_return fail(ErrorCode::kNotFound, outlook->lacks);
   operation.cluster = requests.create.create().name();
   auto answer = co_await submit_step(call, options, "create", operation, requests.create);
-  if (!answer || options.dry_run) co_return answer;
+  if (!answer) co_return answer;
+  if (options.dry_run) co_return with_later_steps(*answer, requests.restore.restore_snapshot(), outlook.has_value());
   answer = co_await submit_step(call, options, "register", operation, requests.register_repository);
   if (answer) answer = co_await submit_step(call, options, "restore", operation, requests.restore);
   if (!answer)

@@ -13,6 +13,7 @@
 #include "api/routes/present.h"
 #include "api/routes/query.h"
 #include "api/routes/quote_text.h"
+#include "api/routes/restore_outlook.h"
 #include "core/base/hash.h"
 #include "core/base/proto_json.h"
 #include "core/events/event.pb.h"
@@ -180,6 +181,13 @@ asio::awaitable<Result<json::object>> preview_operation(const Call& call, loop::
       told.push_back(reconcile::sentence_of(*moved));
       object["data"] = data_json(*moved);
     }
+  }
+  if (before != nullptr && request.has_restore_snapshot()) {
+    const auto outlook = co_await look_at_restore(call, name, request.restore_snapshot());
+    if (outlook && !outlook->lacks.empty()) told.push_back("Check the names: " + outlook->lacks + ".");
+    if (outlook && !outlook->open.empty())
+      told.push_back("It would fail, because index " + outlook->open +
+                     " is open. Close it first: esaas cluster indices close " + name + " " + outlook->open);
   }
   if (!told.empty()) object["consequences"] = json::array(told.begin(), told.end());
   auto fit = co_await fit_of(call, before, *previewed, request, is_single);

@@ -64,6 +64,11 @@ class SideOperation {
   const state::Operation& operation_;
 };
 
+/// Its answer came so late that it was repeated before.
+inline bool may_have_been_sent_twice(const View& view, const state::ElasticsearchRequest& request) {
+  return request.answered_at_us() - request.intended_at_us() >= view.settings().settings_repeat.count();
+}
+
 /// Of a kind that does no more.
 void ask_about_indices(SideOperation& operation, const command::IndexRequest& asked);
 // One function for each of the others.

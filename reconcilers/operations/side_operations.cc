@@ -23,7 +23,9 @@ bool waits(const View& view, SideOperation& operation) {
     return true;
   }
   if (view.fresh() != nullptr) return false;
-  operation.hold(kSideOperationWaitsForHealth, "The cluster does not answer; this continues when it does.");
+  const bool is_new = !view.cluster().bootstrapped() && !view.cluster().active_operation().empty();
+  operation.hold(kSideOperationWaitsForHealth, is_new ? "The new cluster is starting; this begins when it answers."
+                                                      : "The cluster does not answer; this continues when it does.");
   return true;
 }
 

@@ -1,18 +1,13 @@
-// Snapshots: a repository, a snapshot, its end, and the way back. Elasticsearch answers at once and works on; whether
-// it came true is then looked at.
+// Snapshots: a repository, a snapshot, and its end. Elasticsearch answers at once and works on; whether it came true is
+// then looked at.
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <chrono>
-#include <map>
-#include <set>
 
 #include "reconcilers/effects/elasticsearch/requests.h"
 #include "reconcilers/operations/side_operation.h"
-#include "reconcilers/requests/index_patterns.h"
-#include "reconcilers/requests/index_replicas.h"
 #include "reconcilers/requests/questions.h"
 #include "reconcilers/requests/repository_writers.h"
 #include "reconcilers/requests/snapshots.h"
@@ -28,10 +23,6 @@ constexpr Duration kReadableWithin = std::chrono::minutes{1};
 constexpr Duration kClockSkew = std::chrono::seconds{10};
 /// Elasticsearch looks at its clock a few times a second, and takes what it saw last.
 constexpr Duration kClockStep = std::chrono::seconds{1};
-
-bool may_have_been_sent_twice(const View& view, const state::ElasticsearchRequest& request) {
-  return request.answered_at_us() - request.intended_at_us() >= view.settings().settings_repeat.count();
-}
 
 /// One of that name is there: ours, of a request whose answer was lost, or somebody's. A controller that was started
 /// anew repeats a request at once, so one that was answered soon may be a repetition too: then only what began after
@@ -105,121 +96,6 @@ bool may_write(SideOperation& operation, const std::string& repository) {
   const auto refusal = has_other_writer(operation.view(), repository);
   if (refusal) operation.fail(refusal->why);
   return !refusal;
-}
-
-/// The open indices of this cluster that Elasticsearch and its programs keep for themselves. Who restores everything
-/// does not mean them, and one of them makes Elasticsearch refuse the rest. Those of data streams are restored with
-/// these.
-std::vector<std::string> open_system_indices(const Observation& seen) {
-  std::vector<std::string> names;
-  for (const IndexInfo& index : seen.indices) {
-    if (index.open && index.name.starts_with('.') && !index.name.starts_with(".ds-")) names.push_back(index.name);
-  }
-  return names;
-}
-
-std::string joined(const std::vector<std::string>& names) { return fmt::format("{}", fmt::join(names, ", ")); }
-
-constexpr std::string_view kRestore = "restore_snapshot";
-/// Between a restored snapshot and what is left out of it, as the request's subject.
-constexpr std::string_view kWithout = " without ";
-/// The subject and the body both name what is left out, and are logged.
-constexpr std::size_t kSubjectBytesMax = 256U << 10U;
-
-/// The restore that was asked for already, or the one to ask for.
-WantedRequest restore_request(const SideOperation& operation, const model::RestoreSnapshot& wanted) {
-  const std::string name = subject_of(wanted.repository(), wanted.snapshot());
-  WantedRequest request{
-      .purpose = std::string(kRestore),
-      .subject = name,
-      .method = "POST",
-      .path = snapshot_path(wanted.repository(), wanted.snapshot()) + "/_restore?wait_for_completion=false",
-      .body = es::snapshot_body({wanted.indices().begin(), wanted.indices().end()}, false)};
-  for (const state::ElasticsearchRequest& asked : operation.view().cluster().requests()) {
-    if (asked.operation() != operation.record().id() || asked.purpose() != kRestore) continue;
-    request.subject = asked.subject();
-    return request;
-  }
-  const std::vector<std::string> kept =
-      wanted.indices().empty() ? open_system_indices(*operation.view().fresh()) : std::vector<std::string>{};
-  if (kept.empty()) return request;
-  std::vector<std::string> indices{"*"};
-  for (const std::string& index : kept) indices.push_back("-" + index);
-  request.subject += std::string(kWithout) + joined(kept);
-  // The snapshot need not have them.
-  request.body = R"({"ignore_unavailable":true,)" + es::snapshot_body(indices, false).substr(1);
-  return request;
-}
-
-/// As a sentence to be added.
-std::string told_of_kept(std::string_view subject) {
-  const auto begin = subject.find(kWithout);
-  if (begin == std::string_view::npos) return {};
-  return fmt::format(" Not restored, because they are open here: {}.", subject.substr(begin + kWithout.size()));
-}
-
-struct Primaries {
-  std::size_t started = 0;
-  std::size_t total = 0;
-  std::size_t starting = 0;
-  std::set<std::string> unassigned;  ///< the names of their indices
-};
-
-Primaries primaries_of(const Observation& seen, const model::RestoreSnapshot& wanted) {
-  Primaries primaries;
-  const IndexPatterns patterns(wanted.indices());
-  std::map<std::string_view, bool> is_restored;
-  for (const ShardCopy& copy : seen.shards) {
-    if (!copy.primary) continue;
-    const auto [index, is_new] = is_restored.try_emplace(copy.index);
-    if (is_new) index->second = patterns.match(copy.index);
-    if (!index->second) continue;
-    ++primaries.total;
-    if (copy.state == ShardState::kStarted || copy.state == ShardState::kRelocating) ++primaries.started;
-    if (copy.state == ShardState::kInitializing) ++primaries.starting;
-    if (copy.state == ShardState::kUnassigned) primaries.unassigned.insert(copy.index);
-  }
-  return primaries;
-}
-
-/// A snapshot keeps the write block of its time, also that of a switch.
-std::string told_of_blocked(const Observation& seen, const model::RestoreSnapshot& wanted) {
-  const IndexPatterns patterns(wanted.indices());
-  const auto is_blocked = [&](const IndexInfo& index) { return index.blocks_writes && patterns.match(index.name); };
-  const auto first = std::ranges::find_if(seen.indices, is_blocked);
-  if (first == seen.indices.end()) return {};
-  const auto others = std::ranges::count_if(seen.indices, is_blocked) - 1;
-  return fmt::format(" Writes to {}{} are blocked: set index.blocks.write to false to allow them.", first->name,
-                     others == 0 ? "" : fmt::format(" and {} more", others));
-}
-
-/// Elasticsearch forgets a restore when all masters restart, and gives up on a shard that fails. Both look like a wait
-/// for room, so a person decides. A pattern may also match an index that is red for another reason, and a node that is
-/// away may have shards that were restored and written to since.
-std::string why_restore_waits(const View& view, const Primaries& primaries, const std::string& operation) {
-  const bool is_whole = std::ranges::all_of(
-      view.cluster().nodes(), [&](const state::Node& node) { return !view.holds_data(node) || view.is_listed(node); });
-  if (primaries.starting > 0 || !is_whole) return "Not every primary shard is restored yet.";
-  return fmt::format(
-      "No node is restoring the missing primary shards of {}. If a restart or a failure ended the restore: esaas "
-      "operation cancel {}, delete those of these indices that the snapshot has, and restore again.",
-      listed({primaries.unassigned.begin(), primaries.unassigned.end()}), operation);
-}
-
-/// A restore may be asked for together with its cluster and its repository. True: it is held.
-bool waits_for_its_grounds(SideOperation& operation, const std::string& repository) {
-  const View& view = operation.view();
-  if (!view.cluster().bootstrapped() && !view.cluster().active_operation().empty()) {
-    operation.hold(kSideOperationWaitsForAnother, "The restore begins when all nodes of the new cluster have joined.");
-    return true;
-  }
-  const auto registers = [&](const state::Operation* other) {
-    return other->request().register_repository().repository() == repository &&
-           other->requested_seq() < operation.record().requested_seq();
-  };
-  if (std::ranges::none_of(view.input().side_operations, registers)) return false;
-  operation.hold(kSideOperationWaitsForAnother, "The restore begins when repository " + repository + " is registered.");
-  return true;
 }
 
 }  // namespace
@@ -314,46 +190,6 @@ void reconcile_delete_snapshot(SideOperation& operation) {
     return operation.succeed("Snapshot " + name + " is deleted.");
   }
   operation.fail(std::string(answer.why));
-}
-
-void reconcile_restore(SideOperation& operation) {
-  const model::RestoreSnapshot& wanted = operation.request().restore_snapshot();
-  const std::string name = subject_of(wanted.repository(), wanted.snapshot());
-  // The cluster's settings are its own: they are not restored.
-  WantedRequest request = restore_request(operation, wanted);
-  const auto costly = refuse_costly_patterns(wanted.indices(), operation.view(), operation.record());
-  if (operation.find(kRestore, request.subject) == nullptr) {
-    if (waits_for_its_grounds(operation, wanted.repository())) return;
-    if (costly) return operation.fail(*costly);
-    if (request.subject.size() > kSubjectBytesMax) {
-      return operation.fail(
-          "Too many open indices begin with a dot to leave them all out: name the indices to restore.");
-    }
-  }
-  const RequestAnswered answer = operation.ask(std::move(request));
-  if (answer.progress == RequestProgress::kWaits) return;
-  if (answer.progress == RequestProgress::kRefused) {
-    const bool is_doubtful = may_have_been_sent_twice(operation.view(), *answer.request);
-    return operation.fail(
-        std::string(answer.why) +
-        (is_doubtful ? " The request was sent more than once: an earlier one may have been accepted." : ""));
-  }
-  const Observation* seen = operation.seen_after(answer.request->answered_at_us());
-  if (seen == nullptr) return;
-  if (costly) return operation.fail("Elasticsearch is restoring " + name + ", which cannot be followed. " + *costly);
-  const Primaries primaries = primaries_of(*seen, wanted);
-  operation.step("restore", primaries.started, primaries.total);
-  if (primaries.total == 0 && !wanted.indices().empty()) {
-    return operation.fail("Nothing is restored: " + name + " has none of these indices.");
-  }
-  if (primaries.started == primaries.total) {
-    return operation.succeed(fmt::format("{} is restored: {} primary shards are started.{}{}", name, primaries.total,
-                                         told_of_kept(answer.request->subject()), told_of_blocked(*seen, wanted)));
-  }
-  std::vector<model::Figure> basis{figure("primaries", primaries.total), figure("started", primaries.started)};
-  if (!seen->allocation_explanation.empty()) basis.push_back(figure("explanation", seen->allocation_explanation));
-  operation.hold(kSideOperationWaitsForShards, why_restore_waits(operation.view(), primaries, operation.record().id()),
-                 std::move(basis));
 }
 
 }  // namespace esaas::reconcile

@@ -16,6 +16,7 @@
 #include "core/state/following.h"
 #include "core/state/kept.h"
 #include "core/state/launch_inputs.h"
+#include "reconcilers/preview/fit_trial.h"
 #include "reconcilers/requests/index_replicas.h"
 #include "reconcilers/rollout/upgrade_obstacles.h"
 
@@ -130,10 +131,13 @@ Sentences of(const state::Cluster& cluster, const model::ResizeNodeGroup& reques
   Sentences sentences;
   if (request.has_resources()) {
     const std::uint32_t kept = std::min(group.count(), count);
-    add_sentence(sentences,
-                 restart(kept) +
-                     ", one at a time, each in place with its own data if its agent has room for it to grow. "
-                     "Otherwise a new node replaces it, and its shards move there first.");
+    add_sentence(
+        sentences,
+        quorum_needs_each_node(cluster, group)
+            ? "The quorum needs every master, so each node is replaced by a new one, and its shards move there first."
+            : restart(kept) +
+                  ", one at a time, each in place with its own data if its agent has room for it to grow. "
+                  "Otherwise a new node replaces it, and its shards move there first.");
     add_sentence(sentences, kRestartWaits);
   }
   for (std::string& sentence : of_count(group.count(), count)) sentences.push_back(std::move(sentence));

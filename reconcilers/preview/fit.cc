@@ -186,13 +186,13 @@ EvacuationFit fit_of_evacuation(const OfferSet& room, SharedClusters clusters, c
     state::Cluster cluster = *shared;
     for (state::Node& node : *cluster.mutable_nodes()) {
       if (!is_there(node)) continue;
-      ++nodes;
       const std::string name = cluster.name() + "/" + node.name();
       GroupFit lack;
+      nodes += cluster.phase() == state::CLUSTER_PHASE_SUSPENDED ? 0U : 1U;
       if (cluster.phase() == state::CLUSTER_PHASE_SUSPENDED) {
         result.consequences.push_back(fmt::format("{} stays until its cluster is resumed.", name));
       } else if (trial.move(cluster, node, lack)) {
-        result.consequences.push_back(fmt::format("{} can move to {}.", name, node.place().hostname()));
+        result.consequences.push_back(fmt::format("{} can move, for example to {}.", name, node.place().hostname()));
       } else {
         ++waiting;
         result.consequences.push_back(fmt::format("{} has to stay until there is room. {}", name, why_no_room(lack)));

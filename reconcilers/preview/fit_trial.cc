@@ -33,14 +33,6 @@ bool suits(const Offer& agent, const Demand& demand) {
       .none();
 }
 
-/// As nodes/growth.h has it: a node whose restart would stop the quorum or the last copy of a shard is replaced.
-bool can_restart(const state::Cluster& cluster, const model::NodeGroup& group, bool has_single_copies) {
-  std::uint32_t masters = 0;
-  for (const model::NodeGroup& one : cluster.spec().node_groups())
-    masters += state::is_master_eligible(one) ? one.count() : 0;
-  return !(state::is_master_eligible(group) && masters <= 2) && !(state::holds_data(group) && has_single_copies);
-}
-
 void note_most_free(const Offer& agent, const Demand& demand, GroupFit& fit) {
   const Quantities free = usable(agent, demand.preemptible);
   const Quantities most = fit.most_free.value_or(Quantities{});
@@ -49,6 +41,13 @@ void note_most_free(const Offer& agent, const Demand& demand, GroupFit& fit) {
 }
 
 }  // namespace
+
+bool quorum_needs_each_node(const state::Cluster& cluster, const model::NodeGroup& group) {
+  std::uint32_t masters = 0;
+  for (const model::NodeGroup& one : cluster.spec().node_groups())
+    masters += state::is_master_eligible(one) ? one.count() : 0;
+  return state::is_master_eligible(group) && masters <= 2;
+}
 
 const Offer& FitTrial::agent(std::size_t index) const {
   const auto found = changed_.find(index);
@@ -168,7 +167,8 @@ GroupFit FitTrial::fill(state::Cluster& cluster, const model::NodeGroup& group, 
       note(!is_full);
     }
   }
-  const bool restarts = can_restart(cluster, group, has_single_copies);
+  // As nodes/growth.h has it: a node whose restart would stop the quorum or the last copy of a shard is replaced.
+  const bool restarts = !quorum_needs_each_node(cluster, group) && !(state::holds_data(group) && has_single_copies);
   is_full = false;
   for (state::Node* node : members) {
     if (!state::has_place(*node) || equal(node->resources(), group.resources())) continue;

@@ -21,6 +21,9 @@ struct GroupFit {
   std::optional<Quantities> most_free = {};
 };
 
+/// Then none of them can restart to grow.
+bool quorum_needs_each_node(const state::Cluster& cluster, const model::NodeGroup& group);
+
 class FitTrial {
  public:
   /// `room` has one offer for each agent, and outlives this.

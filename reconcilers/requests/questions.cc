@@ -69,6 +69,8 @@ Questions questions_for(const state::Cluster& cluster, std::span<const state::Op
     if (request.has_delete_snapshot()) {
       add_question(questions, request.delete_snapshot().repository(), request.delete_snapshot().snapshot());
     }
+    if (request.has_restore_snapshot())
+      add_question(questions, request.restore_snapshot().repository(), request.restore_snapshot().snapshot());
     const std::string& repository =
         request.has_take_snapshot() ? request.take_snapshot().repository() : request.delete_snapshot().repository();
     const bool is_late = operation->started_at_us() > 0 && now - from_us(operation->started_at_us()) > kToldWithin;

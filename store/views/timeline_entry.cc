@@ -164,8 +164,9 @@ Entry in_usual_words(const Event& event) {
     case Event::kScalingDecided:
       if (event.scaling_decided().outcome() != model::SCALING_OUTCOME_ACTED) return std::nullopt;
       return entry("change", kInfo);
-    case Event::kAutoscalingSet:
     case Event::kFollowingChanged:
+      return entry("change", event.following_changed().after().forced() ? kWarning : kInfo);
+    case Event::kAutoscalingSet:
     case Event::kKeptBegan: return entry("change", kInfo);
     default: return std::nullopt;
   }
@@ -184,7 +185,12 @@ std::string request_in_words(const model::Request& request) {
     return request.restart().full() ? "restart all nodes at once" : "restart one node at a time";
   if (request.has_install_plugin()) return "install plugin " + request.install_plugin().plugin().name();
   if (request.has_take_snapshot()) return "take snapshot " + request.take_snapshot().snapshot();
-  if (request.has_restore_snapshot()) return "restore snapshot " + request.restore_snapshot().snapshot();
+  if (const model::RestoreSnapshot& restore = request.restore_snapshot(); request.has_restore_snapshot()) {
+    const std::string more = restore.indices_size() > 1 ? fmt::format(" and {} more", restore.indices_size() - 1) : "";
+    return fmt::format("restore {}{} from snapshot {}/{}",
+                       restore.indices().empty() ? "everything" : restore.indices(0), more, restore.repository(),
+                       restore.snapshot());
+  }
   std::string kind(model::kind_of(request));
   const auto* known = std::ranges::find(kRequestWords, kind, [](const auto& words) { return words.first; });
   if (known != kRequestWords.end()) return std::string(known->second);

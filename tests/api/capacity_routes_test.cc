@@ -83,7 +83,7 @@ TEST_F(CapacityRoutes, ADryRunSaysWhetherItFitsAndWhatWould) {
   EXPECT_EQ(large.at_pointer("/fit/resources/mem_mib"), 4096);
   const auto evacuation = ask("POST", "/v1/agents/agent-1/evacuate?dry_run=true", "{}");
   EXPECT_THAT(evacuation.at_pointer("/consequences/0").as_string().c_str(),
-              ::testing::StartsWith("search/data-0 can move to host-"));
+              ::testing::StartsWith("search/data-0 can move, for example to host-"));
 }
 
 TEST_F(CapacityRoutes, WithoutAMasterADryRunSaysThatItDoesNotKnow) {

@@ -34,6 +34,13 @@ TEST(TerminalTable, DropsEmptyColumnsThenWrapsThenNamesWhatItLeftOut) {
             "(-o wide also shows SINCE)\n");
 }
 
+TEST(TerminalTable, ATimeThatIsShownCanBeTypedBack) {
+  const std::string time = "2016-10-09T12:28:07.000000Z";
+  EXPECT_EQ(from_local_time(with_local_times(time)), time);
+  for (const char* other : {"2016-10-09", "yesterday", "4711", "2016-10-09 12:28 sharp"})
+    EXPECT_EQ(from_local_time(other), other);
+}
+
 TEST(TerminalTable, WrappingLosesNoCharacter) {
   const std::string text = "没有空格的一句很长的中文 and-one-long-word,then more";
   for (std::size_t width = 1; width < 60; ++width) {

@@ -27,6 +27,13 @@ TEST(Recognise, TakesTheValuesAndLooksThemUpInTurn) {
   EXPECT_FALSE(recognise("Colourless green ideas sleep furiously", messages));
 }
 
+TEST(Recognise, AFindingIsKnownWithoutItsMark) {
+  const std::string finding = "/a/_search: the source answers 200 and the target 404.";
+  boost::json::object messages;
+  ASSERT_TRUE(recognise("Blocks the switch: " + finding, messages));
+  EXPECT_EQ(messages.at(finding).at_pointer("/values/search"), "/a/_search");
+}
+
 TEST(Recognise, WhatPeopleWroteIsLeftAlone) {
   const auto answer = boost::json::parse(R"({"reason":"No node responds.","labels":[{"value":"No node responds."}]})");
   EXPECT_THAT(messages_in(answer), ::testing::IsEmpty());

@@ -172,10 +172,17 @@ TEST_F(SnapshotRoutes, ASnapshotSaysWhichOfItsIndicesTheClusterHas) {
   EXPECT_EQ(boost::json::serialize(answer.json().at("indices")),
             R"([{"index":"books","in_cluster":"absent"},{"index":"logs","in_cluster":"open"}])");
   EXPECT_EQ(client_->request("GET", "/v1/clusters/search/snapshots/backup/never").status, 404U);
+  const auto preview = [&](const char* body) {
+    return client_->request("POST", "/v1/clusters/search/snapshots/backup/monday/restore?dry_run=true", body).body;
+  };
+  EXPECT_TRUE(preview("{}").contains("It would fail, because index logs is open."));
+  EXPECT_FALSE(preview(R"({"indices":["books"]})").contains("It would fail"));
+  EXPECT_TRUE(preview(R"({"indices":["book"]})").contains("snapshot monday has no index book."));
 }
 
 TEST_F(SnapshotRoutes, ARestoreIntoANewClusterCreatesItOnceAndOnlyReadsTheRepository) {
   api_.front.observation->asked.snapshots = {{"backup", "monday"}, {"backup", "never"}};
+  api_.front.observation->snapshots[0].indices = {".ds-logs-000001"};
   event::Event found;
   found.set_cluster("search");
   found.set_tenant("shop");
@@ -191,7 +198,8 @@ TEST_F(SnapshotRoutes, ARestoreIntoANewClusterCreatesItOnceAndOnlyReadsTheReposi
   EXPECT_EQ(restore("backup/never/restore-into", body).status, 404U);
   EXPECT_EQ(restore("nowhere/monday/restore-into", body).status, 404U);
   EXPECT_EQ(restore("backup/monday/restore-into", R"({"name":"twin","indices":["a b"]})").status, 400U);
-  EXPECT_EQ(restore("backup/monday/restore-into?dry_run=true", body).status, 200U);
+  EXPECT_EQ(restore("backup/monday/restore-into", R"({"name":"twin","indices":["log"]})").status, 404U);
+  EXPECT_TRUE(restore("backup/monday/restore-into?dry_run=true", body).body.contains("snapshot monday is restored"));
   EXPECT_EQ(api_.front.cluster("twin"), nullptr);
 
   const auto accepted = restore("backup/monday/restore-into", body, {{"Idempotency-Key", "k"}});

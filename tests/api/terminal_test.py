@@ -30,7 +30,8 @@ COMMANDS = ["cluster list", "cluster show demo", "cluster nodes demo", "cluster 
             "agent list", "agent evacuate 127.0.0.11 --dry-run", "capacity", "operation list", "audit", "usage", "bill show", "catalogue",
             "why cluster demo", "diff --from 72", "operation show op-90", "cluster upgrade demo 2.4.6 --dry-run"]
 COMPLETIONS = {"cluster sh": "show", "cluster show d": "demo", "cluster logs demo data-1": "data-1", "operation list --cluster ": "demo",
-               "cluster snapshot restore demo backups ": "first", "cluster create d": "", "cluster upgrade demo 2.4": "2.4.6"}
+               "cluster snapshot restore demo backups ": "first", "cluster create d": "",
+               "cluster timeline demo --kind cr": "crash", "capacity -o w": "wide", "cluster upgrade demo 2.4": "2.4.6"}
 
 
 class Server(http.server.BaseHTTPRequestHandler):

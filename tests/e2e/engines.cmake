@@ -30,6 +30,7 @@ foreach(engine opensearch-1.3.20 opensearch-2.19.4 opensearch-3.3.2)
   operations(opensearch ${engine})
   story(elasticsearch_operations_${engine} opensearch elasticsearch_operations ${engine})
 endforeach()
+story(restore opensearch restore)
 story(security_opensearch-2.19.4 opensearch security opensearch-2.19.4)
 story(companions_secured_opensearch-2.19.4 opensearch companions secured opensearch-2.19.4)
 

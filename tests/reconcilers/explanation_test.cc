@@ -102,6 +102,14 @@ TEST(Consequences, AnUpgradeSaysHowAndThatThereIsNoWayBack) {
   EXPECT_EQ(told(cluster_of(3), request), "") << "it is refused anyway";
 }
 
+TEST(Consequences, ANodeThatTheQuorumNeedsIsReplacedToGrow) {
+  model::Request request;
+  request.mutable_resize()->set_group("data");
+  request.mutable_resize()->mutable_resources()->set_mem_mib(4096);
+  EXPECT_THAT(told(cluster_of(1), request), HasSubstr("each node is replaced by a new one"));
+  EXPECT_THAT(told(cluster_of(3), request), HasSubstr("each in place with its own data"));
+}
+
 TEST(Consequences, ScaleOutMovesShardsToAndScaleInAway) {
   model::Request request;
   request.mutable_scale()->set_group("data");

@@ -124,7 +124,7 @@ TEST_F(FleetRoom, WhatIsFreeIsWhatTheAgentsWouldOffer) {
 TEST_F(FleetRoom, AnEvacuatedAgentHasNoRoomAndItsNodesNeedAnother) {
   const EvacuationFit first = evacuate(agent_of("data-0"));
   EXPECT_TRUE(first.fit.fits);
-  EXPECT_THAT(first.consequences.front(), HasSubstr("search/data-0 can move to 127.0.1."));
+  EXPECT_THAT(first.consequences.front(), HasSubstr("search/data-0 can move, for example to 127.0.1."));
   EXPECT_EQ(capacity().sum.more_nodes, 3U * 8 - 2);
   for (AgentStock& agent : stock_.agents) agent.room.unreserved.mem_mib = 1000;
   const EvacuationFit second = evacuate(agent_of("data-1"));

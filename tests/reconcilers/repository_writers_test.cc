@@ -262,7 +262,8 @@ TEST_F(RepositoryWritersTest, AllThatIsRestoredIsNotWhatElasticsearchKeepsForIts
   operation_.mutable_request()->mutable_restore_snapshot()->set_snapshot("a");
   EXPECT_EQ(asks(),
             "POST /_snapshot/nightly/a/_restore?wait_for_completion=false "
-            R"({"ignore_unavailable":true,"indices":"*,-.geoip_databases,-.tasks",)"
+            R"({"ignore_unavailable":true,"indices":"*,-.opendistro_security*,-.security-6*,-.security-7*,)"
+            R"(-.geoip_databases,-.tasks",)"
             R"("include_global_state":false})");
   answered("restore_snapshot", "nightly/a without .geoip_databases, .tasks");
   seen().shards.clear();

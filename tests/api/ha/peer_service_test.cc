@@ -177,6 +177,12 @@ TEST_F(TwoControllers, ALeaderToldOfAnEventThatItHasNotConfirmedYetAsksTheReader
   EXPECT_EQ(reader.request("GET", "/v1/events?from=5").status, 400U);
 }
 
+TEST_F(TwoControllers, WhatNeitherCanAnswerIsRefusedInTheLeadersWords) {
+  leader_.refuse(1, {ErrorCode::kUnavailable, "no node runs", "", "cluster_is_silent"});
+  standby_.refuse(1, loop::no_leader());
+  EXPECT_EQ(client_.request("GET", "/v1/clusters/x/shards").problem_rule(), "cluster_is_silent");
+}
+
 TEST_F(TwoControllers, ALeaderWithoutItsLeaseAnswersNothing) {
   leader_.peers.current = false;
   EXPECT_EQ(TestClient(leader_.server.port()).request("GET", "/v1/clusters").problem_rule(), "no_leader");

@@ -78,6 +78,11 @@ export class Person {
     );
   }
 
+  /** Words of the server, which the console has no message for. */
+  reads(english, chinese) {
+    return this.language === "zh" ? chinese : english;
+  }
+
   /** Where the person can act: in the open dialog, or else on the page. */
   get area() {
     return this.page.locator("dialog[open], main:not(body:has(dialog[open]) *)");

@@ -24,15 +24,18 @@ interface SaidProps {
   text?: string;
   as?: "p" | "span" | "strong" | "li";
   class?: string;
-  /** It has a person's own words, which stay as they are. */
-  quotes?: boolean;
+  /** It has a person's own words, which stay as they are: somewhere, or as the reason at its end. */
+  quotes?: boolean | "reason";
 }
 
 /** A sentence of the server, in the reader's language if that has it. */
 export function Said({ text = "", as: Tag = "p", class: name = "", quotes }: SaidProps) {
-  const shown = said(text);
+  const shown = said(text, quotes === "reason");
   return (
-    <Tag class={beginsWithWord(shown) ? `${name} sentence` : name} lang={shown === text ? "en" : language.value}>
+    <Tag
+      class={shown === text && beginsWithWord(text) ? `${name} sentence` : name}
+      lang={shown === text ? "en" : language.value}
+    >
       {quotes ? shown : prose(shown)}
     </Tag>
   );

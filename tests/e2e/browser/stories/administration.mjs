@@ -90,7 +90,10 @@ export default {
 
   async "see what is unsafe in the installation"() {
     await admin.open("Admin", "Doctor");
-    await admin.sees("Its nodes answer anyone who reaches them", admin.row("orders"));
+    await admin.sees(
+      admin.reads("Its nodes answer anyone who reaches them", "它的节点会响应任何能连上的请求方"),
+      admin.row("orders"),
+    );
     await admin.look("doctor");
   },
 

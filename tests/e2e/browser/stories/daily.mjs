@@ -4,7 +4,6 @@ import { Person } from "../person.mjs";
 import { api, elasticsearch, MARKUP, setup, until } from "../setup.mjs";
 
 const admin = await Person.signedIn("admin");
-const inLanguage = (en, zh) => (setup.language === "en" ? en : zh);
 
 async function inClicks(most, job) {
   await admin.open("Clusters");
@@ -28,7 +27,7 @@ export default {
     await inClicks(2, async () => {
       await admin.follow("Create cluster");
       await admin.fill({ Name: "search" });
-      await admin.sees(inLanguage("the agents have room for 3 nodes", /可以容纳.*3 个节点/));
+      await admin.sees(admin.reads("the agents have room for 3 nodes", /可以容纳.*3 个节点/));
       await admin.look("create-defaults");
       await admin.apply("Create cluster");
     });
@@ -38,7 +37,7 @@ export default {
     await inClicks(3, async () => {
       await admin.follow("orders");
       await admin.follow("Timeline");
-      await admin.sees(inLanguage(/data-0 crashed: it was killed with SIGKILL/, /data-0 .*崩溃.*SIGKILL/));
+      await admin.sees(admin.reads(/data-0 crashed: it was killed with SIGKILL/, /data-0 .*崩溃.*SIGKILL/));
       await admin.look("timeline");
       await admin.follow("Read its log");
       await admin.sees(/started/, admin.find("log", "Node logs"));

@@ -44,7 +44,10 @@ export default {
     await operator.sees("Elasticsearch 2.3.3", operator.row("orders"));
     await open("orders", "Change", "Upgrade");
     await operator.fill({ Version: "OpenSearch 2.19.4" });
-    await operator.sees(/no upgrade.*cluster copy/, operator.area.getByRole("alert"));
+    await operator.sees(
+      operator.reads(/no upgrade.*cluster copy/, /不支持从.*cluster copy/),
+      operator.area.getByRole("alert"),
+    );
     await operator.look("upgrade-refused");
   },
 
@@ -179,7 +182,7 @@ export default {
     await open("vault", "First add a user who may write");
     await operator.press("Add user");
     await operator.fill({ "User name": "app@shop", Password: "short" });
-    await operator.sees(/8 to 72/, operator.area.getByRole("alert"));
+    await operator.sees(operator.reads("8 to 72", "8 至 72"), operator.area.getByRole("alert"));
     await operator.fill({ Password: "first password" });
     await operator.look("add-user");
     await operator.apply("Add user");

@@ -59,7 +59,7 @@ export default {
     await operator.look("scale");
     await operator.apply("Scale to {count} {node|nodes}", { count: 2 });
     await operator.sees(MARKUP, operator.fact("Reason"));
-    await operator.sees(/data-1 .*joined/, operator.find("region", "Timeline"));
+    await operator.sees(operator.reads(/data-1 .*joined/, /data-1 已加入/), operator.find("region", "Timeline"));
     await operator.look("operation");
     await until("ten started copies", async () => (await viewer.page.locator(".shard.started").count()) === 10);
     await viewer.follow("Overview");

@@ -15,6 +15,8 @@ const KEPT = "This deletes the cluster. It can be undeleted for {time}, and its 
 const open = (...links) => operator.open("Clusters", ...links);
 const head = (person) => person.page.locator(".page-head");
 const choice = (person, name) => person.area.getByRole("radio", { name: person.say(name) });
+const OWN_POLICIES = operator.reads("keeps the policies of its own", "沿用自己的策略");
+const uncopied = (index) => operator.reads(`index ${index} cannot be copied`, `无法复制索引 ${index}`);
 const blocking = (within) => within.getByRole("listitem").filter({ hasText: operator.say("Blocking difference") });
 const timeOf = ({ language }, amount, unit) =>
   new Intl.NumberFormat(language, { style: "unit", unit, unitDisplay: "long" }).format(amount);
@@ -114,7 +116,7 @@ export default {
     await viewer.misses(viewer.find("link", "Undelete"));
     await open("orders");
     await operator.sees("Deleted", head(operator));
-    await operator.sees("The cluster was deleted.", operator.row("orders.data-0"));
+    await operator.sees(operator.reads("The cluster was deleted.", "集群已删除"), operator.row("orders.data-0"));
     await operator.look("deleted");
     await open("orders", "Change", "Delete");
     await operator.sees(/Only an administrator can destroy|只有管理员可以提前销毁/);
@@ -137,12 +139,12 @@ export default {
     await change("POST", "/v1/clusters/orders/suspend");
     await api("POST", "/v1/clusters/orders/nodes/data-0/lost", { reason: "By mistake" });
     await change("POST", "/v1/clusters/orders/resume");
-    await viewer.sees("It has no owner", viewer.row("orders.data-0"));
+    await viewer.sees(viewer.reads("It has no owner", "没有归属"), viewer.row("orders.data-0"));
     await viewer.misses(viewer.find("button", "Restore").or(viewer.find("button", "Purge")));
     await viewer.look("kept-viewer");
     await open("orders");
     await operator.press("Restore");
-    await operator.sees("the only master, restarts on this volume");
+    await operator.sees(operator.reads("the only master, restarts on this volume", "将在此数据卷上重启"));
     await operator.look("restore-volume");
     await operator.apply("Restore");
     await hasNotes("orders", "notes");
@@ -166,8 +168,8 @@ export default {
     await operator.sees(/\d|Less than a second/, operator.fact("Lag"));
     for (const index of ["clicks", "views"])
       await elasticsearch("orders", "PUT", `/${index}`, { mappings: { note: { _source: { enabled: false } } } });
-    await operator.sees("index clicks cannot be copied");
-    await operator.sees("index views cannot be copied");
+    await operator.sees(uncopied("clicks"));
+    await operator.sees(uncopied("views"));
     await operator.look("standby-trouble");
     await elasticsearch("orders", "DELETE", "/views");
   },
@@ -175,7 +177,7 @@ export default {
   async "restore one kept index, and purge another"() {
     await addNote("spare", "drafts");
     await addNote("spare", "scratch");
-    await operator.sees("never was a copy", operator.row("scratch"));
+    await operator.sees(operator.reads("never was a copy", "不是复制而来的"), operator.row("scratch"));
     await operator.look("kept-of-cluster");
     await open("Kept data");
     await operator.row("drafts").waitFor();
@@ -185,14 +187,17 @@ export default {
     await hasNotes("orders", "drafts");
     await open("spare");
     await operator.press("Purge", operator.row("scratch"));
-    await operator.sees("Data that exists only there is lost.");
+    await operator.sees(operator.reads("Data that exists only there is lost.", "仅存于其中的数据将丢失。"));
     assert(await operator.find("button", "Purge").isDisabled());
     await operator.look("purge");
     await operator.confirm("spare");
     await operator.fill({ "Reason (optional)": `${MARKUP} Warrant: none` });
     await operator.apply("Purge");
     const timeline = operator.find("region", "Timeline");
-    await operator.sees("Warrant", timeline.getByRole("listitem").filter({ hasText: "is kept no longer" }));
+    await operator.sees(
+      "Warrant",
+      timeline.getByRole("listitem").filter({ hasText: operator.reads("is kept no longer", "不再保留") }),
+    );
     await operator.sees(`${MARKUP} Warrant: none`, timeline);
     await operator.look("operation-purge");
     await open("Kept data");
@@ -208,26 +213,26 @@ export default {
     await open("spare", "Switch");
     await operator.press("Switch to this cluster");
     await operator.operationIs("Failed");
-    await operator.sees("index clicks cannot be copied", blocking(operator.find("region", "Progress")));
-    await operator.sees("keeps the policies of its own", operator.find("region", "Progress"));
-    await operator.misses(blocking(operator.area).filter({ hasText: "keeps the policies of its own" }));
+    await operator.sees(uncopied("clicks"), blocking(operator.find("region", "Progress")));
+    await operator.sees(OWN_POLICIES, operator.find("region", "Progress"));
+    await operator.misses(blocking(operator.area).filter({ hasText: OWN_POLICIES }));
     await operator.look("switch-failed");
     await operator.follow("Review and switch");
-    await operator.sees("index clicks cannot be copied", blocking(operator.area));
+    await operator.sees(uncopied("clicks"), blocking(operator.area));
     await operator.fill({ "Accept the differences and switch anyway": true });
     await operator.look("switch-accept");
     await operator.apply("Switch to this cluster");
-    await operator.sees("index clicks cannot be copied", blocking(operator.find("region", "Progress")));
+    await operator.sees(uncopied("clicks"), blocking(operator.find("region", "Progress")));
     await operator.look("switched");
   },
 
   async "the former source and its release list what differed"() {
     await open("orders");
     await operator.sees("Following the source", operator.fact("Stage"));
-    await operator.sees("index clicks cannot be copied", blocking(operator.fact("Differences at the switch")));
+    await operator.sees(uncopied("clicks"), blocking(operator.fact("Differences at the switch")));
     await operator.look("former-source");
     await operator.follow("Release");
-    await operator.sees("index clicks cannot be copied", blocking(operator.find("region", "What will happen")));
+    await operator.sees(uncopied("clicks"), blocking(operator.find("region", "What will happen")));
     await operator.look("release");
     await change("PUT", "/v1/clusters/orders/protection", { enabled: true });
     await operator.sees(PROTECTED);

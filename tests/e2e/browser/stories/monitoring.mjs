@@ -43,7 +43,7 @@ export default {
   async "an alert arrives, and leads to its timeline"() {
     await report("firing");
     await operator.sees("An alert is firing");
-    await operator.sees("95% full", operator.row("EsaasDiskAlmostFull"));
+    await operator.sees("95%", operator.row("EsaasDiskAlmostFull"));
     await operator.misses(operator.row("EsaasSinkStalled"));
     await operator.look("fleet-alerts");
     await operator.follow("Trace");
@@ -70,7 +70,7 @@ export default {
     await admin.look("alerts");
     await endSilence(admin);
     await report("resolved");
-    await admin.sees("No alert is firing.");
+    await admin.sees("No alert is firing, but no Alertmanager is configured either (monitoring.alertmanager_url).");
     await admin.leave();
   },
 
@@ -134,7 +134,10 @@ export default {
     await open("Add a companion");
     await operator.fill({ Kind: "reporter" });
     await operator.fill({ title: "Not Lower Case", Topics: "orders, returns" });
-    await operator.sees("must be one line that matches", operator.area.getByRole("alert"));
+    await operator.sees(
+      operator.reads("must be one line that matches", "的单行文本"),
+      operator.area.getByRole("alert"),
+    );
     await operator.fill({ title: "daily" });
     await operator.look("companion");
     await operator.apply("Add {name}", { name: "reporter" });

@@ -87,7 +87,7 @@ function OfTenant({ tenant }: { tenant: string }) {
           label={t("Credits and charges")}
           id={({ id }) => id}
           columns={[
-            { label: t("Time"), text: ({ at }) => time(at) },
+            { label: t("Time"), minor: true, text: ({ at }) => time(at) },
             {
               label: t("Item"),
               wrap: true,

@@ -32,7 +32,7 @@ function Words({ event: { kind, sentence, facts, user_name } }: { event: Event }
   const at = quotes ? -1 : sentence.lastIndexOf(WARRANT);
   return (
     <>
-      <Said as="span" class="words" text={at < 0 ? sentence : sentence.slice(0, at)} quotes={quotes} />{" "}
+      <Said as="span" class="words" text={at < 0 ? sentence : sentence.slice(0, at)} quotes={quotes && "reason"} />{" "}
       {user_name && <span class="tag">{user_name}</span>}
       {at >= 0 && (
         <span class="warrant quiet">

@@ -115,7 +115,7 @@ export function Firing(props: Props) {
         empty={
           alerts.is_monitored
             ? t("No alert is firing.")
-            : t("Nothing raises alerts: set monitoring.alertmanager_url in the configuration.")
+            : t("No alert is firing, but no Alertmanager is configured either (monitoring.alertmanager_url).")
         }
       />
     </div>

@@ -1,0 +1,94 @@
+// What a restore waits for, what it asks for, and when it counts as complete.
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "reconcilers/operations/side_operation.h"
+#include "tests/reconcilers/side_scene.h"
+
+namespace esaas::test {
+namespace {
+
+model::Request restore_from_shared(const std::string& index = {}) {
+  model::Request request;
+  if (!index.empty()) request.mutable_restore_snapshot()->add_indices(index);
+  request.mutable_restore_snapshot()->set_repository("shared");
+  request.mutable_restore_snapshot()->set_snapshot("s1");
+  return request;
+}
+
+bool restores(const SideScene& side) {
+  return std::ranges::any_of(side.lines(), [](const std::string& line) { return line.contains("_restore"); });
+}
+
+TEST(Restore, WaitsUntilAllNodesOfANewClusterHaveJoined) {
+  SideScene side;
+  side.scene.cluster.set_bootstrapped(false);
+  side.scene.cluster.set_active_operation("op-0");
+  side.start(restore_from_shared());
+  side.reconcile();
+  EXPECT_THAT(side.why(reconcile::kSideOperationWaitsForAnother), ::testing::HasSubstr("all nodes"));
+  EXPECT_FALSE(restores(side));
+  side.scene.cluster.set_bootstrapped(true);
+  side.scene.cluster.clear_active_operation();
+  side.look();
+  side.reconcile();
+  EXPECT_TRUE(restores(side));
+}
+
+TEST(Restore, WaitsOnlyForARegistrationThatWasAskedForEarlier) {
+  for (const bool is_earlier : {true, false}) {
+    SideScene side;
+    model::Request registration;
+    registration.mutable_register_repository()->set_repository("shared");
+    state::Operation& paused = side.start(registration);
+    paused.set_paused(true);
+    paused.set_requested_seq(is_earlier ? 5 : 15);
+    side.start(restore_from_shared()).set_requested_seq(10);
+    side.reconcile();
+    EXPECT_EQ(side.holds(reconcile::kSideOperationWaitsForAnother), is_earlier);
+    EXPECT_EQ(restores(side), !is_earlier);
+  }
+}
+
+TEST(Restore, NamesEverythingByAStarAndNeverTakesTheUsersOfAnotherCluster) {
+  const std::string users = ",-.opendistro_security*,-.security-6*,-.security-7*\"";
+  for (const auto& [asked, sent] :
+       {std::pair{"", "*" + users}, {"_all", "*" + users}, {".*", ".*" + users}, {"a*", "a*\""}}) {
+    SideScene side;
+    side.start(restore_from_shared(asked));
+    side.reconcile();
+    EXPECT_THAT(side.lines(), ::testing::ElementsAre(::testing::HasSubstr("\"indices\":\"" + sent))) << asked;
+  }
+}
+
+/// The outcome when the cluster has only the data stream "logs" afterwards, and the snapshot has "books" too.
+std::string outcome_of(const std::string& asked) {
+  SideScene side;
+  side.start(restore_from_shared(asked));
+  side.reconcile();
+  side.answer(true);
+  side.index(".ds-logs-000001", 0).aliases = {"logs"};
+  reconcile::Observation& seen = side.scene.observation;
+  seen.shards = {{".ds-logs-000001", 0, true, reconcile::ShardState::kStarted, "data-0", ""}};
+  seen.asked.snapshots = {{"shared", "s1"}};
+  seen.snapshots = {{.repository = "shared",
+                     .name = "s1",
+                     .state = "SUCCESS",
+                     .reason = "",
+                     .indices = {".ds-logs-000001", ".tasks", "books"}}};
+  side.look();
+  side.reconcile();
+  return side.outcome();
+}
+
+TEST(Restore, FindsADataStreamByItsName) {
+  EXPECT_EQ(outcome_of("logs"), "succeeded: shared/s1 is restored: 1 primary shard is started.");
+}
+
+TEST(Restore, HasFailedWhenAnIndexOfTheSnapshotIsMissing) {
+  EXPECT_EQ(outcome_of(""), "failed: shared/s1 is restored only in part: the cluster lacks books.");
+}
+
+}  // namespace
+}  // namespace esaas::test
