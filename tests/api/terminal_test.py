@@ -1,7 +1,8 @@
 """terminal_test.py ESAAS SHIFTED-CLOCK [--write] [--record URL]: what commands print at 80 and 120 columns and into a pipe, and what bash completes.
 
 The server's part is played from terminal/answers.jsonl, which openapi_answers_test.py holds against the API's description. --write
-replaces the golden files. --record only takes new answers from a running .ci/demo, best after a crash and a change.
+replaces the golden files. --record only takes new answers from a running .ci/demo, best after a crash and a change;
+the numbers in COMMANDS have to be of that demo.
 """
 
 import argparse
@@ -28,7 +29,7 @@ HERE = Path(__file__).resolve().parent / "terminal"
 COMMANDS = ["cluster list", "cluster show demo", "cluster nodes demo", "cluster endpoints demo", "cluster indices list demo", "cluster snapshot list demo",
             "cluster timeline demo --limit 12", "cluster scale demo 50 --dry-run", "cluster resize demo --mem-mib 8Gi --dry-run",
             "agent list", "agent evacuate 127.0.0.11 --dry-run", "capacity", "operation list", "audit", "usage", "bill show", "catalogue",
-            "why cluster demo", "diff --from 72", "operation show op-90", "cluster upgrade demo 2.4.6 --dry-run"]
+            "why cluster demo", "diff --from 72", "operation show op-92", "cluster upgrade demo 2.4.6 --dry-run"]
 COMPLETIONS = {"cluster sh": "show", "cluster show d": "demo", "cluster logs demo data-1": "data-1", "operation list --cluster ": "demo",
                "cluster snapshot restore demo backups ": "first", "cluster create d": "",
                "cluster timeline demo --kind cr": "crash", "capacity -o w": "wide", "cluster upgrade demo 2.4": "2.4.6"}
