@@ -135,6 +135,8 @@ class Quota:
         self.promise()
         with NoisyFramework(self.master, user="nobody" if os.getuid() == 0 else getpass.getuser()) as noisy:
             self.wait_full(noisy, 2)
+            self.esaas.wait("what the neighbour runs on is not free",
+                            lambda: self.esaas.json("capacity")["free"]["mem_mib"] == int(self.total["mem"] - noisy.taken()["mem"]), 60)
             for number in (1, 2):
                 self.create("shop", number)
             self.wait_reserved("shop", "beside the neighbour")

@@ -60,10 +60,22 @@ class StaticReservations(RealMesos):
         assert self.volumes() == volumes and self.count() == 20
         self.report("640 MiB of memory instead of 512, where they are")
         self.check_ledger()
+        self.check_room()
 
         self.esaas.run("cluster", "delete", CLUSTER, "--confirm", CLUSTER, "--wait", "--timeout", "180")
         self.esaas.wait("the agents are as they were", lambda: self.amounts() == before, timeout=60)
         self.report("deleted: what the operator has reserved is whole again")
+
+    def check_room(self):
+        """Each agent has 1536 MiB for the tenant, 64 for anybody and 256 for another role."""
+        capacity = self.esaas.json("capacity")
+        assert [capacity[share]["mem_mib"] for share in ("total", "reserved", "free")] == [3 * 1856, 3 * 640, 3 * 960], capacity
+        self.esaas.run("tenant", "create", "blog")
+        for tenant, fits in (("shop", True), ("blog", False)):
+            preview = self.esaas.json("cluster", "create", "more", "--tenant", tenant, "--cpus-milli", "500", "--mem-mib", "512",
+                                      "--disk-mib", "1024", "--dry-run")
+            assert preview["fit"]["fits"] == fits, preview["fit"]
+        self.report("what is left of it is room for its tenant only")
 
     def check_ledger(self):
         lines = self.esaas.json("ledger")
