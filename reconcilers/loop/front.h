@@ -107,7 +107,7 @@ struct ControllerStatus {
   bool is_stuck = false;  ///< the controller's thread has not come round for a while: all else here is old
   /// Copies::complete_times; null: not known here.
   std::shared_ptr<const std::map<std::string, Time>> copies_complete_at = {};
-  std::shared_ptr<const mesos::Survey> survey = {};  ///< the newest; null: there is none here
+  std::shared_ptr<const mesos::Survey> survey = {};    ///< the newest; null: there is none here
   std::shared_ptr<const reconcile::Stock> stock = {};  ///< of the newest ledger; null: there is none
 };
 
