@@ -26,7 +26,7 @@ class UndoAndWhy(ClusterStory):
 
     def preview(self):
         told = self.esaas.run("cluster", "restart", self.name, "--dry-run").stdout
-        assert "3 nodes restart, one at a time" in told and "last_started_copy_is_here" in told, told
+        assert "3 nodes restart, one at a time" in told and "the last copy of a shard" in told, told
         idle = self.why("cluster", self.name)
         assert idle["answer"].startswith("It is as requested"), idle["answer"]
         self.report("a dry run says what a restart comes to, and an idle cluster that nothing is held")
@@ -47,7 +47,7 @@ class UndoAndWhy(ClusterStory):
         told = self.esaas.run("why", "cluster", self.name).stdout
         assert "two are enough" in told and operation in told, told
         previewed = self.esaas.run("operation", "cancel", operation, "--dry-run").stdout
-        assert "node_group_configured" in previewed and "operation_finished" in previewed, previewed
+        assert "group data should have the settings" in previewed and f"{operation} ended: cancelled" in previewed, previewed
         preview = self.esaas.run("undo", operation, "--dry-run").stdout
         assert "setting processors of group data is removed again" in preview, preview
         self.esaas.run("undo", operation, "--wait", "--timeout", "180")
