@@ -114,10 +114,13 @@ Primaries primaries_of(const Observation& seen, const model::RestoreSnapshot& wa
   return primaries;
 }
 
+/// The limit on patterns goes by the cluster's indices, and a snapshot may have far more.
+constexpr std::ptrdiff_t kPatternsOnSnapshotMax = 8;
+
 /// Of the snapshot's indices that were asked for. Those with a dot may be left out on purpose.
 std::vector<std::string> missing_indices(const Observation& seen, const model::RestoreSnapshot& wanted) {
   const SnapshotInfo* snapshot = find_snapshot(seen, wanted.repository(), wanted.snapshot());
-  if (snapshot == nullptr) return {};
+  if (snapshot == nullptr || std::ranges::count_if(wanted.indices(), has_wildcard) > kPatternsOnSnapshotMax) return {};
   const IndexPatterns patterns(wanted.indices());
   std::vector<std::string> missing;
   for (const std::string& name : snapshot->indices) {

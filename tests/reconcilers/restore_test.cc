@@ -63,9 +63,11 @@ TEST(Restore, NamesEverythingByAStarAndNeverTakesTheUsersOfAnotherCluster) {
 }
 
 /// The outcome when the cluster has only the data stream "logs" afterwards, and the snapshot has "books" too.
-std::string outcome_of(const std::string& asked) {
+std::string outcome_of(const std::string& asked, int more_patterns = 0) {
   SideScene side;
-  side.start(restore_from_shared(asked));
+  model::Request request = restore_from_shared(asked);
+  for (int i = 0; i < more_patterns; ++i) request.mutable_restore_snapshot()->add_indices(std::to_string(i) + "*");
+  side.start(request);
   side.reconcile();
   side.answer(true);
   side.index(".ds-logs-000001", 0).aliases = {"logs"};
@@ -84,6 +86,11 @@ std::string outcome_of(const std::string& asked) {
 
 TEST(Restore, FindsADataStreamByItsName) {
   EXPECT_EQ(outcome_of("logs"), "succeeded: shared/s1 is restored: 1 primary shard is started.");
+}
+
+TEST(Restore, TriesAtMostEightPatternsOnTheIndicesOfTheSnapshot) {
+  EXPECT_THAT(outcome_of("*", 7), ::testing::StartsWith("failed"));
+  EXPECT_THAT(outcome_of("*", 8), ::testing::StartsWith("succeeded"));
 }
 
 TEST(Restore, HasFailedWhenAnIndexOfTheSnapshotIsMissing) {
