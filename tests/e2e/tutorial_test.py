@@ -51,7 +51,7 @@ def paste(commands, folder):
     """Into one shell, which ends at the first failure. Returns what each printed."""
     script = "".join(f"{{ {command}}} >{number}.out 2>&1 || {{ cat {number}.out; exit 1; }}\n" for number, command in enumerate(commands))
     environment = {name: value for name, value in os.environ.items() if not name.startswith("ESAAS_")}
-    done = subprocess.run(["bash", "-c", script], cwd=folder, env={**environment, "EDITOR": "true"}, stdin=subprocess.DEVNULL, check=False)
+    done = subprocess.run(["bash", "-c", script], cwd=folder, env={**environment, "EDITOR": "true", "no_proxy": "*"}, stdin=subprocess.DEVNULL, check=False)
     printed = [(command, (folder / f"{number}.out").read_text()) for number, command in enumerate(commands)
                if (folder / f"{number}.out").exists()]
     assert done.returncode == 0, f"this failed: {printed[-1][0]}"
