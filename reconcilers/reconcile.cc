@@ -85,13 +85,13 @@ void reconcile_running(const View& view, Draft& draft) {
   reconcile_upgrade(view, draft);
   reconcile_full_restart(view, draft);
   reconcile_launches(view, draft, choose_places(view, draft, may_place_companion, choose_kept_places(view, draft)));
-  reconcile_minimum_master_nodes(view, draft);
   reconcile_exclusions(view, draft);
   reconcile_voting(view, draft);
   reconcile_leaving(view, draft);
   reconcile_plugins(view, draft);
   if (!ends_operation(draft)) reconcile_trial(view, draft);
   reconcile_rollout(view, draft);
+  reconcile_minimum_master_nodes(view, draft);
   reconcile_allocation(view, draft);
   reconcile_rerouting(view, draft);
   reconcile_abandoned_shards(view, draft);

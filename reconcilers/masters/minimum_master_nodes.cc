@@ -36,10 +36,10 @@ bool stays_for_now(const View& view, const Node& node) {
          first_refusal(kRolloutStopRules, view, node);
 }
 
-std::uint32_t masters_being_stopped(const View& view) {
+std::uint32_t masters_being_stopped(const View& view, const Draft& draft) {
   return static_cast<std::uint32_t>(std::ranges::count_if(view.cluster().nodes(), [&](const Node& node) {
-    return view.is_master_eligible(node) && is_joined(node) && view.is_listed(node) && node.task().kill_intended() &&
-           !stays_for_now(view, node);
+    return view.is_master_eligible(node) && is_joined(node) && view.is_listed(node) &&
+           (draft.stops(node.name()) || (node.task().kill_intended() && !stays_for_now(view, node)));
   }));
 }
 
@@ -72,7 +72,7 @@ void reconcile_minimum_master_nodes(const View& view, Draft& draft) {
   if (masters.possible == 0) return;
   const std::uint32_t wanted = wanted_value(view, masters);
   // The vote of one that is being stopped would be missing a moment later.
-  if (wanted > masters.joined - (wanted > masters.in_force_max ? masters_being_stopped(view) : 0)) {
+  if (wanted > masters.joined - (wanted > masters.in_force_max ? masters_being_stopped(view, draft) : 0)) {
     if (wanted != masters.in_force_min) draft.check_soon();
     return;
   }

@@ -60,6 +60,7 @@ namespace esaas::reconcile {
 /// The value for a node's own configuration at its launch.
 std::uint32_t minimum_master_nodes_at_launch(const View& view, const state::Node& node);
 
+/// Call it after all that stops nodes: their rules counted on the value in force, not on one that this plan raises.
 void reconcile_minimum_master_nodes(const View& view, Draft& draft);
 
 }  // namespace esaas::reconcile

@@ -91,6 +91,14 @@ void Draft::use(std::size_t offer) {
   used_.push_back(offer);
 }
 
+bool Draft::stops(std::string_view node) const {
+  const auto kills = [&](const event::Event& event) {
+    return event.has_task_kill_intended() && event.task_kill_intended().node() == node;
+  };
+  return std::ranges::any_of(plan_.actions,
+                             [&](const Action& action) { return std::ranges::any_of(action.events, kills); });
+}
+
 bool Draft::has_action(std::string_view name) const {
   return std::ranges::find(plan_.actions, name, &Action::name) != plan_.actions.end();
 }

@@ -62,6 +62,8 @@ class Draft {
   }
   /// The plan holds an action of this name.
   [[nodiscard]] bool has_action(std::string_view name) const;
+  /// The plan kills the node's task.
+  [[nodiscard]] bool stops(std::string_view node) const;
 
   [[nodiscard]] Plan take();
 

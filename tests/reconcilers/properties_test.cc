@@ -207,6 +207,14 @@ TEST(ReconcilerProperties, AMasterLeavesWhileTheLostKillsOfASuspendAreRepeated) 
   EXPECT_FALSE(world.has_node("data-1"));
 }
 
+TEST(ReconcilerProperties, TheQuorumIsNotRaisedByThePlanThatStopsAMaster) {
+  World world(10);
+  world.create({World::group("front", 2, {model::NODE_ROLE_COORDINATING}), World::group("data", 3)});
+  live(world,
+       {{Act::kConfigure}, {Act::kScale, 4}, {Act::kWait, 5}, {Act::kScale, 0}, {Act::kWait, 7}, {Act::kScale, 1}});
+  EXPECT_EQ(world.cluster().nodes_size(), 4) << world.show();
+}
+
 RC_GTEST_PROP(ReconcilerProperties, EveryLifeWithDedicatedMastersComesToRestUnharmed, ()) {
   const auto script = *scripts();
   World world(9);
