@@ -1,6 +1,6 @@
 # ESaaS: one binary, `esaas`, built from folders whose dependencies point one way:
 #
-#   core <- store ; core <- reconcilers (pure) <- loop -> store ; effects -> core ; api -> all
+#   core <- store, reconcilers (pure) <- loop <- mesos <- runtime <- api
 #
 # tests/tidy checks the arrows. Why the build is laid out as it is: core/decisions/0043.
 cmake_minimum_required(VERSION 3.25)
@@ -209,15 +209,15 @@ endfunction()
 set(common_headers <algorithm> <charconv> <chrono> <deque> <expected> <filesystem> <functional> <map> <memory> <mutex>
     <optional> <ranges> <set> <span> <string> <unordered_map> <variant> <vector> <boost/json.hpp> <fmt/format.h>
     <core/base/result.h> <core/state/fleet_state.h> <core/commands/decide.h>)
-set(wire reconcilers/effects/mesos/wire)
-set(edge_headers ${common_headers} <fstream> <iostream> <thread> <${wire}/scheduler.pb.h> <${wire}/master.pb.h>
+set(edge_headers ${common_headers} <fstream> <iostream> <thread>
     <boost/asio/awaitable.hpp> <boost/asio/co_spawn.hpp> <boost/asio/detached.hpp> <boost/asio/io_context.hpp>
     <boost/asio/ip/tcp.hpp> <boost/asio/post.hpp> <boost/asio/redirect_error.hpp> <boost/asio/steady_timer.hpp>
-    <boost/asio/thread_pool.hpp> <boost/asio/use_awaitable.hpp> <boost/asio/write.hpp>)
+    <boost/asio/use_awaitable.hpp> <boost/asio/write.hpp>)
 esaas_precompile(common HEADERS ${common_headers} OPTIONS ${ESAAS_CORE_FLAGS})
-esaas_precompile(edge HEADERS ${edge_headers} DEPS esaas_mesos_proto)
+esaas_precompile(edge HEADERS ${edge_headers})
 # A test runs each line once, so optimising it costs more than it saves.
-esaas_precompile(test HEADERS ${edge_headers} <core/events/event.pb.h> <gmock/gmock.h> <gtest/gtest.h>
+esaas_precompile(test HEADERS ${edge_headers} <core/events/event.pb.h> <reconcilers/mesos/wire/scheduler.pb.h>
+                 <reconcilers/mesos/wire/master.pb.h> <gmock/gmock.h> <gtest/gtest.h>
                  DEPS esaas_event_proto esaas_mesos_proto GTest::gmock OPTIONS -O0)
 
 # Reads and writes the description of the API. Debian's has PyYAML where another one that comes first may lack it.

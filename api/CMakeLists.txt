@@ -1,15 +1,19 @@
 # The edge: HTTP, routes, access, configuration, the command line, and the one binary.
-pkg_check_modules(PROMETHEUS REQUIRED IMPORTED_TARGET prometheus-cpp-core)
 pkg_check_modules(CJOSE REQUIRED IMPORTED_TARGET GLOBAL cjose)
 
-# What the API says of itself.
-file(GLOB described CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/core/*/*.proto)
+# All that follows from the declarations of the routes.
+file(GLOB described CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/core/*/*.proto routes/*/routes.yaml)
 set(description ${CMAKE_CURRENT_BINARY_DIR}/openapi.yaml ${CMAKE_CURRENT_BINARY_DIR}/description.cc)
 set(routes ${CMAKE_CURRENT_BINARY_DIR}/routes.json)
-add_custom_command(OUTPUT ${description} BYPRODUCTS ${routes}
-  COMMAND ${python_with_yaml} ${CMAKE_CURRENT_SOURCE_DIR}/describe.py ${description} ${routes}
-  DEPENDS describe.py openapi.yaml openapi_examples.json ${described} VERBATIM)
+set(handlers ${PROJECT_BINARY_DIR}/generated/api/routes/handlers.h)
+set(route_table ${CMAKE_CURRENT_BINARY_DIR}/route_table.cc)
+add_custom_command(OUTPUT ${description} BYPRODUCTS ${routes} ${handlers} ${route_table}
+  COMMAND ${python_with_yaml} -B ${CMAKE_CURRENT_SOURCE_DIR}/describe.py ${description} ${routes} ${handlers} ${route_table}
+  DEPENDS describe.py routes/declarations.py openapi.yaml openapi_examples.json ${described} VERBATIM)
+add_custom_target(esaas_routes DEPENDS ${description})
+add_dependencies(generated_sources esaas_routes)
 add_library(esaas_description STATIC ${description})
+add_dependencies(esaas_description esaas_routes)
 target_include_directories(esaas_description PRIVATE ${PROJECT_SOURCE_DIR})
 
 # The ids of the server's sentences, and their Chinese for the console.
@@ -34,12 +38,14 @@ add_dependencies(esaas_console esaas_description)
 target_include_directories(esaas_console PRIVATE ${PROJECT_SOURCE_DIR})
 
 esaas_library(esaas_server PRECOMPILED edge
-  SOURCES auth/*.cc config/*.cc ha/*.cc http/*.cc logging/*.cc messages/*.cc monitor/*.cc routes/*.cc serve/*.cc
-  DEPS esaas_effects esaas_console esaas_description PkgConfig::PROMETHEUS
-  PRIVATE_DEPS esaas_embedded re2 spdlog::spdlog PkgConfig::CJOSE PkgConfig::XLSXWRITER PkgConfig::SODIUM ICU::uc)
+  SOURCES auth/*.cc config/*.cc http/*.cc messages/*.cc routes/**.cc serve/*.cc
+  DEPS esaas_runtime esaas_console esaas_description
+  PRIVATE_DEPS esaas_embedded re2 PkgConfig::CJOSE PkgConfig::XLSXWRITER PkgConfig::SODIUM ICU::uc)
+target_sources(esaas_server PRIVATE ${route_table})
+add_dependencies(esaas_server esaas_routes)
 
 esaas_library(esaas_cli PRECOMPILED edge
-  SOURCES cli/*.cc marathon/*.cc
+  SOURCES cli/**.cc marathon/*.cc
   DEPS esaas_server
   PRIVATE_DEPS re2 yaml-cpp PkgConfig::SODIUM ICU::uc)
 
@@ -51,7 +57,7 @@ target_compile_definitions(esaas PRIVATE ESAAS_VERSION="${PROJECT_VERSION}")
 foreach(library esaas_embedded esaas_cli)
   target_compile_options(${library} PRIVATE "$<$<CONFIG:Release>:-Og;-Wno-maybe-uninitialized>")  # at -Og GCC guesses wrong
 endforeach()
-foreach(library event_proto model_proto mesos_proto core store reconcilers loop effects server)
+foreach(library event_proto model_proto mesos_proto core store reconcilers loop runtime server)
   target_link_options(esaas PRIVATE $<$<CONFIG:Release>:$<TARGET_FILE:esaas_${library}>>)
 endforeach()
 

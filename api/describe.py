@@ -1,7 +1,8 @@
-"""describe.py TEXT SOURCE ROUTES: the whole description of the HTTP API, as it is served at /v1/openapi.yaml: as a file of its own,
-as a constant for the program, and as the console's table of routes.
+"""describe.py TEXT SOURCE ROUTES HANDLERS TABLE: all that follows from the declarations of the routes. The description of the
+HTTP API, as it is served at /v1/openapi.yaml: as a file and as a constant. The console's table of routes. The declarations of
+the handlers, and the server's table of routes.
 
-openapi.yaml is written by hand. What it refers to as `state.Cluster`, `event.Event` and so on are messages of the .proto
+openapi.yaml and routes/*/routes.yaml are written by hand. What they refer to as `state.Cluster`, `event.Event` and so on are messages of the .proto
 files, as core/base/proto_json.h shows them, with the comments that stand there; `asked.ClusterSpec` is one of core/model in
 a request. openapi_examples.json has an example for each request and answer, which tests/api/openapi_answers_test.py writes
 and checks.
@@ -14,6 +15,7 @@ from pathlib import Path
 from typing import Any
 
 import yaml  # type: ignore[import]
+from routes.declarations import handlers_header, load, operations_of, read_paths, table_source, takes, without_internals
 
 TOP = Path(__file__).resolve().parent.parent
 PROTOS = ["core/model/model.proto", "core/model/billing.proto", "core/model/sink.proto", "core/events/event.proto",
@@ -132,10 +134,10 @@ def add_messages(document: Schema) -> None:
 
 
 def add_examples(document: Schema, examples: dict[str, dict[str, Any]]) -> None:
-    """Each operation has its own; where it has none, that of another with the same request or answer."""
+    """Each operation has its own; where it has none, that of the first path in the alphabet with the same request or answer."""
     places = []
     shared: dict[str, Any] = {}
-    for path in document["paths"].values():
+    for _, path in sorted(document["paths"].items()):
         for verb, operation in path.items():
             if verb == "parameters":
                 continue
@@ -188,8 +190,10 @@ def mark_integers(value: Any) -> None:
         mark_integers(one)
 
 
-def describe() -> Schema:
-    document: Schema = yaml.safe_load((TOP / "api/openapi.yaml").read_text())
+def describe(paths: Schema) -> Schema:
+    document: Schema = load(TOP / "api/openapi.yaml")
+    components = document.pop("components")
+    document |= {"paths": paths, "components": components}
     add_messages(document)
     offer_messages(document)
     mark_integers(document)
@@ -200,7 +204,7 @@ def describe() -> Schema:
 def source_of(text: str) -> str:
     # The standard promises 64 KiB of a literal; these lie beside each other and become one.
     literals = "\n".join(f'R"yaml({text[at:at + 30_000]})yaml"' for at in range(0, len(text), 30_000))
-    return f"""#include "api/routes/description.h"
+    return f"""#include "api/routes/installation/description.h"
 
 namespace esaas::api {{
 const std::string_view kDescription =
@@ -211,22 +215,27 @@ const std::string_view kDescription =
 
 def routes_of(document: Schema) -> Schema:
     """What the console needs of each route at run time."""
-    def takes(operation: Schema, name: str) -> bool:
-        return any(one.get("$ref", "").endswith(f"/{name}") for one in operation.get("parameters", []))
-
     return {operation["operationId"]: {"method": method.upper(), "path": path, "roles": operation.get("x-roles"),
                                        "hasPast": takes(operation, "at"), "takesKey": takes(operation, "IdempotencyKey")}
-            for path, methods in document["paths"].items() for method, operation in methods.items() if "operationId" in operation}
+            for path, method, operation in operations_of(document["paths"])}
 
 
-def main(text_file: Path, source_file: Path, routes_file: Path) -> None:
-    document = describe()
+def write_if_changed(file: Path, text: str) -> None:
+    """Else all that depends on it would be built again."""
+    if not file.exists() or file.read_text() != text:
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_text(text)
+
+
+def main(text_file: Path, source_file: Path, routes_file: Path, handlers_file: Path, table_file: Path) -> None:
+    paths = read_paths()
+    write_if_changed(handlers_file, handlers_header(paths))
+    write_if_changed(table_file, table_source(paths))
+    document = describe(without_internals(paths))
     text = yaml.safe_dump(document, sort_keys=False, allow_unicode=True, width=120)
     text_file.write_text(text)
     source_file.write_text(source_of(text))
-    routes = json.dumps(routes_of(document))
-    if not routes_file.exists() or routes_file.read_text() != routes:  # else the console would be built again
-        routes_file.write_text(routes)
+    write_if_changed(routes_file, json.dumps(routes_of(document)))
 
 
 if __name__ == "__main__":

@@ -39,4 +39,4 @@ esaas_bench(console_reads DEPS esaas_http_load WITH $<TARGET_FILE:esaas>)
 
 set(on_kafka BELOW ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/with_kafka.py 1 WITH $<TARGET_FILE:esaas>)
 esaas_bench(kafka_log SOURCES bare_kafka.cc kafka_log.cc DEPS esaas_http_load esaas_server PkgConfig::RDKAFKA ${on_kafka})
-esaas_bench(fleet_scale SOURCES fleet_scale/*.cc DEPS esaas_http_load esaas_test_models esaas_effects ${on_kafka})
+esaas_bench(fleet_scale SOURCES fleet_scale/*.cc DEPS esaas_http_load esaas_test_models esaas_runtime ${on_kafka})

@@ -56,7 +56,7 @@ class Session {
 
 Result<void> BareProducer::open(const model::KafkaCluster& cluster) {
   ESAAS_TRY(kafka::Properties properties, kafka::impatient_properties_of(cluster, "bare"));
-  // As in reconcilers/effects/kafka/producer.cc.
+  // As in reconcilers/runtime/kafka/producer.cc.
   properties.insert({{"acks", "all"}, {"linger.ms", "0"}, {"compression.type", "lz4"}, {"retry.backoff.ms", "20"}});
   properties.insert({{"transactional.id", kTopic}, {"transaction.timeout.ms", "600000"}});
   ESAAS_TRY(handle_, kafka::open_handle(RD_KAFKA_PRODUCER, properties, last_error_,

@@ -7,7 +7,7 @@
 #include <span>
 #include <string>
 
-#include "reconcilers/effects/kafka/handle.h"
+#include "reconcilers/runtime/kafka/handle.h"
 
 namespace esaas::bench {
 

@@ -19,7 +19,6 @@
 #include <atomic>
 #include <latch>
 
-#include "api/ha/topic_setup.h"
 #include "bench/bare_kafka.h"
 #include "bench/http_vs_etcd/peers.h"
 #include "bench/kafka_brokers.h"
@@ -28,11 +27,12 @@
 #include "core/events/codec.h"
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
-#include "reconcilers/effects/kafka/producer.h"
+#include "reconcilers/runtime/ha/topic/topic_log.h"
+#include "reconcilers/runtime/ha/topic_setup.h"
+#include "reconcilers/runtime/kafka/producer.h"
 #include "store/log/log_writer.h"
 #include "store/log/record_codec.h"
 #include "store/log/rocksdb_event_log.h"
-#include "store/topic/topic_log.h"
 
 namespace esaas::bench {
 namespace {
@@ -99,7 +99,7 @@ class Meter {
 Result<void> create_topic(const model::KafkaCluster& cluster, const std::string& topic) {
   ESAAS_TRY(const auto topics, kafka::Topics::open(cluster));
   const auto replicas = static_cast<std::uint32_t>(cluster.brokers.size());
-  return topics->create(topic, api::ha::log_topic_shape(replicas), kafka::within(kPatience));
+  return topics->create(topic, ha::log_topic_shape(replicas), kafka::within(kPatience));
 }
 
 /// Made beforehand, and each with a hash of its own, so that they compress as the log's do.

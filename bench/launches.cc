@@ -19,10 +19,10 @@
 
 #include "bench/smoke.h"
 #include "core/base/assert.h"
-#include "reconcilers/embedded/model/mesos_model.h"
-#include "reconcilers/loop/controller.h"
+#include "reconcilers/mesos/embedded/model/mesos_model.h"
 #include "store/log/rocksdb_event_log.h"
 #include "tests/reconcilers/loop/fake_ports.h"
+#include "tests/reconcilers/loop/on_mesos.h"
 #include "tests/store/temp_directory.h"
 
 namespace esaas::bench {
@@ -86,10 +86,10 @@ class Fleet {
     ESAAS_ASSERT(log.has_value(), log.error().detail);
     log_ = std::move(*log);
     writer_ = store::make_immediate_writer(*log_);
-    loop::ControllerOptions options;
+    loop::OptionsOnMesos options;
     options.settings.catalogue.artifacts["2.3.3"].uri = "file:///archive.tar.gz";
-    controller_ = std::make_unique<loop::Controller>(std::move(options), state::FleetState(), *log_, *writer_,
-                                                     published_, ports_);
+    controller_ = std::make_unique<loop::ControllerOnMesos>(std::move(options), state::FleetState(), *log_, *writer_,
+                                                            published_, ports_);
     controller_->start(now_);
     settle();
     submit({by_admin(command::CreateTenant{"shop"})});
@@ -185,9 +185,9 @@ class Fleet {
     const auto begin = Clock::now();
     if (event.type() == Event::SUBSCRIBED) {
       framework_id_ = event.subscribed().framework_id().value();
-      controller_->mesos_subscribed(event.subscribed(), true, now_);
+      controller_->mesos().subscribed(event.subscribed(), true, now_);
     } else if (event.type() != Event::HEARTBEAT) {
-      controller_->mesos_event(event, now_);
+      controller_->mesos().take(event, now_);
     }
     if (event.update().status().state() == wire::TASK_RUNNING && event.type() == Event::UPDATE) ++running_;
     controller_time_ += std::chrono::duration<double>(Clock::now() - begin).count();
@@ -202,7 +202,7 @@ class Fleet {
   std::unique_ptr<store::LogWriter> writer_;
   loop::PublishedState published_;
   loop::FakePorts ports_;
-  std::unique_ptr<loop::Controller> controller_;
+  std::unique_ptr<loop::ControllerOnMesos> controller_;
   std::int64_t running_ = 0;
   double controller_time_ = 0;
   double model_time_ = 0;

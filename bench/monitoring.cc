@@ -43,7 +43,7 @@ double resident_mib(pid_t pid) {
 }
 
 Result<void> measure_esaas(std::size_t count) {
-  api::config::MonitoringConfig settings;
+  monitor::MonitoringConfig settings;
   settings.interval = std::chrono::seconds(size_of_run(5, 1));
   const MonitoredFleet fleet(count, settings);
   std::this_thread::sleep_for(settings.interval + 1s);

@@ -20,10 +20,10 @@
 #include "bench/smoke.h"
 #include "core/base/assert.h"
 #include "core/model/ids.h"
-#include "reconcilers/effects/mesos/resources.h"
-#include "reconcilers/loop/controller.h"
-#include "store/log/memory_event_log.h"
+#include "reconcilers/mesos/protocol/resources.h"
 #include "tests/reconcilers/loop/fake_ports.h"
+#include "tests/reconcilers/loop/on_mesos.h"
+#include "tests/store/memory_event_log.h"
 
 namespace esaas::bench {
 namespace {
@@ -103,20 +103,20 @@ class Waiting {
       const std::string name = "c" + std::to_string(i);
       state.clusters.emplace(name, waiting(name, mem_mib));
     }
-    loop::ControllerOptions options;
+    loop::OptionsOnMesos options;
     options.settings.catalogue.artifacts["2.3.3"].uri = "file:///archive.tar.gz";
-    controller_ =
-        std::make_unique<loop::Controller>(std::move(options), std::move(state), log_, *writer_, published_, ports_);
+    controller_ = std::make_unique<loop::ControllerOnMesos>(std::move(options), std::move(state), log_, *writer_,
+                                                            published_, ports_);
     controller_->start(kBegin);
     settle();
     wire::scheduler::Event::Subscribed subscribed;
     subscribed.mutable_framework_id()->set_value("fw-1");
-    controller_->mesos_subscribed(subscribed, false, kBegin);
+    controller_->mesos().subscribed(subscribed, false, kBegin);
     settle();
   }
 
   void pass(const wire::scheduler::Event& offers) {
-    controller_->mesos_event(offers, kBegin);
+    controller_->mesos().take(offers, kBegin);
     controller_->turn(kBegin);
   }
 
@@ -138,14 +138,14 @@ class Waiting {
 
   void forget_calls() { ports_.calls.clear(); }
 
-  bool has_offers() const { return !controller_->offers().pool().empty(); }
+  bool has_offers() const { return !controller_->mesos().offers().pool().empty(); }
 
  private:
   store::MemoryEventLog log_;
   std::unique_ptr<store::LogWriter> writer_ = store::make_immediate_writer(log_);
   loop::PublishedState published_;
   loop::FakePorts ports_;
-  std::unique_ptr<loop::Controller> controller_;
+  std::unique_ptr<loop::ControllerOnMesos> controller_;
 };
 
 /// Bytes that are allocated now.

@@ -19,9 +19,9 @@
 #include "core/base/assert.h"
 #include "core/commands/admission.h"
 #include "core/model/ids.h"
-#include "reconcilers/loop/controller.h"
-#include "store/log/memory_event_log.h"
 #include "tests/reconcilers/loop/fake_ports.h"
+#include "tests/reconcilers/loop/on_mesos.h"
+#include "tests/store/memory_event_log.h"
 
 namespace esaas::bench {
 namespace {
@@ -50,10 +50,10 @@ class Fleet {
       names_.push_back("c" + std::to_string(i));
       state.clusters.emplace(names_.back(), converged_cluster(names_.back(), kNodes));
     }
-    loop::ControllerOptions options;
+    loop::OptionsOnMesos options;
     options.settings.catalogue.artifacts["2.3.3"].uri = "file:///archive.tar.gz";
-    controller_ =
-        std::make_unique<loop::Controller>(std::move(options), std::move(state), log_, *writer_, published_, ports_);
+    controller_ = std::make_unique<loop::ControllerOnMesos>(std::move(options), std::move(state), log_, *writer_,
+                                                            published_, ports_);
     controller_->start(now_);
     turn();
     for (const std::string& name : names_) change(name, model::HEALTH_STATUS_GREEN);
@@ -82,7 +82,7 @@ class Fleet {
   std::unique_ptr<store::LogWriter> writer_ = store::make_immediate_writer(log_);
   loop::PublishedState published_;
   loop::FakePorts ports_;
-  std::unique_ptr<loop::Controller> controller_;
+  std::unique_ptr<loop::ControllerOnMesos> controller_;
   std::vector<std::string> names_;
 };
 

@@ -27,12 +27,12 @@
 #include "core/base/assert.h"
 #include "core/events/codec.h"
 #include "core/model/ids.h"
-#include "reconcilers/effects/mesos/calls.h"
-#include "reconcilers/effects/mesos/client.h"
-#include "reconcilers/loop/controller.h"
-#include "reconcilers/loop/mesos_outcomes.h"
+#include "reconcilers/mesos/client/client.h"
+#include "reconcilers/mesos/protocol/calls.h"
+#include "reconcilers/mesos/scheduler/outcomes.h"
 #include "store/log/rocksdb_event_log.h"
 #include "tests/reconcilers/loop/fake_ports.h"
+#include "tests/reconcilers/loop/on_mesos.h"
 #include "tests/reconcilers/mesos/fake_master.h"
 #include "tests/store/temp_directory.h"
 
@@ -94,20 +94,20 @@ class Fleet {
     ESAAS_ASSERT(log.has_value(), log.error().detail);
     log_ = std::move(*log);
     writer_ = store::make_immediate_writer(*log_);
-    loop::ControllerOptions options;
+    loop::OptionsOnMesos options;
     options.settings.catalogue.artifacts["2.3.3"].uri = "file:///archive.tar.gz";
-    controller_ =
-        std::make_unique<loop::Controller>(std::move(options), std::move(state), *log_, *writer_, published_, ports_);
+    controller_ = std::make_unique<loop::ControllerOnMesos>(std::move(options), std::move(state), *log_, *writer_,
+                                                            published_, ports_);
     controller_->start(kBegin);
     settle();
     Event::Subscribed subscribed;
     subscribed.mutable_framework_id()->set_value("fw-1");
-    controller_->mesos_subscribed(subscribed, false, kBegin);
+    controller_->mesos().subscribed(subscribed, false, kBegin);
     settle();
     ports_.calls.clear();
   }
 
-  void take(const Event& event) { controller_->mesos_event(event, kBegin); }
+  void take(const Event& event) { controller_->mesos().take(event, kBegin); }
   void settle() {
     controller_->turn(kBegin);
     while (!ports_.posted.empty()) {
@@ -129,7 +129,7 @@ class Fleet {
   std::unique_ptr<store::LogWriter> writer_;
   loop::PublishedState published_;
   loop::FakePorts ports_;
-  std::unique_ptr<loop::Controller> controller_;
+  std::unique_ptr<loop::ControllerOnMesos> controller_;
 };
 
 /// The updates as the events that the controller makes of them.
@@ -138,7 +138,7 @@ std::vector<event::Event> events_of(const std::vector<Event>& updates) {
   for (const Event& update : updates) {
     const auto& status = update.update().status();
     const auto id = model::parse_id(status.task_id().value());
-    event::Event& event = events.emplace_back(loop::task_status_event(id->node, status));
+    event::Event& event = events.emplace_back(mesos::task_status_event(id->node, status));
     event.set_seq(events.size());
     event.set_time_at_us(to_us(kBegin));
     event.set_wall_at_us(to_us(kBegin));

@@ -17,10 +17,10 @@
 #include "bench/converged_cluster.h"
 #include "bench/smoke.h"
 #include "core/base/assert.h"
-#include "reconcilers/effects/mesos/recordio.h"
-#include "reconcilers/loop/controller.h"
-#include "store/log/memory_event_log.h"
+#include "reconcilers/mesos/protocol/recordio.h"
 #include "tests/reconcilers/loop/fake_ports.h"
+#include "tests/reconcilers/loop/on_mesos.h"
+#include "tests/store/memory_event_log.h"
 
 namespace esaas::bench {
 namespace {
@@ -43,10 +43,10 @@ class Fleet {
       const std::string name = "c" + std::to_string(i);
       state.clusters.emplace(name, converged_cluster(name, kNodes));
     }
-    loop::ControllerOptions options;
+    loop::OptionsOnMesos options;
     options.settings.catalogue.artifacts["2.3.3"].uri = "file:///archive.tar.gz";
-    controller_ =
-        std::make_unique<loop::Controller>(std::move(options), std::move(state), log_, *writer_, published_, ports_);
+    controller_ = std::make_unique<loop::ControllerOnMesos>(std::move(options), std::move(state), log_, *writer_,
+                                                            published_, ports_);
     controller_->start(kBegin);
     turn();
     ports_.calls.clear();
@@ -56,10 +56,10 @@ class Fleet {
   void subscribe() {
     Event::Subscribed subscribed;
     subscribed.mutable_framework_id()->set_value("fw-1");
-    controller_->mesos_subscribed(subscribed, false, kBegin);
+    controller_->mesos().subscribed(subscribed, false, kBegin);
     turn();
   }
-  void take(const Event& event) { controller_->mesos_event(event, kBegin); }
+  void take(const Event& event) { controller_->mesos().take(event, kBegin); }
   void turn() {
     controller_->turn(kBegin);
     while (!ports_.posted.empty()) {
@@ -81,7 +81,7 @@ class Fleet {
   std::unique_ptr<store::LogWriter> writer_ = store::make_immediate_writer(log_);
   loop::PublishedState published_;
   loop::FakePorts ports_;
-  std::unique_ptr<loop::Controller> controller_;
+  std::unique_ptr<loop::ControllerOnMesos> controller_;
   std::uint64_t before_ = 0;
 };
 

@@ -22,10 +22,10 @@
 
 #include "bench/smoke.h"
 #include "core/base/assert.h"
-#include "reconcilers/effects/mesos/resources.h"
-#include "reconcilers/loop/controller.h"
-#include "store/log/memory_event_log.h"
+#include "reconcilers/mesos/protocol/resources.h"
 #include "tests/reconcilers/loop/fake_ports.h"
+#include "tests/reconcilers/loop/on_mesos.h"
+#include "tests/store/memory_event_log.h"
 
 namespace esaas::bench {
 namespace {
@@ -89,16 +89,16 @@ wire::scheduler::Event leftovers(int round) {
 class Fleet {
  public:
   Fleet(std::int64_t clusters, std::uint32_t nodes) {
-    loop::ControllerOptions options;
+    loop::OptionsOnMesos options;
     options.settings.catalogue.artifacts["2.3.3"].uri = "file:///archive.tar.gz";
-    controller_ =
-        std::make_unique<loop::Controller>(std::move(options), state::FleetState(), log_, *writer_, published_, ports_);
+    controller_ = std::make_unique<loop::ControllerOnMesos>(std::move(options), state::FleetState(), log_, *writer_,
+                                                            published_, ports_);
     controller_->start(now_);
     settle();
     submit(by_admin(command::CreateTenant{"shop"}));
     wire::scheduler::Event::Subscribed subscribed;
     subscribed.mutable_framework_id()->set_value("fw-1");
-    controller_->mesos_subscribed(subscribed, false, now_);
+    controller_->mesos().subscribed(subscribed, false, now_);
     settle();
     for (std::int64_t i = 0; i < clusters; ++i) submit(create("c" + std::to_string(i), nodes));
     pass(kWarmUp);
@@ -127,7 +127,7 @@ class Fleet {
       if (next > end) break;
       now_ = next;
       if (now_ >= next_offers_) {
-        controller_->mesos_event(leftovers(round_++), now_);
+        controller_->mesos().take(leftovers(round_++), now_);
         next_offers_ += kOffersEvery;
       }
       settle();
@@ -161,7 +161,7 @@ class Fleet {
   std::unique_ptr<store::LogWriter> writer_ = store::make_immediate_writer(log_);
   loop::PublishedState published_;
   loop::FakePorts ports_;
-  std::unique_ptr<loop::Controller> controller_;
+  std::unique_ptr<loop::ControllerOnMesos> controller_;
 };
 
 void idle(benchmark::State& state) {

@@ -25,7 +25,7 @@ target_compile_options(shifted_clock PRIVATE -fno-sanitize=all)
 
 # What several programs share, benches among them: first without sockets, then with them.
 set(models reconcilers/loop/fake_ports.cc reconcilers/placement_oracle.cc reconcilers/world.cc store/log_fixture.cc
-    store/sample_events.cc)
+    store/memory_event_log.cc store/sample_events.cc)
 esaas_library(esaas_test_models PRECOMPILED common
   SOURCES ${models}
   DEPS esaas_loop esaas_source_dir
@@ -54,7 +54,7 @@ esaas_helper(otlp_writer store/otlp_writer.cc unit_tests esaas_test_models)
 esaas_helper(embedded_helper reconcilers/embedded/embedded_helper.cc unit_tests esaas_embedded)
 esaas_helper(export_writer readers/export_writer.cc all_tests esaas_test_models)
 esaas_helper(company_year_writer readers/company_year_writer.cc story_programs esaas_store)
-esaas_helper(copy_driver reconcilers/copy/driver.cc story_programs esaas_effects)
+esaas_helper(copy_driver reconcilers/copy/driver.cc story_programs esaas_runtime)
 esaas_helper(master_in_zookeeper lab/zookeeper/master_in_zookeeper.cc story_programs esaas_test_peers)
 esaas_helper(read_lag reconcilers/companion/read_lag.cc story_programs esaas_server)
 esaas_program(log_fixture_writer PRECOMPILED edge SOURCES store/log_fixture_writer.cc DEPS esaas_test_models)
@@ -88,7 +88,7 @@ esaas_unit_test(reconcilers_test SHARDS 6)
 # The routes are a program of their own: what they answer is recorded, and held against the API's description.
 set(beside_routes api/backup_keeper_test.cc api/*cli*_test.cc api/cloud_event_test.cc api/config_test.cc api/first_token_test.cc
     api/life_clock_test.cc api/lives_test.cc api/log_test.cc api/secret_file_test.cc api/wiring_test.cc)
-esaas_test_program(api_routes_test SOURCES api/*_test.cc EXCEPT ${beside_routes} DEPS PkgConfig::CJOSE)
+esaas_test_program(api_routes_test SOURCES api/*_test.cc EXCEPT ${beside_routes} DEPS PkgConfig::CJOSE yaml-cpp)
 set(answers ${CMAKE_CURRENT_BINARY_DIR}/answers.jsonl)
 esaas_unit_test(api_routes_test)
 set_property(TEST api_routes_test APPEND PROPERTY ENVIRONMENT ESAAS_RECORDED_ANSWERS=${answers})

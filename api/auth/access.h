@@ -32,19 +32,9 @@ struct Access {
   bool all_tenants = false;  ///< only tokens that are bound to no tenant
 };
 
-inline constexpr Access kOpen{.open = true, .roles = {}};
+/// Who may see clusters and operations.
 inline constexpr Access kReaders{
     .roles = {model::TOKEN_ROLE_VIEWER, model::TOKEN_ROLE_OPERATOR, model::TOKEN_ROLE_ADMIN}};
-inline constexpr Access kOperators{.roles = {model::TOKEN_ROLE_OPERATOR, model::TOKEN_ROLE_ADMIN}};
-/// What billing needs too: usage, the audit, and which clusters and tenants there are.
-inline constexpr Access kAccountants{.roles = {model::TOKEN_ROLE_VIEWER, model::TOKEN_ROLE_OPERATOR,
-                                               model::TOKEN_ROLE_BILLING, model::TOKEN_ROLE_ADMIN}};
-/// The caller's own account.
-inline constexpr Access kAnyRole = kAccountants;
-inline constexpr Access kAdmins{.roles = {model::TOKEN_ROLE_ADMIN}};
-inline constexpr Access kFleetAdmins{.roles = {model::TOKEN_ROLE_ADMIN}, .all_tenants = true};
-inline constexpr Access kFleetReaders{
-    .roles = {model::TOKEN_ROLE_VIEWER, model::TOKEN_ROLE_OPERATOR, model::TOKEN_ROLE_ADMIN}, .all_tenants = true};
 
 /// True when this caller may call a route with this access.
 bool allows(const Access& access, const command::Caller& caller);

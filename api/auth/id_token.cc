@@ -8,6 +8,7 @@
 #include <memory>
 
 #include "api/auth/token.h"
+#include "core/base/json_reading.h"
 #include "core/base/proto_json.h"
 #include "core/commands/accounts.h"
 
@@ -41,9 +42,9 @@ double seconds_claim(const json::object& claims, std::string_view name) {
 }
 
 bool is_signed_by(cjose_jws_t* jws, const json::value& key) {
-  if (!key.is_object() || text_member(key.get_object(), "use") == "enc") return false;
+  if (!key.is_object() || std::string(string_at(key.get_object(), {"use"})) == "enc") return false;
   const char* key_id = cjose_header_get(cjose_jws_get_protected(jws), CJOSE_HDR_KID, nullptr);
-  if (key_id != nullptr && text_member(key.get_object(), "kid") != key_id) return false;
+  if (key_id != nullptr && std::string(string_at(key.get_object(), {"kid"})) != key_id) return false;
   const std::string text = json::serialize(key);
   const std::unique_ptr<cjose_jwk_t, decltype(&cjose_jwk_release)> jwk(
       cjose_jwk_import(text.data(), text.size(), nullptr), &cjose_jwk_release);
@@ -57,9 +58,8 @@ Result<json::object> signed_claims(const std::string& token, const json::object&
   const char* algorithm = cjose_header_get(cjose_jws_get_protected(jws.get()), CJOSE_HDR_ALG, nullptr);
   if (algorithm == nullptr || std::ranges::find(kAlgorithms, std::string_view(algorithm)) == kAlgorithms.end())
     return bad_token("must be signed with RSA or ECDSA");
-  const json::value* keys = key_set.if_contains("keys");
   const auto has_signed = [&](const json::value& key) { return is_signed_by(jws.get(), key); };
-  if (keys == nullptr || !keys->is_array() || std::ranges::none_of(keys->get_array(), has_signed))
+  if (std::ranges::none_of(array_at(key_set, {"keys"}), has_signed))
     return bad_token("is not signed by a key of the provider");
   std::uint8_t* bytes = nullptr;
   std::size_t size = 0;
@@ -71,34 +71,29 @@ Result<json::object> signed_claims(const std::string& token, const json::object&
 
 }  // namespace
 
-std::string text_member(const json::object& object, std::string_view name) {
-  const json::value* member = object.if_contains(name);
-  return member != nullptr && member->is_string() ? std::string(member->get_string()) : std::string();
-}
-
 Result<json::object> verify_id_token(const std::string& token, const json::object& key_set,
                                      const OidcSettings& settings, std::string_view nonce, Time now) {
   ESAAS_TRY(json::object claims, signed_claims(token, key_set));
-  if (text_member(claims, "iss") != settings.issuer) return bad_token("is from another issuer");
+  if (std::string(string_at(claims, {"iss"})) != settings.issuer) return bad_token("is from another issuer");
   if (!claim_has(claims, "aud", settings.client_id) ||
-      (claims.contains("azp") && text_member(claims, "azp") != settings.client_id))
+      (claims.contains("azp") && std::string(string_at(claims, {"azp"})) != settings.client_id))
     return bad_token("is for another client");
   const double seconds = static_cast<double>(to_us(now)) / 1e6;
   if (seconds_claim(claims, "exp") + kClockSkewSeconds < seconds) return bad_token("has expired");
   if (seconds_claim(claims, "nbf") - kClockSkewSeconds > seconds) return bad_token("is not valid yet");
-  if (!is_same_secret(text_member(claims, "nonce"), nonce)) return bad_token("is for another sign-in");
-  if (text_member(claims, "sub").empty()) return bad_token("has no subject");
+  if (!is_same_secret(std::string(string_at(claims, {"nonce"})), nonce)) return bad_token("is for another sign-in");
+  if (std::string(string_at(claims, {"sub"})).empty()) return bad_token("has no subject");
   return claims;
 }
 
 Result<model::Account> account_of(const json::object& claims, const OidcSettings& settings) {
   model::Account account;
-  account.set_name(command::normal_user_name(text_member(claims, settings.name_claim)));
+  account.set_name(command::normal_user_name(std::string(string_at(claims, {settings.name_claim}))));
   if (const auto valid = command::validate_user_name(account.name()); !valid) {
     return bad_token("has no usable user name in the claim " + settings.name_claim + " (" + valid.error().detail + ")");
   }
-  account.set_display_name(text_member(claims, "name"));
-  account.set_identity(settings.issuer + " " + text_member(claims, "sub"));
+  account.set_display_name(std::string(string_at(claims, {"name"})));
+  account.set_identity(settings.issuer + " " + std::string(string_at(claims, {"sub"})));
   for (const GroupGrant& mapping : settings.groups) {
     if (claim_has(claims, settings.groups_claim, mapping.group)) *account.add_grants() = mapping.grant;
   }

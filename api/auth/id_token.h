@@ -12,9 +12,6 @@
 
 namespace esaas::api::auth {
 
-/// The member when it is a string, else empty.
-std::string text_member(const boost::json::object& object, std::string_view name);
-
 /// The token's claims. `key_set` is the provider's JWK Set. kUnauthenticated names the check that failed.
 Result<boost::json::object> verify_id_token(const std::string& token, const boost::json::object& key_set,
                                             const OidcSettings& settings, std::string_view nonce, Time now);

@@ -1,27 +1,25 @@
 #include "api/auth/identity_provider.h"
 
 #include <sodium.h>
-#include <boost/asio/co_spawn.hpp>
-#include <boost/asio/ssl/context.hpp>
 
 #include <array>
 #include <optional>
 
 #include "api/auth/id_token.h"
 #include "api/auth/token.h"
-#include "api/config/secret_file.h"
-#include "api/http/target.h"
-#include "core/base/assert.h"
+#include "core/base/json_reading.h"
 #include "core/base/proto_json.h"
+#include "core/base/text.h"
+#include "core/base/url.h"
 #include "core/model/web_url.h"
-#include "reconcilers/effects/http/connection.h"
+#include "reconcilers/runtime/http/fetch.h"
+#include "store/os/secret_file.h"
 
 namespace esaas::api::auth {
 namespace {
 
 namespace asio = boost::asio;
 namespace json = boost::json;
-using Fetched = http_client::Outcome<http_client::Answer>;
 
 constexpr std::chrono::seconds kRequestTimeout{6};
 constexpr std::chrono::minutes kMetadataLifetime{10};
@@ -34,7 +32,7 @@ std::unexpected<Error> provider_failed(const std::string& what) {
 std::string form_of(std::initializer_list<std::pair<std::string_view, std::string_view>> fields) {
   std::string text;
   for (const auto& [name, value] : fields)
-    text.append(text.empty() ? "" : "&").append(name).append("=").append(http::percent_encode(value));
+    text.append(text.empty() ? "" : "&").append(name).append("=").append(percent_encode(value));
   return text;
 }
 
@@ -45,12 +43,8 @@ std::string challenge_of(std::string_view verifier) {
 }
 
 /// OAuth encodes both parts as in a form first (RFC 6749, 2.3.1).
-std::string basic_authorization(std::string_view client, std::string_view secret) {
-  const std::string pair = http::percent_encode(client) + ":" + http::percent_encode(secret);
-  std::string text(sodium_base64_encoded_len(pair.size(), sodium_base64_VARIANT_ORIGINAL), '\0');
-  return std::string("Basic ") + sodium_bin2base64(text.data(), text.size(),
-                                                   reinterpret_cast<const unsigned char*>(pair.data()), pair.size(),
-                                                   sodium_base64_VARIANT_ORIGINAL);
+std::string client_authorization(std::string_view client, std::string_view secret) {
+  return basic_authorization(percent_encode(client), percent_encode(secret));
 }
 
 /// A provider that speaks HTTPS does so at all of its endpoints.
@@ -60,44 +54,24 @@ Result<model::WebUrl> endpoint_of(const std::string& url, const OidcSettings& se
   return provider_failed("the endpoint \"" + url + "\" is not an HTTPS URL");
 }
 
-asio::awaitable<Fetched> open_and_exchange(http_client::Connection& connection, http_client::Peer peer,
-                                           http_client::Request request) {
-  const auto opened = co_await connection.open(std::move(peer));
-  if (!opened) co_return std::unexpected(opened.error());
-  co_return co_await connection.exchange(std::move(request), kResponseBytesMax);
-}
-
 }  // namespace
 
 Result<json::object> IdentityProvider::fetch(const std::string& url, http_client::Request request) const {
   ESAAS_TRY(const model::WebUrl endpoint, endpoint_of(url, settings_));
   request.target = endpoint.target;
   request.headers.emplace_back("Accept", "application/json");
-  asio::ssl::context tls(asio::ssl::context::tls_client);
-  tls.set_verify_mode(asio::ssl::verify_peer);
-  boost::system::error_code failed;
-  if (!settings_.ca_file.empty()) {
-    tls.load_verify_file(settings_.ca_file, failed);
-  } else if (endpoint.tls) {
-    tls.set_default_verify_paths(failed);
-  }
-  if (failed) return provider_failed("cannot load the CA certificates: " + failed.message());
+  const auto tls = endpoint.tls ? http_client::trusting(settings_.ca_file) : http_client::Tls();
+  if (!tls) return provider_failed(tls.error().detail);
   asio::io_context io(1);
-  http_client::Connection connection(io, endpoint.tls ? &tls : nullptr);
-  connection.set_deadline(std::chrono::steady_clock::now() + kRequestTimeout);
-  std::optional<Fetched> fetched;
-  asio::co_spawn(io, open_and_exchange(connection, {endpoint.host, endpoint.port}, std::move(request)),
-                 [&fetched](const std::exception_ptr& thrown, Fetched outcome) {
-                   ESAAS_ASSERT(thrown == nullptr, "the HTTP client does not throw");
-                   fetched = std::move(outcome);
-                 });
-  while (!fetched) io.run_one();
-  if (!*fetched) return provider_failed(url + " did not respond: " + fetched->error().why);
-  auto body = parse_json((*fetched)->body);
+  const auto fetched =
+      http_client::wait_for(io, http_client::fetch(io, *tls, {endpoint.host, endpoint.port}, std::move(request),
+                                                   kRequestTimeout, kResponseBytesMax));
+  if (!fetched) return provider_failed(url + " did not respond: " + fetched.error().why);
+  auto body = parse_json(fetched->body);
   const bool is_object = body && body->is_object();
-  if ((*fetched)->head.status == 200 && is_object) return std::move(body->get_object());
-  return provider_failed(url + " responded " + std::to_string((*fetched)->head.status) + " " +
-                         (is_object ? text_member(body->get_object(), "error") : "without JSON"));
+  if (fetched->head.status == 200 && is_object) return std::move(body->get_object());
+  return provider_failed(url + " responded " + std::to_string(fetched->head.status) + " " +
+                         (is_object ? std::string(string_at(body->get_object(), {"error"})) : "without JSON"));
 }
 
 Result<json::object> IdentityProvider::metadata(Time now) {
@@ -105,8 +79,8 @@ Result<json::object> IdentityProvider::metadata(Time now) {
   const std::string& issuer = settings_.issuer;
   ESAAS_TRY(json::object found,
             fetch(issuer + (issuer.ends_with('/') ? "" : "/") + ".well-known/openid-configuration"));
-  if (text_member(found, "issuer") != issuer)
-    return provider_failed("its issuer is \"" + text_member(found, "issuer") +
+  if (std::string(string_at(found, {"issuer"})) != issuer)
+    return provider_failed("its issuer is \"" + std::string(string_at(found, {"issuer"})) +
                            "\", which differs from sign_in.oidc.issuer");
   const std::lock_guard lock(mutex_);
   metadata_ = found;
@@ -118,7 +92,7 @@ std::string IdentityProvider::state_of(std::string_view secret) { return derived
 
 Result<std::string> IdentityProvider::authorization_url(std::string_view secret, Time now) {
   ESAAS_TRY(const json::object provider, metadata(now));
-  const std::string url = text_member(provider, "authorization_endpoint");
+  const std::string url = std::string(string_at(provider, {"authorization_endpoint"}));
   ESAAS_CHECK(endpoint_of(url, settings_));
   return url + (url.contains('?') ? "&" : "?") +
          form_of({{"response_type", "code"},
@@ -142,25 +116,26 @@ Result<http_client::Request> IdentityProvider::token_request(std::string_view co
     request.body.append("&").append(form_of({{"client_id", settings_.client_id}}));
     return request;
   }
-  ESAAS_TRY(const std::string client_secret, config::read_secret(settings_.client_secret_file.string()));
+  ESAAS_TRY(const std::string client_secret, store::read_secret(settings_.client_secret_file.string()));
   request.headers.emplace_back("Authorization",
-                               basic_authorization(settings_.client_id, config::trimmed(client_secret)));
+                               client_authorization(settings_.client_id, std::string(trimmed(client_secret))));
   return request;
 }
 
 Result<model::Account> IdentityProvider::redeem(std::string_view code, std::string_view secret, Time now) {
   ESAAS_TRY(const json::object provider, metadata(now));
   ESAAS_TRY(http_client::Request request, token_request(code, secret));
-  ESAAS_TRY(const json::object tokens, fetch(text_member(provider, "token_endpoint"), std::move(request)));
-  ESAAS_TRY(const json::object keys, fetch(text_member(provider, "jwks_uri")));
-  ESAAS_TRY(json::object claims,
-            verify_id_token(text_member(tokens, "id_token"), keys, settings_, derived_secret("nonce", secret), now));
+  ESAAS_TRY(const json::object tokens, fetch(std::string(string_at(provider, {"token_endpoint"})), std::move(request)));
+  ESAAS_TRY(const json::object keys, fetch(std::string(string_at(provider, {"jwks_uri"}))));
+  ESAAS_TRY(json::object claims, verify_id_token(std::string(string_at(tokens, {"id_token"})), keys, settings_,
+                                                 derived_secret("nonce", secret), now));
   // In the code flow a provider may leave everything but the subject to its UserInfo endpoint.
-  const std::string user_info = text_member(provider, "userinfo_endpoint");
+  const std::string user_info = std::string(string_at(provider, {"userinfo_endpoint"}));
   if (!user_info.empty() && (!claims.contains(settings_.name_claim) || !claims.contains(settings_.groups_claim))) {
-    http_client::Request asked{.headers = {{"Authorization", "Bearer " + text_member(tokens, "access_token")}}};
+    http_client::Request asked{
+        .headers = {{"Authorization", "Bearer " + std::string(string_at(tokens, {"access_token"}))}}};
     ESAAS_TRY(const json::object more, fetch(user_info, std::move(asked)));
-    if (text_member(more, "sub") != text_member(claims, "sub"))
+    if (std::string(string_at(more, {"sub"})) != std::string(string_at(claims, {"sub"})))
       return provider_failed("UserInfo is about another subject");
     for (const auto& [name, value] : more) claims.emplace(name, value);
   }

@@ -13,7 +13,7 @@
 #include "api/auth/settings.h"
 #include "core/base/result.h"
 #include "core/base/time.h"
-#include "reconcilers/effects/http/message.h"
+#include "reconcilers/runtime/http/message.h"
 
 namespace esaas::api::auth {
 

@@ -13,6 +13,7 @@
 
 #include "api/cli/plain_words.h"
 #include "api/http/target.h"
+#include "core/base/json_reading.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -25,9 +26,7 @@ constexpr std::chrono::seconds kAbsenceMax{60};
 
 std::set<std::string> hold_lines(const json::object& operation) {
   std::set<std::string> lines;
-  const auto* holds = operation.if_contains("holds");
-  if (holds == nullptr || !holds->is_array()) return lines;
-  for (const auto& hold : holds->get_array()) {
+  for (const auto& hold : array_at(operation, {"holds"})) {
     if (!hold.is_object()) continue;
     const auto node = cell(hold.get_object(), "node");
     const bool is_named = hold.get_object().contains("blocked_by");  // an older server tells the identifier alone
@@ -40,9 +39,7 @@ std::set<std::string> hold_lines(const json::object& operation) {
 /// In the order of work.
 std::vector<std::string> step_lines(const json::object& operation) {
   std::vector<std::string> lines;
-  const auto* steps = operation.if_contains("steps");
-  if (steps == nullptr || !steps->is_array()) return lines;
-  for (const auto& step : steps->get_array()) {
+  for (const auto& step : array_at(operation, {"steps"})) {
     if (!step.is_object()) continue;
     const auto total = cell(step.get_object(), "total");
     std::string line = cell(step.get_object(), "name");

@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-#include "api/cli/file_mistakes.h"
+#include "api/cli/clusters/file_mistakes.h"
 #include "api/cli/session.h"
 
 namespace esaas::api::cli {

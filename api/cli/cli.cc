@@ -12,15 +12,15 @@
 #include <optional>
 #include <string>
 
-#include "api/cli/advice_command.h"
+#include "api/cli/clusters/import_command.h"
 #include "api/cli/commands.h"
 #include "api/cli/help_texts.h"
-#include "api/cli/import_command.h"
+#include "api/cli/monitoring/advice_command.h"
 #include "api/cli/output.h"
 #include "api/cli/session.h"
 #include "api/cli/terminal_filter.h"
-#include "api/config/suggestion.h"
 #include "core/base/redaction.h"
+#include "core/base/suggestion.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -47,7 +47,7 @@ void add_serve(CLI::App& app, const Programs& programs, std::string& config_file
   auto* serve = app.add_subcommand("serve", "Run the controller and its API");
   serve
       ->add_option("--config,-c", config_file,
-                   "Configuration file (TOML); api/config/esaas.example.toml explains each key")
+                   "Configuration file (TOML); esaas.example.toml in the documentation explains each key")
       ->envname("ESAAS_CONFIG")
       ->required();
   serve->add_flag("--check-config", check_only,
@@ -134,7 +134,7 @@ bool prints_data(const CLI::App& app, const Session& session) {
 int report(const CLI::App& app, const CLI::ParseError& error) {
   if (error.get_exit_code() == static_cast<int>(CLI::ExitCodes::Success)) return app.exit(error);  // help, version
   std::cerr << "esaas: " << without_secrets(error.what());
-  for (const auto& wrong : app.remaining(true)) std::cerr << config::suggestion(wrong, known_words(app));
+  for (const auto& wrong : app.remaining(true)) std::cerr << suggestion(wrong, known_words(app));
   const CLI::App* last = &app;
   std::string path = "esaas";
   while (!last->get_subcommands().empty()) {

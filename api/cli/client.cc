@@ -3,22 +3,20 @@
 #include <sodium/randombytes.h>
 
 #include <boost/asio/awaitable.hpp>
-#include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>
-#include <boost/asio/ssl/context.hpp>
 #include <boost/json/serialize.hpp>
 
 #include <algorithm>
-#include <charconv>
 #include <cstdint>
 #include <exception>
 #include <optional>
 #include <thread>
 
-#include "api/config/secret_file.h"
 #include "core/base/hash.h"
+#include "core/base/json_reading.h"
 #include "core/base/proto_json.h"
-#include "reconcilers/effects/http/connection.h"
+#include "core/base/text.h"
+#include "reconcilers/runtime/http/fetch.h"
 
 namespace esaas::api::cli {
 
@@ -32,13 +30,6 @@ constexpr std::uint64_t kAnswerBytesMax = std::uint64_t{1} << 30U;
 constexpr std::chrono::seconds kFailoverMax{30};
 constexpr std::chrono::seconds kProbeWait{2};
 constexpr std::chrono::milliseconds kRetryPause{500};
-
-std::optional<std::uint16_t> port_of(std::string_view text) {
-  std::uint16_t port = 0;
-  const auto [end, fault] = std::from_chars(text.data(), text.data() + text.size(), port);
-  if (fault != std::errc() || end != text.data() + text.size()) return std::nullopt;
-  return port;
-}
 
 bool has_idempotency_key(const Query& query) {
   return std::ranges::any_of(query.headers, [](const auto& header) { return header.first == "Idempotency-Key"; });
@@ -82,35 +73,16 @@ std::string_view describe(http_client::Step step) {
 }  // namespace
 
 Result<ServerAddress> parse_server(std::string_view url) {
-  ServerAddress address;
-  std::string_view rest = url;
-  if (rest.starts_with("https://")) {
-    address.tls = true;
-    rest.remove_prefix(8);
-  } else if (rest.starts_with("http://")) {
-    rest.remove_prefix(7);
-  } else {
-    return fail(ErrorCode::kInvalidArgument, "\"" + std::string(url) + "\" does not begin with http:// or https://",
-                "server");
-  }
-  if (rest.ends_with('/')) rest.remove_suffix(1);
-  const auto bracket = rest.starts_with('[') ? rest.find(']') : std::string_view::npos;
-  const auto colon = rest.find(':', bracket == std::string_view::npos ? 0 : bracket);
-  address.host = rest.substr(0, colon);
-  address.port = colon == std::string_view::npos ? (address.tls ? "443" : "80") : std::string(rest.substr(colon + 1));
-  if (bracket != std::string_view::npos) address.host = address.host.substr(1, bracket - 1);
-  if (address.host.empty() || address.host.find('/') != std::string::npos || !port_of(address.port)) {
-    return fail(ErrorCode::kInvalidArgument, "\"" + std::string(url) + "\" is not of the form http://HOST:PORT",
-                "server");
-  }
-  return address;
+  auto address = model::parse_web_url(url);
+  if (address && address->target == "/") return address;
+  const std::string why = address ? "is not of the form http://HOST:PORT" : address.error().detail;
+  return fail(ErrorCode::kInvalidArgument, "\"" + std::string(url) + "\" " + why, "server");
 }
 
 Result<std::vector<ServerAddress>> parse_servers(std::string_view urls) {
   std::vector<ServerAddress> addresses;
-  for (std::size_t begin = 0, end = 0; end != std::string_view::npos; begin = end + 1) {
-    end = urls.find(',', begin);
-    ESAAS_TRY(addresses.emplace_back(), parse_server(config::trimmed(urls.substr(begin, end - begin))));
+  for (const std::string_view url : split(urls, ',')) {
+    ESAAS_TRY(addresses.emplace_back(), parse_server(trimmed(url)));
   }
   return addresses;
 }
@@ -119,7 +91,7 @@ class Client::Impl {
  public:
   Impl(ServerAddress address, std::string token, std::string ca_file)
       : uses_tls_(address.tls),
-        peer_{std::move(address.host), port_of(address.port).value_or(0)},
+        peer_{std::move(address.host), address.port},
         token_(std::move(token)),
         ca_file_(std::move(ca_file)) {}
 
@@ -128,7 +100,6 @@ class Client::Impl {
 
  private:
   [[nodiscard]] http_client::Request to_request(const Query& query) const;
-  Result<void> prepare_tls();
   asio::awaitable<Result<Reply>> converse(const Query& query, const Take* take, std::chrono::seconds wait);
   [[nodiscard]] std::unexpected<Error> failed(const http_client::Failure& failure) const;
 
@@ -137,26 +108,11 @@ class Client::Impl {
   std::string token_;
   std::string ca_file_;
   asio::io_context io_;
-  std::optional<asio::ssl::context> tls_;
+  http_client::Tls tls_;
 };
 
 std::unexpected<Error> Client::Impl::failed(const http_client::Failure& failure) const {
   return fail(failure.code(), std::string(describe(failure.step)) + " " + peer_.to_string() + ": " + failure.why);
-}
-
-Result<void> Client::Impl::prepare_tls() {
-  if (!uses_tls_ || tls_) return {};
-  asio::ssl::context context(asio::ssl::context::tls_client);
-  boost::system::error_code ec;
-  context.set_verify_mode(asio::ssl::verify_peer, ec);
-  if (ca_file_.empty()) {
-    context.set_default_verify_paths(ec);
-  } else {
-    context.load_verify_file(ca_file_, ec);
-  }
-  if (ec) return fail(ErrorCode::kInvalidArgument, "cannot use the certificates of " + ca_file_ + ": " + ec.message());
-  tls_ = std::move(context);
-  return {};
 }
 
 http_client::Request Client::Impl::to_request(const Query& query) const {
@@ -173,7 +129,7 @@ http_client::Request Client::Impl::to_request(const Query& query) const {
 /// A new connection for each request: a command sends few, and none can meet a connection that has died meanwhile.
 asio::awaitable<Result<Reply>> Client::Impl::converse(const Query& query, const Take* take,
                                                       std::chrono::seconds wait) {
-  http_client::Connection connection(io_, tls_ ? &*tls_ : nullptr);
+  http_client::Connection connection(io_, tls_.get());
   connection.set_deadline(Clock::now() + wait);
   const auto opened = co_await connection.open(peer_);
   if (!opened) co_return failed(opened.error());
@@ -201,16 +157,10 @@ asio::awaitable<Result<Reply>> Client::Impl::converse(const Query& query, const 
 }
 
 Result<Reply> Client::Impl::perform(const Query& query, const Take* take, std::chrono::seconds wait) {
-  ESAAS_CHECK(prepare_tls());
-  std::optional<Result<Reply>> outcome;
-  asio::co_spawn(io_, converse(query, take, wait),
-                 [&outcome](const std::exception_ptr& thrown, Result<Reply> reply) {
-                   if (thrown) std::rethrow_exception(thrown);
-                   outcome = std::move(reply);
-                 });
-  io_.restart();
-  while (!outcome) io_.run_one();
-  return std::move(*outcome);
+  if (uses_tls_ && tls_ == nullptr) {
+    ESAAS_TRY(tls_, http_client::trusting(ca_file_));
+  }
+  return http_client::wait_for(io_, converse(query, take, wait));
 }
 
 Client::Client(const std::vector<ServerAddress>& addresses, const std::string& token, const std::string& ca_file) {
@@ -259,14 +209,9 @@ Result<Reply> expect_success(Reply reply) {
   if (reply.status == 503 || reply.status == 504 || reply.status == 429) error.code = ErrorCode::kUnavailable;
   const auto value = parse_json(reply.body);
   if (!value || !value->is_object()) return std::unexpected(std::move(error));
-  const auto text = [&](std::string_view name) {
-    const auto* member = value->get_object().if_contains(name);
-    const auto* found = member == nullptr ? nullptr : member->if_string();
-    return found == nullptr ? std::string() : std::string(found->data(), found->size());
-  };
-  if (const auto detail = text("detail"); !detail.empty()) error.detail = detail;
-  error.field = text("field");
-  error.rule = text("rule");
+  if (const auto detail = string_at(*value, {"detail"}); !detail.empty()) error.detail = detail;
+  error.field = string_at(*value, {"field"});
+  error.rule = string_at(*value, {"rule"});
   return std::unexpected(std::move(error));
 }
 

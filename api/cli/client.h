@@ -16,14 +16,11 @@
 #include <vector>
 
 #include "core/base/result.h"
+#include "core/model/web_url.h"
 
 namespace esaas::api::cli {
 
-struct ServerAddress {
-  bool tls = false;
-  std::string host;
-  std::string port;
-};
+using ServerAddress = model::WebUrl;
 
 /// "http://127.0.0.1:9080" or "https://api.example"; nothing may follow the port but a slash.
 Result<ServerAddress> parse_server(std::string_view url);

@@ -11,9 +11,10 @@
 #include <sstream>
 
 #include "api/cli/yaml_text.h"
-#include "api/config/secret_file.h"
-#include "api/http/target.h"
 #include "core/base/proto_json.h"
+#include "core/base/text.h"
+#include "core/base/url.h"
+#include "store/os/secret_file.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -27,8 +28,8 @@ Result<std::string> read_token(const std::string& file) {
                 "admin-token in its data directory)",
                 "token-file");
   }
-  ESAAS_TRY(const std::string line, config::read_secret(file, "token-file"));
-  std::string token = config::trimmed(line);
+  ESAAS_TRY(const std::string line, store::read_secret(file, "token-file"));
+  std::string token = std::string(trimmed(line));
   if (token.find_first_of(" \t\r\n") != std::string::npos) {
     return fail(ErrorCode::kInvalidArgument, file + " contains no token", "token-file");
   }
@@ -57,7 +58,7 @@ Result<json::object> to_object(const Reply& reply) {
 
 std::string Session::as_of(const std::string& target) const {
   if (at.empty()) return target;
-  return target + (target.find('?') == std::string::npos ? "?at=" : "&at=") + http::percent_encode(from_local_time(at));
+  return target + (target.find('?') == std::string::npos ? "?at=" : "&at=") + percent_encode(from_local_time(at));
 }
 
 Result<json::object> Session::get(const std::string& target) const {
@@ -73,7 +74,7 @@ Result<json::array> Session::list(const std::string& target, std::size_t limit) 
   do {
     std::string page = target + (target.find('?') == std::string::npos ? "?" : "&");
     page += "limit=" + std::to_string(limit == 0 ? 500 : std::min<std::size_t>(limit - items.size(), 500));
-    if (!cursor.empty()) page += "&cursor=" + http::percent_encode(cursor);
+    if (!cursor.empty()) page += "&cursor=" + percent_encode(cursor);
     ESAAS_TRY(auto answer, get(page));
     for (auto& item : answer["items"].as_array()) items.push_back(std::move(item));
     const auto* next = answer.if_contains("next_cursor");
@@ -89,7 +90,7 @@ Result<void> Session::walk(const std::string& target, const std::function<bool(j
     const auto* next = answer.if_contains("next_cursor");
     const std::string cursor = next == nullptr ? "" : std::string(next->as_string());
     if (!take(std::move(answer["items"].as_array())) || cursor.empty()) return {};
-    page = target + (target.find('?') == std::string::npos ? "?" : "&") + "cursor=" + http::percent_encode(cursor);
+    page = target + (target.find('?') == std::string::npos ? "?" : "&") + "cursor=" + percent_encode(cursor);
   }
 }
 
@@ -172,19 +173,18 @@ std::string with_query(std::string path, const std::vector<std::pair<std::string
   char separator = '?';
   for (const auto& [name, value] : parameters) {
     if (value.empty()) continue;
-    path +=
-        separator + name + "=" + http::percent_encode(name == "from" || name == "to" ? from_local_time(value) : value);
+    path += separator + name + "=" + percent_encode(name == "from" || name == "to" ? from_local_time(value) : value);
     separator = '&';
   }
   return path;
 }
 
 std::string cluster_path(const std::string& cluster, std::string_view rest) {
-  return "/v1/clusters/" + http::percent_encode(cluster) + std::string(rest);
+  return "/v1/clusters/" + percent_encode(cluster) + std::string(rest);
 }
 
 std::string operation_path(const std::string& operation, std::string_view rest) {
-  return "/v1/operations/" + http::percent_encode(operation) + std::string(rest);
+  return "/v1/operations/" + percent_encode(operation) + std::string(rest);
 }
 
 }  // namespace esaas::api::cli

@@ -9,7 +9,7 @@
 #include <ctime>
 #include <numeric>
 
-#include "api/cli/signal_text.h"
+#include "api/cli/monitoring/signal_text.h"
 
 namespace esaas::api::cli {
 namespace {

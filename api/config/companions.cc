@@ -7,9 +7,9 @@
 #include "api/config/sources.h"
 #include "core/commands/checks.h"
 #include "core/commands/validate.h"
-#include "reconcilers/effects/companion/built_in.h"
-#include "reconcilers/effects/companion/launch.h"
-#include "reconcilers/effects/companion/values.h"
+#include "reconcilers/companions/built_in.h"
+#include "reconcilers/companions/launch.h"
+#include "reconcilers/companions/values.h"
 
 namespace esaas::api::config {
 namespace {

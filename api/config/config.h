@@ -13,12 +13,16 @@
 
 #include "api/auth/settings.h"
 #include "api/http/limits.h"
-#include "api/logging/log.h"
 #include "core/base/network.h"
 #include "core/model/kafka_cluster.h"
 #include "core/state/isolation.h"
-#include "reconcilers/effects/mesos/master_address.h"
+#include "reconcilers/mesos/master_address.h"
 #include "reconcilers/reservations/adoption.h"
+#include "reconcilers/runtime/ha/config.h"
+#include "reconcilers/runtime/jobs/backup_config.h"
+#include "reconcilers/runtime/logging/log.h"
+#include "reconcilers/runtime/monitor/config.h"
+#include "store/os/secret_file.h"
 
 namespace esaas::model {
 struct CompanionCatalogue;
@@ -37,7 +41,7 @@ struct HttpConfig {
   http::Limits limits;
 };
 
-/// The embedded Mesos that `serve` starts when it is asked to (reconcilers/embedded/embedded_config.h says more).
+/// The embedded Mesos that `serve` starts when it is asked to (reconcilers/mesos/embedded/embedded_config.h says more).
 struct EmbeddedMesosConfig {
   std::uint16_t port = 5050;  ///< of its HTTP API, on 127.0.0.1
   std::uint32_t agents = 6;
@@ -54,19 +58,13 @@ struct EmbeddedMesosConfig {
   std::optional<bool> limits = {};  ///< tasks are held to their resources; absent: if the log has the safe defaults
 };
 
-/// A file that holds a secret, and the line that names it, for a mistake that is found only when it is read.
-struct SecretFile {
-  std::filesystem::path path;  ///< empty: none is named
-  std::uint32_t line = 0;
-};
-
 struct MesosConfig {
   std::string master;            ///< as written; required unless embedded
   mesos::MasterAddress masters;  ///< what it says; of meaning unless embedded
   bool embedded = false;
   EmbeddedMesosConfig embedded_mesos;
-  SecretFile credentials_file;         ///< "PRINCIPAL SECRET" in one line
-  SecretFile zookeeper_password_file;  ///< of the user in "zk://USER@..."; one line
+  store::SecretFile credentials_file;         ///< "PRINCIPAL SECRET" in one line
+  store::SecretFile zookeeper_password_file;  ///< of the user in "zk://USER@..."; one line
   bool tls = false;                    ///< to masters that are found through ZooKeeper
   std::filesystem::path ca_file;       ///< for masters that speak TLS; empty: the system's
   std::string framework_name = "esaas";
@@ -112,39 +110,6 @@ struct KibanaConfig {
   std::string elasticsearch;  ///< the version of Elasticsearch that it is installed for by itself
 };
 
-/// Backups of the log, for `esaas restore`.
-struct BackupConfig {
-  std::filesystem::path folder;    ///< better on another disk; empty: none are taken
-  std::chrono::seconds period{0};  ///< 0: only when asked
-  std::size_t keep = 7;            ///< when one is taken by the period, so many stay
-  bool with_secrets = false;       ///< of those that are taken by the period
-  std::uint64_t kib_per_second_max = 0;  ///< so fast they are written at the most; 0: as fast as the disk
-};
-
-struct MonitoringConfig {
-  std::chrono::seconds interval{30};  ///< between two samples of a cluster
-  std::chrono::seconds inspection_interval{6 * 3600};
-  std::chrono::seconds retention{35 * 24 * 3600};
-  std::uint64_t clusters_in_metrics_max = 500;  ///< a larger fleet is scraped cluster by cluster
-  std::string prometheus_url;                   ///< empty: there is none
-  std::string alertmanager_url;
-  std::filesystem::path authorization_file;  ///< holds the Authorization header for both
-  std::filesystem::path ca_file;
-};
-
-/// Several controllers on one log in Kafka.
-struct HaConfig {
-  std::string name;  ///< of this controller
-  std::string url;   ///< at which the others reach its API
-  SecretFile key_file;
-  std::filesystem::path ca_file;  ///< for the others' certificates; empty: the system's authorities
-  model::KafkaCluster kafka;
-  std::string topic = "esaas-log";
-  std::uint32_t replication_factor = 3;
-  std::chrono::milliseconds lease{4'000};            ///< a leader that Kafka has not confirmed for so long stops
-  std::chrono::milliseconds session_timeout{6'000};  ///< of the group that elects
-};
-
 struct LogConfig {
   log::Level level = log::Level::kInfo;
   log::Format format = log::Format::kText;
@@ -163,9 +128,9 @@ struct Config {
   std::shared_ptr<const model::CompanionCatalogue> companions;  ///< with the built-in kinds, and `kafkas`
   state::Isolation isolation;  ///< as written; serve/isolation.h adds what follows from the other tables
   LogConfig log;
-  BackupConfig backup;
-  MonitoringConfig monitoring;
-  std::optional<HaConfig> ha;                   ///< absent: the log is embedded
+  jobs::BackupConfig backup;
+  monitor::MonitoringConfig monitoring;
+  std::optional<ha::HaConfig> ha;               ///< absent: the log is embedded
   std::chrono::seconds digest_period{3600};     ///< the log is signed this often when it grows; 0: when asked
   std::uint64_t snapshot_events = 100'000;     ///< a snapshot after this many events
   std::uint64_t free_space_reserve_mib = 512;  ///< below it changes are refused

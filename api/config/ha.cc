@@ -21,10 +21,10 @@ void read_own_url(TableReader& reader, std::string& url) {
 
 }  // namespace
 
-std::optional<HaConfig> read_ha(const toml::table* table, const std::filesystem::path& directory,
-                                std::vector<Mistake>& mistakes) {
+std::optional<ha::HaConfig> read_ha(const toml::table* table, const std::filesystem::path& directory,
+                                    std::vector<Mistake>& mistakes) {
   if (table == nullptr) return std::nullopt;
-  HaConfig ha;
+  ha::HaConfig ha;
   TableReader reader(table, "ha.", mistakes);
   reader.text("name", ha.name);
   if (!re2::RE2::FullMatch(ha.name, R"(\w[\w.-]{0,62})")) {

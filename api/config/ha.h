@@ -10,7 +10,7 @@
 namespace esaas::api::config {
 
 /// Nothing when `table` is null. Relative paths are taken from `directory`.
-std::optional<HaConfig> read_ha(const toml::table* table, const std::filesystem::path& directory,
-                                std::vector<Mistake>& mistakes);
+std::optional<ha::HaConfig> read_ha(const toml::table* table, const std::filesystem::path& directory,
+                                    std::vector<Mistake>& mistakes);
 
 }  // namespace esaas::api::config

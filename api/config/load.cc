@@ -210,7 +210,7 @@ void read_policies(TableReader& reader, MesosConfig& mesos) {
 
 void read_mesos(const toml::table* table, MesosConfig& mesos, Reading& reading) {
   TableReader reader(table, "mesos.", reading.mistakes);
-  const auto secret_file = [&](std::string_view key, SecretFile& file) {
+  const auto secret_file = [&](std::string_view key, store::SecretFile& file) {
     reader.path(key, file.path, reading.directory);
     const auto* node = table == nullptr ? nullptr : table->get(key);
     if (node != nullptr) file.line = static_cast<std::uint32_t>(node->source().begin.line);
@@ -381,7 +381,7 @@ void read_controller(const toml::table* table, Config& config, Reading& reading)
   controller.done();
 }
 
-void read_backup(const toml::table* table, BackupConfig& backup, Reading& reading) {
+void read_backup(const toml::table* table, jobs::BackupConfig& backup, Reading& reading) {
   TableReader reader(table, "backup.", reading.mistakes);
   reader.path("directory", backup.folder, reading.directory);
   backup.period = std::chrono::seconds(reader.number("period_s", 0, 0, 31'536'000));
@@ -394,7 +394,7 @@ void read_backup(const toml::table* table, BackupConfig& backup, Reading& readin
   reader.done();
 }
 
-void read_monitoring(const toml::table* table, MonitoringConfig& monitoring, Reading& reading) {
+void read_monitoring(const toml::table* table, monitor::MonitoringConfig& monitoring, Reading& reading) {
   TableReader reader(table, "monitoring.", reading.mistakes);
   const auto seconds = [&](std::string_view key, std::chrono::seconds& value, std::uint64_t least, std::uint64_t most) {
     value = std::chrono::seconds(reader.number(key, static_cast<std::uint64_t>(value.count()), least, most));

@@ -1,9 +1,9 @@
 #include "api/config/sign_in.h"
 
 #include "api/auth/access.h"
-#include "api/config/secret_file.h"
 #include "api/http/listening.h"
 #include "core/model/web_url.h"
+#include "store/os/secret_file.h"
 
 namespace esaas::api::config {
 namespace {
@@ -44,7 +44,7 @@ auth::OidcSettings read_oidc(const toml::table* table, const std::filesystem::pa
   if (oidc.client_id.empty()) reader.mistake("client_id", "is required");
   reader.path("client_secret_file", oidc.client_secret_file, directory);
   if (!oidc.client_secret_file.empty()) {
-    if (const auto secret = read_secret(oidc.client_secret_file.string()); !secret)
+    if (const auto secret = store::read_secret(oidc.client_secret_file.string()); !secret)
       reader.mistake("client_secret_file", "is unusable: " + secret.error().detail);
   }
   reader.path("ca_file", oidc.ca_file, directory);

@@ -1,6 +1,6 @@
 #include "api/config/table_reader.h"
 
-#include "api/config/suggestion.h"
+#include "core/base/suggestion.h"
 #include "core/model/web_url.h"
 
 namespace esaas::api::config {

@@ -17,6 +17,7 @@
 #include "api/http/problem.h"
 #include "api/http/session.h"
 #include "api/http/shard.h"
+#include "store/os/worker.h"
 
 namespace esaas::api::http {
 namespace asio = boost::asio;
@@ -49,7 +50,7 @@ class Server::Impl {
   std::vector<std::unique_ptr<Shard>> shards_;
   std::optional<Tcp::acceptor> acceptor_;
   std::size_t next_shard_ = 0;
-  std::vector<std::thread> threads_;
+  std::vector<std::jthread> threads_;
 };
 
 Result<void> Server::Impl::load_tls() {
@@ -94,7 +95,8 @@ Result<void> Server::Impl::start() {
     if (error && settings_.on_exception) settings_.on_exception("stopped accepting connections");
   };
   asio::co_spawn(shards_.front()->context(), accept_connections(), std::move(on_end));
-  for (auto& shard : shards_) threads_.emplace_back([&shard] { shard->run(); });
+  for (auto& shard : shards_)
+    threads_.push_back(store::start_thread("http", [&shard](const std::stop_token&) { shard->run(); }));
   return {};
 }
 

@@ -6,6 +6,8 @@
 
 #include <utility>
 
+#include "core/base/backoff.h"
+
 namespace esaas::api::http {
 
 Exchange::Exchange(Shard& shard, const Limits& limits_in, std::string peer_address_in)
@@ -35,7 +37,7 @@ boost::asio::awaitable<loop::FairShares::Lease> Exchange::take_share(loop::FairS
                                                                      std::chrono::steady_clock::duration patience) {
   constexpr std::chrono::milliseconds kPauseMax{128};
   const auto deadline = std::chrono::steady_clock::now() + patience;
-  for (std::chrono::milliseconds pause{1};; pause = std::min(2 * pause, kPauseMax)) {
+  for (Duration pause = std::chrono::milliseconds{1};; pause = doubled(pause, 1, kPauseMax)) {
     loop::FairShares::Lease share = shares.take(holder);
     if (share != nullptr || std::chrono::steady_clock::now() >= deadline || stopping_ || client_gone_) co_return share;
     begin_wait();

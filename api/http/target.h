@@ -27,11 +27,8 @@ inline constexpr std::size_t kQueryParametersMax = 32;
 /// too many of either.
 Result<Target> parse_target(std::string_view text);
 
-/// The text with %XX decoded ('+' is a space in a query), which is UTF-8. kInvalidArgument for a bad escape, a control
-/// character, a byte that is not ASCII and not escaped, or escapes that are no UTF-8.
-Result<std::string> percent_decode(std::string_view text, bool plus_is_space);
-
-/// The text with all but unreserved characters as %XX.
-std::string percent_encode(std::string_view text);
+/// A segment, or a name or a value of a query, as UTF-8. kInvalidArgument for a bad escape, a control character, a byte
+/// that is not ASCII and not escaped, or escapes that are no UTF-8.
+Result<std::string> decode_part(std::string_view text, bool plus_is_space);
 
 }  // namespace esaas::api::http

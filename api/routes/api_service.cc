@@ -6,13 +6,11 @@
 #include <boost/json/serialize.hpp>
 #include "api/auth/credential.h"
 
-#include "api/http/co_try.h"
 #include "api/http/problem.h"
 #include "api/messages/recognise.h"
-#include "api/routes/metrics.h"
-#include "api/routes/operation_routes.h"
+#include "api/routes/call.h"
+#include "api/routes/monitoring/metrics.h"
 #include "api/routes/past_call.h"
-#include "api/routes/route_table.h"
 #include "api/routes/visible.h"
 #include "core/base/proto_json.h"
 #include "core/base/redaction.h"
@@ -67,7 +65,7 @@ ApiService::ApiService(Foundation foundation)
 }
 
 std::uint64_t ApiService::body_bytes_max(http::Verb verb, std::string_view target) const {
-  const bool batch = verb == http::Verb::kPost && path_of(target) == kBatchPath;
+  const bool batch = verb == http::Verb::kPost && path_of(target) == "/v1/operations/batch";
   return batch ? foundation_.limits.batch_body_bytes_max : foundation_.limits.body_bytes_max;
 }
 
@@ -121,6 +119,7 @@ asio::awaitable<Result<http::Response>> ApiService::dispatch(std::shared_ptr<htt
   way.is_change = request.verb != http::Verb::kGet && request.verb != http::Verb::kHead && !is_dry_run(target);
   const Route& route = routes_[match.route];
   Call call{foundation_, exchange, std::move(target), std::move(match.parameters), {}};
+  call.route = &route;
   loop::FairShares::Lease share;
   if (!route.access.open) {
     if (!request.repeated_header.empty()) {

@@ -35,7 +35,7 @@ class ApiService final : public http::Service {
   auth::TokenUses token_uses_;
   auth::Refusals refusals_;
   loop::FairShares requests_;
-  const std::vector<Route> routes_;
+  const std::span<const Route> routes_;
   http::Router router_;
 };
 

@@ -7,6 +7,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -18,15 +19,15 @@
 #include "api/http/limits.h"
 #include "api/http/response.h"
 #include "api/http/target.h"
-#include "api/routes/findings.h"
-#include "api/routes/firewall_table.h"
-#include "api/routes/offering.h"
+#include "api/routes/clusters/offering.h"
 #include "api/routes/read_pool.h"
 #include "api/routes/shares.h"
 #include "core/base/time.h"
 #include "core/commands/decide.h"
 #include "reconcilers/loop/front.h"
-#include "reconcilers/loop/sinks/progress.h"
+#include "reconcilers/reports/findings.h"
+#include "reconcilers/runtime/firewall/firewall_table.h"
+#include "reconcilers/runtime/sinks/progress.h"
 
 namespace esaas::store {
 class EventLog;
@@ -34,15 +35,23 @@ class SecretStore;
 class PastStates;
 }
 
+namespace esaas::ha {
+class Peers;
+}
+namespace esaas::jobs {
+class BackupService;
+}
+namespace esaas::monitor {
+class Monitor;
+}
+
 namespace esaas::api {
 
-class BackupService;
 class DataSizes;
 class EventFeed;
 class Metrics;
-class Monitor;
-class Peers;
 class SecretFiles;
+struct Route;
 struct SignIns;
 
 /// What the routes stand on. All of it outlives the server.
@@ -58,17 +67,17 @@ struct Foundation {
   store::SecretStore* secrets = nullptr;  ///< null: none can be kept
   /// How far a sink is now; null, or nothing for one that does not run. Any thread.
   std::function<std::optional<sinks::Progress>(std::string_view sink)> sink_progress = nullptr;
-  BackupService* backups = nullptr;          ///< null: none are taken
+  jobs::BackupService* backups = nullptr;    ///< null: none are taken
   store::PastStates* past_states = nullptr;  ///< null: nothing can be asked of the past
   std::vector<Offering> catalogue = {};
   SignIns* sign_ins = nullptr;  ///< null: nobody can sign in
   http::Cookies cookies = http::Cookies(false);
   DataSizes* data_sizes = nullptr;                        ///< null: none are measured
-  Monitor* monitor = nullptr;                             ///< null: no samples are taken
+  monitor::Monitor* monitor = nullptr;                    ///< null: no samples are taken
   const model::CompanionCatalogue* companions = nullptr;  ///< null: there are no kinds
-  const Peers* peers = nullptr;                           ///< null: this controller is alone
-  Setup setup = {};
-  std::shared_ptr<FirewallTable> firewall = std::make_shared<FirewallTable>();
+  const ha::Peers* peers = nullptr;                       ///< null: this controller is alone
+  reports::Setup setup = {};
+  std::shared_ptr<reports::FirewallTable> firewall = std::make_shared<reports::FirewallTable>();
   SecretFiles* secret_files = nullptr;  ///< null: this controller launches nothing
   std::shared_ptr<Shares> shares = std::make_shared<Shares>(limits);
 };
@@ -84,21 +93,30 @@ struct Call {
   std::optional<Error> refused_part = {};
   /// Of a request whose body names its cluster, for the audit of a refusal.
   std::string cluster = {};
+  const Route* route = nullptr;
 
   [[nodiscard]] const http::Request& request() const { return exchange->request; }
 };
 
 /// A route that answers from memory, and one that has to wait. An error becomes a problem.
+using Answer = boost::asio::awaitable<Result<http::Response>>;
 using SyncHandler = Result<http::Response> (*)(Call&);
-using AsyncHandler = boost::asio::awaitable<Result<http::Response>> (*)(Call&);
+using AsyncHandler = Answer (*)(Call&);
 
+/// As a routes.yaml declares it; README.md explains the members.
 struct Route {
+  using Handler = std::variant<SyncHandler, AsyncHandler>;
+  enum class Standby : std::uint8_t { kCopy, kLeader, kOwn };
+
   http::Verb verb = http::Verb::kGet;
-  std::string_view path;  ///< template, as in openapi.yaml
+  std::string_view path;
   auth::Access access;
-  std::variant<SyncHandler, AsyncHandler> handler;
-  bool takes_at = false;  ///< it tells of the fleet's state or of its history, and so of any moment of the past (?at=)
+  Handler handler;
+  bool takes_at = false;
+  Standby standby = Standby::kCopy;
+  int change = 0;  ///< the number of a field of model::Request; 0: none
 };
-inline constexpr bool kTakesAt = true;
+
+std::span<const Route> all_routes();
 
 }  // namespace esaas::api

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "api/auth/credential.h"
-#include "api/http/co_try.h"
 #include "api/routes/visible.h"
 #include "core/events/event.pb.h"
 #include "store/snapshots/past_states.h"

@@ -1,6 +1,6 @@
 #include "api/routes/present.h"
 
-#include "api/routes/endpoints.h"
+#include "api/routes/clusters/endpoints.h"
 #include "core/base/proto_json.h"
 #include "core/events/event.pb.h"
 #include "core/events/event_kind.h"

@@ -5,7 +5,7 @@
 namespace esaas::api {
 
 void ReadPool::Lane::post(const loop::ShareHolder& holder, std::function<void()> read) {
-  if (holder.is_privileged) return boost::asio::post(threads, std::move(read));
+  if (holder.is_privileged) return threads.post(std::move(read));
   const std::lock_guard lock(mutex);
   auto& own = by_tenant[holder.tenant];
   own.push_back(std::move(read));
@@ -14,7 +14,7 @@ void ReadPool::Lane::post(const loop::ShareHolder& holder, std::function<void()>
 
 /// Under the lock.
 void ReadPool::Lane::post_next(const std::string& tenant) {
-  boost::asio::post(threads, [this, tenant, read = std::move(by_tenant[tenant].front())] {
+  threads.post([this, tenant, read = std::move(by_tenant[tenant].front())] {
     read();
     const std::lock_guard lock(mutex);
     auto& own = by_tenant[tenant];

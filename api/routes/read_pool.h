@@ -5,8 +5,6 @@
 // the pool's stop, which ends them between two events.
 
 #include <boost/asio/awaitable.hpp>
-#include <boost/asio/post.hpp>
-#include <boost/asio/thread_pool.hpp>
 
 #include <cstdint>
 #include <deque>
@@ -19,6 +17,7 @@
 
 #include "api/http/exchange.h"
 #include "core/base/result.h"
+#include "store/os/worker.h"
 
 namespace esaas::api {
 
@@ -27,8 +26,8 @@ enum class ReadKind : std::uint8_t { kLookUp, kScan };
 
 class ReadPool {
  public:
-  explicit ReadPool(std::size_t threads, std::size_t waiting_max = 256)
-      : look_ups_(threads, waiting_max), scans_(threads, waiting_max) {}
+  ReadPool(const char* name, std::size_t threads, std::size_t waiting_max = 256)
+      : look_ups_(name, threads, waiting_max), scans_("http-scan", threads, waiting_max) {}
   ~ReadPool() { finish(); }
   ReadPool(const ReadPool&) = delete;
   ReadPool& operator=(const ReadPool&) = delete;
@@ -39,8 +38,8 @@ class ReadPool {
   /// Asks the reads to end, and waits until they have; what waits is not begun. Nothing may be run from then on.
   void finish() {
     stop_.request_stop();
-    look_ups_.threads.join();
-    scans_.threads.join();
+    look_ups_.threads.finish();
+    scans_.threads.finish();
   }
 
   /// Runs `read` on the pool and gives its result. kResourceExhausted when too many wait; kDeadlineExceeded when it
@@ -67,14 +66,14 @@ class ReadPool {
  private:
   /// A tenant's reads run one after the other, so that tenants take turns and none has all threads.
   struct Lane {
-    Lane(std::size_t count, std::size_t waiting_max) : waiting(waiting_max), threads(count) {}
+    Lane(const char* name, std::size_t count, std::size_t waiting_max) : waiting(waiting_max), threads(name, count) {}
     void post(const loop::ShareHolder& holder, std::function<void()> read);
     void post_next(const std::string& tenant);
 
     loop::FairShares waiting;
     std::mutex mutex;
     std::map<std::string, std::deque<std::function<void()>>> by_tenant;  // the first of each is posted
-    boost::asio::thread_pool threads;
+    store::WorkPool threads;
   };
 
   std::stop_source stop_;

@@ -63,4 +63,7 @@ boost::asio::awaitable<Result<http::Response>> answer_preview(const Call& call, 
 /// For the hash that is stored with an idempotency key: a fast hash of a password could be cracked.
 std::string without_secrets(const std::string& body);
 
+/// Makes `request` one of the kind that the route declares (x-change), and gives its message.
+google::protobuf::Message& declared_change(const Call& call, model::Request& request);
+
 }  // namespace esaas::api

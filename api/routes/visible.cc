@@ -1,6 +1,5 @@
 #include "api/routes/visible.h"
 
-#include "api/http/co_try.h"
 #include "api/routes/query.h"
 #include "core/state/isolation.h"
 #include "store/log/event_log.h"

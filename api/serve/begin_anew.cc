@@ -8,7 +8,7 @@
 #include <fstream>
 #include <vector>
 
-#include "api/logging/log.h"
+#include "reconcilers/runtime/logging/log.h"
 
 namespace esaas::api {
 namespace {

@@ -2,7 +2,7 @@
 // The key by which this installation's proxies know its controller.
 
 #include "core/base/result.h"
-#include "reconcilers/effects/haproxy/identity.h"
+#include "reconcilers/runtime/clients/haproxy_identity.h"
 #include "store/secrets/secret_store.h"
 
 namespace esaas::api {

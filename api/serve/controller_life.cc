@@ -5,10 +5,7 @@
 #include <chrono>
 #include <string_view>
 
-#include "api/config/layout.h"
 #include "api/http/listening.h"
-#include "api/logging/log.h"
-#include "api/monitor/fleet_monitor.h"
 #include "api/serve/controller_identity.h"
 #include "api/serve/embedded_process.h"
 #include "api/serve/failed_commit.h"
@@ -19,8 +16,11 @@
 #include "api/serve/task_user.h"
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
+#include "reconcilers/runtime/logging/log.h"
+#include "reconcilers/runtime/monitor/fleet_monitor.h"
 #include "store/backup/backup_room.h"
 #include "store/backup/restore.h"
+#include "store/layout.h"
 #include "store/log/free_space.h"
 #include "store/secrets/references.h"
 
@@ -50,7 +50,7 @@ Result<void> ControllerLife::start() {
   ESAAS_TRY(own_stores_, Stores::open(config_));
   stores_ = own_stores_.get();
   ESAAS_TRY(state::FleetState fleet, recover_state(*stores_->log, *stores_->snapshots));
-  ESAAS_TRY(own_secrets_, store::open_secret_store(config::secret_directory(config_.data_dir)));
+  ESAAS_TRY(own_secrets_, store::open_secret_store(store::secret_directory(config_.data_dir)));
   kept_secrets_ = own_secrets_.get();
   return control(*stores_->log, std::move(fleet),
                  [](loop::HostConfig& host) { host.on_fatal = end_after_failed_commit; });
@@ -85,11 +85,11 @@ Result<void> ControllerLife::control(store::EventLog& log, state::FleetState fle
   adjust(host);
   auto& controller = host_.emplace(std::move(host), log, &*stores_->snapshots, std::move(fleet));
   controller.start();
-  const auto token_file = config::admin_token_file(config_.data_dir);
+  const auto token_file = store::admin_token_file(config_.data_dir);
   ESAAS_TRY(const bool made, ensure_first_token(controller, token_file, clock_->now()));
   if (made) log::info("first_admin_token_written", {{"file", token_file.string()}});
   // Clusters and tokens work without an account, so a full disk here does not end the start.
-  const auto password_file = config::admin_password_file(config_.data_dir);
+  const auto password_file = store::admin_password_file(config_.data_dir);
   const auto account = ensure_first_account(controller, *kept_secrets_, password_file);
   if (!account) log::warning("first_account_failed", {{"why", account.error().detail}});
   if (account.value_or(false))
@@ -99,9 +99,9 @@ Result<void> ControllerLife::control(store::EventLog& log, state::FleetState fle
 }
 
 void ControllerLife::begin_clock(const state::Fleet& head) {
-  const LifeClock& clock = clock_.emplace(head);
+  const loop::LifeClock& clock = clock_.emplace(head);
   const Duration corrected{clock.told().corrected_by_us()};
-  const Duration ahead = clock.ahead_of_wall(read_clocks());
+  const Duration ahead = clock.ahead_of_wall(loop::read_clocks());
   if (corrected != Duration{0}) {
     log::warning("clock_was_set", {{"since_event", std::to_string(clock.told().corrected_since_seq())},
                                    {"corrected_by", to_text(corrected)}});
@@ -125,7 +125,7 @@ Result<void> ControllerLife::check_framework(const state::FleetState& fleet) con
 /// restored may be taken for a newer one again, whose secrets these are.
 Result<void> ControllerLife::forget_secrets(const state::FleetState& fleet) {
   std::error_code ignored;
-  std::filesystem::remove(config::secret_directory(config_.data_dir) / store::kUnfinished, ignored);
+  std::filesystem::remove(store::secret_directory(config_.data_dir) / store::kUnfinished, ignored);
   ESAAS_TRY(const bool is_restored, store::was_restored_within(*stores_->log, kRestoredLately, clock_->now()));
   if (is_restored) return {};
   const auto needed = store::secrets_of(fleet);
@@ -146,18 +146,19 @@ Result<loop::HostConfig> ControllerLife::host_config(const state::FleetState& fl
   host.controller.incarnation = model::incarnation_of(clock_->now());
   host.controller.installation = model::installation_name(randombytes_random());
   if (config_.mesos.embedded) {
-    const auto work_dir = config::embedded_mesos_directory(config_.data_dir);
+    const auto work_dir = store::embedded_mesos_directory(config_.data_dir);
     // Through an open Mesos a confined task could start one that is not.
     const bool is_new = fleet.seq() == 0 || fleet.head.safe_defaults();
     const bool confines = host.controller.settings.isolation.confine.value_or(is_new);
-    ESAAS_TRY(auto credentials, embedded_credentials(work_dir, host.controller.principal, confines));
+    ESAAS_TRY(auto credentials, embedded_credentials(work_dir, host.scheduler.principal, confines));
     if (credentials) host.mesos.credentials = std::move(credentials);
     ESAAS_CHECK(set_embedded_limits(work_dir, config_.mesos.embedded_mesos.limits.value_or(is_new && confines)));
     ESAAS_TRY(const std::uint16_t port, find_or_start_embedded_mesos(config_.mesos, work_dir));
     host.mesos.masters = {{"127.0.0.1", port}};
   }
   if (config_.mesos.tls) {
-    ESAAS_TRY(host.mesos.tls, trust(config_.mesos.ca_file));
+    ESAAS_TRY(tls_, http_client::trusting(config_.mesos.ca_file, "mesos.ca_file"));
+    host.mesos.tls = tls_.get();
   }
   host.controller.clock = clock_->told();
   host.controller.hung_clusters = hung_clusters();
@@ -169,21 +170,6 @@ Result<loop::HostConfig> ControllerLife::host_config(const state::FleetState& fl
     host.withhold_secrets = [this, url](model::LaunchSpec& spec) { secret_files_.withhold(spec, url, clock_->now()); };
   host.note = note_of_controller;
   return host;
-}
-
-/// The context lives as long as this.
-Result<boost::asio::ssl::context*> ControllerLife::trust(const std::filesystem::path& ca_file) {
-  namespace ssl = boost::asio::ssl;
-  ssl::context& tls = tls_.emplace(ssl::context::tls_client);
-  boost::system::error_code failed;
-  if (ca_file.empty()) {
-    tls.set_default_verify_paths(failed);
-  } else {
-    tls.load_verify_file(ca_file, failed);
-  }
-  if (!failed) tls.set_verify_mode(ssl::verify_peer, failed);
-  if (!failed) return &tls;
-  return fail(ErrorCode::kInvalidArgument, ca_file.string() + ": " + failed.message(), "mesos.ca_file");
 }
 
 sinks::Runner& ControllerLife::start_sinks(loop::ControllerHost& controller) {
@@ -211,12 +197,14 @@ Result<void> ControllerLife::serve_http(loop::ControllerHost& controller) {
   };
   ESAAS_CHECK(stores_->keep_past_states(config_));
   const auto now = [&clock = *clock_] { return clock.now(); };
-  backups_.emplace(config_.backup, BackupGround{.front = controller,
-                                                .log = *stores_->log,
-                                                .secrets = *kept_secrets_,
-                                                .now = now,
-                                                .check_room = [this] { return check_backup_room(); }});
-  monitor_ = start_fleet_monitor({config_, controller, *stores_->log, kept_secrets_, now});
+  backups_.emplace(config_.backup, jobs::BackupGround{.front = controller,
+                                                      .log = *stores_->log,
+                                                      .secrets = *kept_secrets_,
+                                                      .now = now,
+                                                      .check_room = [this] { return check_backup_room(); }});
+  monitor_ = monitor::start_fleet_monitor({config_.monitoring, config_.data_dir, config_.free_space_reserve_mib,
+                                           std::chrono::seconds(config_.certificate_lifetime_s), config_.kafkas,
+                                           controller, *stores_->log, kept_secrets_, now});
   http_.emplace(HttpGround{.config = config_,
                            .version = version_,
                            .controller = controller,

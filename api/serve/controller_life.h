@@ -4,7 +4,6 @@
 // and taken down in the opposite one.
 
 #include <atomic>
-#include <boost/asio/ssl/context.hpp>
 #include <filesystem>
 #include <functional>
 #include <memory>
@@ -12,17 +11,18 @@
 #include <string>
 
 #include "api/config/config.h"
-#include "api/monitor/monitor.h"
-#include "api/routes/secret_files.h"
-#include "api/serve/backup_keeper.h"
-#include "api/serve/budget_watch.h"
+#include "api/routes/fleet/secret_files.h"
 #include "api/serve/http_side.h"
-#include "api/serve/life_clock.h"
 #include "api/serve/stores.h"
 #include "api/serve/wiring.h"
 #include "core/state/fleet_state.h"
-#include "reconcilers/loop/controller_host.h"
-#include "reconcilers/loop/sinks/runner.h"
+#include "reconcilers/runtime/host/controller_host.h"
+#include "reconcilers/runtime/host/life_clock.h"
+#include "reconcilers/runtime/http/fetch.h"
+#include "reconcilers/runtime/jobs/backup_keeper.h"
+#include "reconcilers/runtime/jobs/budget_watch.h"
+#include "reconcilers/runtime/monitor/monitor.h"
+#include "reconcilers/runtime/sinks/runner.h"
 #include "store/secrets/secret_store.h"
 
 namespace esaas::api {
@@ -57,7 +57,7 @@ class ControllerLife {
   [[nodiscard]] bool has_ended() const { return has_ended_; }
 
   // Of one that has started:
-  [[nodiscard]] const LifeClock& clock() const { return *clock_; }
+  [[nodiscard]] const loop::LifeClock& clock() const { return *clock_; }
   [[nodiscard]] loop::Front& front() { return *host_; }
 
  private:
@@ -67,7 +67,6 @@ class ControllerLife {
   [[nodiscard]] Result<void> check_framework(const state::FleetState& fleet) const;
   Result<void> forget_secrets(const state::FleetState& fleet);
   Result<loop::HostConfig> host_config(const state::FleetState& fleet);
-  Result<boost::asio::ssl::context*> trust(const std::filesystem::path& ca_file);
   sinks::Runner& start_sinks(loop::ControllerHost& controller);
   [[nodiscard]] Result<void> check_backup_room() const;
   Result<void> serve_http(loop::ControllerHost& controller);
@@ -75,8 +74,8 @@ class ControllerLife {
   const config::Config& config_;
   const MesosSecrets& secrets_;
   const std::string& version_;
-  std::optional<LifeClock> clock_;
-  std::optional<boost::asio::ssl::context> tls_;
+  std::optional<loop::LifeClock> clock_;
+  http_client::Tls tls_;
   std::unique_ptr<boost::asio::ssl::context> proxy_tls_;
   std::unique_ptr<store::SecretStore> own_secrets_;  // of a controller that is alone
   std::unique_ptr<Stores> own_stores_;
@@ -86,10 +85,10 @@ class ControllerLife {
   std::atomic<bool> has_ended_ = false;
   SecretFiles secret_files_;
   std::optional<loop::ControllerHost> host_;
-  std::optional<BackupKeeper> backups_;
-  std::optional<BudgetWatch> budgets_;
+  std::optional<jobs::BackupKeeper> backups_;
+  std::optional<jobs::BudgetWatch> budgets_;
   std::optional<sinks::Runner> sinks_;
-  std::unique_ptr<Monitor> monitor_;
+  std::unique_ptr<monitor::Monitor> monitor_;
   std::optional<HttpSide> http_;
 };
 

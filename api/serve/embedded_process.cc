@@ -20,9 +20,8 @@
 #include <vector>
 
 #include "api/auth/token.h"
-#include "reconcilers/embedded/durable_file.h"
-#include "reconcilers/embedded/embedded_config.h"
-#include "reconcilers/embedded/runner/work_folders.h"
+#include "reconcilers/mesos/embedded/commands.h"
+#include "store/os/durable_file.h"
 
 extern char** environ;
 
@@ -37,10 +36,7 @@ constexpr milliseconds kStartTimeout{30'000};
 constexpr milliseconds kProbeInterval{20};
 constexpr std::size_t kShownOutput = 2'000;
 
-std::string read_text(const fs::path& path) {
-  std::ifstream file(path, std::ios::binary);
-  return {std::istreambuf_iterator<char>(file), {}};
-}
+std::string read_text(const fs::path& path) { return store::read_whole(path).value_or(""); }
 
 /// The embedded Mesos holds this lock as long as it lives.
 bool is_held(const fs::path& work_dir) {
@@ -156,21 +152,21 @@ Result<void> end_embedded_mesos(const fs::path& work_dir) {
 Result<std::optional<mesos::Credentials>> embedded_credentials(const fs::path& work_dir, const std::string& principal,
                                                                bool are_needed) {
   const fs::path file = work_dir / embedded::kCredentialsFile;
-  ESAAS_TRY(auto kept, embedded::read_file(file));
+  ESAAS_TRY(auto kept, store::read_if_there(file));
   if (!kept && !are_needed) return std::nullopt;
   if (!kept) {
     ESAAS_CHECK(end_embedded_mesos(work_dir));
     std::error_code ignored;  // writing the file tells
     fs::create_directories(work_dir, ignored);
     kept = principal + ":" + auth::random_secret();
-    ESAAS_CHECK(embedded::replace_file(file, *kept));
+    ESAAS_CHECK(store::write_privately(file, *kept));
   }
   const std::size_t colon = kept->find(':');
   return mesos::Credentials{kept->substr(0, colon), kept->substr(colon + 1)};
 }
 
 Result<void> set_embedded_limits(const fs::path& work_dir, bool are_wanted) {
-  const fs::path file = embedded::WorkFolders(work_dir).limits();
+  const fs::path file = work_dir / embedded::kLimitsFile;
   std::error_code error;
   if (fs::exists(file, error) == are_wanted) return {};
   if (!are_wanted) {
@@ -179,7 +175,7 @@ Result<void> set_embedded_limits(const fs::path& work_dir, bool are_wanted) {
   }
   ESAAS_CHECK(end_embedded_mesos(work_dir));
   fs::create_directories(work_dir, error);  // writing the file tells
-  return embedded::replace_file(file, "");
+  return store::write_privately(file, "");
 }
 
 Result<std::uint16_t> find_or_start_embedded_mesos(const config::MesosConfig& config, const fs::path& work_dir) {

@@ -9,7 +9,7 @@
 
 #include "api/config/config.h"
 #include "core/base/result.h"
-#include "reconcilers/effects/mesos/client.h"
+#include "reconcilers/mesos/config.h"
 
 namespace esaas::api {
 

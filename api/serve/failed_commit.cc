@@ -2,8 +2,8 @@
 
 #include <cstdlib>
 
-#include "api/logging/log.h"
 #include "api/serve/begin_anew.h"
+#include "reconcilers/runtime/logging/log.h"
 #include "store/log/free_space.h"
 
 namespace esaas::api {

@@ -5,11 +5,11 @@
 #include <memory>
 #include <utility>
 
-#include "api/logging/log.h"
-#include "api/routes/controller_routes.h"
-#include "api/routes/fleet_gauges.h"
+#include "api/routes/controllers/controller_routes.h"
+#include "api/routes/monitoring/fleet_gauges.h"
 #include "api/serve/setup_findings.h"
 #include "api/serve/wiring.h"
+#include "reconcilers/runtime/logging/log.h"
 #include "store/log/free_space.h"
 
 namespace esaas::api {
@@ -21,7 +21,7 @@ constexpr std::size_t kReadThreads = 2;
 
 HttpSide::HttpSide(HttpGround ground)
     : ground_(std::move(ground)),
-      reads_(kReadThreads),
+      reads_("http-read", kReadThreads),
       renaming_log_(ground_.log),
       read_log_(renaming_log_, reads_.stop()),
       feed_(ground_.log),
@@ -67,14 +67,14 @@ Result<void> HttpSide::start() {
   http::Service* first = &service;
   if (peers != nullptr) {
     settings.listener = peers->listener;
-    first = &peer_service_.emplace(ha::PeerService::Ground{.api = service,
-                                                           .front = ground_.controller,
-                                                           .log = ground_.log,
-                                                           .data_dir = ground_.config.data_dir,
-                                                           .reads = reads_,
-                                                           .peers = peers->peers,
-                                                           .link = peers->link,
-                                                           .leads = !ground_.is_standby});
+    first = &peer_service_.emplace(PeerService::Ground{.api = service,
+                                                       .front = ground_.controller,
+                                                       .log = ground_.log,
+                                                       .data_dir = ground_.config.data_dir,
+                                                       .reads = reads_,
+                                                       .peers = peers->peers,
+                                                       .link = peers->link,
+                                                       .leads = !ground_.is_standby});
   }
   http::Server& server = server_.emplace(std::move(settings), *first);
   ESAAS_CHECK(server.start());

@@ -7,18 +7,18 @@
 #include <string>
 
 #include "api/config/config.h"
-#include "api/ha/peer_service.h"
 #include "api/http/server.h"
 #include "api/routes/api_service.h"
-#include "api/routes/backup_service.h"
-#include "api/routes/data_sizes.h"
-#include "api/routes/event_feed.h"
-#include "api/routes/metrics.h"
+#include "api/routes/controllers/peer_service.h"
+#include "api/routes/fleet/data_sizes.h"
+#include "api/routes/log/event_feed.h"
+#include "api/routes/monitoring/metrics.h"
+#include "api/routes/people/sign_ins.h"
 #include "api/routes/read_pool.h"
-#include "api/routes/sign_ins.h"
-#include "api/routes/sink_status.h"
+#include "api/routes/sinks/sink_status.h"
 #include "core/base/time.h"
 #include "reconcilers/loop/front.h"
+#include "reconcilers/runtime/jobs/backup_service.h"
 #include "store/log/renaming_log.h"
 #include "store/log/rocksdb_event_log.h"
 #include "store/log/stoppable_log.h"
@@ -29,7 +29,7 @@ namespace esaas::api {
 
 /// What the API of a controller among several needs besides.
 struct PeerGround {
-  const Peers& peers;
+  const ha::Peers& peers;
   ha::PeerLink& link;
   std::shared_ptr<const http::Listener> listener;
 };
@@ -41,11 +41,11 @@ struct HttpGround {
   loop::Front& controller;
   store::DurableLog& log;
   store::SecretStore& secrets;
-  BackupService* backups;  ///< null on a standby
+  jobs::BackupService* backups;  ///< null on a standby
   store::PastStates& past_states;
   SinkProgress sink_progress;
   std::function<Time()> now;
-  Monitor* monitor = nullptr;
+  monitor::Monitor* monitor = nullptr;
   const PeerGround* peers = nullptr;  ///< null: the controller is alone
   bool is_standby = false;
   SecretFiles* secret_files = nullptr;
@@ -73,12 +73,12 @@ class HttpSide {
   store::RenamingLog renaming_log_;
   store::StoppableLog read_log_;
   EventFeed feed_;
-  std::shared_ptr<FirewallTable> firewall_ = std::make_shared<FirewallTable>();
+  std::shared_ptr<reports::FirewallTable> firewall_ = std::make_shared<reports::FirewallTable>();
   Metrics metrics_;
   SignIns sign_ins_;
   DataSizes data_sizes_;
   std::optional<ApiService> service_;
-  std::optional<ha::PeerService> peer_service_;
+  std::optional<PeerService> peer_service_;
   std::optional<http::Server> server_;
 };
 

@@ -3,7 +3,7 @@
 #include <utility>
 #include <vector>
 
-#include "api/ha/steady_time.h"
+#include "reconcilers/runtime/ha/steady_time.h"
 
 namespace esaas::api {
 

@@ -8,8 +8,8 @@
 #include <string>
 
 #include "api/auth/token_uses.h"
-#include "api/ha/shared_topic.h"
 #include "reconcilers/loop/front.h"
+#include "reconcilers/runtime/ha/shared_topic.h"
 
 namespace esaas::api {
 

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <utility>
 
-#include "api/config/layout.h"
-#include "api/ha/seed.h"
-#include "api/ha/steady_time.h"
 #include "api/serve/recovered_state.h"
 #include "core/events/event.pb.h"
 #include "core/gate/gate.h"
+#include "reconcilers/runtime/ha/seed.h"
+#include "reconcilers/runtime/ha/steady_time.h"
+#include "store/layout.h"
 #include "store/log/free_space.h"
 
 namespace esaas::api {
@@ -24,20 +24,20 @@ constexpr Duration kPositionEvery = std::chrono::seconds{10};
 
 bool LocalCopy::exists(const config::Config& config) {
   std::error_code ignored;
-  return fs::exists(config::log_directory(config.data_dir), ignored);
+  return fs::exists(store::log_directory(config.data_dir), ignored);
 }
 
-bool LocalCopy::seed(const config::Config& config, std::vector<ControllerView> controllers, ha::PeerLink& link,
+bool LocalCopy::seed(const config::Config& config, std::vector<ha::ControllerView> controllers, ha::PeerLink& link,
                      const std::function<bool()>& is_stopping) {
   std::erase_if(controllers, [&](const auto& one) {
     return one.name == config.ha->name || one.seq == 0 || !one.problem.empty() || !one.lag;
   });
   // A current standby before the leader, which has other work.
   std::ranges::sort(controllers, {}, [&](const auto& one) {
-    return std::pair(one.lag >= config.ha->lease, one.role == ControllerView::Role::kLeader);
+    return std::pair(one.lag >= config.ha->lease, one.role == ha::ControllerView::Role::kLeader);
   });
   bool was_busy = false;
-  for (const ControllerView& other : controllers) {
+  for (const ha::ControllerView& other : controllers) {
     const auto fetched = ha::fetch_seed(link, other.url, config.data_dir, [&] { return !is_stopping(); });
     if (fetched) log::info("seeded", {{"from", other.name}});
     if (fetched || is_stopping()) return true;
@@ -57,13 +57,13 @@ bool LocalCopy::can_be_remade(const Error& error) {
 }
 
 Result<void> LocalCopy::set_aside(const config::Config& config, const Error& why) {
-  const fs::path log = config::log_directory(config.data_dir);
+  const fs::path log = store::log_directory(config.data_dir);
   const fs::path aside = log.string() + ".dropped-" + std::to_string(to_us(system_now()) / 1'000);
   ESAAS_CHECK(gate::pass(gate::Act::kDropLogCopy, gate::without_data("its files are kept in " + aside.string())));
   log::error("copy_dropped", {{"why", why.detail}, {"kept_in", exists(config) ? aside.string() : "nothing"}});
   std::error_code error;
-  fs::remove_all(config::snapshot_directory(config.data_dir), error);
-  fs::remove_all(config::past_directory(config.data_dir), error);
+  fs::remove_all(store::snapshot_directory(config.data_dir), error);
+  fs::remove_all(store::past_directory(config.data_dir), error);
   fs::rename(log, aside, error);
   if (!exists(config)) return {};
   return fail(ErrorCode::kInternal, "cannot rename " + log.string() + ": " + error.message());
@@ -74,9 +74,9 @@ Result<void> LocalCopy::open() {
   auto opened = Stores::open(config_);
   if (!opened) return blame(std::unexpected(opened.error()));
   stores_ = std::move(*opened);
-  topic_.emplace(*config_.ha, log(), config::topic_position_file(config_.data_dir));
+  topic_.emplace(*config_.ha, log(), store::topic_position_file(config_.data_dir));
   std::error_code ignored;
-  is_whole_ = fs::exists(config::topic_position_file(config_.data_dir), ignored);
+  is_whole_ = fs::exists(store::topic_position_file(config_.data_dir), ignored);
   return {};
 }
 

@@ -7,11 +7,11 @@
 #include <optional>
 #include <vector>
 
-#include "api/ha/peer_link.h"
-#include "api/ha/topic_copy.h"
-#include "api/routes/peers.h"
 #include "api/serve/stores.h"
 #include "core/state/fleet_state.h"
+#include "reconcilers/runtime/ha/peer_link.h"
+#include "reconcilers/runtime/ha/peers.h"
+#include "reconcilers/runtime/ha/topic_copy.h"
 
 namespace esaas::api {
 
@@ -20,7 +20,7 @@ class LocalCopy {
   static bool exists(const config::Config& config);
   /// Downloads a copy from one of `controllers`. If none gives one, the directory stays empty and the topic is read.
   /// False: one of them was busy, and is worth asking again.
-  static bool seed(const config::Config& config, std::vector<ControllerView> controllers, ha::PeerLink& link,
+  static bool seed(const config::Config& config, std::vector<ha::ControllerView> controllers, ha::PeerLink& link,
                    const std::function<bool()>& is_stopping);
   /// Marks damage that was found by reading the copy, as opposed to the topic.
   static Result<void> blame(Result<void> read);

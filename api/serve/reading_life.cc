@@ -4,10 +4,10 @@
 #include <string_view>
 #include <utility>
 
-#include "api/config/layout.h"
 #include "api/http/listening.h"
 #include "api/serve/recovered_state.h"
 #include "api/serve/wiring.h"
+#include "store/layout.h"
 #include "store/log/free_space.h"
 #include "store/snapshots/snapshot_store.h"
 
@@ -49,8 +49,8 @@ ReadingLife::~ReadingLife() {
 
 Result<void> ReadingLife::start() {
   ESAAS_CHECK(http::check_address_is_free(config_.http.address, config_.http.port));
-  ESAAS_TRY(log_, store::open_rocksdb_log({.directory = config::log_directory(config_.data_dir), .only_reads = true}));
-  ESAAS_TRY(const auto snapshots, store::SnapshotStore::open(config::snapshot_directory(config_.data_dir)));
+  ESAAS_TRY(log_, store::open_rocksdb_log({.directory = store::log_directory(config_.data_dir), .only_reads = true}));
+  ESAAS_TRY(const auto snapshots, store::SnapshotStore::open(store::snapshot_directory(config_.data_dir)));
   ESAAS_TRY(auto fleet, recover_state(*log_, snapshots));
   loop::HostConfig settings = host_config_of(config_, {}, version_);
   settings.only_reads = true;
@@ -58,15 +58,16 @@ Result<void> ReadingLife::start() {
   settings.note = note_of_controller;
   loop::ControllerHost& host = host_.emplace(std::move(settings), *log_, nullptr, std::move(fleet));
   host.start();
-  ESAAS_TRY(past_states_, store::PastStates::open(*log_, {.directory = config::past_directory(config_.data_dir),
+  ESAAS_TRY(past_states_, store::PastStates::open(*log_, {.directory = store::past_directory(config_.data_dir),
                                                           .read_only = true,
                                                           .folded_max = kPastEventsFoldedMax}));
-  backups_.emplace(config_.backup, BackupGround{.front = host,
-                                                .log = *log_,
-                                                .secrets = *no_secrets_,
-                                                .now = system_now,
-                                                .check_room = [] { return Result<void>(std::unexpected(disk_full())); },
-                                                .only_lists = true});
+  backups_.emplace(config_.backup,
+                   jobs::BackupGround{.front = host,
+                                      .log = *log_,
+                                      .secrets = *no_secrets_,
+                                      .now = system_now,
+                                      .check_room = [] { return Result<void>(std::unexpected(disk_full())); },
+                                      .only_lists = true});
   http_.emplace(HttpGround{.config = config_,
                            .version = version_,
                            .controller = host,

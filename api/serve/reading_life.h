@@ -7,9 +7,9 @@
 #include <string>
 
 #include "api/config/config.h"
-#include "api/serve/backup_keeper.h"
 #include "api/serve/http_side.h"
-#include "reconcilers/loop/controller_host.h"
+#include "reconcilers/runtime/host/controller_host.h"
+#include "reconcilers/runtime/jobs/backup_keeper.h"
 #include "store/log/rocksdb_event_log.h"
 #include "store/secrets/secret_store.h"
 #include "store/snapshots/past_states.h"
@@ -34,7 +34,7 @@ class ReadingLife {
   std::unique_ptr<store::DurableLog> log_;
   std::unique_ptr<store::PastStates> past_states_;
   std::optional<loop::ControllerHost> host_;
-  std::optional<BackupKeeper> backups_;
+  std::optional<jobs::BackupKeeper> backups_;
   std::optional<HttpSide> http_;
 };
 

@@ -3,11 +3,11 @@
 
 #include <string_view>
 
-#include "api/logging/log.h"
 #include "core/base/result.h"
 #include "core/base/time.h"
 #include "core/state/fleet_state.h"
-#include "reconcilers/loop/controller_host.h"
+#include "reconcilers/runtime/host/controller_host.h"
+#include "reconcilers/runtime/logging/log.h"
 #include "store/log/event_log.h"
 #include "store/snapshots/snapshot_store.h"
 

@@ -5,19 +5,19 @@
 #include <tuple>
 #include <utility>
 
-#include "api/ha/membership.h"
-#include "api/ha/refill.h"
-#include "api/ha/steady_time.h"
-#include "api/ha/term.h"
-#include "api/ha/topic_setup.h"
 #include "api/http/listening.h"
 #include "api/serve/controller_life.h"
 #include "api/serve/leader_duties.h"
 #include "api/serve/local_copy.h"
-#include "api/serve/log_guard.h"
 #include "api/serve/standby_life.h"
-#include "reconcilers/loop/standby/handover.h"
-#include "reconcilers/loop/standby/refill_rules.h"
+#include "reconcilers/runtime/ha/log_guard.h"
+#include "reconcilers/runtime/ha/membership.h"
+#include "reconcilers/runtime/ha/refill.h"
+#include "reconcilers/runtime/ha/rules/handover.h"
+#include "reconcilers/runtime/ha/rules/refill_rules.h"
+#include "reconcilers/runtime/ha/steady_time.h"
+#include "reconcilers/runtime/ha/term.h"
+#include "reconcilers/runtime/ha/topic_setup.h"
 
 namespace esaas::api {
 namespace {
@@ -48,7 +48,7 @@ class Replica {
         link_(std::move(link)),
         shared_(ha_, keys),
         membership_(ha_, version, shared_, *link_),
-        guard_(config, shared_, membership_) {}
+        guard_(*config.ha, config.data_dir, shared_, membership_) {}
 
   Result<void> run() {
     ESAAS_CHECK(http::check_address_is_free(config_.http.address, config_.http.port));
@@ -237,7 +237,8 @@ class Replica {
           {.seq = copy_->log().last_seq(), .problem = std::string(ha::kRefillsWords) + step, .is_halted = true});
     };
     tell("fencing the topic");
-    const auto refilled = ha::refill_topics({.config = config_,
+    const auto refilled = ha::refill_topics({.config = *config_.ha,
+                                             .data_dir = config_.data_dir,
                                              .shared = shared_,
                                              .log = copy_->log(),
                                              .command = "esaas log refill",
@@ -353,7 +354,7 @@ class Replica {
     LeaderDuties duties(life.front(), shared_, [&life] { return life.clock().now(); });
     for (; term_->holds() && !life.has_ended(); std::this_thread::sleep_for(kTick)) {
       if (is_stopping_()) return ha_.name + " was stopped";
-      if (life.clock().is_over(read_clocks())) return "the system clock of " + ha_.name + " was changed";
+      if (life.clock().is_over(loop::read_clocks())) return "the system clock of " + ha_.name + " was changed";
       if (const Verdict verdict = guard_.look(copy_->topic(), true); !verdict.problem.empty()) {
         return ha_.name + (verdict.is_halted ? " " : " made way: ") + verdict.problem;
       }
@@ -405,14 +406,14 @@ class Replica {
   }
 
   const config::Config& config_;
-  const config::HaConfig& ha_;
+  const ha::HaConfig& ha_;
   const MesosSecrets& secrets_;
   const std::string& version_;
   const std::function<bool()>& is_stopping_;
   const std::unique_ptr<ha::PeerLink> link_;
   ha::SharedTopic shared_;
   ha::Membership membership_;
-  LogGuard guard_;
+  ha::LogGuard guard_;
   PeerGround peers_{.peers = membership_, .link = *link_, .listener = nullptr};
   ha::Disposal disposal_;
   std::unique_ptr<kafka::Topics> topics_;

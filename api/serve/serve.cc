@@ -8,19 +8,20 @@
 #include <iostream>
 #include <optional>
 
-#include "api/config/layout.h"
 #include "api/config/load.h"
-#include "api/ha/keys.h"
-#include "api/logging/log.h"
 #include "api/serve/controller_life.h"
 #include "api/serve/failed_commit.h"
-#include "api/serve/life_clock.h"
 #include "api/serve/reading_life.h"
 #include "api/serve/replica.h"
 #include "api/serve/stuck_thread.h"
 #include "api/serve/task_user.h"
 #include "api/serve/wiring.h"
-#include "reconcilers/effects/kafka/files.h"
+#include "core/base/backoff.h"
+#include "reconcilers/runtime/ha/keys.h"
+#include "reconcilers/runtime/host/life_clock.h"
+#include "reconcilers/runtime/kafka/files.h"
+#include "reconcilers/runtime/logging/log.h"
+#include "store/layout.h"
 #include "store/log/free_space.h"
 
 namespace esaas::api {
@@ -62,7 +63,7 @@ class Service {
   int run() {
     recall_hung_clusters();
     if (config_.ha) return replicate();
-    if (std::filesystem::exists(config::topic_position_file(config_.data_dir))) {
+    if (std::filesystem::exists(store::topic_position_file(config_.data_dir))) {
       log::error(
           "start_failed",
           {{"why",
@@ -97,7 +98,7 @@ class Service {
       ControllerLife life(config_, secrets_, version_);
       if (const auto started = life.start(); !started) return end_by(started.error());
       pause_ = kLookEvery;
-      while (!life.clock().is_over(read_clocks())) {
+      while (!life.clock().is_over(loop::read_clocks())) {
         if (const auto received = wait_for_signal(signals_, kLookEvery)) return end_by(*received);
       }
       log::info("begins_anew", {{"why", "the system clock was changed"}});
@@ -123,7 +124,7 @@ class Service {
     const bool is_for_want_of_room = store::is_disk_full(why) || is_disk_full();
     log::error(is_for_want_of_room ? "no_room_to_start" : "start_failed", {{"why", why.detail}});
     if (!is_for_want_of_room) return kStartFailed;
-    pause_ = std::min(2 * pause_, kPauseMax);
+    pause_ = std::chrono::floor<std::chrono::seconds>(doubled(pause_, 1, kPauseMax));
     return std::nullopt;
   }
 

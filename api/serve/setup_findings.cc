@@ -34,8 +34,8 @@ bool names_an_image(const config::Config& config) {
 
 }  // namespace
 
-Setup setup_of(const config::Config& config) {
-  Setup setup{.isolation = isolation_of(config)};
+reports::Setup setup_of(const config::Config& config) {
+  reports::Setup setup{.isolation = isolation_of(config)};
   setup.lacks_confinement = setup.isolation.confine != config.isolation.confine;
   setup.is_embedded = config.mesos.embedded;
   setup.has_images = names_an_image(config);

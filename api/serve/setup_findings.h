@@ -2,10 +2,10 @@
 // What `esaas doctor` finds in a configuration that is valid, but unsafe.
 
 #include "api/config/config.h"
-#include "api/routes/findings.h"
+#include "reconcilers/reports/findings.h"
 
 namespace esaas::api {
 
-Setup setup_of(const config::Config& config);
+reports::Setup setup_of(const config::Config& config);
 
 }  // namespace esaas::api

@@ -5,8 +5,8 @@
 #include "api/routes/present.h"
 #include "api/serve/cloud_event.h"
 #include "core/model/web_url.h"
-#include "reconcilers/effects/sinks/kafka.h"
-#include "reconcilers/effects/sinks/webhook.h"
+#include "reconcilers/runtime/sinks/kafka.h"
+#include "reconcilers/runtime/sinks/webhook.h"
 #include "store/export/cloud_events.h"
 
 namespace esaas::api {

@@ -7,7 +7,7 @@
 #include "core/base/result.h"
 #include "core/events/fwd.h"
 #include "core/model/sink.pb.h"
-#include "reconcilers/effects/sinks/destination.h"
+#include "reconcilers/runtime/sinks/destination.h"
 #include "store/log/event_log.h"
 #include "store/secrets/secret_store.h"
 

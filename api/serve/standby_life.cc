@@ -2,10 +2,10 @@
 
 #include <utility>
 
-#include "api/ha/steady_time.h"
 #include "api/serve/recovered_state.h"
 #include "api/serve/stuck_thread.h"
 #include "api/serve/wiring.h"
+#include "reconcilers/runtime/ha/steady_time.h"
 
 namespace esaas::api {
 
@@ -72,9 +72,8 @@ void StandbyLife::save_snapshot() {
   if (!snapshots_.begin(seq())) return;
   loop::Picture whole = standby_.picture();
   whole.head = std::make_shared<const state::Fleet>(standby_.state().head);
-  saving_ = std::async(std::launch::async, [this, whole = std::move(whole)]() mutable {
-    // Given up here: the future would keep the old objects until the next snapshot.
-    if (const auto saved = snapshots_.write(std::exchange(whole, {})); !saved)
+  saver_.post([this, whole = std::move(whole)] {
+    if (const auto saved = snapshots_.write(whole); !saved)
       log::warning("snapshot_failed", {{"why", saved.error().detail}});
   });
 }

@@ -2,16 +2,16 @@
 // StandbyLife: `serve` while another controller leads. It shows the state of its copy of the log and forwards the rest;
 // Mesos, Elasticsearch, sinks and backups are the leader's.
 
-#include <future>
 #include <optional>
 #include <string>
 
-#include "api/ha/membership.h"
 #include "api/serve/http_side.h"
 #include "api/serve/stores.h"
-#include "reconcilers/loop/snapshot_saver.h"
-#include "reconcilers/loop/standby/standby.h"
-#include "reconcilers/loop/watchdog.h"
+#include "reconcilers/runtime/ha/membership.h"
+#include "reconcilers/runtime/ha/rules/standby.h"
+#include "reconcilers/runtime/host/snapshot_saver.h"
+#include "reconcilers/runtime/host/watchdog.h"
+#include "store/os/worker.h"
 
 namespace esaas::api {
 
@@ -45,7 +45,7 @@ class StandbyLife {
   ha::Membership& membership_;
   const reconcile::Settings settings_;
   loop::SnapshotSaver snapshots_;
-  std::future<void> saving_;
+  store::WorkPool saver_{"standby-disk", 1};
   loop::Watchdog watchdog_;  // over the comparison of plans
   loop::Standby standby_;
   std::optional<HttpSide> http_;

@@ -1,8 +1,8 @@
 #include "api/serve/stores.h"
 
-#include "api/config/layout.h"
-#include "api/logging/log.h"
 #include "api/serve/recovered_state.h"
+#include "reconcilers/runtime/logging/log.h"
+#include "store/layout.h"
 #include "store/log/free_space.h"
 
 namespace esaas::api {
@@ -15,13 +15,13 @@ Result<std::unique_ptr<Stores>> Stores::open(const config::Config& config) {
                 "data_dir");
   }
   auto stores = std::make_unique<Stores>();
-  ESAAS_TRY(stores->log, store::open_rocksdb_log({.directory = config::log_directory(config.data_dir),
+  ESAAS_TRY(stores->log, store::open_rocksdb_log({.directory = store::log_directory(config.data_dir),
                                                   .is_copy = config.ha.has_value(),
                                                   .cache_bytes = config.cache_mib << 20U,
                                                   .on_index_failure = [](const Error& why) {
                                                     log::error("index_rebuild_failed", {{"why", why.detail}});
                                                   }}));
-  ESAAS_TRY(auto snapshots, store::SnapshotStore::open(config::snapshot_directory(config.data_dir)));
+  ESAAS_TRY(auto snapshots, store::SnapshotStore::open(store::snapshot_directory(config.data_dir)));
   stores->snapshots.emplace(std::move(snapshots));
   return stores;
 }
@@ -29,7 +29,7 @@ Result<std::unique_ptr<Stores>> Stores::open(const config::Config& config) {
 Result<void> Stores::keep_past_states(const config::Config& config) {
   if (past_keeper) return {};
   store::PastStatesOptions options;
-  options.directory = config::past_directory(config.data_dir);
+  options.directory = store::past_directory(config.data_dir);
   options.folded_max = kPastEventsFoldedMax;
   ESAAS_TRY(past_states, store::PastStates::open(*log, options));
   // Well before commands are refused for it.

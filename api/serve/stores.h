@@ -6,7 +6,7 @@
 #include <optional>
 
 #include "api/config/config.h"
-#include "api/serve/past_keeper.h"
+#include "reconcilers/runtime/jobs/past_keeper.h"
 #include "store/log/rocksdb_event_log.h"
 #include "store/snapshots/past_states.h"
 #include "store/snapshots/snapshot_store.h"
@@ -23,7 +23,7 @@ struct Stores {
   std::unique_ptr<store::DurableLog> log;
   std::optional<store::SnapshotStore> snapshots;
   std::unique_ptr<store::PastStates> past_states;
-  std::optional<PastKeeper> past_keeper;
+  std::optional<jobs::PastKeeper> past_keeper;
 };
 
 }  // namespace esaas::api

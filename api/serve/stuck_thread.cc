@@ -4,8 +4,8 @@
 #include <mutex>
 #include <sstream>
 
-#include "api/logging/log.h"
 #include "api/serve/begin_anew.h"
+#include "reconcilers/runtime/logging/log.h"
 
 namespace esaas::api {
 namespace {

@@ -1,7 +1,7 @@
 #include "api/serve/task_user.h"
 
-#include "api/config/layout.h"
 #include "core/events/event.pb.h"
+#include "store/layout.h"
 #include "store/log/record_codec.h"
 #include "store/log/stored_records.h"
 
@@ -32,7 +32,7 @@ Result<void> check_task_user(const config::Config& config, const state::Fleet& h
 }
 
 Result<void> check_task_user(const config::Config& config) {
-  const auto records = store::open_stored_records(config::log_directory(config.data_dir));
+  const auto records = store::open_stored_records(store::log_directory(config.data_dir));
   if (!records) return {};
   const event::ControllerStarted started = newest(**records, event::Event::kControllerStarted).controller_started();
   if (!started.has_task_user() || started.task_user() == config.mesos.task_user) return {};

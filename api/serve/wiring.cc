@@ -4,11 +4,11 @@
 #include <sstream>
 #include <thread>
 
-#include "api/config/layout.h"
-#include "api/config/secret_file.h"
 #include "api/serve/isolation.h"
 #include "api/serve/recovered_state.h"
 #include "core/model/capabilities.h"
+#include "store/layout.h"
+#include "store/os/secret_file.h"
 
 namespace esaas::api {
 namespace {
@@ -95,8 +95,8 @@ std::expected<MesosSecrets, std::vector<config::Mistake>> read_secrets(const con
                                                                        const config::Environment& environment) {
   MesosSecrets secrets;
   std::vector<config::Mistake> mistakes;
-  if (const config::SecretFile& file = config.credentials_file; !file.path.empty()) {
-    if (const auto line = config::read_secret(file.path.string()); !line) {
+  if (const store::SecretFile& file = config.credentials_file; !file.path.empty()) {
+    if (const auto line = store::read_secret(file.path.string()); !line) {
       mistakes.push_back({file.line, "mesos.credentials_file", line.error().detail});
     } else if (auto credentials = parse_credentials(*line); !credentials) {
       mistakes.push_back({file.line, "mesos.credentials_file", file.path.string() + ": " + credentials.error().detail});
@@ -106,8 +106,8 @@ std::expected<MesosSecrets, std::vector<config::Mistake>> read_secrets(const con
   } else if (!config.embedded && environment.mesos_principal && environment.mesos_secret) {
     secrets.credentials = {*environment.mesos_principal, *environment.mesos_secret};
   }
-  if (const config::SecretFile& file = config.zookeeper_password_file; !file.path.empty()) {
-    if (auto line = config::read_secret(file.path.string()); !line) {
+  if (const store::SecretFile& file = config.zookeeper_password_file; !file.path.empty()) {
+    if (auto line = store::read_secret(file.path.string()); !line) {
       mistakes.push_back({file.line, "mesos.zookeeper_password_file", line.error().detail});
     } else {
       secrets.zookeeper_password = line->substr(0, line->find_last_not_of(" \t") + 1);
@@ -134,7 +134,7 @@ loop::HostConfig host_config_of(const config::Config& config, const MesosSecrets
   host.controller.settings.isolation = isolation_of(config);
   host.controller.safe_defaults = true;
   host.controller.version = version;
-  host.controller.principal = secrets.credentials ? secrets.credentials->principal : kDefaultPrincipal;
+  host.scheduler.principal = secrets.credentials ? secrets.credentials->principal : kDefaultPrincipal;
   host.mesos.credentials = secrets.credentials;
   if (config.mesos.masters.in_zookeeper) {
     mesos::ZookeeperConfig& zookeeper = host.mesos.zookeeper.emplace();
@@ -144,13 +144,13 @@ loop::HostConfig host_config_of(const config::Config& config, const MesosSecrets
     host.mesos.masters = config.mesos.masters.masters;
   }
   host.controller.task_user = config.mesos.task_user;
-  host.controller.address_attribute = config.mesos.address_attribute;
-  host.controller.framework_id = config.mesos.framework_id;
-  host.controller.orphans = config.mesos.orphans;
-  host.controller.unknown_tasks = config.mesos.unknown_tasks;
+  host.scheduler.address_attribute = config.mesos.address_attribute;
+  host.scheduler.framework_id = config.mesos.framework_id;
+  host.scheduler.orphans = config.mesos.orphans;
+  host.scheduler.unknown_tasks = config.mesos.unknown_tasks;
   host.framework.name = config.mesos.framework_name;
   host.framework.user = config.mesos.task_user;
-  host.framework.principal = host.controller.principal;
+  host.framework.principal = host.scheduler.principal;
   host.framework.failover_timeout = config.mesos.failover_timeout;
   host.controller.digest_period = config.digest_period;
   host.snapshot_events = config.snapshot_events;

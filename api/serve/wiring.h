@@ -10,10 +10,10 @@
 #include "api/config/config.h"
 #include "api/config/load.h"
 #include "api/http/server.h"
-#include "api/routes/offering.h"
+#include "api/routes/clusters/offering.h"
 #include "core/base/result.h"
-#include "reconcilers/effects/elasticsearch/catalogue.h"
-#include "reconcilers/loop/controller_host.h"
+#include "reconcilers/engines/launch/catalogue.h"
+#include "reconcilers/runtime/host/controller_host.h"
 
 namespace esaas::api {
 

@@ -26,7 +26,7 @@
 #include "bench/kafka_brokers.h"
 #include "bench/smoke.h"
 #include "core/model/ids.h"
-#include "store/snapshots/durable_file.h"
+#include "store/os/durable_file.h"
 
 namespace esaas::bench {
 namespace {

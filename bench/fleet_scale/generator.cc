@@ -5,19 +5,19 @@
 #include <random>
 #include <thread>
 
-#include "api/config/layout.h"
 #include "bench/fleet_scale/master_books.h"
 #include "bench/fleet_scale/slots.h"
 #include "bench/fleet_scale/stand_in_elasticsearch.h"
 #include "core/base/assert.h"
 #include "core/events/codec.h"
 #include "core/model/ids.h"
-#include "reconcilers/effects/elasticsearch/observation_parser.h"
-#include "reconcilers/loop/controller.h"
+#include "reconcilers/engines/rest/observation_parser.h"
+#include "store/layout.h"
 #include "store/log/rocksdb_event_log.h"
-#include "store/snapshots/durable_file.h"
+#include "store/os/durable_file.h"
 #include "store/snapshots/recovery.h"
 #include "tests/reconcilers/loop/fake_ports.h"
+#include "tests/reconcilers/loop/on_mesos.h"
 
 namespace esaas::bench {
 namespace {
@@ -68,14 +68,14 @@ class Founder {
   Result<state::FleetState> found(std::size_t clusters) {
     controller_.start(now_);
     for (std::size_t i = 0; i < tenants_of(clusters); ++i) submit(command::CreateTenant{tenant_name(i, clusters)});
-    controller_.mesos_subscribed(MasterBooks::subscribed().subscribed(), true, now_);
+    controller_.mesos().subscribed(MasterBooks::subscribed().subscribed(), true, now_);
     for (std::size_t i = 0; i < clusters; ++i) ESAAS_CHECK(create(i, tenant_name(i, clusters)));
     return controller_.state();
   }
 
  private:
-  static loop::ControllerOptions options() {
-    loop::ControllerOptions options;
+  static loop::OptionsOnMesos options() {
+    loop::OptionsOnMesos options;
     options.settings.catalogue.artifacts[kEngineVersion].uri = kEngineArchive;
     options.installation = "0badcafe";
     options.incarnation = "t8xk2o";
@@ -99,7 +99,7 @@ class Founder {
     for (controller_.turn(now_); !ports_.posted.empty() || !ports_.calls.empty(); controller_.turn(now_)) {
       ports_.run_posted();
       for (const auto& call : std::exchange(ports_.calls, {})) {
-        for (const auto& event : books_.take(call)) controller_.mesos_event(event, now_);
+        for (const auto& event : books_.take(call)) controller_.mesos().take(event, now_);
       }
     }
     ports_.observed.clear();
@@ -109,7 +109,7 @@ class Founder {
   Result<void> create(std::size_t number, const std::string& tenant) {
     const std::string name = cluster_name(number);
     submit(creation_of(name, tenant));
-    controller_.mesos_event(MasterBooks::offers_for(number, model::role_of_tenant(tenant)), now_);
+    controller_.mesos().take(MasterBooks::offers_for(number, model::role_of_tenant(tenant)), now_);
     settle();
     const state::Cluster& cluster = *controller_.state().find_cluster(name);
     for (int step = 0; !cluster.active_operation().empty(); ++step) {
@@ -127,7 +127,7 @@ class Founder {
   std::unique_ptr<store::LogWriter> writer_;
   loop::PublishedState published_;
   loop::FakePorts ports_;
-  loop::Controller controller_;
+  loop::ControllerOnMesos controller_;
 };
 
 class History {
@@ -217,9 +217,9 @@ Result<void> keep_state(const fs::path& data, const store::EventLog& log, const 
   const auto begin = Steady::now();
   ESAAS_TRY(const store::Snapshot snapshot, store::take_snapshot(log, fleet));
   fmt::print("  a snapshot's {} bytes are encoded in {:.3f} s\n", snapshot.fleet.size(), seconds_between(begin));
-  ESAAS_TRY(auto snapshots, store::SnapshotStore::open(api::config::snapshot_directory(data)));
+  ESAAS_TRY(auto snapshots, store::SnapshotStore::open(store::snapshot_directory(data)));
   ESAAS_CHECK(snapshots.save(snapshot));
-  const fs::path past = api::config::past_directory(data) / ("version-" + std::to_string(store::kStateVersion));
+  const fs::path past = store::past_directory(data) / ("version-" + std::to_string(store::kStateVersion));
   fs::create_directories(past);
   return store::write_durably(past / (std::to_string(snapshot.seq) + ".state"), store::encode_snapshot(snapshot));
 }
@@ -232,8 +232,7 @@ Result<void> generate_fleet(const fs::path& folder, std::size_t clusters, std::u
   fs::create_directories(data);
   MasterBooks books;
   {
-    ESAAS_TRY(const auto log,
-              store::open_rocksdb_log({.directory = api::config::log_directory(data), .is_copy = true}));
+    ESAAS_TRY(const auto log, store::open_rocksdb_log({.directory = store::log_directory(data), .is_copy = true}));
     const Time now = std::chrono::floor<Duration>(std::chrono::system_clock::now());
     ESAAS_TRY(state::FleetState fleet, Founder(*log, books, now - kAge).found(clusters));
     const std::int64_t span_us = to_us(now - std::chrono::hours{1}) - fleet.head.time_at_us();
@@ -243,7 +242,7 @@ Result<void> generate_fleet(const fs::path& folder, std::size_t clusters, std::u
     history.write_up_to(events, *log);
     ESAAS_CHECK(log->sync());
   }
-  ESAAS_CHECK(store::acknowledge_all(api::config::log_directory(data)));
+  ESAAS_CHECK(store::acknowledge_all(store::log_directory(data)));
   return store::write_durably(folder / "books", books.save());
 }
 

@@ -5,7 +5,7 @@
 #include <map>
 
 #include "bench/fleet_scale/slots.h"
-#include "reconcilers/effects/mesos/resources.h"
+#include "reconcilers/mesos/protocol/resources.h"
 
 namespace esaas::bench {
 namespace {

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "reconcilers/effects/mesos/wire/master.pb.h"
-#include "reconcilers/effects/mesos/wire/scheduler.pb.h"
+#include "reconcilers/mesos/wire/master.pb.h"
+#include "reconcilers/mesos/wire/scheduler.pb.h"
 
 namespace esaas::bench {
 

@@ -18,6 +18,7 @@
 #include "core/base/encoding.h"
 #include "core/base/fields.h"
 #include "core/base/hash.h"
+#include "core/base/suggestion.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/base/units.h"
@@ -114,36 +115,6 @@ bool is_shown(const Message& message, const Reflection& reflection, const FieldD
   }
   if (field.cpp_type() == FieldDescriptor::CPPTYPE_ENUM) return !is_unspecified(*reflection.GetEnum(message, &field));
   return true;
-}
-
-std::size_t edit_distance(std::string_view a, std::string_view b) {
-  std::vector<std::size_t> row(b.size() + 1);
-  for (std::size_t j = 0; j <= b.size(); ++j) row[j] = j;
-  for (std::size_t i = 1; i <= a.size(); ++i) {
-    std::size_t diagonal = row[0];
-    row[0] = i;
-    for (std::size_t j = 1; j <= b.size(); ++j) {
-      const std::size_t above = row[j];
-      row[j] = std::min({above + 1, row[j - 1] + 1, diagonal + (a[i - 1] == b[j - 1] ? 0 : 1)});
-      diagonal = above;
-    }
-  }
-  return row[b.size()];
-}
-
-/// " (did you mean \"count\"?)" for the nearest of the names, or nothing when none is near.
-std::string suggestion(std::string_view wrong, const std::vector<std::string>& names) {
-  const std::string* best = nullptr;
-  std::size_t best_distance = 3;
-  for (const std::string& name : names) {
-    if (wrong.size() >= name.size() + best_distance) continue;  // never near, and `wrong` may be a megabyte long
-    const std::size_t distance = edit_distance(wrong, name);
-    if (distance < best_distance) {
-      best_distance = distance;
-      best = &name;
-    }
-  }
-  return best == nullptr ? "" : " (did you mean \"" + *best + "\"?)";
 }
 
 std::string shortened(std::string_view text) {

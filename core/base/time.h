@@ -4,6 +4,8 @@
 
 #include <chrono>
 #include <cstdint>
+#include <initializer_list>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -26,5 +28,14 @@ Result<Time> parse_rfc3339(std::string_view text);
 
 /// "1h5m", "4.2s", "12ms": for people, two units at the most.
 std::string to_text(Duration duration);
+
+/// The first of the moments that there are.
+constexpr std::optional<Time> earliest(std::initializer_list<std::optional<Time>> moments) {
+  std::optional<Time> first;
+  for (const auto& moment : moments) {
+    if (moment && (!first || *moment < *first)) first = moment;
+  }
+  return first;
+}
 
 }  // namespace esaas

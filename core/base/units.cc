@@ -7,6 +7,8 @@
 #include <span>
 #include <string>
 
+#include "core/base/text.h"
+
 namespace esaas {
 namespace {
 
@@ -26,16 +28,9 @@ constexpr std::array kTimes{Suffix{"s", 1}, Suffix{"m", 60}, Suffix{"h", 3'600},
 /// Whole numbers up to it are exact in a double.
 constexpr double kMost = 9'007'199'254'740'992;
 
-std::string lower(std::string_view text) {
-  std::string made(text);
-  std::ranges::transform(made, made.begin(),
-                         [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
-  return made;
-}
-
 /// Nothing when the text is no number with one of the suffixes, or none, or no whole number of the unit.
 std::optional<std::uint64_t> read(std::string_view given, std::span<const Suffix> suffixes, double without_suffix) {
-  const std::string text = lower(given);
+  const std::string text = lower_case(given);
   double number = 0;
   const auto parsed = std::from_chars(text.data(), text.data() + text.size(), number, std::chars_format::fixed);
   if (text.empty() || text.front() == '-' || parsed.ec != std::errc{}) return std::nullopt;
@@ -89,7 +84,7 @@ Result<std::uint64_t> parse_in(Unit unit, std::string_view text) {
 }
 
 Result<Time> parse_moment(std::string_view text, Time now) {
-  const std::string word = lower(text);
+  const std::string word = lower_case(text);
   const Time today = std::chrono::floor<std::chrono::days>(now);
   if (word == "now") return now;
   if (word == "today") return today;

@@ -2,10 +2,11 @@
 // Kinds: what the program knows of each kind of operation, a row for each. The compiler asks for the row of a new one.
 // Pure.
 //
-// A kind that only asks something of Elasticsearch about named indices has five places: its message
-// (core/model/model.proto), its line in core/model/request.cc, its row in kinds.cc, its route and command
-// (api/plain_changes.h), and its description (api/openapi.yaml). What changes nodes has reconcilers of its own besides,
-// and the compiler names the switches that lack it.
+// A kind that only asks something of Elasticsearch about named indices has six places: its message
+// (core/model/model.proto), its line in core/model/request.cc, its row in kinds.cc, its route
+// (api/routes/clusters/routes.yaml, with the kind's line in api/openapi.yaml) and its command
+// (api/cli/clusters/plain_changes.h). What changes nodes has reconcilers of its own besides, and the compiler names the
+// switches that lack it.
 
 #include <optional>
 #include <string>

@@ -1,37 +1,13 @@
 #include "core/model/web_url.h"
 
 #include <algorithm>
-#include <charconv>
+
+#include "core/base/url.h"
 
 namespace esaas::model {
 namespace {
 
 std::unexpected<Error> wrong(std::string detail) { return fail(ErrorCode::kInvalidArgument, std::move(detail)); }
-
-/// "host", "host:port", "[address]:port".
-Result<void> read_authority(std::string_view authority, WebUrl& url) {
-  if (authority.contains('@')) return wrong("must not contain a user or password, because it is shown and logged");
-  std::string_view rest = authority;
-  if (authority.starts_with('[')) {
-    const auto end = authority.find(']');
-    if (end == std::string_view::npos) return wrong("a bracket is not closed");
-    url.host = authority.substr(1, end - 1);
-    if (url.host.contains('[')) return wrong("a bracket is opened twice");
-    rest = authority.substr(end + 1);
-  } else {
-    url.host = authority.substr(0, authority.find(':'));
-    rest = authority.substr(url.host.size());
-  }
-  if (url.host.empty()) return wrong("has no host");
-  if (rest.empty()) return {};
-  if (rest.front() != ':') return wrong("may only have a port after the host");
-  rest.remove_prefix(1);
-  const auto parsed = std::from_chars(rest.data(), rest.data() + rest.size(), url.port);
-  if (parsed.ec != std::errc{} || parsed.ptr != rest.data() + rest.size() || url.port == 0) {
-    return wrong("must have a port between 1 and 65535");
-  }
-  return {};
-}
 
 }  // namespace
 
@@ -50,9 +26,12 @@ Result<WebUrl> parse_web_url(std::string_view text) {
     return wrong("contains a character that must be percent-encoded");
   }
   if (rest.contains('#')) return wrong("must not have a fragment");
-  url.port = url.tls ? 443 : 80;
   const auto slash = std::min(rest.find_first_of("/?"), rest.size());
-  ESAAS_CHECK(read_authority(rest.substr(0, slash), url));
+  const std::string_view authority = rest.substr(0, slash);
+  if (authority.contains('@')) return wrong("must not contain a user or password, because it is shown and logged");
+  ESAAS_TRY(HostPort where, parse_host_port(authority));
+  url.host = std::move(where.host);
+  url.port = where.port != 0 ? where.port : url.tls ? 443 : 80;
   url.target = rest.substr(slash);
   if (!url.target.starts_with('/')) url.target.insert(0, "/");
   return url;

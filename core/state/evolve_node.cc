@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/backoff.h"
 #include "core/model/mesos_operation_state.h"
 #include "core/model/task_state.h"
 #include "core/state/node_facts.h"
@@ -11,14 +12,11 @@ namespace {
 
 constexpr std::int64_t kSecondUs = 1'000'000;
 constexpr std::int64_t kStableUs = 60 * kSecondUs;
-constexpr std::int64_t kBackoffBaseUs = 5 * kSecondUs;
-constexpr std::int64_t kBackoffMaxUs = 300 * kSecondUs;
 
 /// 0, 5 s, 10 s, 20 s, ... 5 minutes.
 std::int64_t backoff_us(std::uint32_t failures) {
   if (failures <= 1) return 0;
-  const std::uint32_t doublings = std::min<std::uint32_t>(failures - 2, 6);
-  return std::min(kBackoffBaseUs << doublings, kBackoffMaxUs);
+  return doubled(std::chrono::seconds{5}, failures - 2, std::chrono::minutes{5}).count();
 }
 
 bool is_current_place(const Node& node, const std::string& volume_id) {

@@ -4,6 +4,8 @@
 
 #include <charconv>
 
+#include "core/base/text.h"
+
 namespace esaas::advice {
 namespace {
 
@@ -39,12 +41,8 @@ double bytes_in(std::string_view text) {
 
 std::vector<std::string_view> split_list(std::string_view text) {
   std::vector<std::string_view> items;
-  while (!text.empty()) {
-    std::string_view item = text.substr(0, text.find(','));
-    text.remove_prefix(std::min(item.size() + 1, text.size()));
-    while (item.starts_with(' ')) item.remove_prefix(1);
-    while (item.ends_with(' ')) item.remove_suffix(1);
-    if (!item.empty()) items.push_back(item);
+  for (const std::string_view item : split(text, ',')) {
+    if (!trimmed(item).empty()) items.push_back(trimmed(item));
   }
   return items;
 }
@@ -60,6 +58,11 @@ std::string as_bytes(double amount) {
 std::string as_time(double milliseconds) {
   if (milliseconds >= 2 * kDayMs) return fmt::format("{:.0f} days", milliseconds / kDayMs);
   return to_text(std::chrono::milliseconds{to_count(milliseconds)});
+}
+
+double amount_at(JsonSource from, JsonPath path) {
+  const boost::json::value& found = json_at(from, path);
+  return found.is_number() ? bounded(found.to_number<double>()) : number_in(std::string(string_at(found)));
 }
 
 }  // namespace esaas::advice

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/json_reading.h"
 #include "core/base/time.h"
 
 namespace esaas::advice {
@@ -40,5 +41,8 @@ std::string as_percent(double amount);
 std::string as_bytes(double amount);
 std::string as_time(double milliseconds);
 std::string as_factor(double amount);
+
+/// A number of an engine's answer, also one in quotes. Engines say -1 for "unknown", which becomes 0.
+double amount_at(JsonSource from, JsonPath path = {});
 
 }  // namespace esaas::advice

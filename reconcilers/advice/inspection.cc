@@ -7,11 +7,14 @@
 #include <optional>
 
 #include "core/base/contains.h"
+#include "core/base/json_reading.h"
 #include "core/model/capabilities.h"
-#include "reconcilers/advice/json_reading.h"
+#include "reconcilers/advice/amounts.h"
 
 namespace esaas::advice {
 namespace {
+
+using Json = boost::json::value;
 
 /// Flat keys of real answers are shorter than the answer.
 constexpr std::size_t kKeyBytesPerByte = 8;
@@ -34,47 +37,47 @@ struct Reading {
 [[nodiscard]] bool flatten(const Json& value, const std::string& key, Texts& flat, Reading& reading) {
   if (key.size() > reading.key_bytes_left) return false;
   reading.key_bytes_left -= key.size();
-  for (const auto& member : members_at(value)) {
+  for (const auto& member : object_at(value)) {
     const std::string inner = (key.empty() ? key : key + ".") + std::string(member.key());
     if (!flatten(member.value(), inner, flat, reading)) return false;
   }
-  if (value.is_string()) flat[key] = text_at(value);
-  if (items_at(value).empty()) return true;
+  if (value.is_string()) flat[key] = string_at(value);
+  if (array_at(value).empty()) return true;
   std::string& list = flat[key];
-  for (const Json& item : items_at(value)) list.append(list.empty() ? "" : ",").append(text_at(item));
+  for (const Json& item : array_at(value)) list.append(list.empty() ? "" : ",").append(string_at(item));
   return true;
 }
 
 bool read_nodes(const Json& answer, Reading& reading) {
-  for (const auto& member : members_at(answer, "/nodes")) {
+  for (const auto& member : object_at(answer, {"nodes"})) {
     const Json& from = member.value();
-    const std::string name = text_at(from, "/name");
+    const std::string name(string_at(from, {"name"}));
     NodeFacts& node = reading.nodes[name];
     node.name = name;
-    const std::string host = text_at(from, "/host");
+    const std::string host(string_at(from, {"host"}));
     node.attributes = {{"_name", name}, {"_id", std::string(member.key())}, {"_ip", host}, {"_host", host}};
-    if (!flatten(value_at(from, "/attributes"), "", node.attributes, reading)) {
+    if (!flatten(json_at(from, {"attributes"}), "", node.attributes, reading)) {
       reading.nodes.clear();
       return false;
     }
-    node.uptime_ms = number_at(from, "/jvm/uptime_in_millis");
-    node.cpu_ms = number_at(from, "/process/cpu/total_in_millis");
-    node.old_gc_ms = number_at(from, "/jvm/gc/collectors/old/collection_time_in_millis");
-    node.disk_bytes = number_at(from, "/fs/total/total_in_bytes");
-    node.disk_free_bytes = number_at(from, "/fs/total/available_in_bytes");
-    node.store_bytes = number_at(from, "/indices/store/size_in_bytes");
-    node.translog_bytes = number_at(from, "/indices/translog/size_in_bytes");
-    node.heap_bytes = number_at(from, "/jvm/mem/heap_max_in_bytes");
-    node.fielddata_bytes = number_at(from, "/indices/fielddata/memory_size_in_bytes");
-    node.segment_bytes = number_at(from, "/indices/segments/memory_in_bytes");
-    for (const auto& one : members_at(from, "/breakers")) node.breaker_trips += number_at(one.value(), "/tripped");
-    node.files = number_at(from, "/process/open_file_descriptors");
-    node.files_max = number_at(from, "/process/max_file_descriptors");
-    node.scrolls = number_at(from, "/indices/search/scroll_current");
-    node.queries = number_at(from, "/indices/search/query_total");
-    node.writes = number_at(from, "/indices/indexing/index_total");
-    for (const auto& pool : members_at(from, "/thread_pool")) {
-      (pool.key() == "search" ? node.searches_rejected : node.writes_rejected) += number_at(pool.value(), "/rejected");
+    node.uptime_ms = amount_at(from, {"jvm", "uptime_in_millis"});
+    node.cpu_ms = amount_at(from, {"process", "cpu", "total_in_millis"});
+    node.old_gc_ms = amount_at(from, {"jvm", "gc", "collectors", "old", "collection_time_in_millis"});
+    node.disk_bytes = amount_at(from, {"fs", "total", "total_in_bytes"});
+    node.disk_free_bytes = amount_at(from, {"fs", "total", "available_in_bytes"});
+    node.store_bytes = amount_at(from, {"indices", "store", "size_in_bytes"});
+    node.translog_bytes = amount_at(from, {"indices", "translog", "size_in_bytes"});
+    node.heap_bytes = amount_at(from, {"jvm", "mem", "heap_max_in_bytes"});
+    node.fielddata_bytes = amount_at(from, {"indices", "fielddata", "memory_size_in_bytes"});
+    node.segment_bytes = amount_at(from, {"indices", "segments", "memory_in_bytes"});
+    for (const auto& one : object_at(from, {"breakers"})) node.breaker_trips += amount_at(one.value(), {"tripped"});
+    node.files = amount_at(from, {"process", "open_file_descriptors"});
+    node.files_max = amount_at(from, {"process", "max_file_descriptors"});
+    node.scrolls = amount_at(from, {"indices", "search", "scroll_current"});
+    node.queries = amount_at(from, {"indices", "search", "query_total"});
+    node.writes = amount_at(from, {"indices", "indexing", "index_total"});
+    for (const auto& pool : object_at(from, {"thread_pool"})) {
+      (pool.key() == "search" ? node.searches_rejected : node.writes_rejected) += amount_at(pool.value(), {"rejected"});
     }
   }
   return !reading.nodes.empty();
@@ -105,13 +108,13 @@ void note_removed_analysis(const std::string& key, const std::string& value, Ind
 }
 
 bool read_indices(const Json& answer, Reading& reading) {
-  if (text_at(answer, "/cluster_name").empty()) return false;
-  for (const auto& member : members_at(answer, "/metadata/indices")) {
+  if (string_at(answer, {"cluster_name"}).empty()) return false;
+  for (const auto& member : object_at(answer, {"metadata", "indices"})) {
     IndexFacts& index = reading.indices[std::string(member.key())];
     index.name = member.key();
-    if (text_at(member.value(), "/state") == "close") index.traits.emplace("closed", "");
+    if (string_at(member.value(), {"state"}) == "close") index.traits.emplace("closed", "");
     Texts flat;
-    if (!flatten(value_at(member.value(), "/settings/index"), "", flat, reading)) {
+    if (!flatten(json_at(member.value(), {"settings", "index"}), "", flat, reading)) {
       reading.indices.clear();
       return false;
     }
@@ -131,14 +134,14 @@ bool read_indices(const Json& answer, Reading& reading) {
 /// `path` is that of `parent` with a dot, and is the same afterwards.
 void read_fields(const Json& parent, std::string& path, double depth, IndexFacts& index) {
   const std::size_t size = path.size();
-  for (const std::string_view list : {"/properties", "/fields", "/runtime"}) {
-    for (const auto& field : members_at(parent, list)) {
+  for (const std::string_view list : {"properties", "fields", "runtime"}) {
+    for (const auto& field : object_at(parent, {list})) {
       path += field.key();
       ++index.fields;
-      if (list == "/properties") index.depth = std::max(index.depth, depth);
-      if (text_at(field.value(), "/type") == "nested") ++index.nested;
-      if (value_at(field.value(), "/fielddata") == true) index.traits.try_emplace("fielddata", path);
-      if (!value_at(field.value(), "/boost").is_null() && !index.traits.contains("removed_mapping"))
+      if (list == "properties") index.depth = std::max(index.depth, depth);
+      if (string_at(field.value(), {"type"}) == "nested") ++index.nested;
+      if (json_at(field.value(), {"fielddata"}) == true) index.traits.try_emplace("fielddata", path);
+      if (!json_at(field.value(), {"boost"}).is_null() && !index.traits.contains("removed_mapping"))
         index.traits.emplace("removed_mapping", "boost on " + path);
       path += '.';
       read_fields(field.value(), path, depth + 1, index);
@@ -148,66 +151,66 @@ void read_fields(const Json& parent, std::string& path, double depth, IndexFacts
 }
 
 bool read_mappings(const Json& answer, Reading& reading) {
-  for (const auto& member : members_at(answer, "/metadata/indices")) {
+  for (const auto& member : object_at(answer, {"metadata", "indices"})) {
     IndexFacts* index = reading.index(member.key());
     if (index == nullptr) continue;
-    for (const auto& type : members_at(member.value(), "/mappings")) {
+    for (const auto& type : object_at(member.value(), {"mappings"})) {
       if (type.key() == "_default_") continue;
       const Json& mapping = type.value();
       ++index->types;
       std::string path;
       read_fields(mapping, path, 1, *index);
-      if (value_at(mapping, "/_source/enabled") == false) index->traits.emplace("no_source", "");
-      if (value_at(mapping, "/_parent").is_object()) index->traits.emplace("removed_mapping", "_parent");
+      if (json_at(mapping, {"_source", "enabled"}) == false) index->traits.emplace("no_source", "");
+      if (json_at(mapping, {"_parent"}).is_object()) index->traits.emplace("removed_mapping", "_parent");
       for (const std::string name : {"_ttl", "_timestamp", "_all"}) {
-        if (value_at(mapping, "/" + name + "/enabled") == true) index->traits.emplace("removed_mapping", name);
+        if (json_at(mapping, {name, "enabled"}) == true) index->traits.emplace("removed_mapping", name);
       }
     }
   }
-  return !text_at(answer, "/cluster_name").empty();
+  return !string_at(answer, {"cluster_name"}).empty();
 }
 
 bool read_shards(const Json& answer, Reading& reading) {
-  for (const Json& copy : items_at(answer)) {
-    IndexFacts* index = reading.index(text_at(copy, "/index"));
+  for (const Json& copy : array_at(answer)) {
+    IndexFacts* index = reading.index(string_at(copy, {"index"}));
     if (index == nullptr) continue;
-    const bool is_primary = text_at(copy, "/prirep") == "p";
-    if (text_at(copy, "/state") == "UNASSIGNED") {
+    const bool is_primary = string_at(copy, {"prirep"}) == "p";
+    if (string_at(copy, {"state"}) == "UNASSIGNED") {
       ++(is_primary ? index->primaries_unassigned : index->replicas_unassigned);
-      const Time since = parse_rfc3339(text_at(copy, "/unassigned.at")).value_or(reading.inspection.at);
+      const Time since = parse_rfc3339(string_at(copy, {"unassigned.at"})).value_or(reading.inspection.at);
       index->unassigned_ms = std::max(index->unassigned_ms, milliseconds_of(reading.inspection.at - since));
-      index->traits.emplace("unassigned", text_at(copy, "/unassigned.reason"));
+      index->traits.emplace("unassigned", string_at(copy, {"unassigned.reason"}));
       continue;
     }
-    const std::string place = text_at(copy, "/node");  // "a -> ADDRESS ID b" while it moves
+    const std::string place(string_at(copy, {"node"}));  // "a -> ADDRESS ID b" while it moves
     const std::string name = place.substr(0, place.find(' '));
     if (const auto node = reading.nodes.find(name); node != reading.nodes.end()) ++node->second.shards;
     if (!is_primary) continue;
-    index->primary_bytes += number_at(copy, "/store");
-    index->shard_bytes_max = std::max(index->shard_bytes_max, number_at(copy, "/store"));
-    index->shard_documents_max = std::max(index->shard_documents_max, number_at(copy, "/docs"));
+    index->primary_bytes += amount_at(copy, {"store"});
+    index->shard_bytes_max = std::max(index->shard_bytes_max, amount_at(copy, {"store"}));
+    index->shard_documents_max = std::max(index->shard_documents_max, amount_at(copy, {"docs"}));
   }
   return answer.is_array();
 }
 
 bool read_stats(const Json& answer, Reading& reading) {
   // With shards missing, a busy index could look idle.
-  if (value_at(answer, "/_shards/failed") != 0) return false;
-  for (const auto& member : members_at(answer, "/indices")) {
+  if (json_at(answer, {"_shards", "failed"}) != 0) return false;
+  for (const auto& member : object_at(answer, {"indices"})) {
     IndexFacts* index = reading.index(member.key());
     if (index == nullptr) continue;
-    index->documents = number_at(member.value(), "/primaries/docs/count");
-    index->deleted = number_at(member.value(), "/primaries/docs/deleted");
-    const Json& total = value_at(member.value(), "/total");
-    index->segments = number_at(total, "/segments/count");
-    index->queries = number_at(total, "/search/query_total");
-    index->query_ms = number_at(total, "/search/query_time_in_millis");
-    index->fetches = number_at(total, "/search/fetch_total");
-    index->fetch_ms = number_at(total, "/search/fetch_time_in_millis");
-    index->writes = number_at(total, "/indexing/index_total");
-    index->write_ms = number_at(total, "/indexing/index_time_in_millis");
-    index->throttle_ms = number_at(total, "/indexing/throttle_time_in_millis");
-    index->refresh_ms = number_at(total, "/refresh/total_time_in_millis");
+    index->documents = amount_at(member.value(), {"primaries", "docs", "count"});
+    index->deleted = amount_at(member.value(), {"primaries", "docs", "deleted"});
+    const Json& total = json_at(member.value(), {"total"});
+    index->segments = amount_at(total, {"segments", "count"});
+    index->queries = amount_at(total, {"search", "query_total"});
+    index->query_ms = amount_at(total, {"search", "query_time_in_millis"});
+    index->fetches = amount_at(total, {"search", "fetch_total"});
+    index->fetch_ms = amount_at(total, {"search", "fetch_time_in_millis"});
+    index->writes = amount_at(total, {"indexing", "index_total"});
+    index->write_ms = amount_at(total, {"indexing", "index_time_in_millis"});
+    index->throttle_ms = amount_at(total, {"indexing", "throttle_time_in_millis"});
+    index->refresh_ms = amount_at(total, {"refresh", "total_time_in_millis"});
   }
   return true;
 }
@@ -224,18 +227,18 @@ std::optional<Texts> cluster_settings_in(const Json& scope, Reading& reading) {
 }
 
 bool read_settings(const Json& answer, Reading& reading) {
-  auto persistent = cluster_settings_in(value_at(answer, "/persistent"), reading);
-  auto transient = cluster_settings_in(value_at(answer, "/transient"), reading);
+  auto persistent = cluster_settings_in(json_at(answer, {"persistent"}), reading);
+  auto transient = cluster_settings_in(json_at(answer, {"transient"}), reading);
   if (!persistent || !transient) return false;
   reading.inspection.persistent = std::move(*persistent);
   reading.inspection.transient = std::move(*transient);
-  return value_at(answer, "/persistent").is_object();
+  return json_at(answer, {"persistent"}).is_object();
 }
 
 bool read_tasks(const Json& answer, Reading& reading) {
-  reading.inspection.pending_tasks = number_at(answer, "/number_of_pending_tasks");
-  reading.inspection.pending_ms = number_at(answer, "/task_max_waiting_in_queue_millis");
-  return value_at(answer, "/number_of_pending_tasks").is_number();
+  reading.inspection.pending_tasks = amount_at(answer, {"number_of_pending_tasks"});
+  reading.inspection.pending_ms = amount_at(answer, {"task_max_waiting_in_queue_millis"});
+  return json_at(answer, {"number_of_pending_tasks"}).is_number();
 }
 
 }  // namespace

@@ -7,11 +7,14 @@
 
 #include <array>
 
+#include "core/base/json_reading.h"
+#include "reconcilers/advice/amounts.h"
 #include "reconcilers/advice/inspection.h"
-#include "reconcilers/advice/json_reading.h"
 
 namespace esaas::advice {
 namespace {
+
+using Json = boost::json::value;
 
 constexpr int kFormat = 1;
 
@@ -59,9 +62,9 @@ boost::json::array numbers_json(const auto& facts, const auto& members) {
 }
 
 void read_row(const Json& row, const auto& members, auto& facts) {
-  facts.name = text_at(row, "/0");
-  const auto& numbers = items_at(row, "/1");
-  for (std::size_t i = 0; i < std::min(members.size(), numbers.size()); ++i) facts.*members[i] = number_at(numbers[i]);
+  facts.name = string_at(item_at(row, 0));
+  const auto& numbers = array_at(item_at(row, 1));
+  for (std::size_t i = 0; i < std::min(members.size(), numbers.size()); ++i) facts.*members[i] = amount_at(numbers[i]);
 }
 
 boost::json::object texts_json(const Texts& texts) {
@@ -70,9 +73,9 @@ boost::json::object texts_json(const Texts& texts) {
   return object;
 }
 
-Texts texts_at(const Json& row, std::string_view pointer) {
+Texts texts_at(const Json& row, std::size_t index) {
   Texts texts;
-  for (const auto& member : members_at(row, pointer)) texts.emplace(member.key(), text_at(member.value()));
+  for (const auto& member : object_at(item_at(row, index))) texts.emplace(member.key(), string_at(member.value()));
   return texts;
 }
 
@@ -97,27 +100,27 @@ std::string encode(const Inspection& inspection) {
 Result<Inspection> decode_inspection(Time at, std::string_view bytes) {
   boost::json::error_code error;
   const Json stored = boost::json::parse(bytes, error);
-  if (number_at(stored, "/0") > kFormat)
+  if (amount_at(item_at(stored, 0)) > kFormat)
     return fail(ErrorCode::kUnsupportedVersion, "a newer program stored the inspection of " + to_rfc3339(at));
-  if (value_at(stored, "/0") != kFormat || !value_at(stored, "/7").is_array()) {
+  if (item_at(stored, 0) != kFormat || !item_at(stored, 7).is_array()) {
     return fail(ErrorCode::kDataLoss, "the inspection of " + to_rfc3339(at) + " is damaged");
   }
   Inspection inspection{.at = at,
-                        .parts = static_cast<std::uint32_t>(whole(number_at(stored, "/1"))),
-                        .persistent = texts_at(stored, "/4"),
-                        .transient = texts_at(stored, "/5"),
-                        .pending_tasks = number_at(stored, "/2"),
-                        .pending_ms = number_at(stored, "/3")};
-  for (const Json& row : items_at(stored, "/6")) {
+                        .parts = static_cast<std::uint32_t>(whole(amount_at(item_at(stored, 1)))),
+                        .persistent = texts_at(stored, 4),
+                        .transient = texts_at(stored, 5),
+                        .pending_tasks = amount_at(item_at(stored, 2)),
+                        .pending_ms = amount_at(item_at(stored, 3))};
+  for (const Json& row : array_at(item_at(stored, 6))) {
     NodeFacts& node = inspection.nodes.emplace_back();
     read_row(row, kNodeNumbers, node);
-    node.attributes = texts_at(row, "/2");
+    node.attributes = texts_at(row, 2);
   }
-  for (const Json& row : items_at(stored, "/7")) {
+  for (const Json& row : array_at(item_at(stored, 7))) {
     IndexFacts& index = inspection.indices.emplace_back();
     read_row(row, kIndexNumbers, index);
-    index.settings = texts_at(row, "/2");
-    index.traits = texts_at(row, "/3");
+    index.settings = texts_at(row, 2);
+    index.traits = texts_at(row, 3);
   }
   return inspection;
 }

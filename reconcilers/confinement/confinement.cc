@@ -6,7 +6,7 @@
 
 #include "core/base/paths.h"
 #include "core/events/event.pb.h"
-#include "reconcilers/effects/elasticsearch/shell_text.h"
+#include "reconcilers/engines/launch/shell_text.h"
 
 namespace esaas::reconcile {
 namespace {

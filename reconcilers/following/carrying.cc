@@ -7,7 +7,7 @@
 #include <set>
 
 #include "core/commands/repositories.h"
-#include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/facts/other_copy.h"
 #include "reconcilers/requests/repository_writers.h"
 #include "reconcilers/requests/request_series.h"

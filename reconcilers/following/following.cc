@@ -15,7 +15,7 @@
 #include "core/model/request.h"
 #include "core/state/following.h"
 #include "core/state/security.h"
-#include "reconcilers/effects/copy/index_names.h"
+#include "reconcilers/engines/copy/index_names.h"
 #include "reconcilers/facts/health.h"
 #include "reconcilers/following/carrying.h"
 #include "reconcilers/following/failover.h"

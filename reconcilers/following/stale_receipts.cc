@@ -5,7 +5,7 @@
 
 #include "core/gate/warrants.h"
 #include "core/state/following.h"
-#include "reconcilers/effects/copy/index_names.h"
+#include "reconcilers/engines/copy/index_names.h"
 #include "reconcilers/requests/policy_requests.h"
 
 namespace esaas::reconcile {

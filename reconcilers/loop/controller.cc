@@ -24,15 +24,11 @@
 namespace esaas::loop {
 namespace {
 
-namespace wire = mesos::wire;
-
 /// How often one cluster is reconciled within one turn before the others have theirs: intents that were just sequenced
 /// may make room for the next ones at once.
 constexpr int kRoundsPerTurn = 8;
 /// Events that may wait for the disk before commands are refused.
 constexpr std::size_t kBacklogMax = 32'768;
-/// After a subscription: by then the master has the roles, and agents that came back with it.
-constexpr Duration kFirstLedger = std::chrono::seconds{10};
 /// Of the clusters at rest so many are looked at in the turn that looks at all, and the others kRestingPace apart.
 constexpr std::int64_t kRestingAtOnce = 256;
 constexpr Duration kRestingPace = std::chrono::microseconds{200};
@@ -66,21 +62,11 @@ std::vector<std::string> by_waiting(const state::FleetState& state, const std::s
   return ordered;
 }
 
-const std::string* offer_id_of(const event::Event& event) {
-  if (event.has_place_intended()) return &event.place_intended().offer_id();
-  if (event.has_task_launch_intended()) return &event.task_launch_intended().offer_id();
-  if (event.has_rehearsal_intended()) return &event.rehearsal_intended().launch().offer_id();
-  if (event.has_place_release_intended()) return &event.place_release_intended().offer_id();
-  if (event.has_place_growth_intended()) return &event.place_growth_intended().offer_id();
-  if (event.has_volume_growth_intended()) return &event.volume_growth_intended().offer_id();
-  if (event.has_place_growth_release_intended()) return &event.place_growth_release_intended().offer_id();
-  return nullptr;
-}
-
 }  // namespace
 
 Controller::Controller(ControllerOptions options, state::FleetState state, const store::EventLog& log,
-                       store::LogWriter& writer, PublishedState& published, Ports& ports)
+                       store::LogWriter& writer, PublishedState& published, Ports& ports,
+                       const MakePlatform& make_platform)
     : options_(std::move(options)),
       versions_(options_.settings.catalogue.versions()),
       secured_(options_.settings.catalogue.secured()),
@@ -91,23 +77,16 @@ Controller::Controller(ControllerOptions options, state::FleetState state, const
       journal_(std::move(state), log, writer, published, ports,
                [this](const std::string& cluster, Time now) { changed(cluster, now); }),
       keys_(log, journal_),
-      offers_(options_, conditions_, journal_, schedule_, ports),
       polls_(options_, journal_, schedule_, ports),
       requests_(journal_, schedule_, polls_, repeats_, ports),
       companions_(options_.settings, journal_, schedule_, ports),
       copies_(journal_, schedule_, ports),
-      effects_(options_, conditions_, journal_, repeats_, requests_, companions_, ports),
-      evacuations_(options_, journal_, schedule_, ports,
-                   [this](const state::Cluster& cluster, Time now) {
-                     return input_of(journal_.state(), cluster, offers_.pool().none(), now);
-                   }),
-      places_(options_, conditions_, log, journal_, effects_),
-      audit_(options_, conditions_, journal_, schedule_, offers_, places_, evacuations_, ports),
       failures_(journal_, ports),
-      questions_(options_, conditions_, journal_, ports),
-      tasks_(options_, conditions_, journal_, questions_, failures_, ports),
-      operations_(journal_, questions_, places_, ports),
-      quotas_(options_, conditions_, journal_, ports),
+      platform_(make_platform({options_, conditions_, log, journal_, schedule_, failures_, ports,
+                               [this](const state::Cluster& cluster, Time now) {
+                                 return input_of(journal_.state(), cluster, false, now);
+                               }})),
+      effects_(options_, conditions_, journal_, repeats_, requests_, companions_, *platform_, ports),
       digests_(options_.digest_period, conditions_, journal_, ports) {}
 
 void Controller::start(Time now) {
@@ -122,21 +101,17 @@ void Controller::start(Time now) {
   if (!options_.why_it_leads.empty()) event.mutable_controller_started()->set_why(options_.why_it_leads);
   if (options_.clock) *event.mutable_controller_started()->mutable_clock() = *options_.clock;
   journal_.append_fleet(std::move(event), event::ACTOR_KIND_CONTROLLER, now);
-  tasks_.begin(std::min(before, now), now);
+  platform_->begin(std::min(before, now), now);
   conditions_.incarnation = model::incarnation_of(options_.incarnation, state().head.installation());
   conditions_.started_at = now;
   repository_roots_.own_folder = command::own_repositories_folder(state().head);
-  conditions_.stopped_reason = state().head.framework_stopped();
   digests_.begin(now);
   set_aside_hung(now);
   prolong_what_is_kept(now);
   look_at_all(state(), schedule_, now);
   polls_.begin(now);
   journal_.when_durable([this] {
-    if (!conditions_.stopped_reason.empty()) return;
-    // One that is named becomes the log's only when a master has answered to it: it may be mistyped.
-    const std::string& known = state().head.framework_id();
-    ports_.mesos_start(known.empty() ? options_.framework_id : known, offers_.roles());
+    if (conditions_.stopped_reason.empty()) platform_->connect();
   });
 }
 
@@ -170,100 +145,15 @@ void Controller::prolong_what_is_kept(Time now) {
 std::optional<Time> Controller::turn(Time now) {
   if (schedule_.take_all_marked()) look_at_all(state(), schedule_, now);
   for (const std::string& name : schedule_.checks.take_due(now)) schedule_.mark_dirty(name);
-  questions_.settle(now);
-  audit_.settle(now);
+  platform_->before_plans(now);
   digests_.settle(now);
   reconcile_dirty(now);
-  offers_.settle(now);
-  quotas_.settle(now);
+  platform_->after_plans(now);
   polls_.ask_due(now);
   journal_.flush();
 
-  std::optional<Time> next = schedule_.checks.next();
-  for (const auto& other :
-       {polls_.next(), digests_.next(), audit_.next(), offers_.next(), quotas_.next(), questions_.next()}) {
-    if (other && (!next || *other < *next)) next = other;
-  }
-  return next;
+  return earliest({schedule_.checks.next(), polls_.next(), digests_.next(), platform_->next()});
 }
-
-// ---- Mesos ----
-
-void Controller::mesos_subscribed(const wire::scheduler::Event::Subscribed& event, bool confirmation_needed, Time now) {
-  conditions_.connected = true;
-  conditions_.master_domain = event.master_info().domain();
-  conditions_.books_due = now + std::min(options_.ledger_period, kFirstLedger);
-  quotas_.subscribed(now);
-  offers_.subscribed();
-  if (journal_.state().head.framework_id() != event.framework_id().value()) {
-    event::Event registered;
-    registered.mutable_framework_registered()->set_framework_id(event.framework_id().value());
-    journal_.append_fleet(std::move(registered), event::ACTOR_KIND_MESOS, now);
-  }
-  journal_.when_durable([this, confirmation_needed, now] {
-    if (confirmation_needed) ports_.mesos_confirm_framework_id();
-    // Not yet: intents in this same part are about to be sent. Asked about before their ACCEPT, the master would say
-    // that it does not know them, and a task that is taken for gone and then launched would run beside its successor.
-    conditions_.asks_for_tasks = true;
-    offers_.revive_all(now);
-  });
-  look_at_all(state(), schedule_, now);
-}
-
-void Controller::mesos_disconnected() {
-  conditions_.connected = false;
-  conditions_.asks_for_tasks = false;
-  conditions_.books_due.reset();
-  evacuations_.disconnected();
-  audit_.disconnected();
-  operations_.disconnected();
-  quotas_.disconnected();
-  offers_.disconnected();
-  questions_.disconnected();
-}
-
-void Controller::mesos_stopped(bool for_good, const std::string& why, Time now) {
-  mesos_disconnected();
-  conditions_.stopped_reason = why;
-  ports_.note("framework_stopped", {{"why", why}});
-  // A framework that was to be taken over is none of this log's yet: the next start may name another.
-  if (!for_good || journal_.state().head.framework_id().empty()) return;
-  event::Event event;
-  event.mutable_framework_stopped()->set_reason(why);
-  journal_.append_fleet(std::move(event), event::ACTOR_KIND_MESOS, now);
-}
-
-void Controller::mesos_event(const wire::scheduler::Event& event, Time now) {
-  switch (event.type()) {
-    case wire::scheduler::Event::OFFERS: take_offers(event.offers(), now); break;
-    case wire::scheduler::Event::INVERSE_OFFERS: evacuations_.answer(event.inverse_offers(), now); break;
-    case wire::scheduler::Event::RESCIND: offers_.take(event.rescind().offer_id().value()); break;
-    case wire::scheduler::Event::UPDATE: tasks_.take(event.update().status(), now); break;
-    case wire::scheduler::Event::UPDATE_OPERATION_STATUS:
-      operations_.take(event.update_operation_status().status(), now);
-      break;
-    case wire::scheduler::Event::FAILURE:
-      // Not reliable and not ordered: the statuses of the agent's tasks tell what happened.
-      ports_.note("mesos_failure", {{"agent", event.failure().agent_id().value()}});
-      break;
-    default: break;
-  }
-}
-
-void Controller::take_offers(const wire::scheduler::Event::Offers& offers, Time now) {
-  for (const auto& wire_offer : offers.offers()) {
-    PooledOffer offer{.view = to_view(wire_offer, options_.principal, conditions_.master_domain), .wire = wire_offer};
-    take_address(offer.view, options_.address_attribute);
-    offers_.note_static_reservations(wire_offer.resources(), now);
-    evacuations_.note(offer.view, now);
-    places_.follow(offer, now);
-    places_.adopt_all(offer, now);
-    if (!places_.release_orphans(offer, now)) offers_.add(std::move(offer));
-  }
-  offers_.show(now);
-}
-
-// ---- Clusters ----
 
 void Controller::changed(const std::string& cluster_name, Time now) {
   schedule_.mark_dirty(cluster_name);
@@ -274,7 +164,7 @@ void Controller::changed(const std::string& cluster_name, Time now) {
     return;
   }
   schedule_.forget(cluster_name);
-  offers_.forget(cluster_name);
+  platform_->forget(cluster_name);
   polls_.forget(cluster_name);
   companions_.forget(cluster_name);
   requests_.forget(cluster_name);
@@ -306,8 +196,9 @@ void Controller::reconcile_dirty(Time now) {
   }
 }
 
-reconcile::Input Controller::input_of(const state::FleetState& state, const state::Cluster& cluster,
-                                      const reconcile::OfferSet& offers, Time now) const {
+reconcile::Input Controller::input_of(const state::FleetState& state, const state::Cluster& cluster, bool with_offers,
+                                      Time now) const {
+  const Capacity capacity = platform_->capacity_for(cluster);
   return {.cluster = cluster,
           .operation = state.find_operation(cluster.active_operation()),
           .side_operations = state::side_operations_of(state, cluster),
@@ -315,16 +206,16 @@ reconcile::Input Controller::input_of(const state::FleetState& state, const stat
           .fleet = &journal_.state(),
           .observation = polls_.newest(cluster.name()),
           .proxies = companions_.of(cluster.name()),
-          .offers = offers,
-          .ledger = audit_.lines_of(cluster.name()),
+          .offers = with_offers ? capacity.offers : no_offers_,
+          .ledger = capacity.ledger,
           .setting_answers = requests_.answers_of(cluster.name()),
           .settings = options_.settings,
           .now = now,
           .next_seq = state.seq() + 1,
           .incarnation = conditions_.incarnation,
           .started_at = conditions_.started_at,
-          .role_refusal = offers_.refusal_of(model::role_of_tenant(cluster.tenant())),
-          .claims = &offers_.claims(),
+          .role_refusal = capacity.refusal,
+          .claims = capacity.claims,
           .fleet_proxies = &companions_.all(),
           .copy = copies_.report_of(cluster.name()),
           .lacks_keys = cluster.spec().security() && !ports_.has_keys(state::keys_of(cluster))};
@@ -346,11 +237,8 @@ bool Controller::reconcile_once(const std::string& name, Time now) {
   // A wait may have become too long since the last event.
   const Result<bool> has_begun = start_queued(*cluster, now);
   if (has_begun.value_or(false)) return true;
-  const std::string role = model::role_of_tenant(cluster->tenant());
-  const bool wants = conditions_.connected && reconcile::wants_offers(*cluster, now);
-  const reconcile::OfferSet& offers = wants ? offers_.pool().of_role(role) : offers_.pool().none();
-  const reconcile::Plan plan = has_begun ? plan_of(input_of(state(), *cluster, offers, now))
-                                         : reconcile::set_aside(has_begun.error().detail, now);
+  const reconcile::Input input = input_of(state(), *cluster, reconcile::wants_offers(*cluster, now), now);
+  const reconcile::Plan plan = has_begun ? plan_of(input) : reconcile::set_aside(has_begun.error().detail, now);
   append_actions(name, plan, now);
   if (plan.next_check) {
     schedule_.checks.set(name, std::max(*plan.next_check, now + std::chrono::milliseconds{1}));
@@ -360,28 +248,20 @@ bool Controller::reconcile_once(const std::string& name, Time now) {
   if (!plan.actions.empty()) return true;
   append_holds(name, plan, now);
   for (const event::Event& repeat : plan.repeats) effects_.repeat(name, repeat, now);
-  audit_.note_holds(name, now);
   if (plan.copy) copies_.order(name, *plan.copy, now);
-  offers_.note_want(name, role, offers, now);
+  platform_->planned(name, input.offers, now);
   polls_.plan(name, now);
   return false;
 }
 
 void Controller::append_actions(const std::string& name, const reconcile::Plan& plan, Time now) {
   for (const reconcile::Action& action : plan.actions) {
-    std::optional<PooledOffer> offer;
-    for (const event::Event& event : action.events) {
-      const std::string* id = offer_id_of(event);
-      if (id != nullptr && !id->empty() && !offer) offer = offers_.take(*id);
-      // What is to be given back of a kept volume goes with its agent's next offer.
-      if (event.has_kept_began() || event.has_kept_purged())
-        offers_.seek(model::role_of_tenant(state().find_cluster(name)->tenant()));
-    }
+    Platform::Effect effect = platform_->prepare(name, action.events);
     std::vector<event::Event> intents = action.events;
     std::uint64_t seq = journal_.next_seq();
     for (event::Event& intent : intents) intent.set_seq(seq++);
     journal_.append(name, action.events, event::ACTOR_KIND_CONTROLLER, journal_.cause_of(name), now);
-    effects_.when_durable(name, std::move(intents), std::move(offer));
+    effects_.when_durable(name, std::move(intents), std::move(effect));
   }
 }
 

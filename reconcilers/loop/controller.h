@@ -1,12 +1,13 @@
 #pragma once
 // Controller: the whole of the event-sourced loop as one state machine without I/O. Inputs are method calls (commands,
-// Mesos events, observations, time); what it wants done goes out through Ports. One thread; the host owns it.
+// the platform's outcomes, observations, time); what it wants done goes out through Platform and Ports. One thread; the
+// host owns it.
 //
 // ## One turn
 //     inputs -> decide / observe / feedback -> events --sequence--> evolve (in memory, at once)
 //     turn(): for each cluster that something happened to: reconcile -> intents --sequence--> evolve
 //             then everything sequenced goes to the log writer as one part, if none is on its way
-//     when the part is durable: publish snapshots, answer requests, acknowledge to Mesos, perform the intents' effects
+//     when the part is durable: publish snapshots, answer requests, acknowledge outcomes, perform the intents' effects
 //
 // ## What is told when
 // An event is applied when it is sequenced, so that commands pipeline; nobody outside learns of it before it is
@@ -14,12 +15,11 @@
 // (`Pending`). While a part is on its way, everything new gathers for the next: that is the group commit.
 //
 // ## After a crash
-// The recovered state holds intents without an outcome. Nothing is done about them until Mesos answers the explicit
-// reconciliation that follows every subscription; only tasks and operations whose intent is durable (and so may have
-// been sent) are asked about.
+// The recovered state holds intents without an outcome. Nothing is done about them until the platform says what came of
+// them; only intents that are durable (and so may have been sent) are asked about.
 //
 // ## Parts
-// What belongs together is a part with its own state (parts/): whatever comes in about quotas goes to `quotas()`, and
+// What belongs together is a part with its own state (parts/): whatever comes in about copies goes to `copies()`, and
 // so on. The controller keeps the turn, which lets each part do what is due, and what needs several of them.
 
 #include <cstdint>
@@ -44,17 +44,10 @@
 #include "reconcilers/loop/parts/digests.h"
 #include "reconcilers/loop/parts/effects.h"
 #include "reconcilers/loop/parts/elasticsearch_requests.h"
-#include "reconcilers/loop/parts/evacuations.h"
 #include "reconcilers/loop/parts/failures.h"
 #include "reconcilers/loop/parts/journal.h"
-#include "reconcilers/loop/parts/mesos_questions.h"
-#include "reconcilers/loop/parts/offer_desk.h"
-#include "reconcilers/loop/parts/operation_reports.h"
-#include "reconcilers/loop/parts/quotas.h"
 #include "reconcilers/loop/parts/request_keys.h"
-#include "reconcilers/loop/parts/reservation_audit.h"
-#include "reconcilers/loop/parts/reserved_places.h"
-#include "reconcilers/loop/parts/task_reports.h"
+#include "reconcilers/loop/platform.h"
 #include "reconcilers/loop/ports.h"
 #include "reconcilers/loop/published_state.h"
 #include "reconcilers/loop/repeats.h"
@@ -69,11 +62,11 @@ class Controller {
  public:
   /// `state` is the fold of all of `log`. The references must outlive the controller.
   Controller(ControllerOptions options, state::FleetState state, const store::EventLog& log, store::LogWriter& writer,
-             PublishedState& published, Ports& ports);
+             PublishedState& published, Ports& ports, const MakePlatform& make_platform);
   Controller(const Controller&) = delete;
   Controller& operator=(const Controller&) = delete;
 
-  /// Begins a leader term; when that is durable, subscribes to Mesos (unless the framework is torn down).
+  /// Begins a leader term; when that is durable, connects to the platform.
   void start(Time now);
   /// Does what is due and hands the sequenced events to the writer. Call it after inputs (once for many). Answers when
   /// to be called again at the latest; nothing: not before another input.
@@ -85,31 +78,20 @@ class Controller {
   /// False: below the reserve of free space; commands are refused until it is true again.
   void set_writable(bool writable) { conditions_.writable = writable; }
 
-  // ---- Mesos ----
-  void mesos_subscribed(const mesos::wire::scheduler::Event::Subscribed& event, bool confirmation_needed, Time now);
-  void mesos_event(const mesos::wire::scheduler::Event& event, Time now);
-  void mesos_disconnected();
-  /// `for_good`: the framework is torn down, which is logged; otherwise another scheduler took over this one's place.
-  void mesos_stopped(bool for_good, const std::string& why, Time now);
-
   // ---- Parts: what else comes in ----
-  [[nodiscard]] OfferDesk& offers() { return offers_; }
+  [[nodiscard]] Platform& platform() { return *platform_; }
   [[nodiscard]] ClusterPolls& polls() { return polls_; }
   [[nodiscard]] ElasticsearchRequests& requests() { return requests_; }
   [[nodiscard]] Companions& companions() { return companions_; }
   [[nodiscard]] Copies& copies() { return copies_; }
-  [[nodiscard]] ReservationAudit& audit() { return audit_; }
-  [[nodiscard]] Quotas& quotas() { return quotas_; }
   [[nodiscard]] Failures& failures() { return failures_; }
   [[nodiscard]] Digests& digests() { return digests_; }
 
   // ---- To look at, on the controller's thread ----
   [[nodiscard]] const state::FleetState& state() const { return journal_.state(); }
+  [[nodiscard]] const Platform& platform() const { return *platform_; }
   [[nodiscard]] std::uint64_t durable_seq() const { return journal_.durable_seq(); }
-  [[nodiscard]] bool mesos_connected() const { return conditions_.connected; }
   [[nodiscard]] const std::string& stopped_reason() const { return conditions_.stopped_reason; }
-  /// Up to when it is known what tasks have used (TaskReports).
-  [[nodiscard]] std::optional<Time> use_known_until() const { return tasks_.use_known_until(); }
   /// Runs `function` when all that is sequenced now is durable; at once when it is.
   void when_durable(std::function<void()> function) { journal_.when_durable(std::move(function)); }
   /// The same, with all that a snapshot holds.
@@ -123,12 +105,11 @@ class Controller {
   void changed(const std::string& cluster_name, Time now);
   /// Of the queued operations those that may begin now. True when one did. An error sets the cluster aside.
   Result<bool> start_queued(const state::Cluster& cluster, Time now);
-  void take_offers(const mesos::wire::scheduler::Event::Offers& offers, Time now);
   void reconcile_dirty(Time now);
   bool reconcile_once(const std::string& name, Time now);
   /// What a cluster of `state` is reconciled from. Borrows from all that it is given, and from the parts.
   [[nodiscard]] reconcile::Input input_of(const state::FleetState& state, const state::Cluster& cluster,
-                                          const reconcile::OfferSet& offers, Time now) const;
+                                          bool with_offers, Time now) const;
   /// A plan that the log cannot take sets the cluster aside.
   [[nodiscard]] reconcile::Plan plan_of(const reconcile::Input& input) const;
   void set_aside_hung(Time now);
@@ -150,25 +131,19 @@ class Controller {
   command::RepositoryRoots repository_roots_;
   std::set<std::pair<std::string, std::string>> plugins_;
   Ports& ports_;
+  const reconcile::OfferSet no_offers_;
   Conditions conditions_;
   ClusterSchedule schedule_;
   Repeats repeats_;  // by cluster and effect
   Journal journal_;
   RequestKeys keys_;
-  OfferDesk offers_;
   ClusterPolls polls_;
   ElasticsearchRequests requests_;
   Companions companions_;
   Copies copies_;
-  Effects effects_;
-  Evacuations evacuations_;
-  ReservedPlaces places_;
-  ReservationAudit audit_;
   Failures failures_;
-  MesosQuestions questions_;
-  TaskReports tasks_;
-  OperationReports operations_;
-  Quotas quotas_;
+  std::unique_ptr<Platform> platform_;
+  Effects effects_;
   Digests digests_;
 };
 

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "core/events/event.pb.h"
-#include "core/model/ids.h"
 #include "core/model/request.h"
 #include "reconcilers/loop/admission.h"
 #include "reconcilers/loop/controller.h"
@@ -48,7 +47,7 @@ Result<std::vector<event::Event>> Controller::decide(const Submission& submissio
   ESAAS_TRY(auto events, command::decide(state(), submission.command, context_of(submission.caller, now)));
   ESAAS_CHECK(admit_events(state(), {}, events));
   ESAAS_CHECK(polls_.check(submission.command, now));
-  ESAAS_CHECK(audit_.check_lost(submission.command, events));
+  ESAAS_CHECK(platform_->check(submission.command, events));
   return events;
 }
 
@@ -81,7 +80,7 @@ Result<Accepted> Controller::accept(const Submission& submission, Time now) {
   if (const state::Cluster* cluster = state().find_cluster(cluster_name)) accepted.revision = cluster->revision();
   keys_.remember(submission, accepted, now);
   if (tenants_changed) {
-    journal_.when_durable([this, now] { offers_.take_roles(now); });
+    journal_.when_durable([this, now] { platform_->tenants_changed(now); });
   }
   return accepted;
 }
@@ -119,10 +118,9 @@ Preview Controller::imagine(std::vector<event::Event> events, Time now) const {
   }
   if (const state::Cluster* cluster = imagined.find_cluster(name)) {
     preview.cluster = std::make_shared<const state::Cluster>(*cluster);
-    const reconcile::OfferSet& offers = offers_.pool().of_role(model::role_of_tenant(cluster->tenant()));
     const WorkingOn working(ports_, name);
     const reconcile::Plan plan =
-        reconcile::reconcile_guarded(input_of(imagined, *cluster, offers, now), options_.planner);
+        reconcile::reconcile_guarded(input_of(imagined, *cluster, true, now), options_.planner);
     for (const auto& action : plan.actions) {
       for (event::Event event : action.events) {
         journal_.attribute(event, *cluster, event::ACTOR_KIND_CONTROLLER, 0);

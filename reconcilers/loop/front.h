@@ -14,8 +14,8 @@
 #include "core/base/result.h"
 #include "core/commands/decide.h"
 #include "core/state/state.pb.h"
-#include "reconcilers/effects/mesos/survey.h"
 #include "reconcilers/loop/fair_shares.h"
+#include "reconcilers/loop/survey.h"
 #include "reconcilers/plan/observation.h"
 #include "reconcilers/reservations/ledger.h"
 
@@ -107,7 +107,7 @@ struct ControllerStatus {
   bool is_stuck = false;  ///< the controller's thread has not come round for a while: all else here is old
   /// Copies::complete_times; null: not known here.
   std::shared_ptr<const std::map<std::string, Time>> copies_complete_at = {};
-  std::shared_ptr<const mesos::Survey> survey = {};    ///< the newest; null: there is none here
+  std::shared_ptr<const loop::Survey> survey = {};     ///< the newest; null: there is none here
   std::shared_ptr<const reconcile::Stock> stock = {};  ///< of the newest ledger; null: there is none
 };
 

@@ -1,7 +1,7 @@
 #pragma once
-// Ports: all that the controller may do to the world. The host implements them with sockets and clocks, the simulation
-// with models. Called on the controller's thread only; none blocks, and none calls back into the controller before it
-// has returned.
+// Ports: all that the controller may do to the world beside its platform (platform.h). The host implements them with
+// sockets and clocks, the simulation with models. Called on the controller's thread only; none blocks, and none calls
+// back into the controller before it has returned.
 
 #include <functional>
 #include <string>
@@ -12,8 +12,6 @@
 #include "core/base/time.h"
 #include "core/events/fwd.h"
 #include "core/model/health_check.h"
-#include "reconcilers/effects/mesos/wire/quota.pb.h"
-#include "reconcilers/effects/mesos/wire/scheduler.pb.h"
 #include "reconcilers/plan/copying.h"
 #include "reconcilers/plan/observation.h"
 
@@ -67,34 +65,13 @@ struct FailedTask {
   std::uint64_t cause_seq = 0;  ///< of the event that told of its end
 };
 
+enum class Severity : std::uint8_t { kInfo, kWarning, kError };
+/// Writes to the program's log: a snake_case name, and fields. Never a secret.
+using Note = std::function<void(Severity, std::string_view, std::vector<std::pair<std::string, std::string>>)>;
+
 class Ports {
  public:
   virtual ~Ports() = default;
-
-  // ---- Mesos ----
-  /// Subscribes; asked for once, when the log says under which id (empty: a new framework). An id that the log does not
-  /// hold is of a framework to be taken over: mesos_subscribed must ask for its confirmation, as for a new one.
-  virtual void mesos_start(const std::string& framework_id, const std::vector<std::string>& roles) = 0;
-  virtual void mesos_confirm_framework_id() = 0;
-  /// Sends one call; calls go out in order. Dropped when there is no subscription: reconciliation settles what was
-  /// lost.
-  virtual void mesos_send(mesos::wire::scheduler::Call call) = 0;
-  /// Takes these roles from now on.
-  virtual void mesos_set_roles(const std::vector<std::string>& roles) = 0;
-
-  /// GET_AGENTS at the leading master's operator API; the answer, or why there is none, comes to
-  /// ReservationAudit::answered.
-  virtual void mesos_ask_agents() = 0;
-
-  /// UPDATE_QUOTA there; the outcome, with the same tenant and seq, comes to Quotas::answered.
-  virtual void mesos_update_quota(const std::string& tenant, std::uint64_t seq,
-                                  const mesos::wire::quota::QuotaConfig& config) = 0;
-  /// GET_QUOTA there; the answer comes to Quotas::told.
-  virtual void mesos_ask_quotas() = 0;
-
-  /// Reads the end of what the task wrote, from its sandbox on the agent; it, or why it cannot be had, comes to
-  /// Failures::read.
-  virtual void mesos_read_failure(FailedTask task) = 0;
 
   // ---- Elasticsearch ----
   /// Asks one cluster; the answer comes to ClusterPolls::answered, also when nobody answers (health UNKNOWN).
@@ -131,6 +108,8 @@ class Ports {
   virtual void digest_sign(event::DigestSigned asked) = 0;
 
   // ---- The rest ----
+  /// Reads the end of what the task wrote; it, or why it cannot be had, comes to Failures::read.
+  virtual void read_failure(FailedTask task) = 0;
   /// Runs `function` on the controller's thread, soon, and then Controller::turn. May be called from any thread.
   virtual void post(std::function<void()> function) = 0;
   /// Names the cluster that the thread works on, for whoever finds it stuck; "" when that work is over.

@@ -10,7 +10,7 @@
 #include "core/events/event.pb.h"
 #include "core/state/evolve_elasticsearch.h"
 #include "core/state/node_facts.h"
-#include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/facts/warrants.h"
 #include "reconcilers/requests/requests.h"
 

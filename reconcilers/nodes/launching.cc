@@ -7,7 +7,7 @@
 #include "core/state/isolation.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/confinement/confinement.h"
-#include "reconcilers/effects/elasticsearch/launch.h"
+#include "reconcilers/engines/launch/launch.h"
 #include "reconcilers/facts/certificates.h"
 #include "reconcilers/facts/growing.h"
 #include "reconcilers/facts/returning.h"

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <set>
 
-#include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/operations/side_operation.h"
 #include "reconcilers/requests/index_patterns.h"
 #include "reconcilers/requests/index_replicas.h"

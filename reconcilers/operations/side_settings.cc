@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/commands/validate_settings.h"
-#include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/operations/side_operation.h"
 #include "reconcilers/plan/cluster_settings.h"
 #include "reconcilers/requests/owners_settings.h"

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <chrono>
 
-#include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/operations/side_operation.h"
 #include "reconcilers/requests/questions.h"
 #include "reconcilers/requests/repository_writers.h"

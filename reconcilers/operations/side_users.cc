@@ -2,7 +2,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/state/security.h"
-#include "reconcilers/effects/elasticsearch/security.h"
+#include "reconcilers/engines/rest/security.h"
 #include "reconcilers/facts/certificates.h"
 #include "reconcilers/operations/side_operation.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 // GroupConstraints: the constraints of one node group, held against the offers of a pass. Made once for the group; then
 // for each node in turn `look_for` weighs every value of every constrained attribute by the rules
-// (rules/constraint_rules.h), `allows` answers for an offer, and `add` tells of the place that was chosen.
+// (constraint_rules.h), `allows` answers for an offer, and `add` tells of the place that was chosen.
 // Lives within one call of `reconcile`; borrows everything.
 //
 // The values that are known are those of the offers and of the cluster's places, as far as the constraints that look at

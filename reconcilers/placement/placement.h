@@ -3,7 +3,7 @@
 // and two ports are reserved there, and a persistent volume is made, once and for the node's whole
 // life: launches come and go on it.
 //
-// The choice is deterministic: of the offers that no rule refuses (rules/offer_rules.h), that the
+// The choice is deterministic: of the offers that no rule refuses (offers/offer_rules.h), that the
 // constraints of the group allow (group_constraints.h) and that keep the masters apart
 // (zone_spread.h), the one in the zone with the fewest nodes, then with the least memory, then
 // processors, then disk left over, then the lowest agent id. Full agents fill up and large gaps stay

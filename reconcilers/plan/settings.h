@@ -9,9 +9,9 @@
 
 #include "core/base/time.h"
 #include "core/state/isolation.h"
-#include "reconcilers/effects/elasticsearch/catalogue.h"
-#include "reconcilers/effects/haproxy/launch.h"
-#include "reconcilers/effects/kibana/catalogue.h"
+#include "reconcilers/companions/haproxy/launch.h"
+#include "reconcilers/companions/kibana/catalogue.h"
+#include "reconcilers/engines/launch/catalogue.h"
 
 namespace esaas::model {
 struct CompanionCatalogue;

@@ -6,7 +6,7 @@
 #include <map>
 
 #include "core/events/event.pb.h"
-#include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/plan/cluster_settings.h"
 #include "reconcilers/policies/policies.h"
 #include "reconcilers/policies/policy_runs.h"

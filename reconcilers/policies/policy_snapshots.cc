@@ -8,7 +8,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/gate/warrants.h"
-#include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/policies/policies.h"
 #include "reconcilers/policies/policy_runs.h"
 #include "reconcilers/requests/repository_writers.h"

@@ -4,7 +4,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/model/health.h"
-#include "reconcilers/effects/elasticsearch/launch.h"
+#include "reconcilers/engines/launch/launch.h"
 #include "reconcilers/guarded.h"
 #include "reconcilers/preview/standing_plan.h"
 #include "reconcilers/rollout/recovery_guard.h"

@@ -2,7 +2,7 @@
 // Companions: proxies and Kibana, which are no nodes of Elasticsearch and are seen by asking them. One is joined when
 // it answered for the first time in its task's life: a proxy, when it follows the list of servers too. They are asked
 // often while something waits for them, now and then otherwise; one that stays silent has left
-// (loop/controller_elasticsearch.cc).
+// (loop/parts/companions.cc).
 
 #include <optional>
 #include <span>

@@ -11,8 +11,8 @@
 #include "core/model/capabilities.h"
 #include "core/state/companions.h"
 #include "core/state/security.h"
-#include "reconcilers/effects/companion/values.h"
-#include "reconcilers/effects/elasticsearch/security.h"
+#include "reconcilers/companions/values.h"
+#include "reconcilers/engines/rest/security.h"
 #include "reconcilers/facts/certificates.h"
 #include "reconcilers/requests/policy_requests.h"
 

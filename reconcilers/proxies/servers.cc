@@ -14,7 +14,7 @@ namespace {
 
 using state::Node;
 
-/// What a proxy has room for (effects/haproxy/launch.h).
+/// What a proxy has room for (companions/haproxy/launch.h).
 constexpr std::size_t kServersMax = 100;
 constexpr std::size_t kKibanasMax = 4;
 constexpr Duration kMovesWithin = std::chrono::minutes{1};

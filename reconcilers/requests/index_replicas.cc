@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <map>
 
-#include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/engines/rest/requests.h"
 
 namespace esaas::reconcile {
 

@@ -6,7 +6,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/model/capabilities.h"
-#include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/plan/cluster_settings.h"
 
 namespace esaas::reconcile {

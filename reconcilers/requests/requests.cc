@@ -7,6 +7,7 @@
 #include <chrono>
 #include <ranges>
 
+#include "core/base/url.h"
 #include "core/events/event.pb.h"
 
 namespace esaas::reconcile {
@@ -114,18 +115,6 @@ std::vector<std::string> joined_in_parts(const std::vector<std::string>& names, 
   return parts;
 }
 
-std::string path_escaped(std::string_view text) {
-  constexpr std::string_view kPlain = "-_.~*,";
-  std::string escaped;
-  for (const char c : text) {
-    const auto byte = static_cast<unsigned char>(c);
-    if (std::isalnum(byte) != 0 || kPlain.find(c) != std::string_view::npos) {
-      escaped += c;
-    } else {
-      escaped += fmt::format("%{:02X}", byte);
-    }
-  }
-  return escaped;
-}
+std::string path_escaped(std::string_view text) { return percent_encode(text, "*,"); }
 
 }  // namespace esaas::reconcile

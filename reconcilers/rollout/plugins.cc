@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/state/launch_inputs.h"
-#include "reconcilers/effects/elasticsearch/launch.h"
+#include "reconcilers/engines/launch/launch.h"
 #include "reconcilers/rollout/take_back.h"
 
 namespace esaas::reconcile {

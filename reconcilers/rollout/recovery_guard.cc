@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "core/state/launch_inputs.h"
-#include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/facts/growing.h"
 #include "reconcilers/facts/shard_facts.h"
 #include "reconcilers/plan/held.h"

@@ -14,7 +14,7 @@
 #include "core/state/isolation.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/confinement/confinement.h"
-#include "reconcilers/effects/elasticsearch/launch.h"
+#include "reconcilers/engines/launch/launch.h"
 #include "reconcilers/offers/disks.h"
 #include "reconcilers/placement/containerizer.h"
 #include "reconcilers/placement/group_constraints.h"

@@ -7,7 +7,7 @@
 #include <optional>
 
 #include "core/model/capabilities.h"
-#include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/requests/policy_requests.h"
 #include "reconcilers/requests/request_series.h"
 

@@ -7,7 +7,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/state/following.h"
-#include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/facts/answer_age.h"
 #include "reconcilers/plan/cluster_settings.h"
 #include "reconcilers/plan/held.h"

@@ -10,7 +10,7 @@
 #include "core/model/upgrade_path.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
-#include "reconcilers/effects/elasticsearch/launch.h"
+#include "reconcilers/engines/launch/launch.h"
 #include "reconcilers/facts/growing.h"
 #include "reconcilers/facts/health.h"
 #include "reconcilers/facts/last_copies.h"

@@ -1,7 +1,7 @@
 #pragma once
 // Rule: a named condition that must hold before something is done. Rules live in tables, are tried
 // in the table's order, and the first that refuses is what the user reads while it waits. Their
-// names are a contract: people and alerts match on them, so one is never renamed in silence. Any rule can be put out of
+// names are a contract: people and alerts match on them, so one is never renamed in silence. Most can be put out of
 // force for one operation (RuleOverridden), and what is done then says so.
 
 #include <optional>

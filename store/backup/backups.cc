@@ -14,7 +14,7 @@
 
 #include "core/base/text.h"
 #include "store/log/rocksdb_store.h"
-#include "store/snapshots/durable_file.h"
+#include "store/os/durable_file.h"
 
 namespace esaas::store {
 namespace {

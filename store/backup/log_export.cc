@@ -10,6 +10,7 @@
 #include <optional>
 #include <string>
 
+#include "core/base/json_reading.h"
 #include "core/base/text.h"
 #include "store/backup/log_copy.h"
 #include "store/export/zstd_frames.h"
@@ -150,21 +151,14 @@ std::optional<json::object> object_in(std::string_view frame) {
   return std::move(value.as_object());
 }
 
-std::string text_of(const json::object& object, std::string_view name) {
-  const json::value* value = object.if_contains(name);
-  return value != nullptr && value->is_string() ? std::string(value->as_string()) : std::string();
-}
-
 std::uint64_t number_of(const json::object& object, std::string_view name) {
-  const json::value* value = object.if_contains(name);
-  boost::system::error_code failed;
-  return value != nullptr ? value->to_number<std::uint64_t>(failed) : 0;
+  return static_cast<std::uint64_t>(std::max<std::int64_t>(number_at(object, {name}), 0));
 }
 
 Result<std::uint64_t> begin_import(Frames& frames, const DurableLog& log) {
   ESAAS_TRY(const auto frame, frames.next());
   const auto header = frame ? object_in(*frame) : std::nullopt;
-  if (!header || text_of(*header, "format") != kFormat) {
+  if (!header || std::string(string_at(*header, {"format"})) != kFormat) {
     return fail(ErrorCode::kInvalidArgument, frames.name() + " is not a log export (" + kFormat + ")");
   }
   const std::uint64_t first = number_of(*header, "first_seq");
@@ -173,7 +167,8 @@ Result<std::uint64_t> begin_import(Frames& frames, const DurableLog& log) {
     return frames.broken("begins with event " + std::to_string(first) + ", but event " +
                          std::to_string(log.last_seq() + 1) + " is next");
   }
-  if (text_of(*header, "hash_before") != hex_of(before)) return frames.broken("continues a different log");
+  if (std::string(string_at(*header, {"hash_before"})) != hex_of(before))
+    return frames.broken("continues a different log");
   return first;
 }
 
@@ -234,7 +229,7 @@ Result<ExportedLog> append_export(const std::filesystem::path& file, DurableLog&
     imported.last_seq = log.last_seq();
     ESAAS_TRY(imported.chain_hash, log.hash_of(imported.last_seq));
     const bool is_whole = number_of(*footer, "last_seq") == imported.last_seq &&
-                          text_of(*footer, "chain_hash") == hex_of(imported.chain_hash);
+                          std::string(string_at(*footer, {"chain_hash"})) == hex_of(imported.chain_hash);
     if (!is_whole) return frames.broken("its end marker belongs to another log");
     ESAAS_TRY(const auto more, frames.next());
     if (more) return frames.broken("has data after its end marker");

@@ -7,8 +7,8 @@
 #include "core/events/event.pb.h"
 #include "store/backup/log_copy.h"
 #include "store/backup/log_export.h"
+#include "store/os/durable_file.h"
 #include "store/secrets/references.h"
-#include "store/snapshots/durable_file.h"
 #include "store/snapshots/recovery.h"
 #include "store/views/time_search.h"
 

@@ -6,7 +6,7 @@
 #include "core/base/hash.h"
 #include "core/base/proto_json.h"
 #include "store/digests/digest_record.h"
-#include "store/snapshots/durable_file.h"
+#include "store/os/durable_file.h"
 
 namespace esaas::store {
 namespace {

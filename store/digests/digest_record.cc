@@ -2,6 +2,7 @@
 
 #include <boost/json/array.hpp>
 
+#include <charconv>
 #include <optional>
 
 #include "core/base/hash.h"
@@ -11,13 +12,6 @@ namespace esaas::store {
 namespace {
 
 namespace json = boost::json;
-
-int hex_digit(char c) {
-  if (c >= '0' && c <= '9') return c - '0';
-  if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-  if (c >= 'A' && c <= 'F') return c - 'A' + 10;
-  return -1;
-}
 
 /// Takes the member out.
 Result<void> take_hex_of(json::object& object, std::string_view name, std::string& bytes) {
@@ -43,10 +37,9 @@ std::optional<std::int64_t> whole_number(const json::value* value) {
 Result<std::string> bytes_of_hex(std::string_view text, std::string_view field) {
   std::string bytes;
   for (std::size_t i = 0; i + 1 < text.size(); i += 2) {
-    const int high = hex_digit(text[i]);
-    const int low = hex_digit(text[i + 1]);
-    if (high < 0 || low < 0) break;
-    bytes.push_back(static_cast<char>(high * 16 + low));
+    unsigned char byte = 0;
+    if (std::from_chars(&text[i], &text[i] + 2, byte, 16).ptr != &text[i] + 2) break;
+    bytes.push_back(static_cast<char>(byte));
   }
   if (bytes.size() * 2 == text.size()) return bytes;
   return fail(ErrorCode::kInvalidArgument, std::string(field) + ": is not hexadecimal", std::string(field),

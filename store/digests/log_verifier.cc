@@ -12,8 +12,8 @@
 #include "store/digests/merkle.h"
 #include "store/digests/record_hashes.h"
 #include "store/digests/record_range.h"
-#include "store/digests/work_pool.h"
 #include "store/log/stored_records.h"
+#include "store/os/worker.h"
 
 namespace esaas::store {
 namespace {
@@ -251,7 +251,7 @@ class LogVerifier {
     window_.drop_before(last + 1);
     const Hash hash = slice.back().hashes.back();
     hashes_under_way_ += last - first + 1;
-    roots_.push_back({record, hash, pool_.queue_first([slice = std::move(slice)] { return root_of(slice); })});
+    roots_.push_back({record, hash, pool_.queue([slice = std::move(slice)] { return root_of(slice); }, true)});
     settle_roots(kRootsUnderWayMax, kHashesUnderWayMax);
     return {};
   }
@@ -409,7 +409,7 @@ class LogVerifier {
   bool last_is_there_ = true;
   std::int64_t shift_ = 0;
   std::uint64_t by_other_keys_ = 0;
-  WorkPool pool_{threads_};  // the last member: what it does uses the others
+  WorkPool pool_{"log-verify", threads_};  // the last member: what it does uses the others
 };
 
 Result<void> check_kept(const VerifyOptions& options) {

@@ -8,16 +8,9 @@
 #include <string_view>
 
 #include "core/base/result.h"
+#include "store/os/durable_file.h"
 
 namespace esaas::store {
-
-/// The rule that errors of a full disk name, whoever answers them.
-inline constexpr std::string_view kDiskFull = "disk_full";
-
-/// What the system calls a full disk, or a used-up quota; `system_error` is an errno.
-bool is_disk_full(int system_error);
-/// It would pass by itself with room on the disk.
-inline bool is_disk_full(const Error& error) { return error.rule == kDiskFull; }
 
 /// Answers the bytes that may still be written.
 using SpaceProbe = std::function<Result<std::uint64_t>()>;

@@ -11,6 +11,7 @@
 #include "store/log/index_codec.h"
 #include "store/log/record_codec.h"
 #include "store/log/rocksdb_cursor.h"
+#include "store/os/worker.h"
 
 namespace esaas::store {
 namespace {
@@ -76,7 +77,7 @@ Result<void> IndexRebuild::start(std::uint64_t last_seq) {
     if (!status.ok()) return std::unexpected(to_error(status, "cannot write the index coverage"));
   }
   events_missing_.store(coverage_.events_missing(), std::memory_order_release);
-  if (events_missing() > 0) thread_ = std::jthread([this](const std::stop_token& stop) { run(stop); });
+  if (events_missing() > 0) thread_ = start_thread("index-rebuild", [this](const std::stop_token& stop) { run(stop); });
   return {};
 }
 

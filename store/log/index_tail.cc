@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "store/log/index_codec.h"
+#include "store/os/worker.h"
 
 namespace esaas::store {
 namespace {
@@ -14,9 +15,6 @@ constexpr std::size_t kPostingsMax = 65'536;
 constexpr std::size_t kWorthAThread = 256;
 
 }  // namespace
-
-IndexTail::IndexTail(std::size_t events_max)
-    : events_max_(events_max), thread_([this](const std::stop_token& stop) { run(stop); }) {}
 
 bool IndexTail::is_full() const { return events_ >= events_max_ || postings_ >= kPostingsMax; }
 
@@ -29,7 +27,9 @@ void IndexTail::add(Events events) {
     queued = queued_ += events.size();
     queue_.push_back(std::move(events));
   }
-  if (queued >= kWorthAThread) wake_.notify_one();
+  if (queued < kWorthAThread) return;
+  if (!thread_.joinable()) thread_ = start_thread("log-index", [this](const std::stop_token& stop) { run(stop); });
+  wake_.notify_one();
 }
 
 void IndexTail::run(const std::stop_token& stop) const {

@@ -31,7 +31,7 @@ namespace esaas::store {
 class IndexTail {
  public:
   /// It is full with so many events.
-  explicit IndexTail(std::size_t events_max);
+  explicit IndexTail(std::size_t events_max) : events_max_(events_max) {}
 
   /// It is time to store what it holds. A batch that is added yet still finds room: memory is bounded by this and one
   /// batch.

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/events/event.pb.h"
+#include "store/os/worker.h"
 
 namespace esaas::store {
 namespace {
@@ -46,7 +47,10 @@ Result<void> check_part(const Batch& part) {
 class GroupCommitWriter final : public LogWriter {
  public:
   GroupCommitWriter(EventLog& log, LogWriterOptions options)
-      : log_(log), options_(options), last_seq_(log.last_seq()), thread_([this] { run(); }) {}
+      : log_(log),
+        options_(options),
+        last_seq_(log.last_seq()),
+        thread_(start_thread("log-writer", [this](const std::stop_token&) { run(); })) {}
 
   ~GroupCommitWriter() override {
     {
@@ -150,7 +154,7 @@ class GroupCommitWriter final : public LogWriter {
   std::size_t queued_events_ = 0;  // those that are being written included
   bool stopping_ = false;
   std::optional<Error> failed_;
-  std::thread thread_;  // last, so that it starts when all else is there
+  std::jthread thread_;  // last, so that it starts when all else is there
 };
 
 class ImmediateWriter final : public LogWriter {

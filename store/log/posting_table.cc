@@ -5,8 +5,6 @@
 #include <utility>
 
 #include "store/log/index_codec.h"
-#include "store/log/prefetch.h"
-#include "store/log/text_hash.h"
 
 namespace esaas::store {
 namespace {
@@ -16,7 +14,7 @@ constexpr std::size_t kSlotsMin = 64;
 constexpr std::size_t kKeptBytesMax = 256;
 
 std::uint32_t slot_hash(IndexKind kind, std::string_view value) {
-  return text_hash(value, static_cast<std::uint64_t>(kind));
+  return static_cast<std::uint32_t>(std::hash<std::string_view>{}(value)) + static_cast<std::uint32_t>(kind);
 }
 
 /// The kind and the first seven bytes of the value, as a number that sorts as they do.
@@ -32,7 +30,7 @@ std::uint64_t key_head(const PostingTable::Posting& posting) {
 
 void PostingTable::clear() {
   used_ = 0;
-  values_.clear();
+  values_.release();
   std::ranges::fill(slots_, Slot{});
 }
 
@@ -42,8 +40,7 @@ void PostingTable::collect(std::span<const event::Event> events, IndexKind from)
 }
 
 void PostingTable::add(std::span<const event::Event> events, IndexKind from) {
-  for (std::size_t at = 0; const auto& event : events) {
-    prefetch_ahead(events, at++);
+  for (const auto& event : events) {
     for_each_index_entry(event, texts_, [&](IndexKind kind, std::string_view value, std::uint64_t seq) {
       if (kind >= from) add(kind, value, seq, seq != event.seq());
     });
@@ -100,7 +97,7 @@ void PostingTable::add(IndexKind kind, std::string_view value, std::uint64_t seq
   const std::uint32_t hash = slot_hash(kind, value);
   Slot& slot = slots_[slot_of(kind, value, hash)];
   if (slot.position == 0) {
-    append(kind, values_.keep(value), seq);
+    append(kind, keep_in(values_, value), seq);
     slot = {hash, static_cast<std::uint32_t>(used_)};
     if (used_ * 2 > slots_.size()) grow();
     return;

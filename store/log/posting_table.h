@@ -12,7 +12,6 @@
 #include "core/events/fwd.h"
 #include "store/log/event_log.h"
 #include "store/log/index_entries.h"
-#include "store/log/text_arena.h"
 
 namespace esaas::store {
 
@@ -62,7 +61,7 @@ class PostingTable {
 
   std::vector<Posting> postings_;  // the first used_ are live, the others keep their buffers
   std::size_t used_ = 0;
-  TextArena values_;
+  std::pmr::monotonic_buffer_resource values_;
   WordSet texts_;
   std::vector<Slot> slots_;  // open addressing
 };

@@ -18,8 +18,6 @@
 #include "store/log/index_codec.h"
 #include "store/log/index_rebuild.h"
 #include "store/log/index_tail.h"
-#include "store/log/known_ends.h"
-#include "store/log/prefetch.h"
 #include "store/log/record_codec.h"
 #include "store/log/resident_operations.h"
 #include "store/log/rocksdb_cursor.h"
@@ -107,7 +105,6 @@ class RocksDbEventLog final : public DurableLog {
   std::unique_ptr<Watermark> watermark_;
   Tail tail_;
   SharedCorrections clocks_;
-  mutable KnownEnds known_ends_;
   mutable ResidentOperations resident_{*store_};
   std::atomic<std::uint64_t> last_seq_{0};
   std::atomic<std::int64_t> last_time_at_us_{0};
@@ -232,12 +229,10 @@ Result<void> RocksDbEventLog::append_replicated(Batch batch, const Replicate& re
   if (poison_) return std::unexpected(*poison_);
   write_batch_.Clear();
   std::vector<std::string> records;
-  // Before the check, which then finds the events in the cache: here they are fetched while others are hashed.
-  const Result<Hash> hash = put_events(batch, replicate ? &records : nullptr);
   ESAAS_CHECK(check_batch(batch, last_seq(), last_time_at_us()));
-  if (!hash) return std::unexpected(hash.error());
+  ESAAS_TRY(const Hash hash, put_events(batch, replicate ? &records : nullptr));
   if (replicate) ESAAS_CHECK(replicate(records, batch));
-  return commit(batch, *hash);
+  return commit(batch, hash);
 }
 
 Result<void> RocksDbEventLog::sync() {
@@ -288,8 +283,7 @@ Result<Hash> RocksDbEventLog::put_events(Batch& batch, std::vector<std::string>*
   std::string key;
   // One string is lent to each event in turn: nobody reads the hash there once it is encoded.
   auto prev_hash = std::make_unique<std::string>(hash.size(), '\0');
-  for (std::size_t at = 0; auto& event : batch.events) {
-    prefetch_ahead(batch.events, at++);
+  for (auto& event : batch.events) {
     std::memcpy(prev_hash->data(), hash.data(), hash.size());
     event.set_allocated_prev_hash(prev_hash.release());
     ESAAS_CHECK(encode_record(event, record_));
@@ -438,7 +432,6 @@ Result<Hash> RocksDbEventLog::hash_of(std::uint64_t seq) const {
 }
 
 Result<std::vector<std::uint64_t>> RocksDbEventLog::read_index(const IndexQuery& query) const {
-  if (const auto end = known_ends_.find(query)) return std::vector{*end};
   resident_.note_query(query.kind, last_seq());
   const std::uint64_t last = std::min(query.to_seq, last_seq());
   // The tail before the store: what leaves the tail meanwhile is in the store by then, at the worst in both.
@@ -448,7 +441,6 @@ Result<std::vector<std::uint64_t>> RocksDbEventLog::read_index(const IndexQuery&
   const bool is_enough = found.is_after_stored || (query.newest_first && newest.size() >= query.limit);
   if (is_filed_by_event && is_enough) return std::move(newest);
   ESAAS_TRY(std::vector<std::uint64_t> stored, read_stored_index(query, last));
-  if (!stored.empty()) known_ends_.note(query, stored.front());
   if (newest.empty()) return stored;
   std::vector<std::uint64_t> seqs;
   seqs.reserve(stored.size() + newest.size());

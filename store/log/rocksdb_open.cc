@@ -1,10 +1,8 @@
-#include <fcntl.h>
 #include <rocksdb/cache.h>
 #include <rocksdb/env.h>
 #include <rocksdb/filter_policy.h>
 #include <rocksdb/slice_transform.h>
 #include <rocksdb/table.h>
-#include <unistd.h>
 
 #include <array>
 #include <cerrno>
@@ -14,10 +12,9 @@
 #include <system_error>
 #include <vector>
 
-#include "store/log/finger_memtable.h"
 #include "store/log/free_space.h"
 #include "store/log/rocksdb_store.h"
-#include "store/log/uncached_wal.h"
+#include "store/os/durable_file.h"
 
 namespace esaas::store {
 namespace {
@@ -28,11 +25,6 @@ constexpr std::string_view kFormat = "esaas event log 2";
 constexpr std::string_view kFormatBefore = "esaas event log 1";
 /// In this order everywhere.
 constexpr std::array<const char*, 3> kFamilies = {"events", "idx", "idempotency"};
-
-std::unique_ptr<rocksdb::Env> environment(const RocksDbLogOptions& options) {
-  const rocksdb::Env* below = options.env != nullptr ? options.env : rocksdb::Env::Default();
-  return rocksdb::NewCompositeEnv(std::make_shared<UncachedWalFiles>(below->GetFileSystem()));
-}
 
 rocksdb::DBOptions database_options(rocksdb::Env& env, bool fresh) {
   rocksdb::DBOptions db;
@@ -100,7 +92,6 @@ rocksdb::ColumnFamilyOptions events_options(const Cache& cache) {
   auto table = table_options(8U << 10U, cache);
   table.block_restart_interval = 32;  // half a byte an event less than with 16
   auto family = family_options(32U << 20U, table);
-  family.memtable_factory = finger_memtables();
   // Keys only grow, so that tables never overlap: each is written once more, to be compressed for good, as soon as it
   // is there, and then lies on the first level for ever, which is as deep as any need to be.
   family.level0_file_num_compaction_trigger = 1;
@@ -137,7 +128,6 @@ rocksdb::ColumnFamilyOptions index_options(const Cache& cache) {
   table.whole_key_filtering = false;
   auto family = family_options(16U << 20U, table);
   family.prefix_extractor = std::make_shared<PostingPrefix>();
-  family.memtable_factory = finger_memtables();
   // Each new table spans all keys. By levels it would have the whole index rewritten; this merges tables of like size.
   family.compaction_style = rocksdb::kCompactionStyleUniversal;
   family.level0_file_num_compaction_trigger = 6;
@@ -183,12 +173,7 @@ Result<void> check_remains(const std::filesystem::path& path) {
 Result<void> sync_write_ahead_logs(const std::filesystem::path& path) {
   std::error_code error;
   for (std::filesystem::directory_iterator entry(path, error), end; !error && entry != end; entry.increment(error)) {
-    if (entry->path().extension() != ".log") continue;
-    const int descriptor = ::open(entry->path().c_str(), O_RDONLY | O_CLOEXEC);
-    const bool is_synced = descriptor >= 0 && ::fsync(descriptor) == 0;
-    const std::string why = std::strerror(errno);
-    if (descriptor >= 0) ::close(descriptor);
-    if (!is_synced) return fail(ErrorCode::kInternal, "cannot sync " + entry->path().string() + ": " + why);
+    if (entry->path().extension() == ".log") ESAAS_CHECK(sync_file(entry->path()));
   }
   if (!error) return {};
   return fail(ErrorCode::kInternal, "cannot list " + path.string() + ": " + error.message());
@@ -244,7 +229,7 @@ Result<std::unique_ptr<RocksDbStore>> RocksDbStore::open_in(const RocksDbLogOpti
     ESAAS_CHECK(check_remains(path));
   }
   std::unique_ptr<RocksDbStore> store(new RocksDbStore);
-  store->env_ = environment(options);
+  store->env_ = options.env != nullptr ? options.env : rocksdb::Env::Default();
   store->cache_ = rocksdb::NewLRUCache(options.cache_bytes);
   if (way == Way::kToReadAndHold) ESAAS_CHECK(store->hold(options));
   std::vector<rocksdb::ColumnFamilyHandle*> handles;

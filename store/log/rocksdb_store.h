@@ -48,7 +48,7 @@ class RocksDbStore {
   Result<void> hold(const RocksDbLogOptions& options);
   Result<void> check_format(bool fresh);
 
-  std::unique_ptr<rocksdb::Env> env_;  // outlives db_
+  rocksdb::Env* env_ = nullptr;
   std::shared_ptr<rocksdb::Cache> cache_;
   std::unique_ptr<rocksdb::DB> db_;
   rocksdb::ColumnFamilyHandle* meta_ = nullptr;

@@ -13,7 +13,7 @@
 #include <utility>
 
 #include "store/log/big_endian.h"
-#include "store/log/free_space.h"
+#include "store/os/durable_file.h"
 
 namespace esaas::store {
 namespace {
@@ -50,12 +50,6 @@ std::optional<Slot> decode_slot(std::string_view bytes) {
   return slot;
 }
 
-std::unexpected<Error> io_error(const std::filesystem::path& file, std::string_view what) {
-  const int failed = errno;
-  return fail(ErrorCode::kInternal, "cannot " + std::string(what) + " " + file.string() + ": " + std::strerror(failed),
-              {}, is_disk_full(failed) ? std::string(kDiskFull) : std::string());
-}
-
 }  // namespace
 
 Watermark::Watermark(std::filesystem::path file, int descriptor) : file_(std::move(file)), descriptor_(descriptor) {}
@@ -63,33 +57,21 @@ Watermark::Watermark(std::filesystem::path file, int descriptor) : file_(std::mo
 Watermark::~Watermark() { ::close(descriptor_); }
 
 Result<std::unique_ptr<Watermark>> Watermark::create(const std::filesystem::path& file) {
-  // Under another name until it is whole: a kill meanwhile leaves a log that was never acknowledged anything.
-  const std::filesystem::path unfinished = file.string() + ".new";
-  const int descriptor = ::open(unfinished.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0640);
-  if (descriptor < 0) return io_error(unfinished, "create");
-  std::unique_ptr<Watermark> watermark(new Watermark(file, descriptor));
-  for (std::uint64_t slot = 0; slot < kSlots; ++slot) {
-    ESAAS_CHECK(watermark->write_slot(slot, 0, Hash{}));
-  }
-  if (::fsync(descriptor) != 0) return io_error(unfinished, "sync");
-  if (::rename(unfinished.c_str(), file.c_str()) != 0) return io_error(file, "create");
-  const int directory = ::open(file.parent_path().c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  if (directory < 0) return io_error(file.parent_path(), "open");
-  const int synced = ::fsync(directory);
-  ::close(directory);
-  if (synced != 0) return io_error(file.parent_path(), "sync");
-  return watermark;
+  std::string slots = encode_slot(0, Hash{});
+  slots.resize(kSlotDistance);
+  ESAAS_CHECK(write_durably(file, slots + encode_slot(0, Hash{})));
+  return open(file);
 }
 
 Result<std::unique_ptr<Watermark>> Watermark::open(const std::filesystem::path& file) {
   const int descriptor = ::open(file.c_str(), O_RDWR | O_CLOEXEC);
-  if (descriptor < 0) return io_error(file, "open");
+  if (descriptor < 0) return io_error("open", file);
   std::unique_ptr<Watermark> watermark(new Watermark(file, descriptor));
   std::optional<Slot> newest;
   for (std::uint64_t i = 0; i < kSlots; ++i) {
     std::array<char, kSlotBytes> bytes{};
     const auto got = ::pread(descriptor, bytes.data(), bytes.size(), static_cast<off_t>(i * kSlotDistance));
-    if (got < 0) return io_error(file, "read");
+    if (got < 0) return io_error("read", file);
     const auto slot = decode_slot({bytes.data(), static_cast<std::size_t>(got)});
     if (!slot || (newest && slot->seq < newest->seq)) continue;
     newest = slot;
@@ -107,7 +89,7 @@ Result<std::unique_ptr<Watermark>> Watermark::open(const std::filesystem::path& 
 Result<void> Watermark::write_slot(std::uint64_t slot, std::uint64_t seq, const Hash& hash) {
   const std::string bytes = encode_slot(seq, hash);
   const auto written = ::pwrite(descriptor_, bytes.data(), bytes.size(), static_cast<off_t>(slot * kSlotDistance));
-  if (written < 0) return io_error(file_, "write");
+  if (written < 0) return io_error("write", file_);
   if (static_cast<std::size_t>(written) != bytes.size()) {
     return fail(ErrorCode::kInternal, "incomplete write to a slot of " + file_.string());
   }

@@ -4,7 +4,6 @@
 #include <array>
 #include <string>
 
-#include "store/log/text_hash.h"
 #include "store/log/words.h"
 
 namespace esaas::store {
@@ -20,8 +19,13 @@ constexpr auto kWordCharacters = [] {
 
 }  // namespace
 
+std::string_view keep_in(std::pmr::memory_resource& arena, std::string_view text) {
+  char* copy = static_cast<char*>(arena.allocate(text.size(), 1));
+  return {copy, text.copy(copy, text.size())};
+}
+
 void WordSet::add_words_of(std::string_view text) {
-  const std::span<char> folded = texts_.take(text.size());
+  const std::span<char> folded(static_cast<char*>(texts_.allocate(text.size(), 1)), text.size());
   for (std::size_t at = 0; at < text.size(); ++at) {
     const auto c = static_cast<unsigned char>(text[at]);
     if (c >= kWordCharacters.size()) return add_words_beyond_ascii(text);
@@ -37,11 +41,11 @@ void WordSet::add_words_of(std::string_view text) {
 void WordSet::add_words_beyond_ascii(std::string_view text) {
   std::vector<std::string> found;
   append_words(text, found);
-  for (const std::string& word : found) add(texts_.keep(word));
+  for (const std::string& word : found) add(keep_in(texts_, word));
 }
 
 void WordSet::clear() {
-  texts_.clear();
+  texts_.release();
   if (words_.empty()) return;
   words_.clear();
   slots_.assign(kSlotsMin, 0);
@@ -49,7 +53,7 @@ void WordSet::clear() {
 
 std::uint32_t& WordSet::slot_of(std::string_view word) {
   const std::size_t mask = slots_.size() - 1;
-  std::size_t slot = text_hash(word) & mask;
+  std::size_t slot = std::hash<std::string_view>{}(word)&mask;
   while (slots_[slot] != 0 && words_[slots_[slot] - 1] != word) slot = (slot + 1) & mask;
   return slots_[slot];
 }

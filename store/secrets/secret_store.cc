@@ -1,6 +1,5 @@
 #include "store/secrets/secret_store.h"
 
-#include <fcntl.h>
 #include <rocksdb/db.h>
 #include <rocksdb/utilities/checkpoint.h>
 #include <sodium.h>
@@ -38,21 +37,8 @@ std::optional<Named> parse_record_key(std::string_view key) {
   return named;
 }
 
-/// As a file that only this user reads, there as a whole or not at all.
 Result<void> keep_key(const std::filesystem::path& file, const Key& key) {
-  const auto failed = [&](const char* what) {
-    return fail(ErrorCode::kInternal, std::string(what) + " " + file.string() + ": " + std::strerror(errno));
-  };
-  const std::string temporary = file.string() + ".tmp";
-  ::unlink(temporary.c_str());
-  const int descriptor = ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-  if (descriptor < 0) return failed("cannot create");
-  const bool written = ::write(descriptor, key.data(), key.size()) == static_cast<ssize_t>(key.size());
-  const bool synced = ::fsync(descriptor) == 0;
-  ::close(descriptor);
-  if (!written || !synced) return failed("cannot write");
-  if (::rename(temporary.c_str(), file.c_str()) != 0) return failed("cannot rename");
-  return {};
+  return write_privately(file, {reinterpret_cast<const char*>(key.data()), key.size()});
 }
 
 Result<Key> make_key(const std::filesystem::path& file) {

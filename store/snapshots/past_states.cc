@@ -7,7 +7,7 @@
 #include <system_error>
 #include <utility>
 
-#include "store/snapshots/durable_file.h"
+#include "store/os/durable_file.h"
 #include "store/snapshots/recovery.h"
 #include "store/snapshots/snapshot_codec.h"
 

@@ -5,7 +5,7 @@
 #include <system_error>
 #include <utility>
 
-#include "store/snapshots/durable_file.h"
+#include "store/os/durable_file.h"
 
 namespace esaas::store {
 namespace {

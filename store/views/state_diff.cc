@@ -362,14 +362,6 @@ Diff diff(const state::FleetState& before, const state::FleetState& after, const
   return fleet.take();
 }
 
-void append_differences(const state::Cluster* before, const state::Cluster* after, std::vector<Difference>& out) {
-  if (before == nullptr && after == nullptr) return;
-  const state::Cluster& any = after != nullptr ? *after : *before;
-  Difference subject = subject_of("cluster", any.tenant(), any.name());
-  subject.name = any.name();
-  compare(before, after, subject, out);
-}
-
 std::string to_text(const Difference& difference) {
   const std::string what = difference.path.empty()
                                ? difference.object + (difference.name.empty() ? "" : " " + difference.name)

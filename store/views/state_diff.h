@@ -43,9 +43,6 @@ struct Diff {
 /// What is secret (the hash of a token) shows that it changed, and not how.
 Diff diff(const state::FleetState& before, const state::FleetState& after, const DiffQuery& query = {});
 
-/// Of two clusters of one name; either may be null. Appends.
-void append_differences(const state::Cluster* before, const state::Cluster* after, std::vector<Difference>& out);
-
 /// "nodes[data-0].task.state: staging -> running" and so on: one line, shortened.
 std::string to_text(const Difference& difference);
 

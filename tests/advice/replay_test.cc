@@ -5,11 +5,11 @@
 
 #include <boost/json/serialize.hpp>
 
-#include "api/cli/advice_replay.h"
-#include "store/log/memory_event_log.h"
+#include "api/cli/monitoring/advice_replay.h"
 #include "store/log/record_codec.h"
 #include "tests/advice/patient.h"
 #include "tests/store/log_fixture.h"
+#include "tests/store/memory_event_log.h"
 #include "tests/support/source_dir.h"
 
 namespace esaas::advice {
@@ -71,7 +71,9 @@ TEST(AdviceReplay, JudgesInspectionsByTheStateOfTheirTime) {
     ASSERT_TRUE(history->add_inspection(id, kNoon + after, encode(patient.seen)));
   }
   const auto episodes =
-      api::replay_advice(log, history.get(), story.state.head, {"search", id, Time{}, kNoon + 14h}).value().episodes;
+      monitor::replay_advice(log, history.get(), story.state.head, {"search", id, Time{}, kNoon + 14h})
+          .value()
+          .episodes;
   ASSERT_EQ(episodes.size(), 2U);
   EXPECT_EQ(episodes[0].check, "replicas_exceed_nodes");
   EXPECT_TRUE(episodes[0].from == kNoon + 1h && episodes[0].until == kNoon + 3h && episodes[0].ended_by_change);
@@ -92,8 +94,8 @@ TEST(AdviceReplay, TakesFewerStepsWhereThereAreManyIndices) {
   const std::string directory = ::testing::TempDir() + "advice-steps-" + std::to_string(getpid());
   auto history = store::History::open(directory, std::chrono::days{36'500}).value();
   const auto examinations = [&] {
-    const api::AdviceRange range{"search", id, kNoon, kNoon + std::chrono::days{30}};
-    return api::replay_advice(log, history.get(), story.state.head, range).value().examinations;
+    const monitor::AdviceRange range{"search", id, kNoon, kNoon + std::chrono::days{30}};
+    return monitor::replay_advice(log, history.get(), story.state.head, range).value().examinations;
   };
   EXPECT_GE(examinations(), 500U);
   Inspection seen{.at = kNoon, .parts = kIndices};
@@ -110,8 +112,8 @@ TEST(AdviceReplay, PricesAreThoseInForce) {
   list.set_minor_digits(2);
   list.set_effective_at_us(to_us(kNoon));
   list.mutable_prices()->set_cluster_hour_nanos(10'000'000);
-  EXPECT_FALSE(api::advice_prices(head, "shop", kNoon - 1h).monthly_cost);
-  EXPECT_EQ(api::advice_prices(head, "shop", kNoon).monthly_cost(Patient().cluster()), 7.3);
+  EXPECT_FALSE(monitor::advice_prices(head, "shop", kNoon - 1h).monthly_cost);
+  EXPECT_EQ(monitor::advice_prices(head, "shop", kNoon).monthly_cost(Patient().cluster()), 7.3);
 }
 
 TEST(AdviceReplay, StoredLogsHaveNoFalseAlarm) {

@@ -1,6 +1,6 @@
 // Backups as they are asked for over HTTP, taken by the keeper of a real log.
 
-#include "api/serve/backup_keeper.h"
+#include "reconcilers/runtime/jobs/backup_keeper.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -25,11 +25,11 @@ using ::testing::SizeIs;
 using Kind = event::Event::PayloadCase;
 
 /// The API is there before the keeper, which needs its front.
-struct Forwarding final : BackupService {
-  BackupService* keeper = nullptr;
+struct Forwarding final : jobs::BackupService {
+  jobs::BackupService* keeper = nullptr;
   [[nodiscard]] Result<void> check(const std::string& name) const override { return keeper->check(name); }
   void look() override { keeper->look(); }
-  [[nodiscard]] BackupStatus status() const override { return keeper->status(); }
+  [[nodiscard]] jobs::BackupStatus status() const override { return keeper->status(); }
 };
 
 class BackupKeeperTest : public ::testing::Test {
@@ -40,19 +40,20 @@ class BackupKeeperTest : public ::testing::Test {
     EXPECT_TRUE(log_->append(samples_.batch(500)));
   }
 
-  void begin(config::BackupConfig plan) {
+  void begin(jobs::BackupConfig plan) {
     plan.folder = folder();
     begin_with(plan);
   }
-  void begin_with(const config::BackupConfig& plan) {
-    keeper_.emplace(plan, BackupGround{.front = api_.front,
-                                       .log = *log_,
-                                       .secrets = *secrets_,
-                                       .now = [this] { return now(); },
-                                       .check_room = [this]() -> Result<void> {
-                                         if (has_room_) return {};
-                                         return fail(ErrorCode::kResourceExhausted, "no room", "", "backup_free_space");
-                                       }});
+  void begin_with(const jobs::BackupConfig& plan) {
+    keeper_.emplace(plan, jobs::BackupGround{.front = api_.front,
+                                             .log = *log_,
+                                             .secrets = *secrets_,
+                                             .now = [this] { return now(); },
+                                             .check_room = [this]() -> Result<void> {
+                                               if (has_room_) return {};
+                                               return fail(ErrorCode::kResourceExhausted, "no room", "",
+                                                           "backup_free_space");
+                                             }});
     forwarding_.keeper = &*keeper_;
   }
   Time now() {
@@ -69,8 +70,8 @@ class BackupKeeperTest : public ::testing::Test {
   }
   [[nodiscard]] std::filesystem::path folder() const { return home_.path() / "backups"; }
 
-  BackupStatus wait_until(const std::function<bool(const BackupStatus&)>& condition) {
-    BackupStatus status;
+  jobs::BackupStatus wait_until(const std::function<bool(const jobs::BackupStatus&)>& condition) {
+    jobs::BackupStatus status;
     for (int i = 0; i < 3'000; ++i) {
       status = keeper_->status();
       if (condition(status)) return status;
@@ -79,11 +80,11 @@ class BackupKeeperTest : public ::testing::Test {
     ADD_FAILURE() << "not within 30 s";
     return status;
   }
-  BackupStatus wait_until_idle(std::size_t backups) {
-    return wait_until([&](const BackupStatus& s) { return s.under_way.empty() && s.backups.size() == backups; });
+  jobs::BackupStatus wait_until_idle(std::size_t backups) {
+    return wait_until([&](const jobs::BackupStatus& s) { return s.under_way.empty() && s.backups.size() == backups; });
   }
-  BackupStatus wait_until_failed() {
-    return wait_until([](const BackupStatus& s) { return !s.failed.empty(); });
+  jobs::BackupStatus wait_until_failed() {
+    return wait_until([](const jobs::BackupStatus& s) { return !s.failed.empty(); });
   }
 
   TestResponse ask(const std::string& body, const std::string& key = "") {
@@ -127,12 +128,12 @@ class BackupKeeperTest : public ::testing::Test {
   Forwarding forwarding_;
   TestApi api_{{}, 1, &forwarding_};
   std::unique_ptr<TestClient> client_ = api_.connect();
-  std::optional<BackupKeeper> keeper_;  // before what it uses goes
+  std::optional<jobs::BackupKeeper> keeper_;  // before what it uses goes
 };
 
 /// So slow that it takes minutes.
-config::BackupConfig slow() {
-  config::BackupConfig plan;
+jobs::BackupConfig slow() {
+  jobs::BackupConfig plan;
   plan.kib_per_second_max = 1;
   return plan;
 }
@@ -306,11 +307,11 @@ TEST_F(BackupKeeperTest, NoneIsBegunThatHasNoRoom) {
 }
 
 TEST_F(BackupKeeperTest, TakesThemByThePeriodAndKeepsTheNewest) {
-  const config::BackupConfig plan{.folder = {}, .period = 60s, .keep = 2, .with_secrets = false};
+  const jobs::BackupConfig plan{.folder = {}, .period = 60s, .keep = 2, .with_secrets = false};
   begin(plan);
   std::string newest;
   for (int i = 0; i < 4; ++i) {
-    const auto status = wait_until([&](const BackupStatus& s) {
+    const auto status = wait_until([&](const jobs::BackupStatus& s) {
       return s.under_way.empty() && !s.backups.empty() && s.backups.back().name != newest;
     });
     newest = status.backups.back().name;
@@ -335,7 +336,8 @@ TEST_F(BackupKeeperTest, WhatAnotherInstallationKeepsThereIsNeitherDeletedNorTak
   begin({.folder = {}, .period = 60s, .keep = 1, .with_secrets = false});
   wait_until_idle(3);
   now_us_ += 61'000'000;
-  wait_until([&](const BackupStatus& s) { return s.under_way.empty() && logged(Kind::kBackupTaken).size() == 2; });
+  wait_until(
+      [&](const jobs::BackupStatus& s) { return s.under_way.empty() && logged(Kind::kBackupTaken).size() == 2; });
   const auto listed = client_->request("GET", "/v1/backups").json().at("items").as_array();
   ASSERT_EQ(listed.size(), 3U);
   EXPECT_EQ(listed.at(0).at("name").as_string(), "theirs-1");
@@ -345,7 +347,7 @@ TEST_F(BackupKeeperTest, WhatAnotherInstallationKeepsThereIsNeitherDeletedNorTak
 
 TEST_F(BackupKeeperTest, OneThatFailsByThePlanIsTriedOnceAPeriodAlsoOverRestarts) {
   std::ofstream(folder()) << "no folder";
-  const config::BackupConfig plan{.folder = {}, .period = 60s, .keep = 2, .with_secrets = false};
+  const jobs::BackupConfig plan{.folder = {}, .period = 60s, .keep = 2, .with_secrets = false};
   begin(plan);
   const auto status = wait_until_failed();
   EXPECT_EQ(status.failed_seq, logged(Kind::kBackupIntended).front().seq());
@@ -360,7 +362,7 @@ TEST_F(BackupKeeperTest, OneThatFailsByThePlanIsTriedOnceAPeriodAlsoOverRestarts
   let_it_look();
   EXPECT_THAT(logged(Kind::kBackupIntended), SizeIs(1));
   now_us_ += 1'000'000;
-  wait_until([&](const BackupStatus&) { return logged(Kind::kBackupFailed).size() == 2; });
+  wait_until([&](const jobs::BackupStatus&) { return logged(Kind::kBackupFailed).size() == 2; });
   EXPECT_THAT(logged(Kind::kBackupIntended), SizeIs(2));
 }
 
@@ -370,7 +372,7 @@ TEST_F(BackupKeeperTest, DoesNotPressAControllerThatIsFull) {
   const std::size_t before = api_.front.submissions_seen();
   const auto began = std::chrono::steady_clock::now();
   begin({});
-  wait_until([](const BackupStatus& s) { return s.backups.size() == 1; });
+  wait_until([](const jobs::BackupStatus& s) { return s.backups.size() == 1; });
   const auto asked = [&] { return api_.front.submissions_seen() - before; };
   for (std::size_t times = 1; times <= 10; ++times) {
     ASSERT_TRUE(test::eventually([&] { return asked() >= times; }));

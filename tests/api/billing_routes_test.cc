@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <thread>
 
-#include "api/http/target.h"
-#include "api/routes/invoice_turn.h"
+#include "api/routes/billing/invoice_turn.h"
+#include "core/base/url.h"
 #include "tests/api/test_api.h"
 
 namespace esaas::api {
@@ -125,7 +125,7 @@ TEST_F(BillingRoutes, GiveListsInPages) {
     std::string cursor;
     do {
       const auto page =
-          client_->request("GET", path + "?limit=1" + (cursor.empty() ? "" : "&cursor=" + http::percent_encode(cursor)))
+          client_->request("GET", path + "?limit=1" + (cursor.empty() ? "" : "&cursor=" + percent_encode(cursor)))
               .json();
       ASSERT_LE(page.at("items").as_array().size(), 1U);
       for (const auto& item : page.at("items").as_array()) pages.push_back(item);

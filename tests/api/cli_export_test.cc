@@ -13,11 +13,11 @@
 
 #include "api/cli/cli.h"
 #include "api/cli/output.h"
-#include "api/config/layout.h"
 #include "core/base/proto_json.h"
 #include "core/billing/month.h"
 #include "store/billing/invoice.h"
 #include "store/export/zstd_frames.h"
+#include "store/layout.h"
 #include "store/log/rocksdb_event_log.h"
 #include "tests/api/run_words.h"
 #include "tests/api/test_api.h"
@@ -204,8 +204,8 @@ TEST_F(CliExport, BillsAreShownInTheTerminal) {
 class CliBillVerify : public Folder {
  protected:
   void SetUp() override {
-    fs::create_directories(config::log_directory(folder_));
-    const auto log = *store::open_rocksdb_log({.directory = config::log_directory(folder_)});
+    fs::create_directories(store::log_directory(folder_));
+    const auto log = *store::open_rocksdb_log({.directory = store::log_directory(folder_)});
     store::testing::StretchedLog fleet(*log, 5, 10, 2'000);
     fleet.grow(300);
     fleet.publish(700'000'001);
@@ -263,7 +263,7 @@ TEST_F(CliBillVerify, DerivesAnInvoiceFromExportsOfTheLogAlone) {
   const auto whole = exported("whole", 1, end);
   const auto first = exported("first", 1, 1'000);
   const auto second = exported("second", 1'001, end);
-  fs::rename(config::log_directory(folder_), folder_ / "gone");
+  fs::rename(store::log_directory(folder_), folder_ / "gone");
   fs::create_directory(folder_ / "tmp");
   ::setenv("TMPDIR", (folder_ / "tmp").c_str(), 1);
   const auto right = verify_exports({invoice_.id()}, {whole});

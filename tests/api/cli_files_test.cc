@@ -8,9 +8,9 @@
 #include <filesystem>
 #include <fstream>
 
+#include "api/cli/clusters/settings_text.h"
 #include "api/cli/data_file.h"
 #include "api/cli/output.h"
-#include "api/cli/settings_text.h"
 #include "api/cli/yaml_text.h"
 #include "tests/api/cli_files.h"
 #include "tests/store/temp_directory.h"

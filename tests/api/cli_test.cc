@@ -466,11 +466,11 @@ TEST(CommandLine, MistakesAreNamedWithWhatWasMeant) {
 TEST(Server, AddressesAreParsed) {
   const auto plain = parse_server("http://127.0.0.1:9080/");
   ASSERT_TRUE(plain.has_value());
-  EXPECT_EQ(plain->host + "|" + plain->port, "127.0.0.1|9080");
+  EXPECT_EQ(plain->host + "|" + std::to_string(plain->port), "127.0.0.1|9080");
   const auto six = parse_server("https://[::1]:8443");
   ASSERT_TRUE(six.has_value());
-  EXPECT_EQ(six->host + "|" + six->port, "::1|8443");
-  EXPECT_EQ(parse_server("https://api.example")->port, "443");
+  EXPECT_EQ(six->host + "|" + std::to_string(six->port), "::1|8443");
+  EXPECT_EQ(parse_server("https://api.example")->port, 443);
   for (const char* bad : {"", "127.0.0.1:9080", "ftp://x", "http://", "http://x:y", "http://x:", "http://x:1/path"}) {
     EXPECT_FALSE(parse_server(bad).has_value()) << bad;
   }

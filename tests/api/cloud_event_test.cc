@@ -5,7 +5,7 @@
 #include "api/routes/present.h"
 #include "api/serve/sinks.h"
 #include "core/events/event.pb.h"
-#include "store/log/memory_event_log.h"
+#include "tests/store/memory_event_log.h"
 
 namespace esaas::api {
 namespace {

@@ -2,6 +2,7 @@
 #include <boost/json/array.hpp>
 #include <boost/json/serialize.hpp>
 
+#include "core/base/url.h"
 #include "tests/api/test_api.h"
 
 namespace esaas::api {
@@ -89,7 +90,7 @@ TEST(ClusterRoutes, EveryChangeHasItsPath) {
   EXPECT_EQ(nodes.at("items").as_array().size(), 2U);
   EXPECT_EQ(boost::json::serialize(nodes.at("items").as_array()[0].at("roles")), R"(["master","data"])");
   ASSERT_TRUE(nodes.contains("next_cursor"));
-  const auto cursor = http::percent_encode(std::string(nodes.at("next_cursor").as_string()));
+  const auto cursor = percent_encode(std::string(nodes.at("next_cursor").as_string()));
   EXPECT_EQ(client->request("GET", "/v1/nodes?cluster=search&cursor=" + cursor).json().at("items").as_array().size(),
             1U);
 }

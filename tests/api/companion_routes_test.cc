@@ -4,7 +4,7 @@
 #include <boost/json/array.hpp>
 
 #include "core/state/fleet_state.h"
-#include "reconcilers/effects/haproxy/runtime.h"
+#include "reconcilers/companions/haproxy/runtime.h"
 #include "tests/api/test_api.h"
 
 namespace esaas::api {

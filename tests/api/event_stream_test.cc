@@ -8,8 +8,8 @@
 #include <thread>
 #include <vector>
 
-#include "api/routes/event_stream.h"
-#include "api/routes/recent_event.h"
+#include "api/routes/log/event_stream.h"
+#include "api/routes/log/recent_event.h"
 #include "tests/api/test_api.h"
 
 namespace esaas::api {

@@ -17,8 +17,8 @@
 #include "core/events/event.pb.h"
 #include "core/state/fleet_state.h"
 #include "reconcilers/loop/front.h"
-#include "store/log/memory_event_log.h"
 #include "tests/api/fake_secrets.h"
+#include "tests/store/memory_event_log.h"
 
 namespace esaas::api {
 

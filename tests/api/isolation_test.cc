@@ -9,13 +9,15 @@
 #include <future>
 
 #include "api/http/shard.h"
-#include "api/routes/findings.h"
-#include "api/routes/firewall_table.h"
+#include "api/routes/fleet/secret_files.h"
 #include "api/routes/read_pool.h"
-#include "api/routes/secret_files.h"
-#include "api/routes/service_findings.h"
 #include "api/routes/submit.h"
 #include "core/base/redaction.h"
+#include "reconcilers/reports/findings.h"
+#include "reconcilers/reports/service_findings.h"
+#include "reconcilers/runtime/firewall/firewall_table.h"
+#include "reconcilers/runtime/ha/findings.h"
+#include "reconcilers/runtime/jobs/backup_service.h"
 #include "tests/api/fake_front.h"
 
 namespace esaas::api {
@@ -61,14 +63,14 @@ TEST(FirewallTable, ATaskReachesItsClusterWhatThatFollowsAndItsTenantsProxies) {
   front.clusters = {cluster_at("old", "a", "one", 10, "following { source: 'new' }"), cluster_at("new", "a", "two", 20),
                     cluster_at("other", "a", "three", 30),
                     cluster_at("safe", "b", "one", 40, "spec { security: true }")};
-  FirewallTable table;
+  reports::FirewallTable table;
   table.read(front, "two", std::nullopt);
   const auto of_one = table.read(front, "one", kTestNow);
   ASSERT_EQ(of_one.size(), 2U);
-  const ClusterDoors& old = of_one.at("old");
+  const reports::ClusterDoors& old = of_one.at("old");
   EXPECT_EQ(old.reachable.size(), 9U);
   EXPECT_TRUE(old.reachable.contains({"two", 20}) && old.reachable.contains({"three", 32}));
-  EXPECT_THAT(old.guarded, ElementsAre(Door{"one", 10}, Door{"one", 11}));
+  EXPECT_THAT(old.guarded, ElementsAre(reports::Door{"one", 10}, reports::Door{"one", 11}));
   EXPECT_THAT(old.peers, ElementsAre("one", "two"));
   EXPECT_NE(of_one.at("safe").group, old.group);
   EXPECT_EQ(of_one.at("safe").reachable.size(), 4U);
@@ -87,9 +89,10 @@ TEST(Findings, NameTheCommandsThatMakeAnOlderClusterSafe) {
       .operations = {}};
   loop::ControllerStatus status;
   status.log_writable = status.mesos_connected = true;
-  const auto remedies = [&](const api::Setup& setup) {
+  const auto remedies = [&](const reports::Setup& setup) {
     std::vector<std::string> all;
-    for (const Finding& one : findings_of(setup, fleet, status, [](const std::string&) { return true; }))
+    for (const reports::Finding& one :
+         reports::findings_of(setup, fleet, status, [](const std::string&) { return true; }))
       all.push_back(one.remedy);
     return all;
   };
@@ -99,20 +102,20 @@ TEST(Findings, NameTheCommandsThatMakeAnOlderClusterSafe) {
               ElementsAre("esaas cluster restart old; esaas cluster restart old --group proxy", unset));
 }
 
-std::vector<std::string> checks_of(const std::vector<Finding>& findings) {
+std::vector<std::string> checks_of(const std::vector<reports::Finding>& findings) {
   std::vector<std::string> checks;
-  for (const Finding& one : findings) checks.push_back(one.check);
+  for (const reports::Finding& one : findings) checks.push_back(one.check);
   return checks;
 }
 
-mesos::AgentSetup safe_agent(const char* hostname) {
+loop::AgentSetup safe_agent(const char* hostname) {
   return {.hostname = hostname, .limits_cpu = true, .limits_memory = true, .limits_disk = true, .authenticates = true};
 }
 
 TEST(Findings, NameTheAgentsWithEachFault) {
-  mesos::Survey survey{.master = mesos::MasterSetup{true, true},
-                       .agents = {{"1", safe_agent("one")}, {"2", safe_agent("two")}}};
-  std::vector<Finding> findings;
+  loop::Survey survey{.master = loop::MasterSetup{true, true},
+                      .agents = {{"1", safe_agent("one")}, {"2", safe_agent("two")}}};
+  std::vector<reports::Finding> findings;
   add_mesos_findings({}, survey, findings);
   EXPECT_THAT(findings, IsEmpty());
   survey.agents["2"].limits_disk = false;
@@ -126,9 +129,9 @@ TEST(Findings, NameTheAgentsWithEachFault) {
 }
 
 TEST(Findings, WarnOfAgentsThatCannotRunImagesBehindTheFirewall) {
-  mesos::Survey survey{.master = mesos::MasterSetup{true, true}, .agents = {{"1", safe_agent("one")}}};
+  loop::Survey survey{.master = loop::MasterSetup{true, true}, .agents = {{"1", safe_agent("one")}}};
   const auto checks = [&](bool firewall, bool has_images) {
-    std::vector<Finding> findings;
+    std::vector<reports::Finding> findings;
     add_mesos_findings({.isolation = {.firewall = firewall}, .has_images = has_images}, survey, findings);
     return checks_of(findings);
   };
@@ -140,27 +143,27 @@ TEST(Findings, WarnOfAgentsThatCannotRunImagesBehindTheFirewall) {
 }
 
 TEST(Findings, TellOfCertificatesBackupsAndKafka) {
-  std::vector<Finding> findings;
-  const ControllerView standby{.name = "b", .url = {}, .version = {}};
-  add_certificate_finding({.certificate_expires_at = kTestNow + std::chrono::days{31}}, kTestNow, findings);
-  add_backup_finding({}, findings);
-  add_kafka_findings({standby}, findings);
+  std::vector<reports::Finding> findings;
+  const ha::ControllerView standby{.name = "b", .url = {}, .version = {}};
+  reports::add_certificate_finding({.certificate_expires_at = kTestNow + std::chrono::days{31}}, kTestNow, findings);
+  jobs::add_backup_finding({}, findings);
+  ha::add_kafka_findings({standby}, findings);
   EXPECT_THAT(findings, IsEmpty());
-  add_certificate_finding({.certificate_expires_at = kTestNow + std::chrono::days{29}}, kTestNow, findings);
-  BackupStatus backups;
+  reports::add_certificate_finding({.certificate_expires_at = kTestNow + std::chrono::days{29}}, kTestNow, findings);
+  jobs::BackupStatus backups;
   backups.failed = "nightly";
-  add_backup_finding(backups, findings);
-  add_kafka_findings({{.name = "b", .url = {}, .version = {}, .problem = "the topic is shorter", .is_halted = true}},
-                     findings);
+  jobs::add_backup_finding(backups, findings);
+  ha::add_kafka_findings(
+      {{.name = "b", .url = {}, .version = {}, .problem = "the topic is shorter", .is_halted = true}}, findings);
   EXPECT_THAT(checks_of(findings), ElementsAre("certificates", "backups", "kafka", "standby"));
 }
 
 TEST(Gaps, AreWhatAnyTaskOfTheAgentCanExceed) {
   auto cluster = std::make_shared<state::Cluster>(*cluster_at("old", "a", "one", 10));
-  mesos::Survey survey;
+  loop::Survey survey;
   const auto gaps = [&](bool has_firewall) {
-    return gaps_by_agent({.head = {}, .clusters = {cluster}, .operations = {}}, survey,
-                         [&](const std::string&) { return has_firewall; })
+    return reports::gaps_by_agent({.head = {}, .clusters = {cluster}, .operations = {}}, survey,
+                                  [&](const std::string&) { return has_firewall; })
         .at("");
   };
   EXPECT_THAT(gaps(true).kinds, ElementsAre("files", "network", "processes"));
@@ -188,16 +191,16 @@ TEST(Findings, NameTasksThatAreOlderThanTheirLimitsOrOnAnAgentThatIsAway) {
   auto cluster = std::make_shared<state::Cluster>(*cluster_at("old", "a", "one", 10));
   cluster->mutable_nodes(1)->mutable_task()->set_task_id("proxy");
   const loop::Picture fleet{.head = {}, .clusters = {cluster}, .operations = {}};
-  std::vector<Finding> findings;
-  add_task_findings(fleet, {}, findings);
+  std::vector<reports::Finding> findings;
+  reports::add_task_findings(fleet, {}, findings);
   EXPECT_THAT(checks_of(std::exchange(findings, {})), ElementsAre("agents"));
-  mesos::Survey survey{.agents = {{"", safe_agent("one")}}};
+  loop::Survey survey{.agents = {{"", safe_agent("one")}}};
   survey.agents[""].beyond_memory_limit = {"proxy"};
-  add_task_findings(fleet, survey, findings);
+  reports::add_task_findings(fleet, survey, findings);
   ASSERT_EQ(findings.size(), 1U);
   EXPECT_EQ(findings[0].remedy, "esaas cluster restart old --group proxy");
   cluster->mutable_nodes(1)->mutable_task()->mutable_inputs()->set_containerizer(model::CONTAINERIZER_DOCKER);
-  EXPECT_THAT(limits_that_came_later(cluster->nodes(1), survey), IsEmpty());
+  EXPECT_THAT(reports::limits_that_came_later(cluster->nodes(1), survey), IsEmpty());
 }
 
 TEST(IdempotencyRecord, HasNoHashOfAPassword) {
@@ -214,7 +217,7 @@ boost::asio::awaitable<void> read_as(ReadPool& pool, std::shared_ptr<http::Excha
 TEST(ReadPool, ATenantsSlowReadsLeaveAThreadToTheOthers) {
   http::Shard shard;
   const http::Limits limits;
-  ReadPool pool(2);
+  ReadPool pool("test", 2);
   std::promise<void> b_has_read;
   const std::shared_future<void> done = b_has_read.get_future();
   for (const std::string tenant : {"a", "a", "a", "b"}) {

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "api/http/target.h"
+#include "core/base/url.h"
 #include "tests/api/test_api.h"
 
 namespace esaas::api {
@@ -105,7 +105,7 @@ TEST_F(KeepingRoutes, WhatTheFleetKeepsIsListedInPages) {
     }
     const auto* cursor = page.if_contains("next_cursor");
     ASSERT_EQ(cursor != nullptr, pages == 0);
-    if (cursor != nullptr) target += "&cursor=" + http::percent_encode(cursor->as_string());
+    if (cursor != nullptr) target += "&cursor=" + percent_encode(cursor->as_string());
   }
   EXPECT_EQ(names, (std::vector<std::string>{"volume-1", "volume-2", "volume-3"}));
 }

@@ -1,7 +1,7 @@
 // A machine whose clock is set, wrongly and back, while clusters come and go: all that the log tells has lasted as long
 // as it did, and happened when it did as soon as the clock is right.
 
-#include "api/serve/life_clock.h"
+#include "reconcilers/runtime/host/life_clock.h"
 
 #include <gtest/gtest.h>
 
@@ -13,8 +13,8 @@
 #include "core/events/event.pb.h"
 #include "core/state/fleet_state.h"
 #include "store/log/clock_corrections.h"
-#include "store/log/memory_event_log.h"
 #include "store/views/usage_view.h"
+#include "tests/store/memory_event_log.h"
 
 namespace esaas::api {
 namespace {
@@ -35,7 +35,7 @@ class Machine {
   }
   void set_clock(Duration wrong_by) { wrong_by_ = wrong_by; }
   void start() {
-    const LifeClock& life = life_.emplace(state_.head, reading());
+    const loop::LifeClock& life = life_.emplace(state_.head, reading());
     event::Event event;
     *event.mutable_controller_started()->mutable_clock() = life.told();
     append(std::move(event));
@@ -87,7 +87,7 @@ class Machine {
     return all;
   }
   [[nodiscard]] const state::FleetState& state() const { return state_; }
-  [[nodiscard]] const LifeClock& life() const { return *life_; }
+  [[nodiscard]] const loop::LifeClock& life() const { return *life_; }
 
  private:
   [[nodiscard]] state::ClockReading reading() const { return {boot_, truth_ + wrong_by_, steady_}; }
@@ -104,7 +104,7 @@ class Machine {
 
   store::MemoryEventLog log_;
   state::FleetState state_;
-  std::optional<LifeClock> life_;
+  std::optional<loop::LifeClock> life_;
   Time truth_ = *parse_rfc3339("2026-12-01T12:00:00Z");
   Duration steady_ = hours(3);
   std::string boot_ = "boot";
@@ -256,8 +256,8 @@ TEST_P(ManySteps, ChangeNoDuration) {
 INSTANTIATE_TEST_SUITE_P(Seeds, ManySteps, ::testing::Range(1U, 21U));
 
 TEST(ReadClocks, GoOnTogether) {
-  const state::ClockReading one = read_clocks();
-  const state::ClockReading other = read_clocks();
+  const state::ClockReading one = loop::read_clocks();
+  const state::ClockReading other = loop::read_clocks();
   EXPECT_EQ(one.boot, other.boot);
   EXPECT_GE(other.steady, one.steady);
   EXPECT_GT(one.boot.size(), 36U) << one.boot;

@@ -12,7 +12,6 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 
-#include "api/config/layout.h"
 #include "api/serve/controller_life.h"
 #include "api/serve/failed_commit.h"
 #include "api/serve/reading_life.h"
@@ -20,6 +19,7 @@
 #include "core/base/time.h"
 #include "core/events/codec.h"
 #include "core/events/event.pb.h"
+#include "store/layout.h"
 #include "store/log/free_space.h"
 #include "store/log/rocksdb_event_log.h"
 #include "tests/api/test_client.h"
@@ -55,7 +55,7 @@ class Lives : public ::testing::Test {
   TestResponse ask(const std::string& method, const std::string& target, const std::string& body = {},
                    const std::string& key = {}) {
     TestClient client(config_.http.port);
-    std::ifstream(config::admin_token_file(config_.data_dir)) >> client.token;
+    std::ifstream(store::admin_token_file(config_.data_dir)) >> client.token;
     const TestClient::Headers headers{{"Idempotency-Key", key}};
     return client.request(method, target, body, key.empty() ? TestClient::Headers{} : headers);
   }
@@ -118,7 +118,7 @@ TEST_F(Lives, ATaskUserIsRefusedThatIsNotTheFrameworks) {
     EXPECT_TRUE(life.start()) << "no framework yet: nothing belongs to anybody";
   }
   {
-    const auto log = store::open_rocksdb_log({.directory = config::log_directory(config_.data_dir)});
+    const auto log = store::open_rocksdb_log({.directory = store::log_directory(config_.data_dir)});
     ASSERT_TRUE(log);
     event::Event event;
     event.set_seq((*log)->last_seq() + 1);

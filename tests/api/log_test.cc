@@ -1,8 +1,8 @@
-#include "api/logging/log.h"
+#include "reconcilers/runtime/logging/log.h"
 
 #include <gtest/gtest.h>
 
-namespace esaas::api::log {
+namespace esaas::log {
 namespace {
 
 TEST(Log, TextQuotesWhatCouldPassForAnotherFieldOrLine) {
@@ -22,4 +22,4 @@ TEST(Log, LevelsHaveNames) {
 }
 
 }  // namespace
-}  // namespace esaas::api::log
+}  // namespace esaas::log

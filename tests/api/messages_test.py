@@ -10,9 +10,13 @@ from pathlib import Path
 
 TOP = Path(__file__).resolve().parents[2]
 MESSAGES = TOP / "api/messages"
-SPEAKING = ["api/auth", "api/routes", "api/serve/setup_findings.cc", "core", "reconcilers", "store/billing", "store/views"]
-SILENT = ["reconcilers/embedded", "reconcilers/loop/standby", "reconcilers/confinement",
-          *(f"reconcilers/effects/{name}" for name in ("companion", "elasticsearch", "haproxy", "http", "kafka", "kibana", "mesos", "tls"))]
+SPEAKING = ["api/auth", "api/routes", "api/serve/setup_findings.cc", "core", "reconcilers", "store/billing", "store/views",
+            "reconcilers/runtime/ha/findings.h", "reconcilers/runtime/jobs/backup_service.h", "reconcilers/runtime/monitor/advice_history.cc"]
+# Of those folders; a file that SPEAKING names is read all the same.
+SILENT = ["api/routes/controllers/forwarding", "api/routes/controllers/peer_service",
+          *(f"reconcilers/{name}" for name in ("companions", "confinement", "engines/launch", "engines/rest")),
+          *(f"reconcilers/mesos/{name}" for name in ("client", "embedded", "endpoint", "master_address", "protocol")),
+          *(f"reconcilers/runtime/{name}" for name in ("clients", "ha", "host/life_clock", "http", "jobs", "kafka", "logging", "monitor", "tls"))]
 LITERAL = r'"((?:[^"\\\n]|\\.)*)"'
 TOKEN = re.compile(rf"""//[^\n]*|R"(\w*)\(.*?\)\1"|'(?:[^'\\\n]|\\.)'|ESAAS_ASSERT\(.*?\);|(?P<text>(?:{LITERAL}\s*)+)""", re.S)
 WORDS = re.compile(r"[a-z]+,? [a-z]+,? [a-z]+", re.I)
@@ -45,7 +49,7 @@ def missing_phrases(folders):
     for folder in folders:
         for source in [TOP / folder] if (TOP / folder).is_file() else sorted((TOP / folder).rglob("*")):
             name = str(source.relative_to(TOP))
-            if source.suffix in (".cc", ".h") and name not in unshown and not name.startswith(tuple(SILENT)):
+            if source.suffix in (".cc", ".h") and name not in unshown and (name == folder or not name.startswith(tuple(SILENT))):
                 yield from (f"{name}: {one}" for one in phrases_of(source) if one not in known and f"{name}: {one}" not in unshown)
 
 

@@ -3,8 +3,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "api/monitor/alertmanager.h"
-#include "api/monitor/failed_operations.h"
+#include "reconcilers/runtime/monitor/alertmanager.h"
+#include "reconcilers/runtime/monitor/failed_operations.h"
 #include "tests/api/test_api.h"
 
 namespace esaas::api {
@@ -120,7 +120,7 @@ TEST_F(MonitoringRoutes, AlertmanagerGetsOurSilencesAndKeepsThoseOfOthers) {
   send("PUT", "/silences/CpuHigh", R"({"for_s":"10m","reason":"load test"})");
   json::array listed;
   listed.push_back(json::object{{"id", "theirs"}, {"createdBy", "somebody"}});
-  const auto requests = [&] { return silence_requests(api_.front.picture(), listed, kTestNow); };
+  const auto requests = [&] { return monitor::silence_requests(api_.front.picture(), listed, kTestNow); };
   ASSERT_EQ(requests().size(), 1U);
   listed.emplace_back(json::parse(requests()[0].body)).as_object()["id"] = "ours";
   EXPECT_TRUE(requests().empty());
@@ -131,7 +131,7 @@ TEST_F(MonitoringRoutes, AlertmanagerGetsOurSilencesAndKeepsThoseOfOthers) {
 
 TEST_F(MonitoringRoutes, ASilenceOfTheControllerMutesNoOtherSystemsJob) {
   ASSERT_LT(client_->request("PUT", "/v1/silences/InstanceDown", R"({"for_s":"10m","reason":"reboot"})").status, 300U);
-  const auto requests = silence_requests(api_.front.picture(), json::array(), kTestNow);
+  const auto requests = monitor::silence_requests(api_.front.picture(), json::array(), kTestNow);
   ASSERT_EQ(requests.size(), 1U);
   EXPECT_EQ(json::parse(requests[0].body).at("matchers").at(1),
             json::parse(R"({"name":"job","value":"|esaas|esaas-clusters","isRegex":true,"isEqual":true})"));
@@ -183,7 +183,7 @@ TEST_F(MonitoringRoutes, TheTraceOfAnAlertHasTheScalingThatAnsweredIt) {
 TEST_F(MonitoringRoutes, AFailedOperationIsCountedOnce) {
   api_.finish("old", api_.create_cluster("old").operation_id, model::OPERATION_STATUS_FAILED);
   const std::string open = api_.create_cluster("slow").operation_id;
-  FailedOperations failed;
+  monitor::FailedOperations failed;
   const auto look = [&] { return *failed.look(api_.front.picture(), api_.front.log); };
   EXPECT_TRUE(look().empty());
   api_.finish("quick", api_.create_cluster("quick").operation_id, model::OPERATION_STATUS_FAILED);

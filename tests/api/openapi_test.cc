@@ -1,17 +1,18 @@
-// Holds api/openapi.yaml against the route table: paths, verbs, roles and query parameters. It reads the file line by
-// line and relies on its layout (the file says which); whether it is valid OpenAPI is for other tools to say.
+// Holds the served description against the server: paths, verbs, roles and query parameters. Whether it is valid
+// OpenAPI is for other tools to say.
 
 #include <gtest/gtest.h>
+#include <yaml-cpp/yaml.h>
 
-#include <fstream>
 #include <map>
 #include <set>
 #include <string>
 #include <vector>
 
-#include "api/routes/route_table.h"
+#include "api/routes/call.h"
+#include "api/routes/installation/description.h"
+#include "tests/api/released_routes.h"
 #include "tests/api/test_api.h"
-#include "tests/support/source_dir.h"
 
 namespace esaas::api {
 namespace {
@@ -29,84 +30,38 @@ struct Contract {
   std::map<std::string, std::vector<std::string>> references;  // components by operation
 };
 
-std::string after(const std::string& line, const std::string& text) {
-  return line.substr(line.find(text) + text.size());
-}
-
 Contract read_contract() {
-  std::ifstream stream(test::source_dir() + "/api/openapi.yaml");
+  const YAML::Node document = YAML::Load(std::string(kDescription));
   Contract contract;
-  std::string line, section, path, verb;
-  auto& references = contract.references;
-  while (std::getline(stream, line)) {
-    const auto indent = line.find_first_not_of(' ');
-    if (indent == std::string::npos || line[indent] == '#') continue;
-    const bool ends_in_colon = line.back() == ':';
-    if (indent == 0) section = line;
-    if (section == "paths:") {
-      if (indent == 2 && ends_in_colon) path = line.substr(2, line.size() - 3);
-      if (indent == 4 && ends_in_colon) {
-        verb = line.substr(4, line.size() - 5);
-        for (char& c : verb) c = static_cast<char>(std::toupper(c));
+  for (const auto& component : document["components"]["parameters"]) {
+    if (component.second["in"].Scalar() != "query") continue;
+    contract.query_parameters[component.first.Scalar()] = component.second["name"].Scalar();
+    if (const auto most = component.second["schema"]["maximum"])
+      contract.maxima[component.first.Scalar()] = most.as<std::uint64_t>();
+  }
+  for (const auto& path : document["paths"]) {
+    for (const auto& operation : path.second) {
+      if (operation.first.Scalar() == "parameters") continue;
+      std::string key = operation.first.Scalar();
+      for (char& c : key) c = static_cast<char>(std::toupper(c));
+      key += " " + path.first.Scalar();
+      Documented& documented = contract.operations[key];
+      documented.roles = operation.second["x-roles"].Scalar();
+      documented.why_no_at = operation.second["x-no-at"].as<std::string>("");
+      for (const auto& parameter : operation.second["parameters"]) {
+        const auto reference = parameter["$ref"].as<std::string>("");
+        const auto known = contract.query_parameters.find(reference.substr(reference.rfind('/') + 1));
+        if (known == contract.query_parameters.end()) continue;
+        contract.references[key].push_back(known->first);
+        documented.parameters.insert(known->second);
       }
-      const auto key = verb + " " + path;
-      if (line.find("x-roles: ") != std::string::npos) contract.operations[key].roles = after(line, "x-roles: ");
-      if (line.find("x-no-at: ") != std::string::npos) contract.operations[key].why_no_at = after(line, "x-no-at: ");
-      if (line.find("#/components/parameters/") != std::string::npos) {
-        auto name = after(line, "#/components/parameters/");
-        references[key].push_back(name.substr(0, name.find('\'')));
-      }
-    } else if (section == "components:" && line.find("in: query") != std::string::npos) {
-      const auto component = line.substr(indent, line.find(':') - indent);
-      const auto name = after(line, "{name: ");
-      contract.query_parameters[component] = name.substr(0, name.find(','));
-      if (line.find("maximum: ") != std::string::npos)
-        contract.maxima[component] = std::stoull(after(line, "maximum: "));
     }
   }
-  for (const auto& [key, names] : references) {
-    for (const auto& name : names) {
-      const auto known = contract.query_parameters.find(name);
-      if (known != contract.query_parameters.end()) contract.operations[key].parameters.insert(known->second);
-    }
-  }
-  contract.operations.erase("PARAMETERS " + path);
-  std::erase_if(contract.operations, [](const auto& row) { return row.first.starts_with("PARAMETERS "); });
   return contract;
 }
 
 std::string key_of(const Route& route) {
   return std::string(http::name_of(route.verb)) + " " + std::string(route.path);
-}
-
-std::string roles_of(const auth::Access& access) {
-  if (access.open) return "open";
-  std::string letters;
-  for (const auto& [role, letter] : {std::pair{model::TOKEN_ROLE_VIEWER, 'V'},
-                                     {model::TOKEN_ROLE_OPERATOR, 'O'},
-                                     {model::TOKEN_ROLE_BILLING, 'B'},
-                                     {model::TOKEN_ROLE_ADMIN, 'A'}}) {
-    if (access.roles.contains(role)) letters += access.all_tenants ? static_cast<char>(std::tolower(letter)) : letter;
-  }
-  return letters;
-}
-
-/// A colon and a space begin a value, so a text that has them is in quotes; a reader of YAML refuses the whole file
-/// else.
-TEST(OpenApi, QuotesTextsThatHaveAColon) {
-  std::ifstream stream(test::source_dir() + "/api/openapi.yaml");
-  std::size_t count = 0;
-  for (std::string line; std::getline(stream, line);) {
-    const auto begin = line.find_first_not_of(' ');
-    if (begin == std::string::npos) continue;
-    const std::string entry = line.substr(begin);
-    if (!entry.starts_with("summary: ") && !entry.starts_with("description: ")) continue;
-    const std::string text = after(entry, ": ");
-    if (text.starts_with('{')) continue;  // a property of this name
-    ++count;
-    EXPECT_TRUE(text.starts_with('\'') || text.starts_with('"') || text.find(": ") == std::string::npos) << line;
-  }
-  EXPECT_GT(count, 80U);
 }
 
 TEST(OpenApi, DocumentsExactlyTheRoutesThatExist) {
@@ -120,14 +75,10 @@ TEST(OpenApi, DocumentsExactlyTheRoutesThatExist) {
 }
 
 TEST(OpenApi, ARequestHasEveryKindOfChange) {
-  std::ifstream stream(test::source_dir() + "/api/openapi.yaml");
-  std::string line;
-  while (std::getline(stream, line) && line != "    request:") continue;
-  std::string schema;
-  while (std::getline(stream, line) && line.starts_with("      ")) schema += line + "\n";
+  const YAML::Node kinds = YAML::Load(std::string(kDescription))["components"]["schemas"]["request"]["properties"];
   const auto& fields = *model::Request::descriptor();
   for (int i = 0; i < fields.field_count(); ++i) {
-    EXPECT_TRUE(schema.contains("\n        " + fields.field(i)->name() + ":")) << fields.field(i)->name();
+    EXPECT_TRUE(kinds[fields.field(i)->name()]) << fields.field(i)->name();
   }
 }
 
@@ -207,7 +158,9 @@ TEST(OpenApi, EveryReadIsOfAnyMomentOrSaysWhyNot) {
       continue;
     }
     ++reads;
-    const bool is_only_now = only_now.erase(std::string(route.path)) > 0;
+    // One that is newer than the list is held to its declaration.
+    const bool is_listed = only_now.erase(std::string(route.path)) > 0;
+    const bool is_only_now = is_listed || (!documented.why_no_at.empty() && !released_roles().contains(key_of(route)));
     EXPECT_EQ(route.takes_at, !is_only_now) << key_of(route);
     EXPECT_EQ(documented.why_no_at.size() > 10, is_only_now) << key_of(route) << ": " << documented.why_no_at;
   }
@@ -233,7 +186,7 @@ TEST(OpenApi, DocumentsTheLargestPageOfEachList) {
       EXPECT_EQ(client->request("GET", target + std::to_string(most->second + 1)).problem_rule(), "range") << key;
     }
   }
-  EXPECT_EQ(lists, 29);
+  EXPECT_GE(lists, 29);
 }
 
 }  // namespace

@@ -12,8 +12,8 @@
 #include <string>
 #include <vector>
 
-#include "api/http/target.h"
-#include "api/routes/operation_list.h"
+#include "api/routes/operations/operation_list.h"
+#include "core/base/url.h"
 #include "tests/api/test_api.h"
 
 namespace esaas::api {
@@ -33,7 +33,7 @@ std::vector<Items> pages_of(
   do {
     const char joint = target.find('?') == std::string::npos ? '?' : '&';
     const auto answer =
-        client.request("GET", cursor.empty() ? target : target + joint + "cursor=" + http::percent_encode(cursor));
+        client.request("GET", cursor.empty() ? target : target + joint + "cursor=" + percent_encode(cursor));
     EXPECT_EQ(answer.status, 200U) << answer.body;
     const auto object = answer.json();
     Items& page = pages.emplace_back();

@@ -7,8 +7,8 @@
 
 #include <set>
 
+#include "api/routes/call.h"
 #include "api/routes/present.h"
-#include "api/routes/route_table.h"
 #include "core/base/proto_json.h"
 #include "tests/api/test_api.h"
 

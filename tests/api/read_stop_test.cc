@@ -78,7 +78,7 @@ class ReadStopTest : public ::testing::Test {
   TestApi with_front_;
   http::Limits limits_;
   EndlessLog endless_{with_front_.front.log};
-  ReadPool reads_{1, 2};  // one read runs, and one may wait
+  ReadPool reads_{"test", 1, 2};  // one read runs, and one may wait
   store::StoppableLog log_{endless_, reads_.stop()};
   EventFeed feed_{log_};
   Metrics metrics_{std::make_shared<prometheus::Registry>()};

@@ -2,8 +2,8 @@
 #include <boost/json/array.hpp>
 #include <boost/json/parse.hpp>
 
-#include "api/routes/fleet_gauges.h"
-#include "api/routes/usage_text.h"
+#include "api/routes/billing/usage_text.h"
+#include "api/routes/monitoring/fleet_gauges.h"
 #include "tests/api/test_api.h"
 
 namespace esaas::api {

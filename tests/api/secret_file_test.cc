@@ -1,6 +1,7 @@
 // A secret is the same however an editor saved its file.
 
-#include "api/config/secret_file.h"
+#include "store/os/secret_file.h"
+#include "core/base/text.h"
 
 #include <gtest/gtest.h>
 
@@ -11,7 +12,7 @@ namespace {
 
 Result<std::string> read(const std::string& bytes) {
   std::istringstream stream(bytes);
-  return read_secret(stream, "password.txt", "user");
+  return store::read_secret(stream, "password.txt", "user");
 }
 
 TEST(SecretFile, HoldsTheSameHoweverItWasSaved) {
@@ -21,8 +22,8 @@ TEST(SecretFile, HoldsTheSameHoweverItWasSaved) {
   using namespace std::string_literals;
   EXPECT_EQ(read("\xff\xfes\0\x0a\x4ex\0\r\0\n\0y\0"s), "s\xe4\xb8\x8ax") << "UTF-16, with a line feed's byte";
   EXPECT_EQ(read(" with spaces \n"), " with spaces ");
-  EXPECT_EQ(trimmed(" \ttoken "), "token");
-  EXPECT_EQ(trimmed(" \t"), "");
+  EXPECT_EQ(std::string(trimmed(" \ttoken ")), "token");
+  EXPECT_EQ(std::string(trimmed(" \t")), "");
 }
 
 TEST(SecretFile, SaysWhatIsWrongAndNothingOfTheSecret) {
@@ -36,7 +37,7 @@ TEST(SecretFile, SaysWhatIsWrongAndNothingOfTheSecret) {
     EXPECT_EQ(secret.error().detail, what);
     EXPECT_EQ(secret.error().field, "user");
   }
-  EXPECT_EQ(read_secret("/nowhere/token").error().detail, "/nowhere/token cannot be read");
+  EXPECT_EQ(store::read_secret("/nowhere/token").error().detail, "/nowhere/token cannot be read");
 }
 
 }  // namespace

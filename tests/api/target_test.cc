@@ -1,4 +1,5 @@
 #include "api/http/target.h"
+#include "core/base/url.h"
 
 #include <gtest/gtest.h>
 
@@ -24,7 +25,7 @@ TEST(Target, EncodingIsUndoneByDecoding) {
   std::string all;
   for (int c = 0x20; c < 0x7f; ++c) all += static_cast<char>(c);
   all += "\xc3\xbc";
-  EXPECT_EQ(percent_decode(percent_encode(all), true), all);
+  EXPECT_EQ(decode_part(percent_encode(all), true), all);
 }
 
 TEST(Target, SaysWhichBytesAreNoText) {

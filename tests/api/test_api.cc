@@ -8,7 +8,7 @@
 
 namespace esaas::api {
 
-TestApi::TestApi(http::Limits limits, std::size_t threads, BackupService* backups) {
+TestApi::TestApi(http::Limits limits, std::size_t threads, jobs::BackupService* backups) {
   for (const char* tenant : {"shop", "other"}) front.must(command::CreateTenant{tenant});
   admin_token = make_token(model::TOKEN_ROLE_ADMIN, "");
   service_ = std::make_unique<ApiService>(

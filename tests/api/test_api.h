@@ -9,11 +9,11 @@
 
 #include "api/http/server.h"
 #include "api/routes/api_service.h"
-#include "api/routes/data_sizes.h"
-#include "api/routes/event_feed.h"
-#include "api/routes/metrics.h"
+#include "api/routes/fleet/data_sizes.h"
+#include "api/routes/log/event_feed.h"
+#include "api/routes/monitoring/metrics.h"
+#include "api/routes/people/sign_ins.h"
 #include "api/routes/read_pool.h"
-#include "api/routes/sign_ins.h"
 #include "store/log/renaming_log.h"
 #include "store/snapshots/past_states.h"
 #include "tests/api/fake_front.h"
@@ -24,7 +24,7 @@ namespace esaas::api {
 
 class TestApi {
  public:
-  explicit TestApi(http::Limits limits = {}, std::size_t threads = 1, BackupService* backups = nullptr);
+  explicit TestApi(http::Limits limits = {}, std::size_t threads = 1, jobs::BackupService* backups = nullptr);
   ~TestApi();
 
   /// A token with this role; an empty tenant is all tenants.
@@ -59,7 +59,7 @@ class TestApi {
 
  private:
   store::RenamingLog renaming_log_{front.log};
-  ReadPool reads_{1};
+  ReadPool reads_{"test", 1};
   SignIns sign_ins_{auth::SignInSettings{}};
   DataSizes data_sizes_{front};
   std::unique_ptr<store::PastStates> past_states_ = *store::PastStates::open(front.log, {});

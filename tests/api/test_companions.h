@@ -1,7 +1,7 @@
 #pragma once
 // The kinds of companion that the API has in tests: the exporter alone.
 
-#include "reconcilers/effects/companion/built_in.h"
+#include "reconcilers/companions/built_in.h"
 
 namespace esaas::api {
 

@@ -8,8 +8,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "api/serve/past_keeper.h"
 #include "api/serve/recovered_state.h"
+#include "reconcilers/runtime/jobs/past_keeper.h"
 
 namespace esaas::api {
 namespace {
@@ -83,7 +83,7 @@ TEST_F(MesosSecretsTest, GoToTheClientAndItsPrincipalToTheFramework) {
   EXPECT_EQ(host.mesos.zookeeper->group.password, "zk");
   EXPECT_TRUE(host.mesos.masters.empty());
   EXPECT_EQ(host.framework.principal, "p");
-  EXPECT_EQ(host.controller.principal, "p");
+  EXPECT_EQ(host.scheduler.principal, "p");
   EXPECT_EQ(host.mesos.credentials->secret, "s");
 }
 
@@ -94,9 +94,9 @@ TEST(Wiring, PoliciesGoToTheController) {
       "/");
   ASSERT_TRUE(config) << config::to_text(config.error(), "f");
   const auto host = host_config_of(*config, {}, "1");
-  EXPECT_EQ(host.controller.framework_id, "fw-7");
-  EXPECT_EQ(host.controller.orphans, reconcile::OrphanPolicy::kRelease);
-  EXPECT_EQ(host.controller.unknown_tasks, reconcile::UnknownTaskPolicy::kReport);
+  EXPECT_EQ(host.scheduler.framework_id, "fw-7");
+  EXPECT_EQ(host.scheduler.orphans, reconcile::OrphanPolicy::kRelease);
+  EXPECT_EQ(host.scheduler.unknown_tasks, reconcile::UnknownTaskPolicy::kReport);
 }
 
 TEST(Companions, AreStartedAsTheConfigurationSays) {
@@ -123,10 +123,10 @@ TEST(Companions, AreStartedAsTheConfigurationSays) {
 
 TEST(PastKeeperTest, WaitsForABurstUntilItIsFarBehind) {
   using std::chrono::milliseconds;
-  EXPECT_TRUE(waits_for_burst(5'000, milliseconds(50), 100'000));
-  EXPECT_FALSE(waits_for_burst(5'000, milliseconds(10'000), 100'000));
-  EXPECT_FALSE(waits_for_burst(0, milliseconds(0), 100'000));
-  EXPECT_FALSE(waits_for_burst(5'000, milliseconds(50), kPastEventsFoldedMax / 2));
+  EXPECT_TRUE(jobs::waits_for_burst(5'000, milliseconds(50), 100'000));
+  EXPECT_FALSE(jobs::waits_for_burst(5'000, milliseconds(10'000), 100'000));
+  EXPECT_FALSE(jobs::waits_for_burst(0, milliseconds(0), 100'000));
+  EXPECT_FALSE(jobs::waits_for_burst(5'000, milliseconds(50), kPastEventsFoldedMax / 2));
 }
 
 }  // namespace

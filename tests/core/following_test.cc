@@ -4,7 +4,7 @@
 #include "core/commands/operation_queue.h"
 #include "core/gate/gate.h"
 #include "core/state/following.h"
-#include "reconcilers/effects/copy/index_names.h"
+#include "reconcilers/engines/copy/index_names.h"
 #include "reconcilers/following/stale_receipts.h"
 #include "tests/core/requests.h"
 #include "tests/core/story.h"

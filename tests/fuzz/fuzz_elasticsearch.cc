@@ -7,9 +7,9 @@
 #include <string_view>
 
 #include "core/base/assert.h"
-#include "reconcilers/effects/elasticsearch/observation_parser.h"
-#include "reconcilers/effects/elasticsearch/questions_parser.h"
-#include "reconcilers/effects/elasticsearch/request_answer.h"
+#include "reconcilers/engines/rest/observation_parser.h"
+#include "reconcilers/engines/rest/questions_parser.h"
+#include "reconcilers/engines/rest/request_answer.h"
 
 extern "C" int fuzz_elasticsearch(const std::uint8_t* data, std::size_t size) {
   const std::string_view body(reinterpret_cast<const char*>(data), size);

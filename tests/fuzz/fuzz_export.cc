@@ -20,8 +20,8 @@
 #include "store/backup/log_export.h"
 #include "store/export/zstd_frames.h"
 #include "store/log/big_endian.h"
-#include "store/log/memory_event_log.h"
 #include "store/log/record_codec.h"
+#include "tests/store/memory_event_log.h"
 
 namespace {
 

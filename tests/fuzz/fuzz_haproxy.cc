@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "core/base/assert.h"
-#include "reconcilers/effects/haproxy/runtime.h"
+#include "reconcilers/companions/haproxy/runtime.h"
 
 extern "C" int fuzz_haproxy(const std::uint8_t* data, std::size_t size) {
   namespace haproxy = esaas::haproxy;

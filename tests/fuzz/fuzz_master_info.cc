@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "core/base/assert.h"
-#include "reconcilers/effects/mesos/master_address.h"
-#include "reconcilers/effects/mesos/master_info.h"
+#include "reconcilers/mesos/master_address.h"
+#include "reconcilers/mesos/protocol/master_info.h"
 
 namespace {
 

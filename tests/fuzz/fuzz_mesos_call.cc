@@ -6,8 +6,8 @@
 #include <string_view>
 
 #include "core/base/assert.h"
-#include "reconcilers/embedded/front/messages.h"
-#include "reconcilers/embedded/model/mesos_model.h"
+#include "reconcilers/mesos/embedded/front/messages.h"
+#include "reconcilers/mesos/embedded/model/mesos_model.h"
 
 namespace {
 

@@ -12,8 +12,8 @@
 #include <google/protobuf/stubs/logging.h>
 
 #include "core/base/assert.h"
-#include "reconcilers/effects/mesos/recordio.h"
-#include "reconcilers/effects/mesos/scheduler_session.h"
+#include "reconcilers/mesos/protocol/recordio.h"
+#include "reconcilers/mesos/protocol/scheduler_session.h"
 
 namespace {
 

@@ -9,16 +9,17 @@
 
 #include "api/config/load.h"
 #include "api/http/target.h"
-#include "api/routes/operation_body.h"
+#include "api/routes/operations/operation_body.h"
 #include "core/base/assert.h"
 #include "core/base/proto_json.h"
+#include "core/base/url.h"
 
 namespace {
 
 void check_target(std::string_view text) {
   const auto target = esaas::api::http::parse_target(text);
   ESAAS_ASSERT(target.has_value() || !target.error().detail.empty(), "a refusal says why");
-  const auto decoded = esaas::api::http::percent_decode(text, false);
+  const auto decoded = esaas::api::http::decode_part(text, false);
   ESAAS_ASSERT(!decoded || decoded->size() <= text.size(), "decoding does not grow");
 }
 

@@ -30,7 +30,7 @@ class RunningMonitor : public testing::Test {
     return false;
   }
 
-  config::MonitoringConfig settings_;
+  monitor::MonitoringConfig settings_;
   std::unique_ptr<test::MonitoredFleet> fleet_;
   std::unique_ptr<TestClient> client_;
 };

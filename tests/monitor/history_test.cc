@@ -3,9 +3,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "api/monitor/cadence.h"
-#include "api/monitor/chart.h"
-#include "store/history/history.h"
+#include "reconcilers/runtime/monitor/cadence.h"
+#include "reconcilers/runtime/monitor/chart.h"
+#include "reconcilers/runtime/monitor/history/history.h"
 #include "tests/store/temp_directory.h"
 
 namespace esaas::api {
@@ -63,7 +63,7 @@ TEST_F(HistoryTest, AChartHasGapsOnlyWhereNothingWasMeasured) {
   run_for(2h);
   now_ += 10min;
   run_for(10min);
-  Chart chart(kBegin, now_, 1min);
+  monitor::Chart chart(kBegin, now_, 1min);
   chart.add_samples(all());
   const auto lag = chart.to_json().at("series").at(13);
   EXPECT_EQ(lag.at("name"), "lag");
@@ -74,7 +74,7 @@ TEST_F(HistoryTest, AChartHasGapsOnlyWhereNothingWasMeasured) {
 TEST(CadenceTest, SpreadsAFleetOverThePeriod) {
   std::array<int, 61> due{};
   for (std::uint64_t cluster = 1; cluster <= 3000; ++cluster) {
-    Cadence cadence(cluster * 3, 30s, kBegin);
+    monitor::Cadence cadence(cluster * 3, 30s, kBegin);
     for (std::size_t second = 1; second <= 60; ++second)
       due[second] += cadence.is_due(kBegin + std::chrono::seconds(second)) ? 1 : 0;
   }

@@ -5,7 +5,7 @@
 
 #include "bench/converged_cluster.h"
 #include "core/signals/meter.h"
-#include "reconcilers/effects/elasticsearch/node_stats.h"
+#include "reconcilers/engines/rest/node_stats.h"
 
 namespace esaas::signals {
 namespace {

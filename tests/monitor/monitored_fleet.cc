@@ -9,15 +9,15 @@
 
 #include "api/auth/token.h"
 #include "api/http/server.h"
-#include "api/monitor/fleet_monitor.h"
 #include "api/routes/api_service.h"
-#include "api/routes/event_feed.h"
-#include "api/routes/metrics.h"
+#include "api/routes/log/event_feed.h"
+#include "api/routes/monitoring/metrics.h"
 #include "bench/converged_cluster.h"
 #include "core/base/assert.h"
-#include "reconcilers/loop/controller_host.h"
-#include "store/log/memory_event_log.h"
+#include "reconcilers/runtime/host/controller_host.h"
+#include "reconcilers/runtime/monitor/fleet_monitor.h"
 #include "tests/reconcilers/elasticsearch/fake_node.h"
+#include "tests/store/memory_event_log.h"
 #include "tests/store/temp_directory.h"
 #include "tests/support/source_dir.h"
 
@@ -59,8 +59,8 @@ struct MonitoredFleet::Parts {
   std::jthread model;
   store::MemoryEventLog log;
   std::unique_ptr<loop::ControllerHost> host;
-  std::unique_ptr<api::Monitor> monitor;
-  api::ReadPool reads{2};
+  std::unique_ptr<monitor::Monitor> monitor;
+  api::ReadPool reads{"test", 2};
   api::EventFeed feed{log};
   api::Metrics metrics{std::make_shared<prometheus::Registry>()};
   std::unique_ptr<api::ApiService> service;
@@ -78,7 +78,9 @@ struct MonitoredFleet::Parts {
     settings.now = wall_now;
     host = std::make_unique<loop::ControllerHost>(std::move(settings), log, nullptr, std::move(fleet));
     host->start();
-    monitor = api::start_fleet_monitor({config, *host, log, nullptr, wall_now});
+    monitor = monitor::start_fleet_monitor({config.monitoring, config.data_dir, config.free_space_reserve_mib,
+                                            std::chrono::seconds(config.certificate_lifetime_s), config.kafkas, *host,
+                                            log, nullptr, wall_now});
     service = std::make_unique<api::ApiService>(api::Foundation{.front = *host,
                                                                 .log = log,
                                                                 .reads = reads,
@@ -93,7 +95,7 @@ struct MonitoredFleet::Parts {
   }
 };
 
-MonitoredFleet::MonitoredFleet(std::size_t clusters, const api::config::MonitoringConfig& settings)
+MonitoredFleet::MonitoredFleet(std::size_t clusters, const monitor::MonitoringConfig& settings)
     : parts_(std::make_unique<Parts>()) {
   parts_->config.data_dir = parts_->folder.path();
   parts_->config.monitoring = settings;

@@ -13,7 +13,7 @@ namespace esaas::test {
 
 class MonitoredFleet {
  public:
-  MonitoredFleet(std::size_t clusters, const api::config::MonitoringConfig& settings);
+  MonitoredFleet(std::size_t clusters, const monitor::MonitoringConfig& settings);
   ~MonitoredFleet();
 
   [[nodiscard]] std::uint16_t api_port() const;

@@ -17,11 +17,11 @@
 #include "store/billing/invoice.h"
 #include "store/export/usage_export.h"
 #include "store/export/usage_file.h"
-#include "store/log/memory_event_log.h"
 #include "store/log/record_codec.h"
 #include "store/log/rocksdb_event_log.h"
 #include "store/views/usage_view.h"
 #include "tests/store/log_fixture.h"
+#include "tests/store/memory_event_log.h"
 #include "tests/store/stretched_log.h"
 #include "tests/support/source_dir.h"
 

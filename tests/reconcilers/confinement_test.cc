@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "reconcilers/confinement/confinement.h"
-#include "reconcilers/effects/elasticsearch/launch.h"
+#include "reconcilers/engines/launch/launch.h"
 #include "reconcilers/placement/own_offers.h"
 #include "tests/reconcilers/scene.h"
 

@@ -8,7 +8,7 @@
 #include <boost/json/parse.hpp>
 
 #include "core/state/evolve_elasticsearch.h"
-#include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/engines/rest/requests.h"
 #include "tests/reconcilers/scene.h"
 
 namespace esaas::test {

@@ -5,7 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "core/state/launch_inputs.h"
-#include "reconcilers/effects/elasticsearch/launch.h"
+#include "reconcilers/engines/launch/launch.h"
 #include "tests/reconcilers/scene.h"
 
 namespace esaas::test {

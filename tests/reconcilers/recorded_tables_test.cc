@@ -6,8 +6,8 @@
 #include <fstream>
 #include <sstream>
 
-#include "reconcilers/effects/elasticsearch/json_reading.h"
-#include "reconcilers/effects/elasticsearch/observation_parser.h"
+#include "reconcilers/engines/rest/json_reading.h"
+#include "reconcilers/engines/rest/observation_parser.h"
 #include "reconcilers/rules/rollout_rules.h"
 #include "reconcilers/rules/stop_rules.h"
 #include "tests/reconcilers/scene.h"

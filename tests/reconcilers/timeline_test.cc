@@ -3,9 +3,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "store/log/memory_event_log.h"
 #include "store/views/timeline_view.h"
 #include "tests/reconcilers/world.h"
+#include "tests/store/memory_event_log.h"
 
 namespace esaas::store {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <ranges>
 
-#include "reconcilers/effects/companion/values.h"
+#include "reconcilers/companions/values.h"
 
 namespace esaas::simulation {
 

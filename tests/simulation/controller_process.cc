@@ -4,6 +4,7 @@
 
 #include "core/base/assert.h"
 #include "store/snapshots/recovery.h"
+#include "tests/reconcilers/loop/on_mesos.h"
 
 namespace esaas::simulation {
 namespace {
@@ -13,7 +14,7 @@ constexpr std::uint64_t kSnapshotEvery = 97;
 
 }  // namespace
 
-ControllerProcess::ControllerProcess(Surroundings& around, store::MemoryEventLog& log, loop::ControllerOptions options,
+ControllerProcess::ControllerProcess(Surroundings& around, store::MemoryEventLog& log, loop::OptionsOnMesos options,
                                      AppendHooks hooks)
     : around_(around),
       clock_(around.clock),
@@ -88,12 +89,13 @@ void ControllerProcess::input(const Input& input) {
 }
 
 void ControllerProcess::submit(const loop::Submission& submission, loop::Front::Answers answers) {
-  input([&](loop::Controller& controller) { controller.submit({submission}, std::move(answers), clock_.now()); });
+  input(
+      [&](loop::ControllerOnMesos& controller) { controller.submit({submission}, std::move(answers), clock_.now()); });
 }
 
 void ControllerProcess::set_writable(bool writable) {
   writable_ = writable;
-  input([&](loop::Controller& controller) { controller.set_writable(writable); });
+  input([&](loop::ControllerOnMesos& controller) { controller.set_writable(writable); });
 }
 
 }  // namespace esaas::simulation

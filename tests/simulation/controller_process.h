@@ -7,22 +7,22 @@
 #include <string>
 
 #include "core/events/event.pb.h"
-#include "store/log/memory_event_log.h"
+#include "tests/reconcilers/loop/on_mesos.h"
 #include "tests/simulation/controllers.h"
 #include "tests/simulation/faulty_log_writer.h"
 #include "tests/simulation/hosted_controller.h"
+#include "tests/store/memory_event_log.h"
 
 namespace esaas::simulation {
 
 class ControllerProcess final : public Controllers {
  public:
-  ControllerProcess(Surroundings& around, store::MemoryEventLog& log, loop::ControllerOptions options,
-                    AppendHooks hooks);
+  ControllerProcess(Surroundings& around, store::MemoryEventLog& log, loop::OptionsOnMesos options, AppendHooks hooks);
 
   /// Recovers and begins. Precondition: it does not run.
   void start() override;
   void crash(const std::string& why, Duration down) override;
-  [[nodiscard]] loop::Controller* controller() override { return hosted_ ? &hosted_->controller() : nullptr; }
+  [[nodiscard]] loop::ControllerOnMesos* controller() override { return hosted_ ? &hosted_->controller() : nullptr; }
   void input(const Input& input) override;
   void submit(const loop::Submission& submission, loop::Front::Answers answers) override;
   void set_writable(bool writable) override;
@@ -37,7 +37,7 @@ class ControllerProcess final : public Controllers {
   store::MemoryEventLog& log_;
   Ledger& ledger_;
   Journal& journal_;
-  loop::ControllerOptions options_;
+  loop::OptionsOnMesos options_;
   AppendHooks hooks_;
   std::uint64_t epoch_ = 0;
   bool writable_ = true;

@@ -5,13 +5,13 @@
 #include <functional>
 #include <string>
 
-#include "reconcilers/loop/controller.h"
+#include "tests/reconcilers/loop/on_mesos.h"
 
 namespace esaas::simulation {
 
 class Controllers {
  public:
-  using Input = std::function<void(loop::Controller&)>;
+  using Input = std::function<void(loop::ControllerOnMesos&)>;
 
   virtual ~Controllers() = default;
 
@@ -19,7 +19,7 @@ class Controllers {
   /// The one in charge ends at once, as by kill -9, and starts again after `down`.
   virtual void crash(const std::string& why, Duration down) = 0;
   /// The one in charge; null while there is none.
-  [[nodiscard]] virtual loop::Controller* controller() = 0;
+  [[nodiscard]] virtual loop::ControllerOnMesos* controller() = 0;
   /// Gives it an input and lets it have its turn; nothing happens while there is none. A paused process takes the input
   /// later, so it must own what it refers to.
   virtual void input(const Input& input) = 0;

@@ -7,7 +7,7 @@
 #include "core/commands/set_aside.h"
 #include "core/model/ids.h"
 #include "core/state/kept.h"
-#include "reconcilers/loop/mesos_outcomes.h"
+#include "reconcilers/mesos/scheduler/outcomes.h"
 #include "tests/simulation/voting_configuration.h"
 
 namespace esaas::simulation {
@@ -49,7 +49,7 @@ void EffectChecks::check(const Call& call) {
     case Call::ACKNOWLEDGE: {
       const auto found = updates_.find(call.acknowledge().uuid());
       if (found == updates_.end()) return journal_.violate("an update is acknowledged that was never sent");
-      if (!ledger_.knows_status(found->second.first, loop::to_model(found->second.second))) {
+      if (!ledger_.knows_status(found->second.first, mesos::to_model(found->second.second))) {
         journal_.violate("an update of " + found->second.first + " is acknowledged before it is durable");
       }
       return;

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "reconcilers/effects/mesos/wire/scheduler.pb.h"
+#include "reconcilers/mesos/wire/scheduler.pb.h"
 #include "tests/simulation/ledger.h"
 #include "tests/simulation/model_elasticsearch.h"
 #include "tests/simulation/model_proxies.h"

@@ -6,7 +6,7 @@
 
 #include "core/base/contains.h"
 #include "core/state/security.h"
-#include "reconcilers/effects/elasticsearch/security.h"
+#include "reconcilers/engines/rest/security.h"
 
 namespace esaas::simulation {
 namespace {

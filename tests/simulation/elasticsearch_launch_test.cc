@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "reconcilers/effects/elasticsearch/launch.h"
+#include "reconcilers/engines/launch/launch.h"
 
 namespace esaas::simulation {
 namespace {

@@ -4,8 +4,9 @@
 #include <fmt/ranges.h>
 
 #include "core/model/health.h"
-#include "reconcilers/effects/elasticsearch/observation_parser.h"
-#include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/engines/rest/observation_parser.h"
+#include "reconcilers/engines/rest/requests.h"
+#include "tests/reconcilers/loop/on_mesos.h"
 
 namespace esaas::simulation {
 namespace {
@@ -106,7 +107,7 @@ void ElasticsearchLink::ask(const loop::ClusterAddress& address, const reconcile
   const bool unanswered = observation.health.status() == model::HEALTH_STATUS_UNKNOWN;
   const Duration delay = unanswered && prng_.chance(1, 2) ? kTimeout : latency();
   answer([this, cluster = address.cluster, observation = std::move(observation)](
-             loop::Controller& controller) { controller.polls().answered(cluster, observation, clock_.now()); },
+             loop::ControllerOnMesos& controller) { controller.polls().answered(cluster, observation, clock_.now()); },
          delay);
 }
 
@@ -165,7 +166,7 @@ void ElasticsearchLink::check_agreement(const std::optional<Observation>& direct
 void ElasticsearchLink::put(const loop::ClusterAddress& address, const event::Event& intent) {
   const es::SettingRequest request = es::setting_request(intent, address.version);
   send(address, request,
-       [this, cluster = address.cluster, intent, request](loop::Controller& controller, const auto& answer) {
+       [this, cluster = address.cluster, intent, request](loop::ControllerOnMesos& controller, const auto& answer) {
          const Result<void> outcome = answer ? es::check_put(*answer, request.body) : std::unexpected(answer.error());
          controller.requests().setting_answered(cluster, intent, outcome, clock_.now());
        });
@@ -175,13 +176,13 @@ void ElasticsearchLink::request(const loop::ClusterAddress& address, const event
   const auto& payload = intent.elasticsearch_request_intended();
   es::SettingRequest request{payload.method(), payload.path(), payload.body()};
   send(address, std::move(request),
-       [this, cluster = address.cluster, seq = intent.seq()](loop::Controller& controller, const auto& answer) {
+       [this, cluster = address.cluster, seq = intent.seq()](loop::ControllerOnMesos& controller, const auto& answer) {
          controller.requests().answered(cluster, seq, answer, clock_.now());
        });
 }
 
 void ElasticsearchLink::send(loop::ClusterAddress address, es::SettingRequest request,
-                             std::function<void(loop::Controller&, const Result<es::RequestAnswer>&)> tell) {
+                             std::function<void(loop::ControllerOnMesos&, const Result<es::RequestAnswer>&)> tell) {
   clock_.after(latency(), [this, process = process_, address = std::move(address), request = std::move(request),
                            tell = std::move(tell)] {
     const bool lost = rough_ && prng_.chance(1, 12);
@@ -190,7 +191,7 @@ void ElasticsearchLink::send(loop::ClusterAddress address, es::SettingRequest re
     if (!lost) outcome = send_to_nodes(address, request);
     if (process != process_) return;
     if (rough_ && prng_.chance(1, 12)) outcome = fail(ErrorCode::kDeadlineExceeded, "the answer was lost");
-    answer([tell, outcome](loop::Controller& controller) { tell(controller, outcome); },
+    answer([tell, outcome](loop::ControllerOnMesos& controller) { tell(controller, outcome); },
            outcome ? latency() : kTimeout);
   });
 }

@@ -10,9 +10,9 @@
 #include <string>
 
 #include "core/events/event.pb.h"
-#include "reconcilers/effects/elasticsearch/request_answer.h"
-#include "reconcilers/effects/elasticsearch/requests.h"
-#include "reconcilers/loop/controller.h"
+#include "reconcilers/engines/rest/request_answer.h"
+#include "reconcilers/engines/rest/requests.h"
+#include "tests/reconcilers/loop/on_mesos.h"
 #include "tests/simulation/journal.h"
 #include "tests/simulation/model_elasticsearch.h"
 
@@ -20,7 +20,7 @@ namespace esaas::simulation {
 
 class ElasticsearchLink {
  public:
-  using Input = std::function<void(loop::Controller&)>;
+  using Input = std::function<void(loop::ControllerOnMesos&)>;
 
   ElasticsearchLink(test::SimulationClock& clock, test::Prng prng, ModelElasticsearch& elasticsearch, Journal& journal,
                     std::function<void(Input)> to_controller);
@@ -41,7 +41,7 @@ class ElasticsearchLink {
   void ask(const loop::ClusterAddress& address, const reconcile::Questions& questions, Time asked_at,
            const std::optional<model::Health>& earlier_health);
   void send(loop::ClusterAddress address, es::SettingRequest request,
-            std::function<void(loop::Controller&, const Result<es::RequestAnswer>&)> tell);
+            std::function<void(loop::ControllerOnMesos&, const Result<es::RequestAnswer>&)> tell);
   reconcile::Observation ask_nodes(const loop::ClusterAddress& address);
   std::optional<reconcile::Observation> ask_by_json(const std::string& host, std::uint32_t port,
                                                     const std::string& cluster);

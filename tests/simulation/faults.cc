@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "reconcilers/effects/mesos/operator_calls.h"
+#include "reconcilers/mesos/protocol/operator_calls.h"
 
 namespace esaas::simulation {
 namespace {

@@ -3,8 +3,9 @@
 #include <fmt/format.h>
 
 #include "core/state/fleet_codec.h"
-#include "reconcilers/effects/companion/values.h"
-#include "reconcilers/effects/elasticsearch/security.h"
+#include "reconcilers/companions/values.h"
+#include "reconcilers/engines/rest/security.h"
+#include "tests/reconcilers/loop/on_mesos.h"
 #include "tests/simulation/copies/copy_link.h"
 #include "tests/simulation/elasticsearch_link.h"
 #include "tests/simulation/mesos_link.h"
@@ -13,7 +14,7 @@
 namespace esaas::simulation {
 namespace {
 
-loop::ControllerOptions as_configured(loop::ControllerOptions options, const Surroundings& around) {
+loop::OptionsOnMesos as_configured(loop::OptionsOnMesos options, const Surroundings& around) {
   if (around.certificate_lifetime) options.settings.certificate_lifetime = *around.certificate_lifetime;
   if (around.isolation) options.settings.isolation = *around.isolation;
   return options;
@@ -35,7 +36,7 @@ void Surroundings::hang_up() const {
   if (copies != nullptr) copies->process_ended();
 }
 
-HostedController::HostedController(Surroundings& around, loop::ControllerOptions options, state::FleetState state,
+HostedController::HostedController(Surroundings& around, loop::OptionsOnMesos options, state::FleetState state,
                                    const store::EventLog& log, store::LogWriter& writer, Hooks hooks)
     : around_(around),
       clock_(around.clock),
@@ -105,32 +106,32 @@ void HostedController::check_snapshot() {
   });
 }
 
-void HostedController::mesos_start(const std::string& framework_id, const std::vector<std::string>& roles) {
+void HostedController::subscribe(const std::string& framework_id, const std::vector<std::string>& roles) {
   if (goes_out()) around_.mesos->start(framework_id, roles);
 }
-void HostedController::mesos_confirm_framework_id() {
+void HostedController::confirm_framework_id() {
   if (goes_out()) around_.mesos->confirm();
 }
-void HostedController::mesos_send(mesos::wire::scheduler::Call call) {
+void HostedController::send(mesos::wire::scheduler::Call call) {
   if (goes_out()) around_.mesos->send(std::move(call));
 }
-void HostedController::mesos_set_roles(const std::vector<std::string>& roles) {
+void HostedController::set_roles(const std::vector<std::string>& roles) {
   if (goes_out()) around_.mesos->set_roles(roles);
 }
 
-void HostedController::mesos_ask_agents() {
+void HostedController::ask_agents() {
   if (goes_out()) around_.mesos->ask_agents();
 }
-void HostedController::mesos_update_quota(const std::string& tenant, std::uint64_t seq,
-                                          const mesos::wire::quota::QuotaConfig& config) {
+void HostedController::update_quota(const std::string& tenant, std::uint64_t seq,
+                                    const mesos::wire::quota::QuotaConfig& config) {
   if (goes_out()) around_.mesos->update_quota(tenant, seq, config);
 }
-void HostedController::mesos_ask_quotas() {
+void HostedController::ask_quotas() {
   if (goes_out()) around_.mesos->ask_quotas();
 }
 
-void HostedController::mesos_read_failure(loop::FailedTask task) {
-  input_after(std::chrono::milliseconds{5}, [this, task = std::move(task)](loop::Controller& controller) {
+void HostedController::read_failure(loop::FailedTask task) {
+  input_after(std::chrono::milliseconds{5}, [this, task = std::move(task)](loop::ControllerOnMesos& controller) {
     controller.failures().read(task, around_.read_log(task.task_id), clock_.now());
   });
 }  // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): it misses the destructor of std::function
@@ -159,7 +160,7 @@ void HostedController::proxy_follow(loop::CompanionAddress address, model::Proxy
 }
 
 void HostedController::companion_probe(loop::CompanionAddress address, model::HealthCheck) {
-  input_after(std::chrono::milliseconds{5}, [this, address = std::move(address)](loop::Controller& controller) {
+  input_after(std::chrono::milliseconds{5}, [this, address = std::move(address)](loop::ControllerOnMesos& controller) {
     controller.companions().probed(address.cluster, address.node, around_.probe(address), clock_.now());
   });
 }  // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): it misses the destructor of std::function
@@ -183,7 +184,7 @@ void HostedController::copy_stop(const std::string& follower) {
 }
 
 void HostedController::digest_sign(event::DigestSigned asked) {
-  input_after(std::chrono::milliseconds{20}, [this, asked = std::move(asked)](loop::Controller& controller) {
+  input_after(std::chrono::milliseconds{20}, [this, asked = std::move(asked)](loop::ControllerOnMesos& controller) {
     controller.digests().answered(store::sign_digest(log_, around_.secrets, asked), clock_.now());
   });
 }

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "core/events/event.pb.h"
-#include "reconcilers/loop/controller.h"
 #include "tests/api/fake_secrets.h"
+#include "tests/reconcilers/loop/on_mesos.h"
 #include "tests/simulation/controllers.h"
 #include "tests/simulation/journal.h"
 #include "tests/simulation/ledger.h"
@@ -43,7 +43,7 @@ struct Surroundings {
   void hang_up() const;
 };
 
-class HostedController final : public loop::Ports {
+class HostedController final : public loop::Ports, public mesos::Link {
  public:
   struct Hooks {
     std::function<void(const Error&)> fatal;               ///< in a step of its own
@@ -53,24 +53,24 @@ class HostedController final : public loop::Ports {
   };
 
   /// `state` is the fold of all of `log`. The references outlive it.
-  HostedController(Surroundings& around, loop::ControllerOptions options, state::FleetState state,
+  HostedController(Surroundings& around, loop::OptionsOnMesos options, state::FleetState state,
                    const store::EventLog& log, store::LogWriter& writer, Hooks hooks);
   ~HostedController() override;
 
   void start(bool writable);
   void input(const Controllers::Input& input);
-  [[nodiscard]] loop::Controller& controller() { return controller_; }
+  [[nodiscard]] loop::ControllerOnMesos& controller() { return controller_; }
 
-  // ---- loop::Ports ----
-  void mesos_start(const std::string& framework_id, const std::vector<std::string>& roles) override;
-  void mesos_confirm_framework_id() override;
-  void mesos_send(mesos::wire::scheduler::Call call) override;
-  void mesos_set_roles(const std::vector<std::string>& roles) override;
-  void mesos_ask_agents() override;
-  void mesos_update_quota(const std::string& tenant, std::uint64_t seq,
-                          const mesos::wire::quota::QuotaConfig& config) override;
-  void mesos_ask_quotas() override;
-  void mesos_read_failure(loop::FailedTask task) override;
+  // ---- mesos::Link and loop::Ports ----
+  void subscribe(const std::string& framework_id, const std::vector<std::string>& roles) override;
+  void confirm_framework_id() override;
+  void send(mesos::wire::scheduler::Call call) override;
+  void set_roles(const std::vector<std::string>& roles) override;
+  void ask_agents() override;
+  void update_quota(const std::string& tenant, std::uint64_t seq,
+                    const mesos::wire::quota::QuotaConfig& config) override;
+  void ask_quotas() override;
+  void read_failure(loop::FailedTask task) override;
   void elasticsearch_observe(loop::ClusterAddress address, reconcile::Questions questions) override;
   void elasticsearch_put(loop::ClusterAddress address, event::Event intent) override;
   void elasticsearch_request(loop::ClusterAddress address, event::Event intent) override;
@@ -105,7 +105,7 @@ class HostedController final : public loop::Ports {
   std::uint64_t checked_seq_ = 0;
   std::optional<test::SimulationClock::Ticket> alarm_;
   loop::PublishedState published_;
-  loop::Controller controller_;
+  loop::ControllerOnMesos controller_;
 };
 
 }  // namespace esaas::simulation

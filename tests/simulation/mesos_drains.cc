@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "reconcilers/effects/mesos/calls.h"
+#include "reconcilers/mesos/protocol/calls.h"
 #include "tests/simulation/mesos_side.h"
 
 namespace esaas::simulation {

@@ -6,9 +6,10 @@
 #include <iterator>
 #include <utility>
 
-#include "reconcilers/effects/mesos/calls.h"
-#include "reconcilers/effects/mesos/operator_calls.h"
-#include "reconcilers/effects/mesos/resources.h"
+#include "reconcilers/mesos/protocol/calls.h"
+#include "reconcilers/mesos/protocol/operator_calls.h"
+#include "reconcilers/mesos/protocol/resources.h"
+#include "tests/reconcilers/loop/on_mesos.h"
 
 namespace esaas::simulation {
 namespace {
@@ -102,7 +103,7 @@ void MesosLink::send(Call call) {
 }
 
 void MesosLink::operate(mesos::wire::master::Call call,
-                        std::function<void(loop::Controller&, Result<Response>&)> answer) {
+                        std::function<void(loop::ControllerOnMesos&, Result<Response>&)> answer) {
   clock_.after(latency(), [this, process = process_, call = std::move(call), answer = std::move(answer)] {
     Result<Response> response = fail(ErrorCode::kUnavailable, "no master answers");
     if (mesos_.master_up() && !broken_ && hooks_.is_reachable()) {
@@ -111,7 +112,7 @@ void MesosLink::operate(mesos::wire::master::Call call,
     }
     clock_.after(latency(), [this, process, answer, response = std::move(response)]() mutable {
       if (process != process_) return;  // nobody is left who asked
-      hooks_.to_controller([answer, response = std::move(response)](loop::Controller& controller) mutable {
+      hooks_.to_controller([answer, response = std::move(response)](loop::ControllerOnMesos& controller) mutable {
         answer(controller, response);
       });
     });
@@ -119,31 +120,31 @@ void MesosLink::operate(mesos::wire::master::Call call,
 }
 
 void MesosLink::ask_agents() {
-  operate(mesos::operator_calls::get_agents(), [this](loop::Controller& controller, Result<Response>& response) {
-    if (!response) return controller.audit().answered(std::unexpected(response.error()), clock_.now());
-    controller.audit().answered(controller.audit().reader()(response->get_agents()), clock_.now());
+  operate(mesos::operator_calls::get_agents(), [this](loop::ControllerOnMesos& controller, Result<Response>& response) {
+    if (!response) return controller.mesos().audit().answered(std::unexpected(response.error()), clock_.now());
+    controller.mesos().audit().answered(controller.mesos().audit().reader()(response->get_agents()), clock_.now());
   });
 }
 
 void MesosLink::update_quota(const std::string& tenant, std::uint64_t seq,
                              const mesos::wire::quota::QuotaConfig& config) {
   operate(mesos::operator_calls::update_quota(config),
-          [this, tenant, seq](loop::Controller& controller, Result<Response>& response) {
+          [this, tenant, seq](loop::ControllerOnMesos& controller, Result<Response>& response) {
             Result<void> outcome;
             if (!response) outcome = std::unexpected(response.error());
-            controller.quotas().answered(tenant, seq, outcome, clock_.now());
+            controller.mesos().quotas().answered(tenant, seq, outcome, clock_.now());
           });
 }
 
 void MesosLink::ask_quotas() {
-  operate(mesos::operator_calls::get_quota(), [this](loop::Controller& controller, Result<Response>& response) {
+  operate(mesos::operator_calls::get_quota(), [this](loop::ControllerOnMesos& controller, Result<Response>& response) {
     Result<Response::GetQuota> quotas = std::unexpected(Error{});
     if (response) {
       quotas = std::move(*response->mutable_get_quota());
     } else {
       quotas = std::unexpected(response.error());
     }
-    controller.quotas().told(quotas, clock_.now());
+    controller.mesos().quotas().told(quotas, clock_.now());
   });
 }
 
@@ -197,7 +198,8 @@ void MesosLink::tell_refused_roles() {
   for (const std::string& role : refused_roles_) {
     if (std::ranges::find(roles_, role) != roles_.end()) why[role] = "Not authorized to use role " + role;
   }
-  hooks_.to_controller([this, why](loop::Controller& controller) { controller.offers().refuse(why, clock_.now()); });
+  hooks_.to_controller(
+      [this, why](loop::ControllerOnMesos& controller) { controller.mesos().offers().refuse(why, clock_.now()); });
 }
 
 void MesosLink::process_ended() {
@@ -236,7 +238,7 @@ void MesosLink::lost() {
   stream_.reset();
   held_.clear();
   unconfirmed_ = false;
-  hooks_.to_controller([](loop::Controller& controller) { controller.mesos_disconnected(); });
+  hooks_.to_controller([](loop::ControllerOnMesos& controller) { controller.mesos().disconnected(); });
   subscribe_later();
 }
 
@@ -286,8 +288,9 @@ void MesosLink::deliver(const Event& event) {
     ++connection_;
     stream_.reset();
     const bool for_good = why.find("removed") != std::string::npos;
-    hooks_.to_controller(
-        [this, for_good, why](loop::Controller& controller) { controller.mesos_stopped(for_good, why, clock_.now()); });
+    hooks_.to_controller([this, for_good, why](loop::ControllerOnMesos& controller) {
+      controller.mesos().stopped(for_good, why, clock_.now());
+    });
     return;
   }
   if (event.type() == Event::HEARTBEAT) return;
@@ -296,8 +299,8 @@ void MesosLink::deliver(const Event& event) {
     framework_id_ = event.subscribed().framework_id().value();
     unconfirmed_ = is_new;
     tell_refused_roles();
-    hooks_.to_controller([this, event, is_new](loop::Controller& controller) {
-      controller.mesos_subscribed(event.subscribed(), is_new, clock_.now());
+    hooks_.to_controller([this, event, is_new](loop::ControllerOnMesos& controller) {
+      controller.mesos().subscribed(event.subscribed(), is_new, clock_.now());
     });
     return;
   }
@@ -316,7 +319,8 @@ void MesosLink::hand_over(const Event& event) {
     }
     journal_.note(std::move(text));
   }
-  hooks_.to_controller([this, event](loop::Controller& controller) { controller.mesos_event(event, clock_.now()); });
+  hooks_.to_controller(
+      [this, event](loop::ControllerOnMesos& controller) { controller.mesos().take(event, clock_.now()); });
 }
 
 }  // namespace esaas::simulation

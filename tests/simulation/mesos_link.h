@@ -13,14 +13,14 @@
 #include <string>
 #include <vector>
 
-#include "reconcilers/loop/controller.h"
+#include "tests/reconcilers/loop/on_mesos.h"
 #include "tests/simulation/mesos_side.h"
 
 namespace esaas::simulation {
 
 class MesosLink {
  public:
-  using Input = std::function<void(loop::Controller&)>;
+  using Input = std::function<void(loop::ControllerOnMesos&)>;
   struct Hooks {
     std::function<void(Input)> to_controller;                             ///< now, if it runs
     std::function<void(const mesos::wire::scheduler::Call&)> check_call;  ///< as it is sent
@@ -69,7 +69,7 @@ class MesosLink {
   void hand_over(const Event& event);
   void arrive(const Call& call);
   using Response = mesos::wire::master::Response;
-  void operate(mesos::wire::master::Call call, std::function<void(loop::Controller&, Result<Response>&)> answer);
+  void operate(mesos::wire::master::Call call, std::function<void(loop::ControllerOnMesos&, Result<Response>&)> answer);
   void note_suppression(const Call& call);
   Duration latency();
   static std::string channel_of(const Event& event);

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "core/base/assert.h"
-#include "reconcilers/effects/mesos/resources.h"
+#include "reconcilers/mesos/protocol/resources.h"
 
 namespace esaas::simulation {
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "reconcilers/embedded/model/mesos_model.h"
+#include "reconcilers/mesos/embedded/model/mesos_model.h"
 #include "tests/simulation/task_runner.h"
 
 namespace esaas::simulation {

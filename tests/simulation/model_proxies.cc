@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "reconcilers/loop/proxy_orders.h"
+#include "reconcilers/runtime/host/proxy_orders.h"
 
 namespace esaas::simulation {
 namespace {

@@ -4,8 +4,8 @@
 
 #include <array>
 
-#include "reconcilers/effects/mesos/calls.h"
-#include "reconcilers/effects/mesos/resources.h"
+#include "reconcilers/mesos/protocol/calls.h"
+#include "reconcilers/mesos/protocol/resources.h"
 
 namespace esaas::simulation {
 namespace {

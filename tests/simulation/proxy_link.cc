@@ -1,5 +1,7 @@
 #include "tests/simulation/proxy_link.h"
 
+#include "tests/reconcilers/loop/on_mesos.h"
+
 namespace esaas::simulation {
 namespace {
 
@@ -31,7 +33,7 @@ void ProxyLink::answer(const loop::CompanionAddress& address, std::uint64_t seq,
                        Time when) {
   clock_.at(when, [this, process = process_, address, seq, answer = std::move(answer)] {
     if (process != process_) return;
-    to_controller_([this, address, seq, answer](loop::Controller& controller) {
+    to_controller_([this, address, seq, answer](loop::ControllerOnMesos& controller) {
       controller.companions().proxy_answered(address.cluster, address.node, seq, answer, clock_.now());
     });
   });

@@ -9,14 +9,14 @@
 #include <string>
 #include <vector>
 
-#include "reconcilers/loop/controller.h"
+#include "tests/reconcilers/loop/on_mesos.h"
 #include "tests/simulation/model_proxies.h"
 
 namespace esaas::simulation {
 
 class ProxyLink {
  public:
-  using Input = std::function<void(loop::Controller&)>;
+  using Input = std::function<void(loop::ControllerOnMesos&)>;
 
   ProxyLink(test::SimulationClock& clock, test::Prng prng, ModelProxies& proxies,
             std::function<void(Input)> to_controller);

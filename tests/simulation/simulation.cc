@@ -10,9 +10,10 @@
 #include "core/state/following.h"
 #include "core/state/kept.h"
 #include "core/state/node_facts.h"
-#include "reconcilers/effects/mesos/resources.h"
-#include "reconcilers/loop/quota_work.h"
+#include "reconcilers/mesos/protocol/resources.h"
+#include "reconcilers/mesos/scheduler/quota_work.h"
 #include "reconcilers/proxies/shielding.h"
+#include "tests/reconcilers/loop/on_mesos.h"
 #include "tests/simulation/controller_process.h"
 #include "tests/simulation/features/companions.h"
 #include "tests/simulation/features/features.h"
@@ -71,8 +72,8 @@ std::vector<embedded::AgentSpec> make_agents(std::uint64_t count, std::uint64_t 
 
 constexpr std::array kVersions{"2.3.3", "2.4.6", "5.6.16", "6.8.23", "7.0.1", "7.17.28", +kSecuredVersion};
 
-loop::ControllerOptions controller_options() {
-  loop::ControllerOptions options;
+loop::OptionsOnMesos controller_options() {
+  loop::OptionsOnMesos options;
   es::Artifact artifact;
   artifact.profile = es::Profile::kSmall;
   artifact.repository_root = kRepositoryRoot;
@@ -192,7 +193,7 @@ std::unique_ptr<Controllers> Simulation::make_controllers() {
     return std::make_unique<ControllerProcess>(around_, log_, controller_options(), std::move(hooks));
   }
   // These two are most of the work of a life in which a cluster waits.
-  loop::ControllerOptions options = controller_options();
+  loop::OptionsOnMesos options = controller_options();
   options.poll_fast = seconds{1};
   options.ledger_period = minutes{1};
   auto pair =
@@ -435,10 +436,10 @@ void Simulation::check_quotas() {
   for (const state::Tenant& tenant : ledger_.state().head.tenants()) {
     if (tenant.has_quota_intended()) journal_.violate("the quota of " + tenant.name() + " never came to be");
     if (!tenant.has_quota()) continue;
-    const auto ours = loop::to_config(tenant.name(), tenant.quota());
+    const auto ours = mesos::to_config(tenant.name(), tenant.quota());
     const auto found = std::ranges::find(mesos.quotas(), ours.role(), &wire::quota::QuotaConfig::role);
     const auto theirs = found == mesos.quotas().end() ? wire::quota::QuotaConfig{} : *found;
-    if (loop::is_same_quota(ours, theirs) || !tenant.quota_refused().empty()) continue;
+    if (mesos::is_same_quota(ours, theirs) || !tenant.quota_refused().empty()) continue;
     journal_.violate(fmt::format("the master holds another quota for {} than the log: {}", tenant.name(),
                                  theirs.ShortDebugString()));
   }
@@ -448,8 +449,9 @@ void Simulation::check_quotas() {
 void Simulation::check_ledger() {
   const auto answer = std::make_shared<std::optional<Result<reconcile::Ledger>>>();  // it may come after all
   for (int tries = 0; tries < 12 && (!*answer || !**answer); ++tries) {              // the master may be away
-    process_->input([this, answer](loop::Controller& controller) {
-      controller.audit().ask([answer](Result<reconcile::Ledger> ledger) { *answer = std::move(ledger); }, clock_.now());
+    process_->input([this, answer](loop::ControllerOnMesos& controller) {
+      controller.mesos().audit().ask([answer](Result<reconcile::Ledger> ledger) { *answer = std::move(ledger); },
+                                     clock_.now());
     });
     pass(seconds{10});
   }

@@ -22,7 +22,6 @@
 #include <string>
 #include <vector>
 
-#include "store/log/memory_event_log.h"
 #include "tests/simulation/controllers.h"
 #include "tests/simulation/effect_checks.h"
 #include "tests/simulation/elasticsearch_link.h"
@@ -41,6 +40,7 @@
 #include "tests/simulation/replicated/flaw.h"
 #include "tests/simulation/way_out.h"
 #include "tests/simulation/workload.h"
+#include "tests/store/memory_event_log.h"
 
 namespace esaas::simulation {
 

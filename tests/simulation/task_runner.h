@@ -10,7 +10,7 @@
 #include <string>
 
 #include "core/base/result.h"
-#include "reconcilers/embedded/model/mesos_model.h"
+#include "reconcilers/mesos/embedded/model/mesos_model.h"
 #include "tests/simulation/companion_launch.h"
 #include "tests/simulation/journal.h"
 #include "tests/simulation/model_elasticsearch.h"

@@ -6,7 +6,7 @@
 
 #include "core/billing/money.h"
 #include "core/events/event.pb.h"
-#include "store/log/memory_event_log.h"
+#include "tests/store/memory_event_log.h"
 
 namespace esaas::store {
 namespace {

@@ -5,7 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "core/events/event.pb.h"
-#include "store/log/memory_event_log.h"
+#include "tests/store/memory_event_log.h"
 
 namespace esaas::store {
 namespace {

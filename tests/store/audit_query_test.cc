@@ -8,13 +8,13 @@
 
 #include "core/state/fleet_state.h"
 #include "store/log/audit_words.h"
-#include "store/log/memory_event_log.h"
 #include "store/log/user_actions.h"
 #include "store/log/words.h"
 #include "store/snapshots/recovery.h"
 #include "store/views/audit_view.h"
 #include "store/views/operation_view.h"
 #include "tests/store/log_without_indexes.h"
+#include "tests/store/memory_event_log.h"
 #include "tests/store/sample_events.h"
 
 namespace esaas::store {

@@ -10,8 +10,8 @@
 #include "store/billing/invoice.h"
 #include "store/digests/digest.h"
 #include "store/digests/merkle.h"
-#include "store/log/memory_event_log.h"
 #include "store/log/record_codec.h"
+#include "tests/store/memory_event_log.h"
 #include "tests/store/stretched_log.h"
 
 namespace esaas::store {

@@ -1,11 +1,11 @@
 // Where a copy goes on reading its topic, and what it makes of a topic that has gone back.
 
-#include "store/topic/copy_reading.h"
+#include "reconcilers/runtime/ha/topic/copy_reading.h"
 
 #include <gtest/gtest.h>
 
-#include "store/log/memory_event_log.h"
 #include "tests/store/fake_topic.h"
+#include "tests/store/memory_event_log.h"
 #include "tests/store/sample_events.h"
 
 namespace esaas::store::topic {

@@ -9,7 +9,7 @@
 #include <set>
 
 #include "store/log/rocksdb_event_log.h"
-#include "store/snapshots/durable_file.h"
+#include "store/os/durable_file.h"
 #include "tests/store/fault_file_system.h"
 #include "tests/store/log_check.h"
 #include "tests/store/sample_events.h"

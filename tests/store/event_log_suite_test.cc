@@ -5,9 +5,9 @@
 #include <memory>
 
 #include "store/log/event_log.h"
-#include "store/log/memory_event_log.h"
 #include "store/log/rocksdb_event_log.h"
 #include "tests/store/fake_topic.h"
+#include "tests/store/memory_event_log.h"
 #include "tests/store/sample_events.h"
 #include "tests/store/temp_directory.h"
 #ifdef ESAAS_ON_KAFKA
@@ -100,7 +100,7 @@ struct OnTopic {
 };
 
 #ifdef ESAAS_ON_KAFKA
-using Kinds = ::testing::Types<api::ha::LogOnKafka>;
+using Kinds = ::testing::Types<api::LogOnKafka>;
 #else
 using Kinds = ::testing::Types<InMemory, OnDisk, OnDiskAtOnce, OnDiskSoon, OnTopic>;
 #endif

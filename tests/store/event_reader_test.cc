@@ -8,8 +8,8 @@
 #include <algorithm>
 #include <random>
 
-#include "store/log/memory_event_log.h"
 #include "tests/store/forwarding_log.h"
+#include "tests/store/memory_event_log.h"
 #include "tests/store/sample_events.h"
 
 namespace esaas::store {

@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "store/topic/follower.h"
-#include "store/topic/topic_log.h"
+#include "reconcilers/runtime/ha/topic/follower.h"
+#include "reconcilers/runtime/ha/topic/topic_log.h"
 
 namespace esaas::store::testing {
 

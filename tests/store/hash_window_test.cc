@@ -8,7 +8,7 @@
 #include <memory>
 #include <string>
 
-#include "store/digests/work_pool.h"
+#include "store/os/worker.h"
 
 namespace esaas::store {
 namespace {
@@ -54,12 +54,12 @@ TEST(HashWindow, ASliceOutlivesWhatIsDropped) {
 }
 
 TEST(WorkPool, DoesAllThatIsWaitedForAndWhatIsFirstFirst) {
-  WorkPool pool(1);
+  WorkPool pool("test", 1);
   std::promise<void> begin;
   std::vector<int> order;
   auto waits = pool.queue([may = begin.get_future().share()] { may.wait(); });
   auto second = pool.queue([&order] { order.push_back(2); });
-  auto first = pool.queue_first([&order] { return order.push_back(1), 7; });
+  auto first = pool.queue([&order] { return order.push_back(1), 7; }, true);
   begin.set_value();
   waits.get();
   second.get();
@@ -70,7 +70,7 @@ TEST(WorkPool, DoesAllThatIsWaitedForAndWhatIsFirstFirst) {
 TEST(WorkPool, WhatWasBegunEndsBeforeItGoes) {
   std::atomic<int> done = 0;
   {
-    WorkPool pool(2);
+    WorkPool pool("test", 2);
     std::vector<std::future<void>> begun;
     for (int i = 0; i < 2; ++i) {
       auto begins = std::make_shared<std::promise<void>>();

@@ -14,11 +14,11 @@
 #include "store/log/index_codec.h"
 #include "store/log/index_coverage.h"
 #include "store/log/index_entries.h"
-#include "store/log/memory_event_log.h"
 #include "store/log/posting_table.h"
 #include "store/log/rocksdb_event_log.h"
 #include "tests/store/closed_database.h"
 #include "tests/store/killed_writer.h"
+#include "tests/store/memory_event_log.h"
 #include "tests/store/sample_events.h"
 #include "tests/store/temp_directory.h"
 

@@ -6,9 +6,9 @@
 #include <set>
 
 #include "store/log/index_entries.h"
-#include "store/log/memory_event_log.h"
 #include "store/log/rocksdb_event_log.h"
 #include "tests/store/closed_database.h"
+#include "tests/store/memory_event_log.h"
 #include "tests/store/sample_events.h"
 #include "tests/store/temp_directory.h"
 

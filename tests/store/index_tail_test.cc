@@ -10,7 +10,7 @@
 #include <thread>
 
 #include "store/log/index_codec.h"
-#include "store/log/memory_event_log.h"
+#include "tests/store/memory_event_log.h"
 #include "tests/store/sample_events.h"
 
 namespace esaas::store {

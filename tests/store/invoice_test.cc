@@ -9,9 +9,9 @@
 
 #include "core/billing/money.h"
 #include "store/billing/budget_alerts.h"
-#include "store/log/memory_event_log.h"
 #include "store/views/usage_view.h"
 #include "tests/store/log_without_indexes.h"
+#include "tests/store/memory_event_log.h"
 #include "tests/store/sample_events.h"
 
 namespace esaas::store {

@@ -3,8 +3,8 @@
 #include <gtest/gtest.h>
 
 #include "core/events/event.pb.h"
-#include "store/log/memory_event_log.h"
 #include "store/views/usage_view.h"
+#include "tests/store/memory_event_log.h"
 
 namespace esaas::store {
 namespace {

@@ -8,7 +8,7 @@
 #include <thread>
 #include <vector>
 
-#include "store/log/memory_event_log.h"
+#include "tests/store/memory_event_log.h"
 #include "tests/store/sample_events.h"
 
 namespace esaas::store {

@@ -1,4 +1,4 @@
-#include "store/log/memory_event_log.h"
+#include "tests/store/memory_event_log.h"
 
 #include <gtest/gtest.h>
 

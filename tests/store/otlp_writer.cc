@@ -4,8 +4,8 @@
 
 #include "core/base/assert.h"
 #include "store/export/otlp.h"
-#include "store/log/memory_event_log.h"
 #include "store/views/trace_view.h"
+#include "tests/store/memory_event_log.h"
 #include "tests/store/trace_sample.h"
 
 int main() {

@@ -10,7 +10,6 @@
 #include <thread>
 #include <vector>
 
-#include "store/log/memory_event_log.h"
 #include "store/log/past_log.h"
 #include "store/snapshots/past_states.h"
 #include "store/views/audit_view.h"
@@ -18,6 +17,7 @@
 #include "store/views/operation_view.h"
 #include "store/views/state_diff.h"
 #include "store/views/usage_view.h"
+#include "tests/store/memory_event_log.h"
 #include "tests/store/sample_events.h"
 #include "tests/store/temp_directory.h"
 

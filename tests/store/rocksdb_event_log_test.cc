@@ -12,7 +12,6 @@
 #include <thread>
 
 #include "store/log/resident_operations.h"
-#include "store/log/uncached_wal.h"
 #include "tests/store/fault_file_system.h"
 #include "tests/store/log_check.h"
 #include "tests/store/sample_events.h"
@@ -362,44 +361,6 @@ TEST_F(RocksDbLog, KeepsWhatIsColdInZstdWithADictionary) {
   }
   ASSERT_TRUE(db->Close().ok());
   EXPECT_EQ(*check_log(*must_open()), 20'000U);
-}
-
-TEST_F(RocksDbLog, OnlyWhatIsSyncedOfAWalLeavesTheKernelsCache) {
-  struct File : rocksdb::FSWritableFileOwnerWrapper {
-    using FSWritableFileOwnerWrapper::FSWritableFileOwnerWrapper;
-    rocksdb::IOStatus InvalidateCache(std::size_t offset, std::size_t length) override {
-      ends->push_back(offset + length);
-      return rocksdb::IOStatus::NotSupported();
-    }
-    std::vector<std::size_t>* ends = nullptr;
-  };
-  struct Files : rocksdb::FileSystemWrapper {
-    using FileSystemWrapper::FileSystemWrapper;
-    const char* Name() const override { return "Files"; }
-    rocksdb::IOStatus NewWritableFile(const std::string& name, const rocksdb::FileOptions& options,
-                                      std::unique_ptr<rocksdb::FSWritableFile>* file,
-                                      rocksdb::IODebugContext* debug) override {
-      auto status = target()->NewWritableFile(name, options, file, debug);
-      auto watched = std::make_unique<File>(std::move(*file));
-      watched->ends = &ends;
-      *file = std::move(watched);
-      return status;
-    }
-    std::vector<std::size_t> ends;
-  };
-  const auto below = std::make_shared<Files>(files_);
-  UncachedWalFiles files(below);
-  constexpr std::size_t kStep = UncachedWalFiles::kStepBytes;
-  for (const char* name : {"000007.sst", "000008.log"}) {
-    std::unique_ptr<rocksdb::FSWritableFile> file;
-    ASSERT_TRUE(files.NewWritableFile(directory_.path() / name, {}, &file, nullptr).ok());
-    for (const bool fails : {false, false, false, false, true}) {
-      ASSERT_TRUE(file->Append(std::string(kStep * 5 / 8, 'x'), {}, nullptr).ok());
-      files_->fail_syncs(fails);
-      EXPECT_NE(file->Sync({}, nullptr).ok(), fails);
-    }
-  }
-  EXPECT_EQ(below->ends, (std::vector{kStep, 2 * kStep}));
 }
 
 TEST_F(RocksDbLog, KeepsTheNewestOperationsInMemoryWithinItsCache) {

@@ -1,13 +1,13 @@
 // Secrets in a compacted topic: every reader comes to the same ones, whatever deposed leaders and the cleaner do.
 
-#include "store/topic/shared_secrets.h"
+#include "reconcilers/runtime/ha/topic/shared_secrets.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <list>
 
-#include "store/topic/messages.h"
+#include "reconcilers/runtime/ha/topic/messages.h"
 #include "tests/store/temp_directory.h"
 
 namespace esaas::store::topic {

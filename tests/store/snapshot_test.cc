@@ -3,10 +3,10 @@
 #include <filesystem>
 #include <fstream>
 
-#include "store/log/memory_event_log.h"
-#include "store/snapshots/durable_file.h"
+#include "store/os/durable_file.h"
 #include "store/snapshots/recovery.h"
 #include "store/snapshots/snapshot_store.h"
+#include "tests/store/memory_event_log.h"
 #include "tests/store/sample_events.h"
 #include "tests/store/temp_directory.h"
 

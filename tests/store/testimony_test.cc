@@ -1,4 +1,4 @@
-#include "store/topic/testimony.h"
+#include "reconcilers/runtime/ha/topic/testimony.h"
 
 #include <gtest/gtest.h>
 

@@ -5,10 +5,10 @@
 
 #include <random>
 
+#include "reconcilers/runtime/ha/topic/messages.h"
 #include "store/log/log_checkpoint.h"
-#include "store/log/memory_event_log.h"
-#include "store/topic/messages.h"
 #include "tests/store/fake_topic.h"
+#include "tests/store/memory_event_log.h"
 #include "tests/store/sample_events.h"
 #include "tests/store/temp_directory.h"
 

@@ -8,8 +8,8 @@
 #include <set>
 
 #include "store/export/otlp.h"
-#include "store/log/memory_event_log.h"
 #include "store/views/trace_view.h"
+#include "tests/store/memory_event_log.h"
 #include "tests/store/sample_events.h"
 #include "tests/store/trace_sample.h"
 

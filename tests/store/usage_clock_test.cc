@@ -5,8 +5,8 @@
 #include <map>
 #include <random>
 
-#include "store/log/memory_event_log.h"
 #include "store/views/usage_view.h"
+#include "tests/store/memory_event_log.h"
 #include "tests/store/sample_events.h"
 
 namespace esaas::store {

@@ -17,8 +17,8 @@
 #include "core/billing/month.h"
 #include "store/billing/invoice.h"
 #include "store/export/zstd_frames.h"
-#include "store/log/memory_event_log.h"
 #include "store/log/rocksdb_event_log.h"
+#include "tests/store/memory_event_log.h"
 #include "tests/store/stretched_log.h"
 #include "tests/store/temp_directory.h"
 

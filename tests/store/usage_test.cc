@@ -6,8 +6,8 @@
 #include <random>
 
 #include "store/export/usage_export.h"
-#include "store/log/memory_event_log.h"
 #include "store/views/usage_view.h"
+#include "tests/store/memory_event_log.h"
 #include "tests/store/sample_events.h"
 
 namespace esaas::store {

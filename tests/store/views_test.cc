@@ -5,13 +5,13 @@
 
 #include "core/events/event_kind.h"
 #include "core/state/fleet_state.h"
-#include "store/log/memory_event_log.h"
 #include "store/snapshots/recovery.h"
 #include "store/views/audit_view.h"
 #include "store/views/operation_view.h"
 #include "store/views/sentence.h"
 #include "store/views/time_search.h"
 #include "store/views/trace_view.h"
+#include "tests/store/memory_event_log.h"
 #include "tests/store/sample_events.h"
 
 namespace esaas::store {

@@ -9,7 +9,7 @@
 #include "store/billing/calendars.h"
 #include "store/billing/invoice.h"
 #include "store/export/focus_usage.h"
-#include "store/log/memory_event_log.h"
+#include "tests/store/memory_event_log.h"
 
 namespace esaas::store {
 namespace {

@@ -12,9 +12,10 @@ from typing import NamedTuple
 TOP = Path(__file__).resolve().parents[2]
 PRODUCT = ("core", "store", "reconcilers", "api")
 # The other side of an interface: the command line is a client of the API, and the embedded Mesos does what it is told.
-OUTSIDE = ("api/cli/", "reconcilers/embedded/")
-COPY = "reconcilers/effects/copy/"
+OUTSIDE = ("api/cli/", "reconcilers/mesos/embedded/")
+COPY = "reconcilers/runtime/copy/"
 LOOP = "reconcilers/loop/"
+HOST = "reconcilers/runtime/host/"
 
 
 class Effect(NamedTuple):
@@ -25,26 +26,26 @@ class Effect(NamedTuple):
 
 EFFECTS = [
     Effect("builds Mesos's DESTROY, SHRINK_VOLUME or TEARDOWN", r"::(DESTROY|DESTROY_DISK|SHRINK_VOLUME|TEARDOWN)\b|\bmutable_(destroy|shrink_volume)", {
-        "reconcilers/effects/mesos/calls.cc": (2, "calls::destroy itself"),
+        "reconcilers/mesos/protocol/calls.cc": (2, "calls::destroy itself"),
     }),
     Effect("destroys a volume", r"\bdestroy\(", {
-        "api/ha/disposal.h": (1, "an object in memory"),
-        "reconcilers/effects/mesos/calls.h": (1, "the declaration"),
-        "reconcilers/effects/mesos/calls.cc": (1, "the definition"),
-        LOOP + "mesos_intents.cc": (1, "add_release, for an intent with a destroy_operation"),
+        "reconcilers/runtime/ha/disposal.h": (2, "an object in memory"),
+        "reconcilers/mesos/protocol/calls.h": (1, "the declaration"),
+        "reconcilers/mesos/protocol/calls.cc": (1, "the definition"),
+        "reconcilers/mesos/scheduler/intents.cc": (1, "add_release, for an intent with a destroy_operation"),
     }),
     Effect("gives a place back", r"\badd_release\(", {
-        LOOP + "mesos_intents.cc": (3, "the definition, PlaceReleaseIntended and OrphanReleaseIntended"),
+        "reconcilers/mesos/scheduler/intents.cc": (3, "the definition, PlaceReleaseIntended and OrphanReleaseIntended"),
     }),
     Effect("turns intents into calls to Mesos", r"\baccept_call\(", {
-        LOOP + "mesos_intents.h": (1, "the declaration"),
-        LOOP + "mesos_intents.cc": (1, "the definition"),
-        LOOP + "parts/effects.cc": (1, "of intents that the sequencer has taken"),
+        "reconcilers/mesos/scheduler/intents.h": (1, "the declaration"),
+        "reconcilers/mesos/scheduler/intents.cc": (1, "the definition"),
+        "reconcilers/mesos/scheduler/scheduler.cc": (1, "of intents that the sequencer has taken"),
     }),
     Effect("names the method DELETE", r'"DELETE"|\bverb::delete_\b', {
         "api/http/request_reader.cc": (1, "a method of our own API"),
         "api/http/router.cc": (1, "a method of our own API"),
-        "api/monitor/alertmanager.cc": (1, "a silence"),
+        "reconcilers/runtime/monitor/alertmanager.cc": (1, "a silence"),
         "core/gate/gate.cc": (1, "the gate recognises it"),
         COPY + "copier.cc": (1, "an alias of the follower"),
         COPY + "definitions.cc": (1, "aliases of the follower"),
@@ -54,37 +55,37 @@ EFFECTS = [
         COPY + "receipts.cc": (1, "drop_index, which takes a Permit"),
         COPY + "templates.cc": (1, "a copied template, pipeline or script that the source has deleted"),
         COPY + "users.cc": (1, "a user or role of the follower that the source lacks"),
-        "reconcilers/effects/elasticsearch/requests.cc": (1, "voting exclusions"),
-        "reconcilers/effects/elasticsearch/security.cc": (1, "a user"),
+        "reconcilers/engines/rest/requests.cc": (1, "voting exclusions"),
+        "reconcilers/engines/rest/security.cc": (1, "a user"),
         "reconcilers/following/following.cc": (1, "an ElasticsearchRequestIntended"),
         "reconcilers/following/stale_receipts.cc": (1, "an ElasticsearchRequestIntended"),
-        LOOP + "copy_work.cc": (1, "only compares a method"),
+        HOST + "copy_work.cc": (1, "only compares a method"),
         "reconcilers/operations/side_snapshots.cc": (1, "an ElasticsearchRequestIntended"),
         "reconcilers/policies/policy_snapshots.cc": (1, "an ElasticsearchRequestIntended"),
         "reconcilers/proxies/grants.cc": (1, "an ElasticsearchRequestIntended"),
     }),
     Effect("deletes an index without the method DELETE", r"_delete_by_query|\bremove_index\b", {}),
     Effect("starts a shard empty or from a stale copy", r"\ballow_primary\b|\ballocate_(empty|stale)_primary\b", {
-        "reconcilers/effects/elasticsearch/requests.cc": (1, "the body of an ElasticsearchRequestIntended"),
+        "reconcilers/engines/rest/requests.cc": (1, "the body of an ElasticsearchRequestIntended"),
     }),
     Effect("asks for a Permit", r"\bgate::pass\(", {
         LOOP + "parts/copies.cc": (1, "logs the warrant in IndexDropIntended"),
         "api/serve/local_copy.cc": (1, "before it renames a copy of the log"),
     }),
     Effect("removes or replaces a folder", r"\b(remove_all|DestroyDB)\(|\b(fs|filesystem)::rename\(", {
-        "api/ha/log_move.cc": (4, "a person's `esaas log move`"),
-        "api/ha/seed.cc": (4, "unfinished seeds; a seed goes only into a directory without a log"),
+        "reconcilers/runtime/ha/log_move.cc": (4, "a person's `esaas log move`"),
+        "reconcilers/runtime/ha/seed.cc": (4, "unfinished seeds; a seed goes only into a directory without a log"),
         "api/serve/local_copy.cc": (3, "after gate::pass: the log is renamed, and what is derived from it removed"),
         "store/backup/backups.cc": (5, "unfinished backups, and the secrets of a backup that is removed"),
         "store/backup/restore.cc": (7, "a person's `esaas restore`, into a directory without a log"),
         "store/snapshots/past_states.cc": (1, "derived from the log"),
     }),
     Effect("makes a cluster's keys where there are none", r"\bfind_or_make\(", {
-        LOOP + "cluster_keys.h": (1, "the declaration"),
-        LOOP + "cluster_keys.cc": (3, "the definition; a launch, after ClusterKeysReplaced if keys were lost; a proxy with may_make_keys"),
+        HOST + "cluster_keys.h": (1, "the declaration"),
+        HOST + "cluster_keys.cc": (3, "the definition; a launch, after ClusterKeysReplaced if keys were lost; a proxy with may_make_keys"),
     }),
     Effect("gives a launch a certificate, and so may make keys", r"(\.|->)add_credentials\(", {
-        LOOP + "controller_host.cc": (1, "the port"),
+        HOST + "controller_host.cc": (1, "the port"),
         LOOP + "parts/effects.cc": (2, "a launch, which the rule keys_are_missing holds; a rehearsal, never with lost keys"),
     }),
     Effect("makes a signing key where there is none", r"\bensure_signing_key\(", {

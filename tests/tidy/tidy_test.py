@@ -1,5 +1,6 @@
 """Checks the house rules of rules.py over the files that git knows (or, without git, over all of the tree)."""
 
+import functools
 import re
 import subprocess
 import sys
@@ -49,6 +50,22 @@ def line_of(text, offset):
     return text.count("\n", 0, offset) + 1
 
 
+def layer_of(name):
+    """The most specific entry of LAYERS that has the file; None when there is none."""
+    folder = str(Path(name).parent)
+    fitting = [one for one in rules.LAYERS if one == folder or (one.endswith("/") and (folder + "/").startswith(one))]
+    return max(fitting, key=len, default=None)
+
+
+@functools.cache
+def includes_of(name):
+    return re.findall(r'^#include "([^"]+)"', read(name), re.MULTILINE) if name in SOURCES else []
+
+
+def product_sources():
+    return [name for name in SOURCES if is_below(name, rules.PRODUCT)]
+
+
 class HouseRules(unittest.TestCase):
     def refuse(self, problems):
         self.assertFalse(problems, "\n" + "\n".join(problems))
@@ -61,7 +78,7 @@ class HouseRules(unittest.TestCase):
         for name in filter(lambda name: is_below(name, rules.PRODUCT), SOURCES):
             text = without_comments(read(name))
             for pattern, why, allowed in rules.BANNED_CALLS:
-                if not is_below(name, allowed):
+                if name not in allowed:
                     problems += [f"{name}:{line_of(text, found.start())}: {found.group(0)}: {why}"
                                  for found in re.finditer(pattern, text)]
         self.refuse(problems)
@@ -108,26 +125,67 @@ class HouseRules(unittest.TestCase):
                 problems.append(f"{name}:2: the first comment says what this is, its thread-safety and lifetime")
         self.refuse(problems)
 
-    def test_includes_follow_the_arrows(self):
-        problems = []
-        for name in SOURCES:
-            arrow = next((allowed for folder, allowed in rules.ARROWS if name.startswith(folder)), None)
-            pure = is_below(name, rules.PURE) and not is_below(name, rules.NOT_PURE)
-            for number, line in enumerate(read(name).split("\n"), 1):
-                ours = re.match(r'#include "([^"]+)"', line)
-                if ours and arrow and not is_below(ours.group(1), arrow):
-                    problems.append(f"{name}:{number}: {ours.group(1)} is against the arrows of CMakeLists.txt")
-                if pure and re.match("#include " + rules.IMPURE_INCLUDES, line):
-                    problems.append(f"{name}:{number}: {line}: this folder is pure")
+    def test_includes_follow_the_layers(self):
+        problems = [f"{name}: its folder is not in LAYERS" for name in product_sources() if layer_of(name) is None]
         self.refuse(problems)
+        for name in product_sources():
+            for included in includes_of(name):
+                layer = layer_of(included)
+                if layer is None or rules.LAYERS.index(layer) > rules.LAYERS.index(layer_of(name)):
+                    problems.append(f"{name}: {included} is above it in LAYERS")
+                elif name.startswith("store/") and not is_below(included, rules.STORE_MAY_INCLUDE):
+                    problems.append(f"{name}: {included}: the store knows only core")
+                elif name.startswith(rules.ROUTES) and layer in rules.DECIDING and not is_below(included, rules.ROUTES_MAY_INCLUDE):
+                    problems.append(f"{name}: {included}: routes decide nothing; ask reconcilers/preview or reconcilers/reports")
+        self.refuse(problems)
+
+    def test_pure_folders_are_pure(self):
+        problems = []
+        for name in filter(lambda name: layer_of(name) in rules.PURE, product_sources()):
+            impure = rules.IMPURE if name in rules.MAY_LOCK else rules.IMPURE + "|#include <(shared_)?mutex>"
+            problems += [f"{name}: {found[0]}: this folder is pure" for found in re.finditer(impure, read(name))]
+            problems += [f"{name}: {one} is not pure" for one in includes_of(name)
+                         if layer_of(one) not in rules.PURE and one not in rules.STORE_INTERFACES]
+        self.refuse(problems)
+
+    def test_the_wire_of_mesos_stays_in_its_folder(self):
+        problems = [f"{name}: {one} is none of MESOS_INTERFACES" for name in product_sources() if not name.startswith(rules.MESOS)
+                    for one in includes_of(name) if one.startswith(rules.MESOS) and one not in rules.MESOS_INTERFACES]
+        for interface in rules.MESOS_INTERFACES:
+            reached, waiting = set(), [interface]
+            while waiting:
+                new = set(includes_of(waiting.pop())) - reached
+                reached |= new
+                waiting += new
+            problems += [f"{interface}: leads to {one}" for one in reached if one.startswith(rules.MESOS) and one.endswith(".pb.h")]
+        self.refuse(problems)
+
+    def test_threads_have_a_home_and_a_row(self):
+        problems = []
+        table = read(rules.THREAD_TABLE)
+        for name in product_sources():
+            text = read(name)
+            starts = re.search(r"\bstart_thread\(|\bWorkPool [a-z]", without_comments(text))
+            if starts and not name.startswith(rules.RUNTIME) and name not in rules.OTHER_THREADS:
+                problems.append(f"{name}: the controller's threads belong below {rules.RUNTIME}")
+            for thread in re.findall(r'(?:start_thread\(|(?:Work|Read)Pool \w+\{)\s*"([^"]*)"', text):
+                if len(thread) > 15 or f"`{thread}`" not in table:
+                    problems.append(f"{name}: thread {thread} needs at most 15 bytes, and a row in {rules.THREAD_TABLE}")
+        self.refuse(problems)
+
+    def test_exemptions_name_files_that_exist(self):
+        named = [*(one for _, _, allowed in rules.BANNED_CALLS for one in allowed), *rules.STORE_INTERFACES, *rules.MAY_LOCK,
+                 *rules.OTHER_THREADS, *rules.MESOS_INTERFACES]
+        self.refuse([f"{name}: no such file" for name in named if name not in SOURCES])
 
     def test_every_folder_says_what_it_is(self):
         problems = []
         folders = {str(Path(name).parent) for name in FILES if name.endswith((".cc", ".h", ".proto"))}
         for folder in sorted(folders):
-            readme = f"{folder}/README.md"
-            if readme not in FILES:
-                problems.append(f"{folder}: has no README.md (what lives here, what may not, where to start)")
+            above = [(f"{one}/README.md", Path(folder).relative_to(one)) for one in Path(folder).parents]
+            is_told_above = any(readme in FILES and re.search(rf"(?<![\w/]){rest}(/|`| +\|)", read(readme)) for readme, rest in above)
+            if f"{folder}/README.md" not in FILES and not is_told_above:
+                problems.append(f"{folder}: neither a README.md of its own nor one above says what lives here")
         for name in filter(lambda name: name.endswith("/README.md"), FILES):
             lines = read(name).count("\n")
             if lines > rules.README_LINES_MAX:

@@ -9,6 +9,7 @@
 #include <variant>
 
 #include "core/base/assert.h"
+#include "core/base/backoff.h"
 #include "core/commands/set_aside.h"
 #include "core/events/event.pb.h"
 #include "core/model/address.h"
@@ -149,7 +150,7 @@ Duration ClusterPolls::interval_of(const state::Cluster& cluster) const {
     const auto found = polls.find(cluster.name());
     return found == polls.end() || found->second <= kPatientPolls ? 0U : found->second - kPatientPolls;
   };
-  const Duration silent = options_.poll_fast * (1 << std::min(beyond_patience(silent_), 10U));
+  const Duration silent = doubled(options_.poll_fast, beyond_patience(silent_), 1024 * options_.poll_fast);
   const Duration unchanged = options_.poll_fast * (1 + beyond_patience(unchanged_));
   const Duration crowded = kPauseEach * static_cast<std::int64_t>(under_way_.size());
   const auto took = took_.find(cluster.name());

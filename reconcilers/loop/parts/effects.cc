@@ -8,8 +8,6 @@
 #include "core/state/following.h"
 #include "core/state/node_facts.h"
 #include "core/state/security.h"
-#include "reconcilers/effects/mesos/calls.h"
-#include "reconcilers/loop/mesos_intents.h"
 
 namespace esaas::loop {
 namespace {
@@ -83,45 +81,33 @@ bool are_members(const state::Cluster& cluster, const std::vector<std::string>& 
 
 /// A slow log holds a kill back, and a node with the other copies may be lost meanwhile. Then the kill is not sent: the
 /// plan repeats it as one that was lost on its way, when the stop rules allow it again.
-void Effects::when_durable(const std::string& name, std::vector<event::Event> intents,
-                           std::optional<PooledOffer> offer) {
+void Effects::when_durable(const std::string& name, std::vector<event::Event> intents, Platform::Effect effect) {
   std::vector<std::string> relied_on = members_relied_on(journal_.state().find_cluster(name), intents);
-  journal_.when_durable(
-      [this, name, intents = std::move(intents), offer = std::move(offer), relied_on = std::move(relied_on)]() mutable {
-        const state::Cluster* cluster = relied_on.empty() ? nullptr : journal_.state().find_cluster(name);
-        if (cluster != nullptr && !are_members(*cluster, relied_on)) {
-          std::erase_if(intents, [](const event::Event& intent) { return intent.has_task_kill_intended(); });
-        }
-        perform(name, intents, offer);
-      });
+  journal_.when_durable([this, name, intents = std::move(intents), effect = std::move(effect),
+                         relied_on = std::move(relied_on)]() mutable {
+    const state::Cluster* cluster = relied_on.empty() ? nullptr : journal_.state().find_cluster(name);
+    if (cluster != nullptr && !are_members(*cluster, relied_on)) {
+      std::erase_if(intents, [](const event::Event& intent) { return intent.has_task_kill_intended(); });
+    }
+    perform(name, intents, effect);
+  });
 }
 
 void Effects::perform(const std::string& name, const std::vector<event::Event>& intents,
-                      const std::optional<PooledOffer>& offer) {
+                      const Platform::Effect& effect) {
   if (!conditions_.stopped_reason.empty()) return;
   const state::Cluster* cluster = journal_.state().find_cluster(name);
-  if (offer) {
-    const WireIdentity identity{.principal = options_.principal, .task_user = options_.task_user};
-    const model::Place place = place_for(cluster, intents);
-    auto call = accept_call(name, place, with_credentials(ports_, cluster, place, intents), *offer, identity);
-    ports_.mesos_send(call ? std::move(*call) : mesos::calls::decline({offer->view.id}, mesos::calls::Refusal{0}));
-  }
-  for (const event::Event& intent : intents) {
-    if (intent.has_task_kill_intended()) {
-      const auto& kill = intent.task_kill_intended();
-      const state::Node* node = cluster == nullptr ? nullptr : state::find_node(*cluster, kill.node());
-      ports_.mesos_send(kill_call(kill, node == nullptr ? std::string{} : node->task().agent_id()));
-    } else if (cluster != nullptr) {
-      perform_on(*cluster, intent);
-    }
-  }
+  const model::Place place = place_for(cluster, intents);
+  effect(place, with_credentials(ports_, cluster, place, intents));
+  if (cluster == nullptr) return;
+  for (const event::Event& intent : intents) perform_on(*cluster, intent);
 }
 
 void Effects::repeat(const std::string& name, const event::Event& intent, Time now) {
   const std::string key = name + "/" + effect_key(intent);
   const Duration pause = repeat_pause(options_.settings, intent);
   if (!repeats_.take(key, pause, now)) return;
-  when_durable(name, {intent}, std::nullopt);
+  when_durable(name, {intent}, platform_.prepare(name, {intent}));
 }
 
 void Effects::perform_on(const state::Cluster& cluster, const event::Event& intent) {

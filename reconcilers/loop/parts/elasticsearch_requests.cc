@@ -5,7 +5,7 @@
 
 #include "core/base/text.h"
 #include "core/events/event.pb.h"
-#include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/facts/allocation_setting.h"
 #include "reconcilers/rollout/write_stop.h"
 

@@ -13,7 +13,7 @@
 
 #include "core/base/result.h"
 #include "core/base/time.h"
-#include "reconcilers/effects/elasticsearch/request_answer.h"
+#include "reconcilers/engines/rest/request_answer.h"
 #include "reconcilers/loop/cluster_schedule.h"
 #include "reconcilers/loop/parts/cluster_polls.h"
 #include "reconcilers/loop/parts/journal.h"

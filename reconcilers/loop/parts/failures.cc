@@ -5,7 +5,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/model/task_state.h"
-#include "reconcilers/effects/elasticsearch/error_lines.h"
+#include "reconcilers/engines/rest/error_lines.h"
 
 namespace esaas::loop {
 namespace {
@@ -31,7 +31,7 @@ void Failures::explain(const std::string& cluster_name, const state::Node& node,
                     .task_id = task.task_id(),
                     .agent_id = task.agent_id(),
                     .cause_seq = cause_seq};
-  journal_.when_durable([this, failed = std::move(failed)] { ports_.mesos_read_failure(failed); });
+  journal_.when_durable([this, failed = std::move(failed)] { ports_.read_failure(failed); });
 }
 
 void Failures::explain_recent(Time now) {

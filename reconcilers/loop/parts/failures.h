@@ -21,7 +21,7 @@ class Failures {
   /// The same of tasks that failed lately and are not explained: whose end was logged right before the controller
   /// ended, or while no master was there to tell where agents listen. Call it after a subscription.
   void explain_recent(Time now);
-  /// What came of Ports::mesos_read_failure: the end of the task's log. Without it the failure stays unexplained.
+  /// What came of Ports::read_failure: the end of the task's log. Without it the failure stays unexplained.
   void read(const FailedTask& task, const Result<std::string>& log, Time now);
 
  private:

@@ -6,13 +6,15 @@
 #include <atomic>
 #include <thread>
 
-#include "reconcilers/effects/kafka/election.h"
-#include "store/snapshots/durable_file.h"
+#include "reconcilers/runtime/kafka/election.h"
+#include "store/os/durable_file.h"
 #include "tests/api/ha/log_on_kafka.h"
 #include "tests/store/sample_events.h"
 
-namespace esaas::api::ha {
+namespace esaas::api {
 namespace {
+
+using namespace ha;
 
 using namespace std::chrono_literals;
 using store::testing::plain_event;
@@ -38,7 +40,7 @@ TEST(Fence, RefusesTheOldLeadersNextEventAndKeepsItsAcknowledgedOnes) {
 }
 
 TEST(Fence, HoldsAcrossTheRenewalOfItsTransaction) {
-  const config::HaConfig config = new_topics();
+  const HaConfig config = new_topics();
   const auto soon = [] { return kafka::within(30s); };
   const auto old = open_fenced_producer(config).value();
   const kafka::Outgoing message{.key = {}, .value = "x"};
@@ -62,7 +64,7 @@ TEST(Fence, ABatchOfSeveralMegabytesPassesADefaultBroker) {
 /// Kafka's confirmations come half a second late. The deadline of a heartbeat is the end of the lease.
 class SlowToConfirm final : public kafka::Producer {
  public:
-  SlowToConfirm(const config::HaConfig& config, std::atomic<int>& checked)
+  SlowToConfirm(const HaConfig& config, std::atomic<int>& checked)
       : real_(open_fenced_producer(config).value()), lease_(config.lease), checked_(checked) {}
   Result<void> fence(kafka::Deadline deadline) override { return real_->fence(deadline); }
   Result<void> renew_transaction(kafka::Deadline deadline) override { return real_->renew_transaction(deadline); }
@@ -88,17 +90,17 @@ class SlowToConfirm final : public kafka::Producer {
 };
 
 TEST(Fence, ALateConfirmationDoesNotLengthenTheLease) {
-  config::HaConfig config = new_topics();
+  HaConfig config = new_topics();
   config.lease = 8s;
   std::atomic<int> checked = 0;
-  const Claimant leader(config, [&](const config::HaConfig& its) -> Result<std::unique_ptr<kafka::Producer>> {
+  const Claimant leader(config, [&](const HaConfig& its) -> Result<std::unique_ptr<kafka::Producer>> {
     return std::make_unique<SlowToConfirm>(its, checked);
   });
   EXPECT_TRUE(eventually([&] { return checked > 0; }));
 }
 
 TEST(Fence, ALeaderWhoseDiskHangsLosesItsLease) {
-  config::HaConfig config = new_topics();
+  HaConfig config = new_topics();
   config.lease = 3s;
   Claimant leader(config);
   leader.term->watch_copy();
@@ -127,7 +129,7 @@ TEST(TopicCopyOnKafka, APositionThatDoesNotFitOnlyCostsTime) {
 }
 
 TEST(ElectionOnKafka, ChoosesOneAndTheOtherWhenThatOneLeaves) {
-  const config::HaConfig config = new_topics();
+  const HaConfig config = new_topics();
   const auto join = [&] { return kafka::Election::open(config.kafka, config.topic, config.topic, 6s).value(); };
   const auto first = join();
   const auto second = join();
@@ -137,7 +139,7 @@ TEST(ElectionOnKafka, ChoosesOneAndTheOtherWhenThatOneLeaves) {
 }
 
 TEST(TopicsOnKafka, OneWithTheBrokersDefaultsIsRefused) {
-  config::HaConfig config = new_topics();
+  HaConfig config = new_topics();
   config.topic = "by-hand";
   const auto topics = kafka::Topics::open(config.kafka).value();
   EXPECT_EQ(ensure_topics(config, *topics, false).error().code, ErrorCode::kNotFound);
@@ -150,4 +152,4 @@ TEST(TopicsOnKafka, OneWithTheBrokersDefaultsIsRefused) {
 }
 
 }  // namespace
-}  // namespace esaas::api::ha
+}  // namespace esaas::api

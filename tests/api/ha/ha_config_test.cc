@@ -6,13 +6,15 @@
 #include <fstream>
 
 #include "api/config/load.h"
-#include "api/ha/keys.h"
-#include "api/ha/topic_setup.h"
+#include "reconcilers/runtime/ha/keys.h"
+#include "reconcilers/runtime/ha/topic_setup.h"
 #include "tests/store/temp_directory.h"
 #include "tests/support/source_dir.h"
 
-namespace esaas::api::ha {
+namespace esaas::api {
 namespace {
+
+using namespace ha;
 
 using ::testing::AllOf;
 using ::testing::HasSubstr;
@@ -27,7 +29,7 @@ TEST(HaConfig, TheExampleIsValidAndTellsTheDefaults) {
   }
   const auto config = config::parse(kAlone + table, "/etc");
   ASSERT_TRUE(config) << config::to_text(config.error(), "f");
-  const config::HaConfig defaults;
+  const HaConfig defaults;
   EXPECT_EQ(config->ha->key_file.path, "/etc/ha.key");
   EXPECT_EQ(config->ha->kafka.brokers.size(), 3U);
   EXPECT_EQ(std::tie(config->ha->topic, config->ha->replication_factor, config->ha->lease, config->ha->session_timeout),
@@ -89,4 +91,4 @@ TEST(HaTopics, EverySettingThatCouldLoseEventsIsNamed) {
 }
 
 }  // namespace
-}  // namespace esaas::api::ha
+}  // namespace esaas::api

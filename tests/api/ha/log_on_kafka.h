@@ -7,19 +7,21 @@
 #include <cstdlib>
 #include <thread>
 
-#include "api/ha/term.h"
-#include "api/ha/topic_copy.h"
-#include "api/ha/topic_setup.h"
+#include "reconcilers/runtime/ha/term.h"
+#include "reconcilers/runtime/ha/topic_copy.h"
+#include "reconcilers/runtime/ha/topic_setup.h"
 #include "tests/store/temp_directory.h"
 #include "tests/support/eventually.h"
 
-namespace esaas::api::ha {
+namespace esaas::api {
+
+using namespace ha;
 
 using test::eventually;
 
-inline config::HaConfig new_topics() {
+inline HaConfig new_topics() {
   static std::atomic<int> count = 0;
-  config::HaConfig config;
+  HaConfig config;
   config.name = "a";
   config.kafka.brokers = {std::getenv("ESAAS_TEST_BROKER")};
   config.topic = "log-" + std::to_string(++count);
@@ -32,10 +34,9 @@ inline config::HaConfig new_topics() {
 
 /// A controller with an empty disk that has claimed the topic and read up to its claim.
 struct Claimant {
-  using Opener = std::function<Result<std::unique_ptr<kafka::Producer>>(const config::HaConfig&)>;
+  using Opener = std::function<Result<std::unique_ptr<kafka::Producer>>(const HaConfig&)>;
 
-  explicit Claimant(config::HaConfig its_config, const Opener& open = open_fenced_producer)
-      : config(std::move(its_config)) {
+  explicit Claimant(HaConfig its_config, const Opener& open = open_fenced_producer) : config(std::move(its_config)) {
     EXPECT_TRUE(shared.start());
     EXPECT_TRUE(
         eventually([&] { return term.emplace(config, shared, *copy, open(config).value()).claim().has_value(); }));
@@ -45,7 +46,7 @@ struct Claimant {
     reader.pause();
   }
 
-  const config::HaConfig config;
+  const HaConfig config;
   store::testing::TempDirectory directory;
   std::unique_ptr<store::DurableLog> copy =
       store::open_rocksdb_log({.directory = directory.path(), .is_copy = true}).value();
@@ -64,4 +65,4 @@ struct LogOnKafka {
   }
 };
 
-}  // namespace esaas::api::ha
+}  // namespace esaas::api

@@ -1,6 +1,6 @@
 // A standby and a leader over real sockets, each before routes that only tell what they were asked.
 
-#include "api/ha/peer_service.h"
+#include "api/routes/controllers/peer_service.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -8,21 +8,23 @@
 #include <future>
 
 #include "api/cli/client.h"
-#include "api/config/layout.h"
-#include "api/ha/seed.h"
 #include "api/http/problem.h"
 #include "api/http/server.h"
-#include "api/routes/route_table.h"
+#include "api/routes/call.h"
 #include "reconcilers/loop/owed_answers.h"
-#include "store/snapshots/durable_file.h"
+#include "reconcilers/runtime/ha/seed.h"
+#include "store/layout.h"
+#include "store/os/durable_file.h"
 #include "store/snapshots/past_states.h"
 #include "tests/api/fake_front.h"
 #include "tests/api/test_client.h"
 #include "tests/store/sample_events.h"
 #include "tests/store/temp_directory.h"
 
-namespace esaas::api::ha {
+namespace esaas::api {
 namespace {
+
+using namespace ha;
 
 using namespace std::chrono_literals;
 
@@ -102,13 +104,13 @@ struct Node {
 
   store::testing::TempDirectory directory;
   std::unique_ptr<store::DurableLog> log =
-      store::open_rocksdb_log({.directory = config::log_directory(directory.path())}).value();
+      store::open_rocksdb_log({.directory = store::log_directory(directory.path())}).value();
   Echo routes;
   FakeFront front;
   FakePeers peers;
   PeerLink link{Keys{.peers = {1}}};
-  ReadPool reads{1};
-  PeerService service;
+  ReadPool reads{"test", 1};
+  api::PeerService service;
   http::Server server{{}, service};
 };
 
@@ -118,9 +120,7 @@ class TwoControllers : public ::testing::Test {
   std::string who_answers(const std::string& target) {
     return client_.request("GET", target).headers["esaas-controller"];
   }
-  static cli::ServerAddress address_of(const Node& node) {
-    return {false, "127.0.0.1", std::to_string(node.server.port())};
-  }
+  static cli::ServerAddress address_of(const Node& node) { return {false, "127.0.0.1", node.server.port(), "/"}; }
 
   Node leader_{"a", true};
   Node standby_{"b", false};
@@ -203,7 +203,9 @@ TEST_F(TwoControllers, OnlyTheKeyVouchesForAnAddress) {
   http::Request request;
   request.target = "/v1/clusters";
   const auto ask = [&](const Node& node, const PeerLink& link, const std::string& target) {
-    return TestClient(node.server.port()).request("GET", target, "", {{kPeerHeader, link.vouch(request, "192.0.2.7")}});
+    return TestClient(node.server.port())
+        .request("GET", target, "",
+                 {{kPeerHeader, link.vouch("192.0.2.7", request.target, request.authorization, request.cookie)}});
   };
   EXPECT_EQ(ask(leader_, leader_.link, request.target).body, "GET  from 192.0.2.7");
   EXPECT_EQ(ask(leader_, PeerLink(Keys{}), request.target).status, 403U);
@@ -216,10 +218,10 @@ TEST_F(TwoControllers, OnlyTheKeyVouchesForAnAddress) {
 
 TEST_F(TwoControllers, ASeedIsTheLogWithItsSnapshots) {
   ASSERT_TRUE(leader_.log->append(store::testing::SampleEvents().batch(20'000)));
-  std::filesystem::create_directory(config::snapshot_directory(leader_.directory.path()));
-  ASSERT_TRUE(store::write_durably(config::snapshot_directory(leader_.directory.path()) / "one", "state"));
+  std::filesystem::create_directory(store::snapshot_directory(leader_.directory.path()));
+  ASSERT_TRUE(store::write_durably(store::snapshot_directory(leader_.directory.path()) / "one", "state"));
   const auto past_states = [&](const store::testing::TempDirectory& home) {
-    return store::PastStates::open(*leader_.log, {.directory = config::past_directory(home.path())}).value();
+    return store::PastStates::open(*leader_.log, {.directory = store::past_directory(home.path())}).value();
   };
   ASSERT_EQ(past_states(leader_.directory)->keep_next(), true);
   const store::testing::TempDirectory fresh;
@@ -227,9 +229,9 @@ TEST_F(TwoControllers, ASeedIsTheLogWithItsSnapshots) {
   PeerLink stranger{Keys{}};
   EXPECT_THAT(fetch_seed(stranger, url, fresh.path(), [] { return true; }).error().detail, ::testing::HasSubstr("403"));
   ASSERT_TRUE(fetch_seed(standby_.link, url, fresh.path(), [] { return true; }));
-  EXPECT_EQ(store::open_rocksdb_log({.directory = config::log_directory(fresh.path())}).value()->hash_of(20'000),
+  EXPECT_EQ(store::open_rocksdb_log({.directory = store::log_directory(fresh.path())}).value()->hash_of(20'000),
             leader_.log->hash_of(20'000));
-  EXPECT_EQ(store::read_whole(config::snapshot_directory(fresh.path()) / "one"), "state");
+  EXPECT_EQ(store::read_whole(store::snapshot_directory(fresh.path()) / "one"), "state");
   EXPECT_GT(past_states(fresh)->kept_seq(), 0U);
   const store::testing::TempDirectory stopped;
   EXPECT_FALSE(fetch_seed(standby_.link, url, stopped.path(), [] { return false; }));
@@ -249,12 +251,6 @@ TEST(Seed, IsTakenInAnyPiecesAndStaysInItsFolder) {
   EXPECT_FALSE(SeedUnpacker(directory.path()).take(std::string(1'000, '1')));
 }
 
-TEST(ReadsOfTheLeader, AreRoutes) {
-  const std::vector<Route> routes = all_routes();
-  for (const std::string_view path : reads_of_the_leader())
-    EXPECT_GT(std::ranges::count(routes, path, &Route::path), 0) << path;
-}
-
 TEST_F(TwoControllers, TheCommandLinePassesOverADeadControllerAndRepeatsWithOneKey) {
   standby_.server.stop();
   leader_.refuse(2, loop::outcome_unknown());
@@ -263,7 +259,7 @@ TEST_F(TwoControllers, TheCommandLinePassesOverADeadControllerAndRepeatsWithOneK
   EXPECT_EQ(reply->status, 200U);
   EXPECT_EQ(reply->etag.size(), 32U);
   EXPECT_EQ(leader_.routes.asked, 3);
-  EXPECT_EQ(cli::parse_servers("http://a:1, https://b")->at(1).port, "443");
+  EXPECT_EQ(cli::parse_servers("http://a:1, https://b")->at(1).port, 443);
   EXPECT_FALSE(cli::parse_servers("http://a:1,"));
 }
 
@@ -280,4 +276,4 @@ TEST_F(TwoControllers, TheCommandLineNeverRepeatsWhatMayHaveBeenAppliedWithoutAK
 }
 
 }  // namespace
-}  // namespace esaas::api::ha
+}  // namespace esaas::api

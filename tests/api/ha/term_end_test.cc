@@ -6,12 +6,14 @@
 
 #include "api/serve/recovered_state.h"
 #include "core/events/event.pb.h"
-#include "reconcilers/loop/controller_host.h"
-#include "store/log/memory_event_log.h"
+#include "reconcilers/runtime/host/controller_host.h"
 #include "tests/store/fake_topic.h"
+#include "tests/store/memory_event_log.h"
 
-namespace esaas::api::ha {
+namespace esaas::api {
 namespace {
+
+using namespace ha;
 
 class LeasedHost : public ::testing::Test {
  protected:
@@ -66,4 +68,4 @@ TEST_F(LeasedHost, AWriteThatKafkaDidNotConfirmHasAnUnknownOutcomeAndIsNotShown)
 }
 
 }  // namespace
-}  // namespace esaas::api::ha
+}  // namespace esaas::api

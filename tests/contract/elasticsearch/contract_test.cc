@@ -7,10 +7,10 @@
 
 #include "core/events/event.pb.h"
 #include "core/model/capabilities.h"
-#include "reconcilers/effects/elasticsearch/node_stats.h"
-#include "reconcilers/effects/elasticsearch/observation_parser.h"
-#include "reconcilers/effects/elasticsearch/questions_parser.h"
-#include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/engines/rest/node_stats.h"
+#include "reconcilers/engines/rest/observation_parser.h"
+#include "reconcilers/engines/rest/questions_parser.h"
+#include "reconcilers/engines/rest/requests.h"
 #include "tests/contract/elasticsearch/lab.h"
 
 namespace esaas::contract {

@@ -1,7 +1,7 @@
 #include "tests/contract/elasticsearch/lab.h"
 
 #include "core/base/assert.h"
-#include "reconcilers/effects/elasticsearch/launch.h"
+#include "reconcilers/engines/launch/launch.h"
 
 namespace esaas::contract {
 

@@ -8,7 +8,7 @@
 #include <iterator>
 #include <map>
 
-#include "reconcilers/embedded/embedded_config.h"
+#include "reconcilers/mesos/embedded/embedded_config.h"
 #include "tests/contract/mesos/masters.h"
 #include "tests/support/source_dir.h"
 

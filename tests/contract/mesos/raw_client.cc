@@ -8,7 +8,7 @@
 #include <boost/beast/core.hpp>
 #include <boost/beast/http.hpp>
 
-#include "reconcilers/effects/mesos/recordio.h"
+#include "reconcilers/mesos/protocol/recordio.h"
 
 namespace esaas::contract {
 namespace {

@@ -11,9 +11,9 @@
 #include <optional>
 #include <string>
 
-#include "reconcilers/effects/mesos/wire/master.pb.h"
-#include "reconcilers/effects/mesos/wire/scheduler.pb.h"
-#include "reconcilers/embedded/front/messages.h"
+#include "reconcilers/mesos/embedded/front/messages.h"
+#include "reconcilers/mesos/wire/master.pb.h"
+#include "reconcilers/mesos/wire/scheduler.pb.h"
 
 namespace esaas::contract {
 

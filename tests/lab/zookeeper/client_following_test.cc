@@ -7,8 +7,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/effects/mesos/calls.h"
-#include "reconcilers/effects/mesos/resources.h"
+#include "reconcilers/mesos/protocol/calls.h"
+#include "reconcilers/mesos/protocol/resources.h"
 #include "tests/lab/zookeeper/with_server.h"
 #include "tests/reconcilers/mesos/fake_master.h"
 #include "tests/reconcilers/mesos/live_client.h"

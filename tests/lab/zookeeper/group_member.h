@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "reconcilers/effects/mesos/endpoint.h"
+#include "reconcilers/mesos/endpoint.h"
 
 struct _zhandle;
 

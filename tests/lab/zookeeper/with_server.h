@@ -7,7 +7,7 @@
 #include <gtest/gtest.h>
 #include <boost/asio/io_context.hpp>
 
-#include "reconcilers/effects/mesos/zookeeper_detector.h"
+#include "reconcilers/mesos/client/zookeeper_detector.h"
 #include "tests/lab/zookeeper/group_member.h"
 #include "tests/lab/zookeeper/zookeeper_server.h"
 

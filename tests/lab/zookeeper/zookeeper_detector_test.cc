@@ -1,6 +1,6 @@
 // The detector on a real ZooKeeper server: what it says as masters come, go and write nonsense, and as the server dies.
 
-#include "reconcilers/effects/mesos/zookeeper_detector.h"
+#include "reconcilers/mesos/client/zookeeper_detector.h"
 
 #include <memory>
 #include <optional>

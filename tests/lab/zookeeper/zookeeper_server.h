@@ -9,7 +9,7 @@
 #include <optional>
 #include <string>
 
-#include "reconcilers/effects/mesos/endpoint.h"
+#include "reconcilers/mesos/endpoint.h"
 
 namespace esaas::mesos::testing {
 

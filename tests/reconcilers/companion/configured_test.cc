@@ -6,10 +6,10 @@
 #include <cstdlib>
 
 #include "api/config/load.h"
-#include "reconcilers/effects/companion/built_in.h"
-#include "reconcilers/effects/companion/launch.h"
-#include "reconcilers/effects/companion/values.h"
-#include "reconcilers/effects/elasticsearch/shell_text.h"
+#include "reconcilers/companions/built_in.h"
+#include "reconcilers/companions/launch.h"
+#include "reconcilers/companions/values.h"
+#include "reconcilers/engines/launch/shell_text.h"
 
 namespace esaas::companion {
 namespace {

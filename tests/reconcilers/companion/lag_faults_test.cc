@@ -6,7 +6,7 @@
 
 #include <optional>
 
-#include "reconcilers/effects/kafka/lag.h"
+#include "reconcilers/runtime/kafka/lag.h"
 
 namespace esaas::kafka {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "core/base/proto_json.h"
 #include "core/commands/corrections.h"
-#include "reconcilers/effects/companion/built_in.h"
+#include "reconcilers/companions/built_in.h"
 #include "tests/reconcilers/world.h"
 
 namespace esaas::reconcile {

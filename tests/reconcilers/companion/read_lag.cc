@@ -5,7 +5,7 @@
 #include <sstream>
 
 #include "api/config/load.h"
-#include "reconcilers/effects/kafka/lag.h"
+#include "reconcilers/runtime/kafka/lag.h"
 
 int main(int argc, char** argv) {
   if (argc != 2) return 2;

@@ -2,9 +2,9 @@
 
 #include <gtest/gtest.h>
 
-#include "reconcilers/effects/copy/definitions.h"
-#include "reconcilers/effects/copy/differences.h"
-#include "reconcilers/effects/copy/receipts.h"
+#include "reconcilers/runtime/copy/definitions.h"
+#include "reconcilers/runtime/copy/differences.h"
+#include "reconcilers/runtime/copy/receipts.h"
 
 namespace esaas::copy {
 namespace {
@@ -36,7 +36,7 @@ TEST(Copy, TranslatesStringsThereAndBack) {
   const Json old =
       json(R"({"properties":{"type":{"type":"string","fields":{"raw":{"type":"string","index":"not_analyzed"}}}}})");
   const Json current = Translation{"2.3.3", "opensearch 2.19.4", notes}.mapping(old);
-  EXPECT_EQ(at(current, {"properties", "type"}),
+  EXPECT_EQ(json_at(current, {"properties", "type"}),
             json(R"({"type":"text","fielddata":true,"fields":{"raw":{"type":"keyword"}}})"));
   EXPECT_EQ(Json(Translation{"opensearch 2.19.4", "2.3.3", notes}.mapping(current)), old);
   EXPECT_TRUE(mappings_conflict(old, current));
@@ -48,8 +48,8 @@ TEST(Copy, TakesBackADynamicThatOnlyTheTargetHas) {
   const Json existing =
       json(R"({"dynamic":"strict","properties":{"a":{"properties":{"b":{"dynamic":"strict","properties":{}}}}}})");
   const Json result = with_dynamic_of_source(wanted, existing);
-  EXPECT_EQ(at(result, {"dynamic"}), true);
-  EXPECT_EQ(at(result, {"properties", "a", "properties", "b", "dynamic"}), "false");
+  EXPECT_EQ(json_at(result, {"dynamic"}), true);
+  EXPECT_EQ(json_at(result, {"properties", "a", "properties", "b", "dynamic"}), "false");
   EXPECT_EQ(Json(with_dynamic_of_source(wanted, wanted)), wanted);
 }
 

@@ -3,8 +3,8 @@
 
 #include <iostream>
 
-#include "reconcilers/effects/copy/copier.h"
-#include "reconcilers/effects/copy/json.h"
+#include "reconcilers/engines/copy/json.h"
+#include "reconcilers/runtime/copy/copier.h"
 
 namespace esaas::copy {
 namespace {
@@ -35,7 +35,7 @@ Terms terms_of(const Json& call) {
   Terms terms{
       .permit_drop = [](const Drop& drop) { return gate::pass(gate::Act::kDeleteIndex, gate::by_policy(drop.why)); }};
   terms.has_receipts = is_true(call, {"has_receipts"});
-  if (!at(call, {"at_s"}).is_null()) terms.began_at = Time{} + std::chrono::seconds{number_at(call, {"at_s"})};
+  if (!json_at(call, {"at_s"}).is_null()) terms.began_at = Time{} + std::chrono::seconds{number_at(call, {"at_s"})};
   for (const std::string_view list : {"kept", "purged"}) {
     for (const auto& entry : object_at(call, {list})) {
       model::Kept& kept = terms.kept.emplace_back();

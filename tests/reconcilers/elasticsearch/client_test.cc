@@ -1,6 +1,6 @@
 // The client against nodes that answer, refuse, lie, cut, or say nothing.
 
-#include "reconcilers/effects/elasticsearch/client.h"
+#include "reconcilers/runtime/clients/elasticsearch.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 // The one line that names the cause, from the ends of logs. Unless a test says otherwise they are what the programs
 // wrote when they were started with wrong settings, without most lines of their stack traces.
-#include "reconcilers/effects/elasticsearch/error_lines.h"
+#include "reconcilers/engines/rest/error_lines.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "reconcilers/effects/elasticsearch/client.h"
+#include "reconcilers/runtime/clients/elasticsearch.h"
 
 namespace esaas::test {
 

@@ -4,9 +4,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/effects/elasticsearch/error_lines.h"
-#include "reconcilers/effects/elasticsearch/observation_parser.h"
-#include "reconcilers/effects/elasticsearch/request_answer.h"
+#include "reconcilers/engines/rest/error_lines.h"
+#include "reconcilers/engines/rest/observation_parser.h"
+#include "reconcilers/engines/rest/request_answer.h"
 
 namespace esaas::es {
 namespace {

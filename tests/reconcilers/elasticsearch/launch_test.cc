@@ -1,4 +1,4 @@
-#include "reconcilers/effects/elasticsearch/launch.h"
+#include "reconcilers/engines/launch/launch.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,7 +1,7 @@
 // The parser against answers that 2.3.3 really gave (data/), and against what no Elasticsearch
 // should answer.
 
-#include "reconcilers/effects/elasticsearch/observation_parser.h"
+#include "reconcilers/engines/rest/observation_parser.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 // The answers to what is asked only when somebody waits, as real nodes of all versions gave them (data/).
 
-#include "reconcilers/effects/elasticsearch/questions_parser.h"
+#include "reconcilers/engines/rest/questions_parser.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -9,8 +9,8 @@
 #include <fstream>
 #include <sstream>
 
-#include "reconcilers/effects/elasticsearch/launch.h"
-#include "reconcilers/effects/elasticsearch/observation_parser.h"
+#include "reconcilers/engines/launch/launch.h"
+#include "reconcilers/engines/rest/observation_parser.h"
 #include "tests/support/source_dir.h"
 
 namespace esaas::es {

@@ -1,6 +1,6 @@
 // What an answer to a request means. The bodies are those of real nodes, 2.3.3 and 7.17.28.
 
-#include "reconcilers/effects/elasticsearch/request_answer.h"
+#include "reconcilers/engines/rest/request_answer.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "reconcilers/effects/elasticsearch/requests.h"
+#include "reconcilers/engines/rest/requests.h"
 
 #include <gtest/gtest.h>
 

@@ -1,7 +1,7 @@
 // Where groups are made and what they are told, on folders that are laid out as the kernel's. tests/e2e/limits_test.py
 // has the kernel's v1, and tests/package/booted_test.py its v2.
 
-#include "reconcilers/embedded/runner/cgroup.h"
+#include "reconcilers/mesos/embedded/runner/cgroup.h"
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
@@ -10,8 +10,8 @@
 
 #include <fstream>
 
-#include "reconcilers/embedded/durable_file.h"
-#include "reconcilers/embedded/runner/core_choice.h"
+#include "reconcilers/mesos/embedded/runner/core_choice.h"
+#include "store/os/durable_file.h"
 #include "tests/reconcilers/embedded/temporary_folder.h"
 
 namespace esaas::embedded::testing {
@@ -31,7 +31,7 @@ class Cgroups : public ::testing::Test {
             "t",
             {.cpus_milli = 250, .mem_mib = 2}};
   }
-  std::string told(const std::string& file) { return read_file(root() / file)->value_or("nothing"); }
+  std::string told(const std::string& file) { return store::read_if_there(root() / file)->value_or("nothing"); }
   [[nodiscard]] std::filesystem::path root() const { return folder_.path(); }
 
   TemporaryFolder folder_;

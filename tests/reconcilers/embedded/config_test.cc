@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/embedded/embedded_config.h"
+#include "reconcilers/mesos/embedded/embedded_config.h"
 
 namespace esaas::embedded::testing {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "reconcilers/embedded/model/mesos_model.h"
+#include "reconcilers/mesos/embedded/model/mesos_model.h"
 
 namespace esaas::embedded::testing {
 

@@ -2,7 +2,7 @@
 #include <cstdio>
 #include <string_view>
 
-#include "reconcilers/embedded/main_loop.h"
+#include "reconcilers/mesos/embedded/main_loop.h"
 
 int main(int argc, char** argv) {
   using namespace esaas::embedded;

@@ -13,8 +13,8 @@
 #include <boost/asio/streambuf.hpp>
 #include <boost/asio/write.hpp>
 
-#include "reconcilers/embedded/runner/fetch.h"
-#include "reconcilers/embedded/runner/work_folders.h"
+#include "reconcilers/mesos/embedded/runner/fetch.h"
+#include "reconcilers/mesos/embedded/runner/work_folders.h"
 #include "tests/reconcilers/embedded/temporary_folder.h"
 
 namespace esaas::embedded::testing {
@@ -174,16 +174,16 @@ TEST_P(FetchRefused, NamesTheUriAndTheReason) {
   EXPECT_THAT(fetched.error().detail, HasSubstr(GetParam().text));
 }
 
-INSTANTIATE_TEST_SUITE_P(All, FetchRefused,
-                         ::testing::Values(Refused{"Missing", "/no/such/file", "there is no such file"},
-                                           Refused{"Relative", "file", "not absolute"},
-                                           Refused{"Https", "https://127.0.0.1/a",
-                                                   "only plain paths, file:// and http:// on loopback"},
-                                           Refused{"Elsewhere", "http://10.0.0.1/a", "from loopback only"},
-                                           Refused{"Named", "http://example.com/a", "from loopback only"},
-                                           Refused{"BadPort", "http://127.0.0.1:x/a", "the port is not a number"},
-                                           Refused{"NoFile", "http://127.0.0.1/", "names no file"}),
-                         [](const auto& each) { return each.param.name; });
+INSTANTIATE_TEST_SUITE_P(
+    All, FetchRefused,
+    ::testing::Values(Refused{"Missing", "/no/such/file", "there is no such file"},
+                      Refused{"Relative", "file", "not absolute"},
+                      Refused{"Https", "https://127.0.0.1/a", "only plain paths, file:// and http:// on loopback"},
+                      Refused{"Elsewhere", "http://10.0.0.1/a", "from loopback only"},
+                      Refused{"Named", "http://example.com/a", "from loopback only"},
+                      Refused{"BadPort", "http://127.0.0.1:x/a", "must have a port between 1 and 65535"},
+                      Refused{"NoFile", "http://127.0.0.1/", "names no file"}),
+    [](const auto& each) { return each.param.name; });
 
 TEST_F(Fetch, DamagedArchiveIsRefusedAndNotKept) {
   const fs::path path = write("broken.tar.gz", "this is no archive");

@@ -8,8 +8,8 @@
 #include <boost/asio/read.hpp>
 #include <boost/asio/write.hpp>
 
-#include "reconcilers/effects/mesos/wire/agent.pb.h"
-#include "reconcilers/embedded/runner/work_folders.h"
+#include "reconcilers/mesos/embedded/runner/work_folders.h"
+#include "reconcilers/mesos/wire/agent.pb.h"
 #include "tests/contract/mesos/raw_client.h"
 #include "tests/reconcilers/embedded/driver.h"
 #include "tests/reconcilers/embedded/served_model.h"

@@ -11,8 +11,8 @@
 
 #include <boost/system/system_error.hpp>
 
-#include "reconcilers/embedded/runner/process_identity.h"
-#include "reconcilers/embedded/runner/work_folders.h"
+#include "reconcilers/mesos/embedded/runner/process_identity.h"
+#include "reconcilers/mesos/embedded/runner/work_folders.h"
 #include "tests/contract/mesos/framework.h"
 #include "tests/reconcilers/embedded/temporary_folder.h"
 #include "tests/support/eventually.h"

@@ -9,10 +9,10 @@
 #include <fstream>
 #include <map>
 
-#include "reconcilers/embedded/durable_file.h"
-#include "reconcilers/embedded/runner/process_identity.h"
-#include "reconcilers/embedded/runner/process_runner.h"
-#include "reconcilers/embedded/runner/task_end.h"
+#include "reconcilers/mesos/embedded/runner/process_identity.h"
+#include "reconcilers/mesos/embedded/runner/process_runner.h"
+#include "reconcilers/mesos/embedded/runner/task_end.h"
+#include "store/os/durable_file.h"
 #include "tests/reconcilers/embedded/driver.h"
 #include "tests/reconcilers/embedded/temporary_folder.h"
 #include "tests/support/eventually.h"

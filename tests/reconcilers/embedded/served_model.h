@@ -12,8 +12,8 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
 
-#include "reconcilers/embedded/front/engine.h"
-#include "reconcilers/embedded/front/http_front.h"
+#include "reconcilers/mesos/embedded/front/engine.h"
+#include "reconcilers/mesos/embedded/front/http_front.h"
 #include "tests/reconcilers/embedded/temporary_folder.h"
 
 namespace esaas::embedded::testing {

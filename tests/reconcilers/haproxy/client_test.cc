@@ -1,6 +1,6 @@
 // The client against HAProxy itself, started as a proxy is started.
 
-#include "reconcilers/effects/haproxy/client.h"
+#include "reconcilers/runtime/clients/haproxy.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -19,8 +19,8 @@
 #include <optional>
 #include <thread>
 
-#include "reconcilers/effects/haproxy/identity.h"
-#include "reconcilers/effects/haproxy/launch.h"
+#include "reconcilers/companions/haproxy/launch.h"
+#include "reconcilers/runtime/clients/haproxy_identity.h"
 
 namespace esaas::haproxy {
 namespace {

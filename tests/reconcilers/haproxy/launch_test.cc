@@ -1,6 +1,6 @@
 // What a proxy is started with.
 
-#include "reconcilers/effects/haproxy/launch.h"
+#include "reconcilers/companions/haproxy/launch.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 // What HAProxy's answers mean, and what is said to it. The answers are HAProxy 2.6's own.
 
-#include "reconcilers/effects/haproxy/runtime.h"
+#include "reconcilers/companions/haproxy/runtime.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

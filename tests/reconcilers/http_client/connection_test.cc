@@ -1,6 +1,6 @@
 // The connection against a peer that answers, cuts, lies or says nothing.
 
-#include "reconcilers/effects/http/connection.h"
+#include "reconcilers/runtime/http/connection.h"
 
 #include <chrono>
 #include <memory>

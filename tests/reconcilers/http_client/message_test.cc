@@ -1,6 +1,6 @@
 // How a request is written.
 
-#include "reconcilers/effects/http/message.h"
+#include "reconcilers/runtime/http/message.h"
 
 #include <gtest/gtest.h>
 

@@ -13,7 +13,7 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/ssl/context.hpp>
 
-#include "reconcilers/effects/http/message.h"
+#include "reconcilers/runtime/http/message.h"
 
 namespace esaas::testing {
 

@@ -1,6 +1,6 @@
 // What Kibana is started with.
 
-#include "reconcilers/effects/kibana/launch.h"
+#include "reconcilers/companions/kibana/launch.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

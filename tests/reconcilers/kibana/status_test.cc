@@ -1,6 +1,6 @@
 // What Kibana 5.1.1 says of itself.
 
-#include "reconcilers/effects/kibana/status.h"
+#include "reconcilers/companions/kibana/status.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

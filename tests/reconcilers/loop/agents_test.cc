@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "reconcilers/effects/mesos/resources.h"
+#include "reconcilers/mesos/protocol/resources.h"
 #include "reconcilers/preview/room.h"
 #include "tests/reconcilers/loop/controller_fixture.h"
 
@@ -35,7 +35,7 @@ class AgentsTest : public ControllerFixture {
   }
   reconcile::LedgerLine line_after(const Agents& agents) {
     reconcile::Ledger ledger;
-    controller_->audit().ask([&ledger](Result<reconcile::Ledger> answer) { ledger = *answer; }, now_);
+    controller_->mesos().audit().ask([&ledger](Result<reconcile::Ledger> answer) { ledger = *answer; }, now_);
     answer(agents);
     return ledger.lines.empty() ? reconcile::LedgerLine{} : ledger.lines.front();
   }
@@ -64,7 +64,7 @@ TEST_F(AgentsTest, TheStockLeavesOutWhatOthersHaveReservedOrUse) {
   for (const wire::Resource& ours : reserved_for(search_node().place())) *agent.add_total_resources() = ours;
   *agent.add_allocated_resources() = memory(1000, "batch");
   std::shared_ptr<const reconcile::Stock> stock;
-  controller_->audit().ask([&stock](const Result<reconcile::Ledger>& ledger) { stock = ledger->stock; }, now_);
+  controller_->mesos().audit().ask([&stock](const Result<reconcile::Ledger>& ledger) { stock = ledger->stock; }, now_);
   answer(agents);
   ASSERT_NE(stock, nullptr);
   EXPECT_EQ(stock->agents.at(0).total.mem_mib, 8000 + 300 + 512);
@@ -84,7 +84,7 @@ TEST_F(AgentsTest, APlannedMaintenanceIsAReasonToLeaveTheAgentUntilItIsCalledOff
 
 TEST_F(AgentsTest, ADrainWhileTheBooksAreOnTheirWayHasThemAskedForAgain) {
   place_search();
-  controller_->audit().ask([](const Result<reconcile::Ledger>&) {}, now_);
+  controller_->mesos().audit().ask([](const Result<reconcile::Ledger>&) {}, now_);
   const int asked = ports_.agents_asked;
   Event event;
   event.set_type(Event::UPDATE);
@@ -141,7 +141,7 @@ TEST_F(AgentsTest, AnOfferShowsThatADrainedAgentIsActiveAgain) {
 
 TEST_F(AgentsTest, WhatTheMasterDoesNotShowIsNotMissing) {
   place_search();
-  controller_->audit().roles_shown({"*"});
+  controller_->mesos().audit().roles_shown({"*"});
   EXPECT_THAT(ports_.notes, Contains(HasSubstr("mesos_hides_roles")));
   Agents agents;
   add_agent(agents, "agent-1", "127.0.0.11");
@@ -151,7 +151,7 @@ TEST_F(AgentsTest, WhatTheMasterDoesNotShowIsNotMissing) {
   report(wire::TASK_FAILED);
   settle();
   EXPECT_EQ(search_node().place_status(), state::PLACE_STATUS_RESERVED) << "its volume is there";
-  controller_->audit().roles_shown({"*", "es-shop"});
+  controller_->mesos().audit().roles_shown({"*", "es-shop"});
   EXPECT_EQ(line_after(agents).status, reconcile::LedgerStatus::kMissing);
 }
 

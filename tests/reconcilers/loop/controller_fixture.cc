@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "reconcilers/effects/mesos/resources.h"
+#include "reconcilers/mesos/protocol/resources.h"
 
 namespace esaas::loop {
 namespace {
@@ -85,7 +85,7 @@ void ControllerFixture::settle() {
 }
 
 void ControllerFixture::give(const Event& event) {
-  controller_->mesos_event(event, now_);
+  controller_->mesos().take(event, now_);
   settle();
 }
 
@@ -99,7 +99,7 @@ Result<Accepted> ControllerFixture::submit(Submission submission) {
 void ControllerFixture::subscribe(const std::string& framework_id) {
   Event::Subscribed subscribed;
   subscribed.mutable_framework_id()->set_value(framework_id);
-  controller_->mesos_subscribed(subscribed, true, now_);
+  controller_->mesos().subscribed(subscribed, true, now_);
   settle();
 }
 
@@ -166,7 +166,7 @@ void ControllerFixture::report(wire::TaskState state, const std::string& message
   status.set_state(state);
   status.set_uuid("u");
   status.set_message(message);
-  controller_->mesos_event(event, now_);
+  controller_->mesos().take(event, now_);
   controller_->turn(now_);
 }
 

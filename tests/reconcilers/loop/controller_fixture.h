@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "core/events/event.pb.h"
-#include "reconcilers/loop/controller.h"
-#include "store/log/memory_event_log.h"
 #include "tests/reconcilers/loop/fake_ports.h"
+#include "tests/reconcilers/loop/on_mesos.h"
+#include "tests/store/memory_event_log.h"
 
 namespace esaas::loop {
 
@@ -41,7 +41,7 @@ class ControllerFixture : public ::testing::Test {
   void subscribe(const std::string& framework_id = "fw-1");
   /// The master's answer to the question for its agents. Not settled.
   void list_agents(const mesos::wire::master::Response::GetAgents& agents) {
-    controller_->audit().answered(controller_->audit().reader()(agents), now_);
+    controller_->mesos().audit().answered(controller_->mesos().audit().reader()(agents), now_);
   }
 
   /// What an agent has free. Amounts of 0 are left out.
@@ -68,13 +68,13 @@ class ControllerFixture : public ::testing::Test {
   /// Events of this kind in the log.
   [[nodiscard]] std::vector<event::Event> logged(event::Event::PayloadCase kind) const;
 
-  ControllerOptions options_;
+  OptionsOnMesos options_;
   Time now_ = from_us(1'475'000'000'000'000);
   store::MemoryEventLog log_;
   std::unique_ptr<store::LogWriter> writer_ = store::make_immediate_writer(log_);
   PublishedState published_;
   FakePorts ports_;
-  std::optional<Controller> controller_;
+  std::optional<ControllerOnMesos> controller_;
 };
 
 }  // namespace esaas::loop

@@ -22,7 +22,7 @@ class ControllerMaintenanceTest : public ControllerFixture {
     offer.mutable_agent_id()->set_value(agent);
     offer.mutable_unavailability()->mutable_start()->set_nanoseconds(to_us(now_ + from_now) * 1000);
     offer.mutable_unavailability()->mutable_duration()->set_nanoseconds(3'600'000'000'000);
-    controller_->mesos_event(event, now_);
+    controller_->mesos().take(event, now_);
   }
   [[nodiscard]] std::size_t accepted() const { return ports_.calls_of(Call::ACCEPT_INVERSE_OFFERS).size(); }
   [[nodiscard]] std::size_t declined() const { return ports_.calls_of(Call::DECLINE_INVERSE_OFFERS).size(); }

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/events/codec.h"
-#include "reconcilers/loop/mesos_intents.h"
+#include "reconcilers/mesos/scheduler/intents.h"
 #include "tests/reconcilers/loop/controller_fixture.h"
 
 namespace esaas::loop {
@@ -72,7 +72,7 @@ TEST_F(ControllerTest, BelowTheReserveNothingIsAccepted) {
 TEST_F(ControllerTest, ANewFrameworkIdIsDurableBeforeItIsConfirmed) {
   wire::scheduler::Event::Subscribed subscribed;
   subscribed.mutable_framework_id()->set_value("fw-1");
-  controller_->mesos_subscribed(subscribed, true, now_);
+  controller_->mesos().subscribed(subscribed, true, now_);
   controller_->turn(now_);
   EXPECT_EQ(ports_.confirmations, 0);
   settle();
@@ -92,7 +92,7 @@ TEST_F(ControllerTest, ANamedFrameworkIsTheLogsOnlyWhenAMasterHasAnsweredToIt) {
   EXPECT_EQ(ports_.framework_id, "fw-1") << "the log remembers nothing of the mistake";
   wire::scheduler::Event::Subscribed subscribed;
   subscribed.mutable_framework_id()->set_value("fw-1");
-  controller_->mesos_subscribed(subscribed, true, now_);
+  controller_->mesos().subscribed(subscribed, true, now_);
   controller_->turn(now_);
   EXPECT_EQ(ports_.confirmations, 0);
   settle();
@@ -106,14 +106,14 @@ TEST_F(ControllerTest, ANamedFrameworkIsTheLogsOnlyWhenAMasterHasAnsweredToIt) {
 TEST_F(ControllerTest, ANamedFrameworkThatHasEndedDoesNotEndTheLog) {
   options_.framework_id = "fw-ended";
   restart();
-  controller_->mesos_stopped(true, "framework_removed", now_);
+  controller_->mesos().stopped(true, "framework_removed", now_);
   settle();
   EXPECT_EQ(controller_->stopped_reason(), "framework_removed");
   options_.framework_id = "fw-1";
   restart();
   EXPECT_EQ(ports_.framework_id, "fw-1");
   subscribe();
-  controller_->mesos_stopped(true, "framework_removed", now_);
+  controller_->mesos().stopped(true, "framework_removed", now_);
   settle();
   EXPECT_EQ(controller_->state().head.framework_stopped(), "framework_removed") << "now it is the log's own";
 }
@@ -141,7 +141,7 @@ TEST_F(ControllerTest, MesosIsAskedAboutATaskOnlyAfterItsLaunchIsSent) {
   ASSERT_TRUE(submit(create("search")));
   wire::scheduler::Event::Subscribed subscribed;
   subscribed.mutable_framework_id()->set_value("fw-1");
-  controller_->mesos_subscribed(subscribed, true, now_);
+  controller_->mesos().subscribed(subscribed, true, now_);
   offer("o1");  // its intents go to disk together with the framework's id
   const auto is_about_the_task = [](const wire::scheduler::Call& call) {
     return call.type() == wire::scheduler::Call::RECONCILE && call.reconcile().tasks_size() > 0;

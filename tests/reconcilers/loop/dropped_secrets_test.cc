@@ -1,6 +1,6 @@
 // Secrets that a published change leaves without a reference, and no others.
 
-#include "reconcilers/loop/dropped_secrets.h"
+#include "reconcilers/runtime/host/dropped_secrets.h"
 
 #include <gmock/gmock.h>
 

@@ -4,7 +4,7 @@
 
 namespace esaas::loop {
 
-void FakePorts::mesos_start(const std::string& id, const std::vector<std::string>& with_roles) {
+void FakePorts::subscribe(const std::string& id, const std::vector<std::string>& with_roles) {
   ++starts;
   framework_id = id;
   roles = with_roles;

@@ -8,22 +8,23 @@
 
 #include "core/events/event.pb.h"
 #include "reconcilers/loop/ports.h"
+#include "reconcilers/mesos/scheduler/link.h"
 
 namespace esaas::loop {
 
-class FakePorts : public Ports {
+class FakePorts : public Ports, public mesos::Link {
  public:
-  void mesos_start(const std::string& framework_id, const std::vector<std::string>& roles) override;
-  void mesos_confirm_framework_id() override { ++confirmations; }
-  void mesos_send(mesos::wire::scheduler::Call call) override { calls.push_back(std::move(call)); }
-  void mesos_set_roles(const std::vector<std::string>& wanted) override { roles = wanted; }
-  void mesos_ask_agents() override { ++agents_asked; }
-  void mesos_update_quota(const std::string& tenant, std::uint64_t seq,
-                          const mesos::wire::quota::QuotaConfig& config) override {
+  void subscribe(const std::string& framework_id, const std::vector<std::string>& roles) override;
+  void confirm_framework_id() override { ++confirmations; }
+  void send(mesos::wire::scheduler::Call call) override { calls.push_back(std::move(call)); }
+  void set_roles(const std::vector<std::string>& wanted) override { roles = wanted; }
+  void ask_agents() override { ++agents_asked; }
+  void update_quota(const std::string& tenant, std::uint64_t seq,
+                    const mesos::wire::quota::QuotaConfig& config) override {
     quotas_sent.push_back({tenant, seq, config});
   }
-  void mesos_ask_quotas() override { ++quotas_asked; }
-  void mesos_read_failure(FailedTask task) override { failures_asked.push_back(std::move(task)); }
+  void ask_quotas() override { ++quotas_asked; }
+  void read_failure(FailedTask task) override { failures_asked.push_back(std::move(task)); }
   void elasticsearch_observe(ClusterAddress address, reconcile::Questions questions) override {
     observed.push_back(std::move(address));
     questions_asked.push_back(std::move(questions));

@@ -2,7 +2,7 @@
 // any two steps.
 #include <gtest/gtest.h>
 
-#include "reconcilers/effects/mesos/resources.h"
+#include "reconcilers/mesos/protocol/resources.h"
 #include "tests/reconcilers/loop/controller_fixture.h"
 
 namespace esaas::loop {

@@ -1,10 +1,10 @@
 // What a controller concludes from a shared topic that has gone back.
 
-#include "reconcilers/loop/standby/loss_judge.h"
+#include "reconcilers/runtime/ha/rules/loss_judge.h"
 
 #include <gtest/gtest.h>
 
-#include "store/log/memory_event_log.h"
+#include "tests/store/memory_event_log.h"
 
 namespace esaas::loop {
 namespace {

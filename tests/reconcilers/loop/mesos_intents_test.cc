@@ -1,5 +1,5 @@
 // What goes to Mesos for a place on a disk with a source of its own: the very disk that was offered.
-#include "reconcilers/loop/mesos_intents.h"
+#include "reconcilers/mesos/scheduler/intents.h"
 
 #include <gtest/gtest.h>
 
@@ -7,7 +7,7 @@
 #include <string>
 
 #include "core/events/event.pb.h"
-#include "reconcilers/effects/mesos/resources.h"
+#include "reconcilers/mesos/protocol/resources.h"
 
 namespace esaas::loop {
 namespace {
@@ -16,7 +16,7 @@ namespace wire = mesos::wire;
 using Operation = wire::Offer::Operation;
 using Source = wire::Resource::DiskInfo::Source;
 
-const WireIdentity kIdentity{.principal = "esaas", .task_user = "nobody"};
+const mesos::WireIdentity kIdentity{.principal = "esaas", .task_user = "nobody"};
 
 /// With metadata, which the model does not keep, and a size that is no whole MiB.
 wire::Resource offered_disk(Source::Type type) {
@@ -33,12 +33,12 @@ wire::Resource offered_disk(Source::Type type) {
   return disk;
 }
 
-PooledOffer pooled(std::vector<wire::Resource> resources) {
-  PooledOffer offer;
+mesos::PooledOffer pooled(std::vector<wire::Resource> resources) {
+  mesos::PooledOffer offer;
   offer.wire.mutable_id()->set_value("o1");
   offer.wire.mutable_allocation_info()->set_role("es-shop");
   for (auto& one : resources) *offer.wire.add_resources() = std::move(one);
-  offer.view = to_view(offer.wire, "esaas");
+  offer.view = mesos::to_view(offer.wire, "esaas");
   return offer;
 }
 
@@ -86,9 +86,9 @@ wire::Resource plain(wire::Resource disk) {
 }
 
 TEST(MesosIntents, AMountDiskIsReservedAsItWasOffered) {
-  const PooledOffer offer = pooled({offered_disk(Source::MOUNT)});
+  const mesos::PooledOffer offer = pooled({offered_disk(Source::MOUNT)});
   const model::Place place = place_on("mount", 4096);
-  const auto call = accept_call("search", place, placing(place), offer, kIdentity);
+  const auto call = mesos::accept_call("search", place, placing(place), offer, kIdentity);
   ASSERT_TRUE(call.has_value());
   ASSERT_EQ(call->accept().operations_size(), 3);
   const auto& reserved = disk_among(call->accept().operations(0).reserve().resources());
@@ -101,9 +101,9 @@ TEST(MesosIntents, AMountDiskIsReservedAsItWasOffered) {
 }
 
 TEST(MesosIntents, APathDiskIsReservedInPart) {
-  const PooledOffer offer = pooled({offered_disk(Source::PATH)});
+  const mesos::PooledOffer offer = pooled({offered_disk(Source::PATH)});
   const model::Place place = place_on("path", 1000);
-  const auto call = accept_call("search", place, placing(place), offer, kIdentity);
+  const auto call = mesos::accept_call("search", place, placing(place), offer, kIdentity);
   const auto& reserved = disk_among(call->accept().operations(0).reserve().resources());
   EXPECT_EQ(reserved.scalar().value(), 1000);
   EXPECT_EQ(reserved.disk().SerializeAsString(), offer.wire.resources(0).disk().SerializeAsString());
@@ -111,7 +111,8 @@ TEST(MesosIntents, APathDiskIsReservedInPart) {
 
 TEST(MesosIntents, ALaterLaunchTakesTheVolumeAsItIsOffered) {
   const model::Place place = place_on("mount", 4096);
-  const auto made = accept_call("search", place, placing(place), pooled({offered_disk(Source::MOUNT)}), kIdentity);
+  const auto made =
+      mesos::accept_call("search", place, placing(place), pooled({offered_disk(Source::MOUNT)}), kIdentity);
   const wire::Resource volume = made->accept().operations(1).create().volumes(0);
   // Another mount disk of the agent that is free, and somebody else's volume, are not taken for it.
   wire::Resource other = offered_disk(Source::MOUNT);
@@ -120,7 +121,8 @@ TEST(MesosIntents, ALaterLaunchTakesTheVolumeAsItIsOffered) {
   wire::Resource foreign = volume;
   foreign.mutable_scalar()->set_value(2);
   *foreign.mutable_reservations(0)->mutable_labels() = mesos::labels({{"place", "v2"}});
-  const auto launched = accept_call("search", place, {placing(place)[1]}, pooled({other, foreign, volume}), kIdentity);
+  const auto launched =
+      mesos::accept_call("search", place, {placing(place)[1]}, pooled({other, foreign, volume}), kIdentity);
   ASSERT_EQ(launched->accept().operations_size(), 1);
   const auto& task = launched->accept().operations(0).launch().task_infos(0);
   EXPECT_EQ(disk_among(task.resources()).SerializeAsString(), volume.SerializeAsString());
@@ -128,13 +130,14 @@ TEST(MesosIntents, ALaterLaunchTakesTheVolumeAsItIsOffered) {
 
 TEST(MesosIntents, GivingItBackLeavesTheSource) {
   const model::Place place = place_on("mount", 4096);
-  const auto made = accept_call("search", place, placing(place), pooled({offered_disk(Source::MOUNT)}), kIdentity);
+  const auto made =
+      mesos::accept_call("search", place, placing(place), pooled({offered_disk(Source::MOUNT)}), kIdentity);
   const wire::Resource volume = made->accept().operations(1).create().volumes(0);
   event::Event release;
   release.mutable_place_release_intended()->set_volume_id("v1");
   release.mutable_place_release_intended()->set_destroy_operation("d1");
   release.mutable_place_release_intended()->set_unreserve_operation("u1");
-  const auto call = accept_call("search", place, {release}, pooled({volume}), kIdentity);
+  const auto call = mesos::accept_call("search", place, {release}, pooled({volume}), kIdentity);
   ASSERT_EQ(call->accept().operations_size(), 2);
   EXPECT_EQ(call->accept().operations(0).destroy().volumes(0).SerializeAsString(), volume.SerializeAsString());
   const auto& unreserved = call->accept().operations(1).unreserve().resources(0);
@@ -144,7 +147,7 @@ TEST(MesosIntents, GivingItBackLeavesTheSource) {
 
 /// A place on the root disk, 500 milli-CPU, 512 MiB memory and 1000 MiB disk, as it is shown when it is free.
 std::vector<wire::Resource> free_place(const model::Place& place) {
-  const auto made = accept_call("search", place, placing(place), pooled({}), kIdentity);
+  const auto made = mesos::accept_call("search", place, placing(place), pooled({}), kIdentity);
   std::vector<wire::Resource> shown;
   for (const auto& one : made->accept().operations(2).launch().task_infos(0).resources()) shown.push_back(one);
   return shown;
@@ -170,7 +173,7 @@ event::Event growth_to(std::uint32_t cpus, std::uint32_t mem, std::uint32_t disk
 }
 
 TEST(MesosIntents, AGrowthReservesOnlyTheDifferenceUnderThePlacesLabels) {
-  const auto call = accept_call("search", root_place(), {growth_to(500, 768, 1500)}, pooled({}), kIdentity);
+  const auto call = mesos::accept_call("search", root_place(), {growth_to(500, 768, 1500)}, pooled({}), kIdentity);
   ASSERT_EQ(call->accept().operations_size(), 1);
   const Operation& operation = call->accept().operations(0);
   EXPECT_EQ(operation.id().value(), "r2");
@@ -185,8 +188,8 @@ TEST(MesosIntents, AGrowthReservesOnlyTheDifferenceUnderThePlacesLabels) {
 
 TEST(MesosIntents, AGrowthOnAPathDiskReservesOfThatDisk) {
   const model::Place place = place_on("path", 1000);
-  const PooledOffer offer = pooled({offered_disk(Source::PATH)});
-  const auto call = accept_call("search", place, {growth_to(500, 512, 1500)}, offer, kIdentity);
+  const mesos::PooledOffer offer = pooled({offered_disk(Source::PATH)});
+  const auto call = mesos::accept_call("search", place, {growth_to(500, 512, 1500)}, offer, kIdentity);
   ASSERT_EQ(call->accept().operations(0).reserve().resources_size(), 1);
   const auto& disk = call->accept().operations(0).reserve().resources(0);
   EXPECT_EQ(disk.scalar().value(), 500);
@@ -197,7 +200,7 @@ TEST(MesosIntents, AVolumeGrowsByWhatIsReservedBesideIt) {
   std::vector<wire::Resource> shown = free_place(root_place());
   const wire::Resource volume = shown.back();
   wire::Resource addition =
-      disk_among(accept_call("search", root_place(), {growth_to(500, 512, 1500)}, pooled({}), kIdentity)
+      disk_among(mesos::accept_call("search", root_place(), {growth_to(500, 512, 1500)}, pooled({}), kIdentity)
                      ->accept()
                      .operations(0)
                      .reserve()
@@ -206,7 +209,7 @@ TEST(MesosIntents, AVolumeGrowsByWhatIsReservedBesideIt) {
   event::Event event;
   event.mutable_volume_growth_intended()->set_volume_id("v1");
   event.mutable_volume_growth_intended()->set_grow_operation("g1");
-  const auto call = accept_call("search", root_place(), {event}, pooled(shown), kIdentity);
+  const auto call = mesos::accept_call("search", root_place(), {event}, pooled(shown), kIdentity);
   ASSERT_EQ(call->accept().operations_size(), 1);
   const Operation& operation = call->accept().operations(0);
   EXPECT_EQ(operation.type(), Operation::GROW_VOLUME);
@@ -214,11 +217,12 @@ TEST(MesosIntents, AVolumeGrowsByWhatIsReservedBesideIt) {
   EXPECT_EQ(operation.grow_volume().volume().SerializeAsString(), volume.SerializeAsString());
   EXPECT_EQ(operation.grow_volume().addition().SerializeAsString(), addition.SerializeAsString());
   shown.pop_back();
-  EXPECT_FALSE(accept_call("search", root_place(), {event}, pooled(shown), kIdentity)) << "there is nothing to grow by";
+  EXPECT_FALSE(mesos::accept_call("search", root_place(), {event}, pooled(shown), kIdentity))
+      << "there is nothing to grow by";
 }
 
 TEST(MesosIntents, GivingAGrowthBackLeavesThePlaceAsItWas) {
-  const auto growth = accept_call("search", root_place(), {growth_to(700, 768, 1500)}, pooled({}), kIdentity);
+  const auto growth = mesos::accept_call("search", root_place(), {growth_to(700, 768, 1500)}, pooled({}), kIdentity);
   std::vector<wire::Resource> added;
   for (const auto& one : growth->accept().operations(0).reserve().resources()) added.push_back(one);
   event::Event event;
@@ -230,7 +234,7 @@ TEST(MesosIntents, GivingAGrowthBackLeavesThePlaceAsItWas) {
   merged[1].mutable_scalar()->set_value(768);
   merged.push_back(added.back());
   for (const auto& shown : {added, merged}) {
-    const auto call = accept_call("search", root_place(), {event}, pooled(shown), kIdentity);
+    const auto call = mesos::accept_call("search", root_place(), {event}, pooled(shown), kIdentity);
     ASSERT_EQ(call->accept().operations_size(), 1);
     const auto& given_back = call->accept().operations(0).unreserve().resources();
     ASSERT_EQ(given_back.size(), 3);
@@ -243,7 +247,8 @@ TEST(MesosIntents, GivingAGrowthBackLeavesThePlaceAsItWas) {
 TEST(MesosIntents, TheRootDiskHasNoSource) {
   model::Place place = place_on("mount", 100);
   place.clear_disk_source();
-  const auto call = accept_call("search", place, placing(place), pooled({offered_disk(Source::MOUNT)}), kIdentity);
+  const auto call =
+      mesos::accept_call("search", place, placing(place), pooled({offered_disk(Source::MOUNT)}), kIdentity);
   EXPECT_FALSE(disk_among(call->accept().operations(0).reserve().resources()).has_disk());
 }
 
@@ -252,7 +257,7 @@ TEST(MesosIntents, ATransientPlaceIsLaunchedOnWhatTheOfferHasFree) {
   place.clear_disk_source();
   place.set_transient(true);
   place.mutable_revocable()->set_cpus_milli(500);
-  const auto call = accept_call("search", place, placing(place), pooled({}), kIdentity);
+  const auto call = mesos::accept_call("search", place, placing(place), pooled({}), kIdentity);
   ASSERT_TRUE(call.has_value());
   ASSERT_EQ(call->accept().operations_size(), 1) << "neither RESERVE nor CREATE";
   const auto& task = call->accept().operations(0).launch().task_infos(0);
@@ -276,16 +281,16 @@ wire::Resource by_operator(std::string_view name, double amount) {
 
 /// Each resource lies on the operator's reservation if that has room, and is labelled on top of it.
 TEST(MesosIntents, APlaceRefinesWhatAnOperatorReserved) {
-  PooledOffer offer;
+  mesos::PooledOffer offer;
   offer.wire.mutable_allocation_info()->set_role("es-shop/static");
   *offer.wire.add_resources() = by_operator("cpus", 4);
   *offer.wire.add_resources() = by_operator("mem", 100);  // too little
   *offer.wire.add_resources() = by_operator("disk", 4096);
   *offer.wire.add_resources() = mesos::scalar_resource("mem", 4096, "es-shop/static");
-  offer.view = to_view(offer.wire, "esaas");
+  offer.view = mesos::to_view(offer.wire, "esaas");
   model::Place place = place_on("path", 1000);
   place.clear_disk_source();
-  const auto call = accept_call("search", place, placing(place), offer, kIdentity);
+  const auto call = mesos::accept_call("search", place, placing(place), offer, kIdentity);
   ASSERT_TRUE(call.has_value());
   std::map<std::string, int> layers;
   for (const auto& resource : call->accept().operations(0).reserve().resources()) {
@@ -295,14 +300,14 @@ TEST(MesosIntents, APlaceRefinesWhatAnOperatorReserved) {
   }
   EXPECT_EQ(layers, (std::map<std::string, int>{{"cpus", 2}, {"disk", 2}, {"mem", 1}, {"ports", 1}}));
   // A later launch takes the parts as they are offered.
-  PooledOffer again;
+  mesos::PooledOffer again;
   again.wire.mutable_allocation_info()->set_role("es-shop/static");
   *again.wire.mutable_resources() = call->accept().operations(0).reserve().resources();
   for (auto& resource : *again.wire.mutable_resources()) {
     if (resource.name() == "disk") resource = call->accept().operations(1).create().volumes(0);
   }
-  again.view = to_view(again.wire, "esaas");
-  const auto launched = accept_call("search", place, {placing(place)[1]}, again, kIdentity);
+  again.view = mesos::to_view(again.wire, "esaas");
+  const auto launched = mesos::accept_call("search", place, {placing(place)[1]}, again, kIdentity);
   const auto& used = launched->accept().operations(0).launch().task_infos(0).resources();
   ASSERT_EQ(used.size(), again.wire.resources_size());
   for (int i = 0; i < used.size(); ++i) {

@@ -1,4 +1,4 @@
-#include "reconcilers/loop/mesos_outcomes.h"
+#include "reconcilers/mesos/scheduler/outcomes.h"
 
 #include <gtest/gtest.h>
 
@@ -31,7 +31,7 @@ event::MesosOperationChanged change(std::string id, model::MesosOperationState s
 /// What the change leads to once the node has taken it in.
 std::vector<event::Event> outcome(state::Node& node, const event::MesosOperationChanged& payload) {
   state::apply(node, payload, event::Event{});
-  return place_outcome(node, payload);
+  return mesos::place_outcome(node, payload);
 }
 
 TEST(PlaceOutcome, IsReservedWhenBothOperationsFinished) {
@@ -154,7 +154,7 @@ TEST(TaskStates, AreTranslatedOneByOne) {
   for (int value = mesos::wire::TaskState_MIN; value <= mesos::wire::TaskState_MAX; ++value) {
     if (!mesos::wire::TaskState_IsValid(value)) continue;
     const auto state = static_cast<mesos::wire::TaskState>(value);
-    EXPECT_EQ(model::TaskState_Name(to_model(state)),
+    EXPECT_EQ(model::TaskState_Name(mesos::to_model(state)),
               "TASK_STATE_" + mesos::wire::TaskState_Name(state).substr(std::string_view("TASK_").size()));
   }
 }

@@ -1,4 +1,4 @@
-#include "reconcilers/loop/offer_pool.h"
+#include "reconcilers/mesos/scheduler/offer_pool.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -12,8 +12,8 @@ using ::testing::ElementsAre;
 using ::testing::IsEmpty;
 using ::testing::UnorderedElementsAre;
 
-PooledOffer offer(const std::string& id, const std::string& role, const std::string& agent = "a") {
-  PooledOffer made;
+mesos::PooledOffer offer(const std::string& id, const std::string& role, const std::string& agent = "a") {
+  mesos::PooledOffer made;
   made.view.id = id;
   made.view.role = role;
   made.view.agent_id = agent;
@@ -21,7 +21,7 @@ PooledOffer offer(const std::string& id, const std::string& role, const std::str
   return made;
 }
 
-std::vector<std::string> ids(const OfferPool& pool, const std::string& role) {
+std::vector<std::string> ids(const mesos::OfferPool& pool, const std::string& role) {
   std::vector<std::string> found;
   const reconcile::OfferSet& offers = pool.of_role(role);
   for (std::size_t i = 0; i < offers.size(); ++i) {
@@ -31,7 +31,7 @@ std::vector<std::string> ids(const OfferPool& pool, const std::string& role) {
 }
 
 TEST(OfferPool, KeepsEachRolesOffersApart) {
-  OfferPool pool;
+  mesos::OfferPool pool;
   pool.add(offer("o1", "x"));
   pool.add(offer("o2", "y"));
   pool.add(offer("o3", "x"));
@@ -42,7 +42,7 @@ TEST(OfferPool, KeepsEachRolesOffersApart) {
 }
 
 TEST(OfferPool, GivesEachOfferOnceAndAsItCame) {
-  OfferPool pool;
+  mesos::OfferPool pool;
   for (const auto* id : {"o1", "o2", "o3", "o4"}) pool.add(offer(id, "x"));
   for (const auto* id : {"o2", "o1", "o4", "o3"}) {  // from the middle, the front, the end, the last
     const auto taken = pool.take(id);
@@ -56,7 +56,7 @@ TEST(OfferPool, GivesEachOfferOnceAndAsItCame) {
 }
 
 TEST(OfferPool, AnOfferOfAKnownIdTakesItsPlace) {
-  OfferPool pool;
+  mesos::OfferPool pool;
   pool.add(offer("o1", "x", "before"));
   pool.add(offer("o1", "y", "after"));
   EXPECT_THAT(ids(pool, "x"), IsEmpty());
@@ -65,7 +65,7 @@ TEST(OfferPool, AnOfferOfAKnownIdTakesItsPlace) {
 }
 
 TEST(OfferPool, IsEmptyAfterClear) {
-  OfferPool pool;
+  mesos::OfferPool pool;
   pool.add(offer("o1", "x"));
   pool.clear();
   EXPECT_TRUE(pool.empty());

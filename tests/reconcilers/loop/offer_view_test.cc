@@ -1,8 +1,8 @@
 #include <google/protobuf/text_format.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/effects/mesos/resources.h"
-#include "reconcilers/loop/offer_pool.h"
+#include "reconcilers/mesos/protocol/resources.h"
+#include "reconcilers/mesos/scheduler/offer_pool.h"
 
 namespace esaas::loop {
 namespace {
@@ -27,7 +27,7 @@ mesos::wire::Resource reserved_disk(const std::string& principal) {
 }
 
 TEST(OfferView, CountsWhatIsFree) {
-  const auto view = to_view(base(), "esaas");
+  const auto view = mesos::to_view(base(), "esaas");
   EXPECT_EQ(view.unreserved.cpus_milli, 1500);
   EXPECT_EQ(view.unreserved.mem_mib, 2048);
   ASSERT_EQ(view.ports.size(), 1U);
@@ -38,7 +38,7 @@ TEST(OfferView, CountsWhatIsFree) {
 TEST(OfferView, ShowsAReservationByItsLabelsAndItsVolume) {
   auto offer = base();
   *offer.add_resources() = mesos::persistent_volume(reserved_disk("esaas"), "v1", "esaas", "data");
-  const auto view = to_view(offer, "esaas");
+  const auto view = mesos::to_view(offer, "esaas");
   ASSERT_EQ(view.reserved.size(), 1U);
   EXPECT_EQ(view.reserved[0].cluster, "search");
   EXPECT_EQ(view.reserved[0].node, "data-0");
@@ -50,8 +50,8 @@ TEST(OfferView, ShowsAReservationByItsLabelsAndItsVolume) {
 TEST(OfferView, LeavesOutWhatAnotherPrincipalReserved) {
   auto offer = base();
   *offer.add_resources() = reserved_disk("somebody");
-  EXPECT_TRUE(to_view(offer, "esaas").reserved.empty());
-  EXPECT_EQ(to_view(offer, "esaas").unreserved.disk_mib, 0);
+  EXPECT_TRUE(mesos::to_view(offer, "esaas").reserved.empty());
+  EXPECT_EQ(mesos::to_view(offer, "esaas").unreserved.disk_mib, 0);
 }
 
 mesos::wire::Resource by_operator(mesos::wire::Resource resource) {
@@ -66,9 +66,9 @@ TEST(OfferView, WhatAnOperatorReservedIsForTheRoleBelow) {
   *offer.add_resources() = by_operator(mesos::scalar_resource("cpus", 4, "es-shop"));
   *offer.add_resources() = by_operator(mesos::scalar_resource("mem", 1024, "es-shop"));
   *offer.add_resources() = by_operator(mesos::scalar_resource("disk", 4096, "es-shop"));
-  EXPECT_EQ(to_view(offer, "esaas").unreserved.cpus_milli, 1500);
+  EXPECT_EQ(mesos::to_view(offer, "esaas").unreserved.cpus_milli, 1500);
   offer.mutable_allocation_info()->set_role("es-shop/static");
-  const auto view = to_view(offer, "esaas");
+  const auto view = mesos::to_view(offer, "esaas");
   EXPECT_EQ(view.unreserved.cpus_milli, 4000) << "the larger one: a node takes all from one of them";
   EXPECT_EQ(view.unreserved.mem_mib, 2048);
   EXPECT_EQ(view.unreserved.disk_mib, 4096);
@@ -83,7 +83,7 @@ TEST(OfferView, KeepsRevocableResourcesApart) {
   auto offer = base();
   *offer.add_resources() = revocable(mesos::scalar_resource("cpus", 8, "es-shop"));
   *offer.add_resources() = revocable(mesos::scalar_resource("mem", 100, "es-shop"));
-  const auto view = to_view(offer, "esaas");
+  const auto view = mesos::to_view(offer, "esaas");
   EXPECT_EQ(view.unreserved.cpus_milli, 1500);
   EXPECT_EQ(view.unreserved.mem_mib, 2048);
   EXPECT_EQ(view.revocable.cpus_milli, 8000);
@@ -98,7 +98,7 @@ TEST(OfferView, TakesNothingElseThatIsRevocable) {
   mount = revocable(mesos::scalar_resource("disk", 4096, "es-shop"));
   mount.mutable_disk()->mutable_source()->set_type(mesos::wire::Resource::DiskInfo::Source::MOUNT);
   mount.mutable_disk()->mutable_source()->mutable_mount()->set_root("/mnt/a");
-  const auto view = to_view(offer, "esaas");
+  const auto view = mesos::to_view(offer, "esaas");
   ASSERT_EQ(view.ports.size(), 1U);
   EXPECT_EQ(view.ports[0].begin, 31000U);
   EXPECT_TRUE(view.reserved.empty());
@@ -121,7 +121,7 @@ TEST(OfferView, ReadsARevocableOfferAsItIsOnTheWire) {
                                                             &offer));
   mesos::wire::Offer read;  // through the bytes, as it comes
   ASSERT_TRUE(read.ParseFromString(offer.SerializeAsString()));
-  const auto view = to_view(read, "esaas");
+  const auto view = mesos::to_view(read, "esaas");
   EXPECT_EQ(view.unreserved.cpus_milli, 500);
   EXPECT_EQ(view.unreserved.mem_mib, 1024);
   EXPECT_EQ(view.unreserved.disk_mib, 40960);
@@ -155,7 +155,7 @@ TEST(OfferView, ShowsDisksThatHaveASource) {
   auto& provided = *offer.add_resources();
   provided = disk(Source::MOUNT, "/csi", 4096);
   provided.mutable_provider_id()->set_value("rp-1");
-  const auto view = to_view(offer, "esaas");
+  const auto view = mesos::to_view(offer, "esaas");
   EXPECT_EQ(view.unreserved.disk_mib, 700);
   ASSERT_EQ(view.disks.size(), 3U);
   EXPECT_EQ(view.disks[0].source.type(), "mount");
@@ -172,7 +172,7 @@ TEST(OfferView, ShowsAReservationOnADiskWithASource) {
   auto reserved = reserved_disk("esaas");
   *reserved.mutable_disk()->mutable_source() = disk(Source::MOUNT, "/mnt/a", 512).disk().source();
   *offer.add_resources() = mesos::persistent_volume(reserved, "v1", "esaas", "data");
-  const auto view = to_view(offer, "esaas");
+  const auto view = mesos::to_view(offer, "esaas");
   ASSERT_EQ(view.reserved.size(), 1U);
   EXPECT_TRUE(view.reserved[0].has_volume);
   EXPECT_EQ(view.reserved[0].quantities.disk_mib, 512);
@@ -191,22 +191,22 @@ mesos::wire::DomainInfo domain(const char* region, const char* zone) {
 TEST(OfferView, ShowsTheFaultDomainOfTheAgent) {
   auto offer = base();
   *offer.mutable_domain() = domain("west", "w2");
-  auto view = to_view(offer, "esaas", domain("west", "w1"));
+  auto view = mesos::to_view(offer, "esaas", domain("west", "w1"));
   EXPECT_EQ(view.zone, "w2");
   EXPECT_EQ(view.region, "west");
   EXPECT_FALSE(view.is_remote);
-  view = to_view(offer, "esaas", domain("east", "e1"));
+  view = mesos::to_view(offer, "esaas", domain("east", "e1"));
   EXPECT_EQ(view.zone, "w2");
   EXPECT_TRUE(view.is_remote);
 }
 
 TEST(OfferView, AnAgentWithoutADomainIsInTheMasters) {
-  const auto view = to_view(base(), "esaas", domain("east", "e1"));
+  const auto view = mesos::to_view(base(), "esaas", domain("east", "e1"));
   EXPECT_EQ(view.zone, "e1");
   EXPECT_EQ(view.region, "east");
   EXPECT_FALSE(view.is_remote);
-  EXPECT_EQ(to_view(base(), "esaas").zone, "");
-  EXPECT_FALSE(to_view(base(), "esaas").is_remote);
+  EXPECT_EQ(mesos::to_view(base(), "esaas").zone, "");
+  EXPECT_FALSE(mesos::to_view(base(), "esaas").is_remote);
 }
 
 }  // namespace

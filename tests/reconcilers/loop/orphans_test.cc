@@ -125,7 +125,7 @@ TEST_F(OrphansTest, WhatMesosDoesNotGiveBackIsAskedForAgainAfterGrowingPauses) {
     now_ += pause;
   }
   reconcile::Ledger ledger;
-  controller_->audit().ask([&ledger](Result<reconcile::Ledger> answer) { ledger = *answer; }, now_);
+  controller_->mesos().audit().ask([&ledger](Result<reconcile::Ledger> answer) { ledger = *answer; }, now_);
   list_agents(books_with(place));
   settle();
   const auto line = std::ranges::find(ledger.lines, place.volume_id(), &reconcile::LedgerLine::place);
@@ -152,7 +152,7 @@ TEST_F(OrphansTest, WhatTheBooksShowIsAskedForInOffers) {
   now_ += std::chrono::hours{1};
   settle();
   const auto revives = ports_.calls_of(Call::REVIVE).size();
-  controller_->audit().ask([](const Result<reconcile::Ledger>&) {}, now_);
+  controller_->mesos().audit().ask([](const Result<reconcile::Ledger>&) {}, now_);
   list_agents(books_with(place));
   now_ += options_.revive_interval;
   settle();
@@ -186,7 +186,7 @@ TEST_F(OrphansTest, ByKeepNothingIsTouchedTheLedgerSaysSoAndTheRestOfTheOfferIsU
   ASSERT_EQ(search_node().place_status(), state::PLACE_STATUS_INTENDED) << "what was free in the same offer";
   EXPECT_NE(search_node().place().volume_id(), place.volume_id());
   std::optional<reconcile::Ledger> ledger;
-  controller_->audit().ask([&ledger](Result<reconcile::Ledger> answer) { ledger = *answer; }, now_);
+  controller_->mesos().audit().ask([&ledger](Result<reconcile::Ledger> answer) { ledger = *answer; }, now_);
   list_agents(books_with(place));
   settle();
   ASSERT_TRUE(ledger.has_value());
@@ -206,7 +206,7 @@ TEST_F(OrphansTest, WhatThisLogDidNotMakeIsKeptByEveryPolicyAndTheLedgerSaysSo) 
   offer_reserved("o2", "agent-2", place);
   EXPECT_TRUE(logged(Kind::kOrphanReleaseIntended).empty());
   std::optional<reconcile::Ledger> ledger;
-  controller_->audit().ask([&ledger](Result<reconcile::Ledger> answer) { ledger = *answer; }, now_);
+  controller_->mesos().audit().ask([&ledger](Result<reconcile::Ledger> answer) { ledger = *answer; }, now_);
   list_agents(books_with(place));
   settle();
   ASSERT_TRUE(ledger.has_value());
@@ -276,7 +276,7 @@ TEST_F(UnknownTaskTest, ItsAdoptionIsDurableBeforeItIsAcknowledged) {
   status.mutable_agent_id()->set_value("agent-1");
   status.set_state(wire::TASK_RUNNING);
   status.set_uuid("u");
-  controller_->mesos_event(event, now_);
+  controller_->mesos().take(event, now_);
   controller_->turn(now_);
   EXPECT_EQ(acknowledged(kTask), 0U);
   settle();
@@ -372,7 +372,7 @@ TEST_F(UnknownTaskTest, ByKillTheIntentIsDurableFirst) {
   status.mutable_task_id()->set_value("gone.data-0.task-3");
   status.mutable_agent_id()->set_value("agent-5");
   status.set_state(wire::TASK_RUNNING);
-  controller_->mesos_event(event, now_);
+  controller_->mesos().take(event, now_);
   controller_->turn(now_);
   EXPECT_TRUE(killed().empty());
   settle();
@@ -408,7 +408,7 @@ TEST_F(UnknownTaskTest, OfANodeWithoutAPlaceThePlaceIsFoundInTheMastersBooksAndT
 TEST_F(UnknownTaskTest, BooksThatAreOlderThanTheEndOfAPlaceBringItNotBack) {
   place_search();
   const model::Place place = search_node().place();
-  controller_->audit().ask([](const Result<reconcile::Ledger>&) {}, now_);
+  controller_->mesos().audit().ask([](const Result<reconcile::Ledger>&) {}, now_);
   report(wire::TASK_GONE_BY_OPERATOR);
   settle();
   ASSERT_EQ(search_node().place_status(), state::PLACE_STATUS_NONE);

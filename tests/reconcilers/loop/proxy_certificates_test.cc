@@ -1,11 +1,11 @@
 // Which certificate a proxy's task is known by.
 
-#include "reconcilers/loop/proxy_certificates.h"
+#include "reconcilers/runtime/host/proxy_certificates.h"
 
 #include <gtest/gtest.h>
 
 #include "core/events/event.pb.h"
-#include "reconcilers/loop/proxy_orders.h"
+#include "reconcilers/runtime/host/proxy_orders.h"
 #include "store/secrets/references.h"
 #include "tests/store/temp_directory.h"
 

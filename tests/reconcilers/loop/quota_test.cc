@@ -24,12 +24,12 @@ class QuotaTest : public ControllerFixture {
 
   void answer(const Result<void>& outcome) {
     const auto& sent = ports_.quotas_sent.back();
-    controller_->quotas().answered(sent.tenant, sent.seq, outcome, now_);
+    controller_->mesos().quotas().answered(sent.tenant, sent.seq, outcome, now_);
     settle();
   }
 
   void compare(const Result<GetQuota>& quotas) {
-    controller_->quotas().told(quotas, now_);
+    controller_->mesos().quotas().told(quotas, now_);
     settle();
   }
 
@@ -43,7 +43,7 @@ class QuotaTest : public ControllerFixture {
     compare(GetQuota{});
     set_limit(2000);
     answer({});
-    controller_->mesos_disconnected();
+    controller_->mesos().disconnected();
     subscribe();
     ASSERT_EQ(ports_.quotas_asked, 2);
   }
@@ -157,7 +157,7 @@ TEST_F(QuotaTest, ALateAnswerToAnOlderIntentIsNotTakenForTheNewOne) {
   const auto older = ports_.quotas_sent.back();
   set_limit(3000);
   ASSERT_EQ(ports_.quotas_sent.size(), 2U);
-  controller_->quotas().answered(older.tenant, older.seq, {}, now_);
+  controller_->mesos().quotas().answered(older.tenant, older.seq, {}, now_);
   settle();
   EXPECT_FALSE(shop().has_quota());
   answer({});
@@ -256,7 +256,7 @@ TEST_F(QuotaTest, ChoppedOffersGoBackTogetherAndTheWholeIsUsed) {
   ASSERT_EQ(declines.size(), 1U);
   EXPECT_EQ(declines[0].decline().offer_ids_size(), 2);
   EXPECT_LE(declines[0].decline().filters().refuse_seconds(), 10.0) << "while a node waits";
-  EXPECT_TRUE(controller_->offers().pool().empty()) << "nothing is held while it is of no use";
+  EXPECT_TRUE(controller_->mesos().offers().pool().empty()) << "nothing is held while it is of no use";
   offer("whole");
   EXPECT_EQ(ports_.calls_of(Call::ACCEPT).size(), 1U);
 }

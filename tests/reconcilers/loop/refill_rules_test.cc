@@ -1,4 +1,4 @@
-#include "reconcilers/loop/standby/refill_rules.h"
+#include "reconcilers/runtime/ha/rules/refill_rules.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -113,12 +113,12 @@ TEST_F(ReservationsTest, ASupersededTaskIsKilledOnlyWhenAKillCanReachIt) {
 TEST_F(ReservationsTest, TheLedgerIsOneQuestionForAllWhoAskAndNeedsAMaster) {
   std::vector<Result<reconcile::Ledger>> answers;
   const auto keep = [&answers](Result<reconcile::Ledger> ledger) { answers.push_back(std::move(ledger)); };
-  controller_->audit().ask(keep, now_);
+  controller_->mesos().audit().ask(keep, now_);
   ASSERT_EQ(answers.size(), 1U);
   EXPECT_EQ(answers[0].error().code, ErrorCode::kUnavailable);
   place_search();
-  controller_->audit().ask(keep, now_);
-  controller_->audit().ask(keep, now_);
+  controller_->mesos().audit().ask(keep, now_);
+  controller_->mesos().audit().ask(keep, now_);
   EXPECT_EQ(ports_.agents_asked, 1);
   list_agents(empty_books());
   settle();
@@ -136,7 +136,7 @@ TEST_F(ReservationsTest, TheLedgerIsComparedEveryFewMinutesWhileThereIsAMaster) 
   now_ += std::chrono::minutes{11};
   settle();
   EXPECT_EQ(ports_.agents_asked, 1);
-  controller_->audit().answered(fail(ErrorCode::kUnavailable, "away"), now_);
+  controller_->mesos().audit().answered(fail(ErrorCode::kUnavailable, "away"), now_);
   settle();
   EXPECT_EQ(ports_.agents_asked, 1);
   now_ += std::chrono::minutes{11};
@@ -147,7 +147,7 @@ TEST_F(ReservationsTest, TheLedgerIsComparedEveryFewMinutesWhileThereIsAMaster) 
 TEST_F(ReservationsTest, TheLedgerIsAnsweredWhenWhatItTellsIsDurable) {
   place_search();
   std::size_t answers = 0;
-  controller_->audit().ask([&answers](const Result<reconcile::Ledger>&) { ++answers; }, now_);
+  controller_->mesos().audit().ask([&answers](const Result<reconcile::Ledger>&) { ++answers; }, now_);
   report(wire::TASK_FAILED);
   list_agents(empty_books());
   EXPECT_EQ(answers, 0U);
@@ -159,7 +159,8 @@ TEST_F(ReservationsTest, NotEverybodyMayWaitForTheLedgerAtOnce) {
   place_search();
   std::size_t refused = 0;
   for (int i = 0; i < 1'001; ++i) {
-    controller_->audit().ask([&refused](const Result<reconcile::Ledger>& ledger) { refused += ledger ? 0 : 1; }, now_);
+    controller_->mesos().audit().ask([&refused](const Result<reconcile::Ledger>& ledger) { refused += ledger ? 0 : 1; },
+                                     now_);
   }
   EXPECT_EQ(refused, 1U);
 }

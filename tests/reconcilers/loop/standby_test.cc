@@ -1,15 +1,15 @@
 // Who may act when, among several controllers; and what a standby shows.
 
-#include "reconcilers/loop/standby/standby.h"
+#include "reconcilers/runtime/ha/rules/standby.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "reconcilers/loop/owed_answers.h"
-#include "reconcilers/loop/standby/handover.h"
-#include "reconcilers/loop/standby/lease.h"
-#include "store/log/memory_event_log.h"
+#include "reconcilers/runtime/ha/rules/handover.h"
+#include "reconcilers/runtime/ha/rules/lease.h"
 #include "store/snapshots/recovery.h"
+#include "tests/store/memory_event_log.h"
 #include "tests/store/sample_events.h"
 
 namespace esaas::loop {

@@ -1,4 +1,4 @@
-#include "reconcilers/loop/task_container.h"
+#include "reconcilers/mesos/scheduler/task_container.h"
 
 #include <gtest/gtest.h>
 
@@ -15,13 +15,13 @@ mesos::wire::TaskInfo task_with_image(model::Containerizer containerizer, const 
   variable.set_value(snapshot_folder);
   mesos::wire::TaskInfo task;
   task.mutable_command()->set_value("echo 'a'");
-  add_container(task, launch, is_confined);
+  mesos::add_container(task, launch, is_confined);
   return task;
 }
 
 TEST(TaskContainer, ALaunchWithoutAnImageHasNone) {
   mesos::wire::TaskInfo task;
-  add_container(task, {}, true);
+  mesos::add_container(task, {}, true);
   EXPECT_FALSE(task.has_container());
 }
 

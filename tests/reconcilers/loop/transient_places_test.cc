@@ -1,7 +1,7 @@
 // A preemptible node through the whole loop: what goes to Mesos, and what follows when it is taken away.
 #include <gtest/gtest.h>
 
-#include "reconcilers/effects/mesos/resources.h"
+#include "reconcilers/mesos/protocol/resources.h"
 #include "tests/reconcilers/loop/controller_fixture.h"
 
 namespace esaas::loop {

@@ -1,5 +1,5 @@
 // What an agent is asked about a task's sandbox, and what its answers mean.
-#include "reconcilers/effects/mesos/agent_files.h"
+#include "reconcilers/mesos/protocol/agent_files.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -5,8 +5,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/effects/mesos/operator_calls.h"
-#include "reconcilers/effects/mesos/resources.h"
+#include "reconcilers/mesos/protocol/operator_calls.h"
+#include "reconcilers/mesos/protocol/resources.h"
 #include "tests/reconcilers/mesos/fake_master.h"
 #include "tests/reconcilers/mesos/live_client.h"
 

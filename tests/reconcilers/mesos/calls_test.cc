@@ -1,6 +1,6 @@
 // The builders, compared with the text form of the message that goes out.
 
-#include "reconcilers/effects/mesos/calls.h"
+#include "reconcilers/mesos/protocol/calls.h"
 
 #include <algorithm>
 #include <string>
@@ -9,7 +9,7 @@
 #include <google/protobuf/util/message_differencer.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/effects/mesos/resources.h"
+#include "reconcilers/mesos/protocol/resources.h"
 
 namespace esaas::mesos {
 namespace {

@@ -1,6 +1,6 @@
 // The client over real sockets on the loopback, against a fake master that does as it is told.
 
-#include "reconcilers/effects/mesos/client.h"
+#include "reconcilers/mesos/client/client.h"
 
 #include <memory>
 #include <string>
@@ -9,9 +9,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/effects/mesos/calls.h"
-#include "reconcilers/effects/mesos/recordio.h"
-#include "reconcilers/effects/mesos/resources.h"
+#include "reconcilers/mesos/protocol/calls.h"
+#include "reconcilers/mesos/protocol/recordio.h"
+#include "reconcilers/mesos/protocol/resources.h"
 #include "tests/reconcilers/mesos/fake_master.h"
 #include "tests/reconcilers/mesos/live_client.h"
 

@@ -4,8 +4,8 @@
 #include <gtest/gtest.h>
 #include <boost/asio/ssl/context.hpp>
 
-#include "reconcilers/effects/mesos/calls.h"
-#include "reconcilers/effects/mesos/resources.h"
+#include "reconcilers/mesos/protocol/calls.h"
+#include "reconcilers/mesos/protocol/resources.h"
 #include "tests/reconcilers/http_client/certificates.h"
 #include "tests/reconcilers/mesos/fake_master.h"
 #include "tests/reconcilers/mesos/live_client.h"

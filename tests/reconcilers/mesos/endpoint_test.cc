@@ -1,4 +1,4 @@
-#include "reconcilers/effects/mesos/endpoint.h"
+#include "reconcilers/mesos/endpoint.h"
 
 #include <string>
 
@@ -42,12 +42,13 @@ TEST_P(BadEndpoints, SayWhatIsWrong) {
 
 INSTANTIATE_TEST_SUITE_P(
     Table, BadEndpoints,
-    ::testing::Values(Case{"Empty", "", "no port"}, Case{"NoPort", "master", "no port"},
-                      Case{"NoHost", ":5050", "no host"}, Case{"Trailing", "a:1,", "\"\": no port"},
-                      Case{"PortZero", "a:0", "1 to 65535"}, Case{"PortBig", "a:65536", "1 to 65535"},
-                      Case{"PortText", "a:5050x", "1 to 65535"}, Case{"OpenBracket", "[::1:5050", "no ]"},
-                      Case{"BracketNoPort", "[::1]", "no port"}, Case{"BracketedName", "[host]:1", "no IPv6 address"},
-                      Case{"Scheme", "http://a:1", "1 to 65535"}, Case{"Space", "a b:1", "invalid character"},
+    ::testing::Values(Case{"Empty", "", "no host"}, Case{"NoPort", "master", "no port"},
+                      Case{"NoHost", ":5050", "no host"}, Case{"Trailing", "a:1,", "\"\": has no host"},
+                      Case{"PortZero", "a:0", "between 1 and 65535"}, Case{"PortBig", "a:65536", "between 1 and 65535"},
+                      Case{"PortText", "a:5050x", "between 1 and 65535"},
+                      Case{"OpenBracket", "[::1:5050", "not closed"}, Case{"BracketNoPort", "[::1]", "no port"},
+                      Case{"BracketedName", "[host]:1", "no IPv6 address"},
+                      Case{"Scheme", "http://a:1", "between 1 and 65535"}, Case{"Space", "a b:1", "invalid character"},
                       Case{"Header", "a\r\nX:1", "invalid character"}, Case{"Twice", "a:1,a:1", "named twice"}),
     [](const auto& param) { return param.param.name; });
 

@@ -9,7 +9,7 @@
 #include <boost/asio/use_awaitable.hpp>
 #include <boost/asio/write.hpp>
 
-#include "reconcilers/effects/mesos/recordio.h"
+#include "reconcilers/mesos/protocol/recordio.h"
 
 namespace esaas::mesos::testing {
 

@@ -18,8 +18,8 @@
 #include <boost/beast/http.hpp>
 #include <boost/beast/ssl/ssl_stream.hpp>
 
-#include "reconcilers/effects/mesos/endpoint.h"
-#include "reconcilers/effects/mesos/wire/scheduler.pb.h"
+#include "reconcilers/mesos/endpoint.h"
+#include "reconcilers/mesos/wire/scheduler.pb.h"
 
 namespace esaas::mesos::testing {
 

@@ -1,6 +1,6 @@
 // What the flags of masters and agents say of isolation.
 
-#include "reconcilers/effects/mesos/flags.h"
+#include "reconcilers/mesos/protocol/flags.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -22,7 +22,7 @@ Flags given_flags(const std::map<std::string, std::string>& values) {
 
 TEST(AgentFlags, AnIsolatorThatOnlyWeighsOrCountsIsNoLimit) {
   const auto limits = [](const char* isolation, const char* enforces) {
-    const AgentSetup setup = agent_setup(
+    const loop::AgentSetup setup = agent_setup(
         given_flags(
             {{"isolation", isolation}, {"cgroups_enable_cfs", enforces}, {"enforce_container_disk_quota", enforces}}),
         Volumes::kShared);
@@ -36,7 +36,7 @@ TEST(AgentFlags, AnIsolatorThatOnlyWeighsOrCountsIsNoLimit) {
 
 TEST(AgentFlags, QuotasLeaveASharedDiskOpenToSandboxes) {
   const auto disk = [](const char* isolation, Volumes volumes) {
-    const AgentSetup setup =
+    const loop::AgentSetup setup =
         agent_setup(given_flags({{"isolation", isolation}, {"enforce_container_disk_quota", "true"}}), volumes);
     return std::pair(setup.limits_disk, setup.disk_can_be_filled);
   };

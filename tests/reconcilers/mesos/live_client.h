@@ -11,7 +11,7 @@
 
 #include <boost/asio/io_context.hpp>
 
-#include "reconcilers/effects/mesos/client.h"
+#include "reconcilers/mesos/client/client.h"
 
 namespace esaas::mesos::testing {
 

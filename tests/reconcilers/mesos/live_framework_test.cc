@@ -1,9 +1,9 @@
-#include "reconcilers/effects/mesos/live_framework.h"
+#include "reconcilers/mesos/protocol/live_framework.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/effects/mesos/resources.h"
+#include "reconcilers/mesos/protocol/resources.h"
 
 namespace esaas::mesos {
 namespace {

@@ -1,4 +1,4 @@
-#include "reconcilers/effects/mesos/master_address.h"
+#include "reconcilers/mesos/master_address.h"
 
 #include <string>
 
@@ -67,7 +67,7 @@ TEST_P(BadMasterAddress, SaysWhatIsWrongAndNoPassword) {
 INSTANTIATE_TEST_SUITE_P(
     Table, BadMasterAddress,
     ::testing::Values(
-        Case{"Empty", "", "no port"}, Case{"NoPort", "http://a", "no port"},
+        Case{"Empty", "", "no host"}, Case{"NoPort", "http://a", "no port"},
         Case{"PortZero", "http://a:0", "1 to 65535"}, Case{"Twice", "http://a:1,http://a:1", "named twice"},
         Case{"OtherScheme", "ftp://a:1", "must be http://, https:// or zk://"},
         Case{"MixedSchemes", "http://a:1,https://b:2", "different schemes"},

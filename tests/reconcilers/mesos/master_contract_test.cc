@@ -11,8 +11,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/effects/mesos/calls.h"
-#include "reconcilers/effects/mesos/resources.h"
+#include "reconcilers/mesos/protocol/calls.h"
+#include "reconcilers/mesos/protocol/resources.h"
 #include "tests/reconcilers/embedded/driver.h"
 #include "tests/reconcilers/embedded/served_model.h"
 #include "tests/reconcilers/mesos/live_client.h"

@@ -1,4 +1,4 @@
-#include "reconcilers/effects/mesos/master_info.h"
+#include "reconcilers/mesos/protocol/master_info.h"
 
 #include <string>
 

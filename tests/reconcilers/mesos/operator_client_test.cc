@@ -1,6 +1,6 @@
 // The operator API over real sockets on the loopback, and what its answers mean.
 
-#include "reconcilers/effects/mesos/operator_client.h"
+#include "reconcilers/mesos/client/operator_client.h"
 
 #include <algorithm>
 #include <chrono>
@@ -11,8 +11,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/effects/mesos/sandbox_reader.h"
-#include "reconcilers/effects/mesos/wire/agent.pb.h"
+#include "reconcilers/mesos/client/sandbox_reader.h"
+#include "reconcilers/mesos/wire/agent.pb.h"
 #include "tests/reconcilers/mesos/fake_master.h"
 
 namespace esaas::mesos {

@@ -1,4 +1,4 @@
-#include "reconcilers/effects/mesos/reconciliation.h"
+#include "reconcilers/mesos/protocol/reconciliation.h"
 
 #include <string>
 #include <vector>

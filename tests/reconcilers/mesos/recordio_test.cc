@@ -1,4 +1,4 @@
-#include "reconcilers/effects/mesos/recordio.h"
+#include "reconcilers/mesos/protocol/recordio.h"
 
 #include <string>
 #include <vector>

@@ -1,4 +1,4 @@
-#include "reconcilers/effects/mesos/role_admission.h"
+#include "reconcilers/mesos/protocol/role_admission.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

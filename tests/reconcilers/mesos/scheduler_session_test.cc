@@ -1,7 +1,7 @@
 // The subscription on a virtual clock: every test says what arrives and reads the actions as one
 // line of text.
 
-#include "reconcilers/effects/mesos/scheduler_session.h"
+#include "reconcilers/mesos/protocol/scheduler_session.h"
 
 #include <string>
 #include <vector>
@@ -11,8 +11,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/effects/mesos/calls.h"
-#include "reconcilers/effects/mesos/resources.h"
+#include "reconcilers/mesos/protocol/calls.h"
+#include "reconcilers/mesos/protocol/resources.h"
 
 namespace esaas::mesos {
 namespace {

@@ -12,9 +12,9 @@
 #include <google/protobuf/util/message_differencer.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/effects/mesos/calls.h"
-#include "reconcilers/effects/mesos/recordio.h"
-#include "reconcilers/effects/mesos/scheduler_session.h"
+#include "reconcilers/mesos/protocol/calls.h"
+#include "reconcilers/mesos/protocol/recordio.h"
+#include "reconcilers/mesos/protocol/scheduler_session.h"
 #include "tests/support/source_dir.h"
 
 namespace esaas::mesos {

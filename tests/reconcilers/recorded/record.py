@@ -25,7 +25,7 @@ NOBODY = 65534
 
 def paths():
     """What the controller asks, taken from where it says so."""
-    text = (TOP / "reconcilers/effects/elasticsearch/observation_parser.h").read_text()
+    text = (TOP / "reconcilers/engines/rest/observation_parser.h").read_text()
     named = re.findall(r"string_view (k\w+Path) =((?:\s*\"[^\"]*\")+);", text)
     return {name: "".join(re.findall(r"\"([^\"]*)\"", value)) for name, value in named}
 

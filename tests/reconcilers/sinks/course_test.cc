@@ -1,4 +1,4 @@
-#include "reconcilers/loop/sinks/course.h"
+#include "reconcilers/runtime/sinks/course.h"
 
 #include <gtest/gtest.h>
 

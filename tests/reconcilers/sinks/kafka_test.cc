@@ -1,6 +1,6 @@
 // Without a broker: that it is given up in time, by name. With one: tests/e2e/sinks_test.py.
 
-#include "reconcilers/effects/sinks/kafka.h"
+#include "reconcilers/runtime/sinks/kafka.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

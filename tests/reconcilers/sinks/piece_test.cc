@@ -1,4 +1,4 @@
-#include "reconcilers/loop/sinks/piece.h"
+#include "reconcilers/runtime/sinks/piece.h"
 
 #include <gtest/gtest.h>
 

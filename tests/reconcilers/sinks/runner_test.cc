@@ -1,4 +1,4 @@
-#include "reconcilers/loop/sinks/runner.h"
+#include "reconcilers/runtime/sinks/runner.h"
 
 #include <gtest/gtest.h>
 

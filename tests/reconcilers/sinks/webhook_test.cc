@@ -1,4 +1,4 @@
-#include "reconcilers/effects/sinks/webhook.h"
+#include "reconcilers/runtime/sinks/webhook.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -11,7 +11,7 @@
 #include <fstream>
 #include <thread>
 
-#include "reconcilers/effects/sinks/retry_after.h"
+#include "reconcilers/runtime/sinks/retry_after.h"
 #include "tests/reconcilers/http_client/certificates.h"
 #include "tests/reconcilers/http_client/scripted_peer.h"
 #include "tests/support/eventually.h"

@@ -6,7 +6,7 @@
 #include <ranges>
 
 #include "core/model/capabilities.h"
-#include "reconcilers/effects/copy/translation.h"
+#include "reconcilers/engines/copy/translation.h"
 #include "tests/simulation/cluster_json.h"
 
 namespace esaas::simulation {
@@ -52,17 +52,17 @@ void set_settings(StoredIndex& index, const Json& settings) {
     if (entry.value().is_null()) {
       index.settings.erase(entry.key());
     } else {
-      index.settings[entry.key()] = copy::text_at(entry.value());
+      index.settings[entry.key()] = text_at(entry.value());
     }
   }
 }
 
 void add_mapping(StoredIndex& index, const Json& mappings, bool by_type) {
-  Object types = by_type ? copy::object_at(mappings) : Object();
-  if (!by_type) types["_doc"] = copy::object_at(mappings);
+  Object types = by_type ? object_at(mappings) : Object();
+  if (!by_type) types["_doc"] = object_at(mappings);
   for (const auto& type : types) {
     if (index.type.empty()) index.type = type.key();
-    for (const auto& entry : copy::object_at(type.value())) index.mapping[entry.key()] = entry.value();
+    for (const auto& entry : object_at(type.value())) index.mapping[entry.key()] = entry.value();
   }
 }
 
@@ -166,8 +166,8 @@ HttpAnswer ContentRoutes::about_index(const Call& call) {
 HttpAnswer ContentRoutes::create_index(const Call& call) {
   if (call.stored.indices.contains(call.path[0])) return error_answer(400, "resource_already_exists_exception");
   StoredIndex index{.name = call.path[0]};
-  set_settings(index, copy::at(call.body, {"settings"}));
-  add_mapping(index, copy::at(call.body, {"mappings"}), names_types(call.version, call.request));
+  set_settings(index, json_at(call.body, {"settings"}));
+  add_mapping(index, json_at(call.body, {"mappings"}), names_types(call.version, call.request));
   const bool is_made = contents_.create(call.cluster, std::move(index)) != nullptr;
   if (is_made) contents_.note_copy(call.path[0]);
   return published(is_made);

@@ -28,7 +28,7 @@ std::string primary_of(const ElectedCluster& cluster, const std::string& index, 
 
 StoredIndex* Contents::create(ElectedCluster& cluster, StoredIndex index) {
   const auto number = [&](const char* key) {
-    return static_cast<std::uint32_t>(std::stoul(copy::text_at(index.settings.emplace(key, "1").first->value())));
+    return static_cast<std::uint32_t>(std::stoul(text_at(index.settings.emplace(key, "1").first->value())));
   };
   IndexMetadata metadata;
   metadata.shards = number("number_of_shards");

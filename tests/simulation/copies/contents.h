@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "reconcilers/effects/copy/json.h"
+#include "reconcilers/engines/copy/json.h"
 #include "tests/simulation/model_elasticsearch.h"
 
 namespace esaas::simulation {

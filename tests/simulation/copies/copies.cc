@@ -7,7 +7,7 @@
 
 #include "core/state/following.h"
 #include "core/state/kept.h"
-#include "reconcilers/effects/copy/index_names.h"
+#include "reconcilers/engines/copy/index_names.h"
 #include "tests/simulation/lacks.h"
 
 namespace esaas::simulation {

@@ -4,7 +4,8 @@
 #include <optional>
 #include <utility>
 
-#include "reconcilers/loop/copy_work.h"
+#include "reconcilers/runtime/host/copy_work.h"
+#include "tests/reconcilers/loop/on_mesos.h"
 
 namespace esaas::simulation {
 namespace {
@@ -54,7 +55,7 @@ void CopyLink::run(Worker& worker, const loop::CopyJob& job) {
                             .source = side_of(worker, job.source),
                             .follower = side_of(worker, job.follower),
                             .permit = [&](const loop::IndexDrop& drop) { return permit(worker, follower, drop); }};
-  tell(worker, [this, follower, result = work.run()](loop::Controller& controller) {
+  tell(worker, [this, follower, result = work.run()](loop::ControllerOnMesos& controller) {
     controller.copies().answered(follower, result, clock_.now());
   });
 }
@@ -100,7 +101,7 @@ Result<es::RequestAnswer> CopyLink::request(Worker& worker, const loop::ClusterA
 
 Result<gate::Permit> CopyLink::permit(Worker& worker, const std::string& follower, const loop::IndexDrop& drop) {
   const auto answer = std::make_shared<std::optional<Result<gate::Permit>>>();
-  tell(worker, [this, follower, drop, answer](loop::Controller& controller) {
+  tell(worker, [this, follower, drop, answer](loop::ControllerOnMesos& controller) {
     controller.copies().permit_drop(
         follower, drop, [answer](Result<gate::Permit> given) { answer->emplace(std::move(given)); }, clock_.now());
   });

@@ -9,7 +9,7 @@
 #include <memory>
 #include <string>
 
-#include "reconcilers/effects/copy/copier.h"
+#include "reconcilers/runtime/copy/copier.h"
 #include "tests/simulation/controllers.h"
 #include "tests/simulation/copies/fiber.h"
 #include "tests/support/prng.h"

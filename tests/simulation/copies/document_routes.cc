@@ -65,7 +65,7 @@ HttpAnswer ContentRoutes::about_documents(const Call& call, StoredIndex& index) 
   if (verb == "_mget") return look_up(call, index);
   if (verb == "_search") return search(call, index);
   Object answer{{"_shards", shards_asked(call.cluster, index, {})}};
-  if (verb == "_count") answer["count"] = find_hits(index, {}, copy::at(call.body, {"query"})).size();
+  if (verb == "_count") answer["count"] = find_hits(index, {}, json_at(call.body, {"query"})).size();
   return verb == "_count" || verb == "_refresh" ? json_answer(answer) : unknown(call);
 }
 
@@ -88,14 +88,14 @@ HttpAnswer ContentRoutes::statistics(const Call& call, const StoredIndex* only) 
 
 HttpAnswer ContentRoutes::search(const Call& call, const StoredIndex& index) {
   const auto shard = preferred_shard(call.request.target);
-  const std::vector<Hit> found = find_hits(index, shard, copy::at(call.body, {"query"}));
-  Scroll rest{index.name, {}, static_cast<std::size_t>(copy::number_at(call.body, {"size"}))};
-  const bool with_source = copy::is_true(call.body, {"_source"});
+  const std::vector<Hit> found = find_hits(index, shard, json_at(call.body, {"query"}));
+  Scroll rest{index.name, {}, static_cast<std::size_t>(number_at(call.body, {"size"}))};
+  const bool with_source = is_true(call.body, {"_source"});
   for (const Hit hit : found | std::views::reverse) {
     if (rest.page > 0) rest.hits.emplace_back(document_json(index, hit->first, hit->second, call.version, with_source));
   }
   Object answer{{"_shards", shards_asked(call.cluster, index, shard)},
-                {"aggregations", aggregate(found, copy::object_at(call.body, {"aggs"}))}};
+                {"aggregations", aggregate(found, object_at(call.body, {"aggs"}))}};
   Object& hits = answer["hits"].emplace_object();
   hits["total"] = found.size();
   hits["hits"] = take_page(rest.hits, rest.page);
@@ -109,10 +109,10 @@ HttpAnswer ContentRoutes::search(const Call& call, const StoredIndex& index) {
 
 HttpAnswer ContentRoutes::scroll(const Call& call) {
   if (call.request.method == "DELETE") {
-    for (const Json& id : copy::array_at(call.body, {"scroll_id"})) scrolls_.erase(copy::text_at(id));
+    for (const Json& id : array_at(call.body, {"scroll_id"})) scrolls_.erase(text_at(id));
     return json_answer({});
   }
-  const auto open = scrolls_.find(copy::text_at(call.body, {"scroll_id"}));
+  const auto open = scrolls_.find(text_at(call.body, {"scroll_id"}));
   if (open == scrolls_.end() || !call.stored.indices.contains(open->second.index))
     return error_answer(404, "search_context_missing_exception");
   Object answer{{"_scroll_id", open->first},
@@ -124,8 +124,8 @@ HttpAnswer ContentRoutes::scroll(const Call& call) {
 HttpAnswer ContentRoutes::look_up(const Call& call, const StoredIndex& index) {
   Object answer;
   Array& items = answer["docs"].emplace_array();
-  for (const Json& address : copy::array_at(call.body, {"docs"})) {
-    const std::string id = copy::text_at(address, {"_id"});
+  for (const Json& address : array_at(call.body, {"docs"})) {
+    const std::string id = text_at(address, {"_id"});
     Object& item = items.emplace_back(Object()).get_object();
     if (primary_of(call.cluster, index.name, index.shard_of(id)).empty()) continue;  // an error: neither found nor not
     const StoredDocument* document = index.find(id);
@@ -150,8 +150,8 @@ HttpAnswer ContentRoutes::bulk(const Call& call, StoredIndex& index) {
     const std::string_view kind = action.as_object().begin()->key();
     std::optional<Json> source;
     if (kind == "index") source.emplace(next_line());
-    const int status = contents_.write(call.cluster, index, copy::text_at(action, {kind, "_id"}), source,
-                                       copy::number_at(action, {kind, "version"}));
+    const int status = contents_.write(call.cluster, index, text_at(action, {kind, "_id"}), source,
+                                       number_at(action, {kind, "version"}));
     if (status == 200) contents_.note_copy(index.name);
     items.push_back(Object{{kind, Object{{"status", status}}}});
   }

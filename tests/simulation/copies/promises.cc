@@ -6,7 +6,7 @@
 
 #include "core/state/following.h"
 #include "core/state/kept.h"
-#include "reconcilers/effects/copy/index_names.h"
+#include "reconcilers/engines/copy/index_names.h"
 #include "reconcilers/plan/settings.h"
 
 namespace esaas::simulation {
@@ -17,8 +17,8 @@ constexpr Duration kSilenceIsNoticedWithin = std::chrono::seconds{35};
 
 /// A record of a lost write has the document as a string.
 std::int64_t serial_of(const StoredDocument& document) {
-  const std::string lost = copy::text_at(document.source, {"source"});
-  return copy::number_at(lost.empty() ? document.source : copy::parse_json(lost).value(), {kSerialField});
+  const std::string lost = text_at(document.source, {"source"});
+  return number_at(lost.empty() ? document.source : copy::parse_json(lost).value(), {kSerialField});
 }
 
 std::map<std::string, std::int64_t> serials_of(const StoredIndex* index) {
@@ -38,7 +38,7 @@ bool owes_nothing(const state::Cluster* cluster) {
   return cluster == nullptr || cluster->phase() == state::CLUSTER_PHASE_DELETING || state::is_released(*cluster);
 }
 
-std::string uuid_of(const StoredIndex& index) { return copy::text_at(index.settings.at("uuid")); }
+std::string uuid_of(const StoredIndex& index) { return text_at(index.settings.at("uuid")); }
 
 }  // namespace
 

@@ -19,16 +19,16 @@ bool is_match(Hit hit, const Json& query) {
   const Json& terms = clause.value();
   const StoredDocument& document = hit->second;
   if (kind == "range") {
-    return document.sequence > copy::number_at(terms, {"_seq_no", "gt"}, -1) &&
-           document.sequence <= copy::number_at(terms, {"_seq_no", "lte"}, document.sequence);
+    return document.sequence > number_at(terms, {"_seq_no", "gt"}, -1) &&
+           document.sequence <= number_at(terms, {"_seq_no", "lte"}, document.sequence);
   }
-  if (kind == "ids") return std::ranges::count(copy::array_at(terms, {"values"}), Json(hit->first)) != 0;
-  if (kind == "exists") return !copy::at(document.source, {copy::text_at(terms, {"field"})}).is_null();
+  if (kind == "ids") return std::ranges::count(array_at(terms, {"values"}), Json(hit->first)) != 0;
+  if (kind == "exists") return !json_at(document.source, {text_at(terms, {"field"})}).is_null();
   if (kind == "bool")
-    return std::ranges::any_of(copy::array_at(terms, {"should"}), [&](const Json& one) { return is_match(hit, one); });
+    return std::ranges::any_of(array_at(terms, {"should"}), [&](const Json& one) { return is_match(hit, one); });
   ESAAS_ASSERT(kind == "term" || kind == "match", "the model knows each kind of query that the copier sends");
   const auto& field = *terms.as_object().begin();
-  return copy::at(document.source, {field.key()}) == field.value();
+  return json_at(document.source, {field.key()}) == field.value();
 }
 
 Object histogram_of(const std::vector<Hit>& hits, std::int64_t interval) {
@@ -41,7 +41,7 @@ Object histogram_of(const std::vector<Hit>& hits, std::int64_t interval) {
 
 Object metric_of(const std::vector<Hit>& hits, std::string_view kind, const std::string& field) {
   std::vector<std::int64_t> values;
-  for (const Hit hit : hits) values.push_back(copy::number_at(hit->second.source, {field}));
+  for (const Hit hit : hits) values.push_back(number_at(hit->second.source, {field}));
   if (kind == "sum") return Object{{"value", std::accumulate(values.begin(), values.end(), std::int64_t{0})}};
   ESAAS_ASSERT(kind == "min" || kind == "max", "the model knows each kind of aggregation that the copier sends");
   if (values.empty()) return Object{{"value", nullptr}};
@@ -67,12 +67,12 @@ Object aggregate(const std::vector<Hit>& hits, const Object& aggregations) {
     const auto& asked = *entry.value().as_object().begin();
     Json& answer = answers[entry.key()];
     if (asked.key() == "histogram") {
-      answer = histogram_of(hits, copy::number_at(asked.value(), {"interval"}));
+      answer = histogram_of(hits, number_at(asked.value(), {"interval"}));
     } else if (asked.key() == "filter") {
       answer =
           Object{{"doc_count", std::ranges::count_if(hits, [&](Hit hit) { return is_match(hit, asked.value()); })}};
     } else {
-      answer = metric_of(hits, asked.key(), copy::text_at(asked.value(), {"field"}));
+      answer = metric_of(hits, asked.key(), text_at(asked.value(), {"field"}));
     }
   }
   return answers;

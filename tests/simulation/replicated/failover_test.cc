@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "tests/reconcilers/loop/on_mesos.h"
 #include "tests/simulation/replicated/replica_pair.h"
 #include "tests/simulation/simulation.h"
 
@@ -135,12 +136,12 @@ TEST(Failover, OnlyTheFenceKeepsALateWriteFromForkingTheLog) {
 
 TEST(Failover, WithoutTheWaitForTheLeaseTwoControllersAct) {
   TwoControllers two(Flaw::kNoWaitForLease);
-  loop::Controller& deposed = *two.pair.controller();
+  loop::ControllerOnMesos& deposed = *two.pair.controller();
   two.pair.cut_from_kafka(two.first, 30s);
   two.simulation.clock().run_until(two.simulation.clock().now() + 3s);
   ASSERT_EQ(two.pair.leader(), 1 - two.first);
   EXPECT_THAT(two.violations(), Contains(HasSubstr("while the lease of an earlier term holds")));
-  deposed.audit().ask([](const Result<reconcile::Ledger>&) {}, two.simulation.clock().now());
+  deposed.mesos().audit().ask([](const Result<reconcile::Ledger>&) {}, two.simulation.clock().now());
   EXPECT_THAT(two.violations(), Contains(HasSubstr("performs an effect after its successor")));
 }
 

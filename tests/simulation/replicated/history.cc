@@ -4,7 +4,7 @@
 
 #include "core/base/assert.h"
 #include "reconcilers/loop/owed_answers.h"
-#include "store/topic/follower.h"
+#include "reconcilers/runtime/ha/topic/follower.h"
 
 namespace esaas::simulation {
 

@@ -6,10 +6,10 @@
 #include <set>
 #include <string>
 
-#include "store/log/memory_event_log.h"
-#include "store/topic/topic.pb.h"
+#include "reconcilers/runtime/ha/topic/topic.pb.h"
 #include "tests/simulation/replicated/model_kafka.h"
 #include "tests/simulation/scope.h"
+#include "tests/store/memory_event_log.h"
 
 namespace esaas::simulation {
 

@@ -1,8 +1,8 @@
 #include "tests/simulation/replicated/model_refill.h"
 
-#include "reconcilers/loop/standby/loss_judge.h"
-#include "reconcilers/loop/standby/refill_rules.h"
-#include "store/topic/messages.h"
+#include "reconcilers/runtime/ha/rules/loss_judge.h"
+#include "reconcilers/runtime/ha/rules/refill_rules.h"
+#include "reconcilers/runtime/ha/topic/messages.h"
 
 namespace esaas::simulation {
 namespace {

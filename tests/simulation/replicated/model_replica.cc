@@ -3,8 +3,9 @@
 #include <fmt/format.h>
 
 #include "core/base/assert.h"
-#include "reconcilers/loop/standby/refill_rules.h"
+#include "reconcilers/runtime/ha/rules/refill_rules.h"
 #include "store/snapshots/recovery.h"
+#include "tests/reconcilers/loop/on_mesos.h"
 #include "tests/simulation/mesos_link.h"
 
 namespace esaas::simulation {
@@ -25,7 +26,7 @@ constexpr const char* kCatchingUp = "it is catching up";
 
 }  // namespace
 
-ModelReplica::ModelReplica(CommonGround& ground, Machine& machine, loop::ControllerOptions options, Hooks hooks)
+ModelReplica::ModelReplica(CommonGround& ground, Machine& machine, loop::OptionsOnMesos options, Hooks hooks)
     : ground_(ground),
       machine_(machine),
       options_(std::move(options)),
@@ -248,8 +249,8 @@ ModelReplica::Leading::Leading(ModelReplica& replica, state::FleetState state)
       hosted(replica.ground_.around, replica.options_of_term(), std::move(state), writer.log(), writer,
              replica.hooks_of_term()) {}
 
-loop::ControllerOptions ModelReplica::options_of_term() const {
-  loop::ControllerOptions options = options_;
+loop::OptionsOnMesos ModelReplica::options_of_term() const {
+  loop::OptionsOnMesos options = options_;
   options.name = machine_.name;
   options.why_it_leads = predecessor_.why();
   options.reconciliation.jitter_seed = term_->generation();
@@ -289,7 +290,7 @@ void ModelReplica::watch() {
   if (phase_ == Phase::kStopping) return;
   const Time now = ground_.clock.now();
   const Verdict verdict = judge(true);
-  const loop::Controller& controller = leading_->hosted.controller();
+  const loop::ControllerOnMesos& controller = leading_->hosted.controller();
   membership_.set({.generation = term_->generation(),
                    .seq = controller.durable_seq(),
                    .mesos_connected = controller.mesos_connected()});
@@ -307,7 +308,7 @@ void ModelReplica::watch() {
   if (verdict.problem.empty() && !condition.was_displaced) abstains_until_ = now + kAbstention;
   phase_ = Phase::kStopping;
   leading_->why_it_stops = *why;
-  leading_->hosted.input([this](loop::Controller& stopping) {
+  leading_->hosted.input([this](loop::ControllerOnMesos& stopping) {
     stopping.when_durable([this] {
       leading_->has_stopped = true;
       look_soon();
@@ -345,7 +346,7 @@ void ModelReplica::submit(const loop::Submission& submission, loop::Front::Answe
   };
   auto owed =
       leading_->owed.owe(std::move(checked), [](const Error& why) { return Outcomes(1, std::unexpected(why)); });
-  leading_->hosted.input([this, submission, owed = std::move(owed)](loop::Controller& controller) {
+  leading_->hosted.input([this, submission, owed = std::move(owed)](loop::ControllerOnMesos& controller) {
     if (term_->holds()) controller.submit({submission}, owed, ground_.clock.now());
   });
 }
@@ -354,7 +355,7 @@ void ModelReplica::check() {
   ground_.history.check_copy(machine_);
   const state::FleetState* state = standby_ ? &standby_->state() : nullptr;
   if (leading_) {
-    const loop::Controller& controller = leading_->hosted.controller();
+    const loop::ControllerOnMesos& controller = leading_->hosted.controller();
     if (controller.durable_seq() == controller.state().seq()) state = &controller.state();
   }
   if (state == nullptr || std::exchange(checked_seq_, state->seq()) == state->seq()) return;

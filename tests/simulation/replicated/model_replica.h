@@ -9,9 +9,10 @@
 #include <string>
 
 #include "reconcilers/loop/owed_answers.h"
-#include "reconcilers/loop/standby/handover.h"
-#include "reconcilers/loop/standby/loss_judge.h"
-#include "reconcilers/loop/standby/standby.h"
+#include "reconcilers/runtime/ha/rules/handover.h"
+#include "reconcilers/runtime/ha/rules/loss_judge.h"
+#include "reconcilers/runtime/ha/rules/standby.h"
+#include "tests/reconcilers/loop/on_mesos.h"
 #include "tests/simulation/replicated/model_membership.h"
 #include "tests/simulation/replicated/model_refill.h"
 #include "tests/simulation/replicated/term_writer.h"
@@ -28,7 +29,7 @@ class ModelReplica {
     TermWriter::Hooks writer;
   };
 
-  ModelReplica(CommonGround& ground, Machine& machine, loop::ControllerOptions options, Hooks hooks);
+  ModelReplica(CommonGround& ground, Machine& machine, loop::OptionsOnMesos options, Hooks hooks);
 
   /// Just before it is killed: clients that wait see their connections break.
   void die();
@@ -85,7 +86,7 @@ class ModelReplica {
   void try_to_claim();
   void read_up_to_claim();
   void lead();
-  [[nodiscard]] loop::ControllerOptions options_of_term() const;
+  [[nodiscard]] loop::OptionsOnMesos options_of_term() const;
   [[nodiscard]] HostedController::Hooks hooks_of_term();
   void watch();
   void end_term();
@@ -94,7 +95,7 @@ class ModelReplica {
 
   CommonGround& ground_;
   Machine& machine_;
-  const loop::ControllerOptions options_;
+  const loop::OptionsOnMesos options_;
   const Hooks hooks_;
   const Scope scope_;
   ModelSharedTopic shared_;

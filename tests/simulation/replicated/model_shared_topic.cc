@@ -1,6 +1,6 @@
 #include "tests/simulation/replicated/model_shared_topic.h"
 
-#include "store/topic/messages.h"
+#include "reconcilers/runtime/ha/topic/messages.h"
 
 namespace esaas::simulation {
 

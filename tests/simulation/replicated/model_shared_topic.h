@@ -6,7 +6,7 @@
 #include <list>
 #include <optional>
 
-#include "reconcilers/loop/standby/shared_reading.h"
+#include "reconcilers/runtime/ha/rules/shared_reading.h"
 #include "tests/simulation/replicated/common_ground.h"
 #include "tests/simulation/replicated/topic_reader.h"
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "store/topic/messages.h"
+#include "reconcilers/runtime/ha/topic/messages.h"
 
 namespace esaas::simulation {
 namespace {

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "reconcilers/loop/standby/lease.h"
+#include "reconcilers/runtime/ha/rules/lease.h"
 #include "tests/simulation/replicated/model_shared_topic.h"
 
 namespace esaas::simulation {

@@ -5,7 +5,7 @@
 #include <functional>
 #include <optional>
 
-#include "store/topic/copy_reading.h"
+#include "reconcilers/runtime/ha/topic/copy_reading.h"
 #include "tests/simulation/replicated/common_ground.h"
 #include "tests/simulation/replicated/topic_reader.h"
 

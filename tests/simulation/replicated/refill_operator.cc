@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "reconcilers/loop/standby/refill_rules.h"
+#include "reconcilers/runtime/ha/rules/refill_rules.h"
 
 namespace esaas::simulation {
 

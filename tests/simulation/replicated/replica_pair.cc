@@ -4,7 +4,8 @@
 
 #include <algorithm>
 
-#include "store/topic/messages.h"
+#include "reconcilers/runtime/ha/topic/messages.h"
+#include "tests/reconcilers/loop/on_mesos.h"
 #include "tests/simulation/mesos_link.h"
 
 namespace esaas::simulation {
@@ -22,7 +23,7 @@ constexpr Duration kSilenceNoticed = seconds{75};
 
 }  // namespace
 
-ReplicaPair::ReplicaPair(Surroundings& around, store::MemoryEventLog& log, loop::ControllerOptions options,
+ReplicaPair::ReplicaPair(Surroundings& around, store::MemoryEventLog& log, loop::OptionsOnMesos options,
                          AppendHooks hooks, test::Prng prng, Flaw flaw)
     : ground_(around, log, std::move(hooks), prng, flaw), clock_(around.clock), options_(std::move(options)) {}
 
@@ -37,7 +38,7 @@ void ReplicaPair::start() {
 }
 
 void ReplicaPair::start_process(std::size_t which) {
-  loop::ControllerOptions options = options_;
+  loop::OptionsOnMesos options = options_;
   if (ground_.flaw == Flaw::kOtherCatalogue && which == 1) {
     for (auto& [version, artifact] : options.settings.catalogue.artifacts) artifact.uri.insert(7, "/other");
   }
@@ -85,7 +86,7 @@ void ReplicaPair::crash(const std::string& /*why*/, Duration down) {
   kill(leader_.value_or(ground_.prng.below(2)), down);
 }
 
-loop::Controller* ReplicaPair::controller() {
+loop::ControllerOnMesos* ReplicaPair::controller() {
   return leader_ ? &seats_[*leader_].replica->hosted()->controller() : nullptr;
 }
 
@@ -109,7 +110,7 @@ void ReplicaPair::set_writable(bool writable) {
     excused_at_ = clock_.now();
     HostedController* hosted = seat.replica ? seat.replica->hosted() : nullptr;
     if (hosted != nullptr)
-      hosted->input([writable](loop::Controller& controller) { controller.set_writable(writable); });
+      hosted->input([writable](loop::ControllerOnMesos& controller) { controller.set_writable(writable); });
   }
 }
 

@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 
+#include "tests/reconcilers/loop/on_mesos.h"
 #include "tests/simulation/controllers.h"
 #include "tests/simulation/replicated/model_replica.h"
 #include "tests/simulation/replicated/refill_operator.h"
@@ -28,12 +29,12 @@ class ReplicaPair final : public Controllers {
   };
 
   /// `log` becomes the log that the topic stands for.
-  ReplicaPair(Surroundings& around, store::MemoryEventLog& log, loop::ControllerOptions options, AppendHooks hooks,
+  ReplicaPair(Surroundings& around, store::MemoryEventLog& log, loop::OptionsOnMesos options, AppendHooks hooks,
               test::Prng prng, Flaw flaw);
 
   void start() override;
   void crash(const std::string& why, Duration down) override;
-  [[nodiscard]] loop::Controller* controller() override;
+  [[nodiscard]] loop::ControllerOnMesos* controller() override;
   void input(const Input& input) override;
   /// To either controller.
   void submit(const loop::Submission& submission, loop::Front::Answers answers) override;
@@ -85,7 +86,7 @@ class ReplicaPair final : public Controllers {
 
   CommonGround ground_;
   test::SimulationClock& clock_;
-  const loop::ControllerOptions options_;
+  const loop::OptionsOnMesos options_;
   std::array<Seat, 2> seats_{Seat{.machine = {.name = "left"}}, Seat{.machine = {.name = "right"}}};
   std::optional<std::size_t> leader_;
   std::function<void(std::size_t)> sending_ = [](std::size_t) {};

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/base/assert.h"
-#include "store/topic/messages.h"
+#include "reconcilers/runtime/ha/topic/messages.h"
 
 namespace esaas::simulation {
 

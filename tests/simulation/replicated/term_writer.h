@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "reconcilers/runtime/ha/topic/topic_log.h"
 #include "store/log/log_writer.h"
-#include "store/topic/topic_log.h"
 #include "tests/simulation/replicated/model_term.h"
 
 namespace esaas::simulation {

@@ -1,0 +1,207 @@
+// esaas sink ...
+
+#include <boost/json/serialize.hpp>
+
+#include <iostream>
+#include <memory>
+#include <string_view>
+
+#include "api/cli/commands.h"
+#include "core/base/json_reading.h"
+#include "core/base/saved_text.h"
+#include "core/base/url.h"
+#include "store/os/durable_file.h"
+#include "store/os/secret_file.h"
+
+namespace esaas::api::cli {
+namespace {
+
+namespace json = boost::json;
+
+struct SinkOptions {
+  std::string name, webhook, secret_file, format, brokers, topic, tenant, cluster;
+  std::string protocol, ca_file, mechanism, user, password_file;
+  std::uint64_t from_seq = 0;
+  bool no_secret = false;
+  bool is_bearer = false;
+  ChangeOptions change;
+};
+using Options = std::shared_ptr<SinkOptions>;
+
+std::string sink_path(const std::string& name) { return "/v1/sinks/" + percent_encode(name); }
+
+void add_sink_change_options(CLI::App& command, ChangeOptions& change) {
+  command.add_option("--reason", change.reason, "Reason for the change, kept in the audit log");
+  command.add_option("--idempotency-key", change.idempotency_key,
+                     "A repeated request with the same key returns the first answer, for 7 days");
+  command.add_flag("--dry-run,-n", change.dry_run, "Show the consequences without changing anything");
+}
+
+Result<std::string> read_whole(const std::string& path, const char* option) {
+  const std::string text = store::read_whole(path).value_or("");
+  if (text.empty()) return fail(ErrorCode::kInvalidArgument, "cannot read " + path, option, "readable");
+  return saved_text(text);
+}
+
+Result<json::object> kafka_of(const SinkOptions& options) {
+  json::object kafka{{"brokers", options.brokers}, {"topic", options.topic}};
+  if (!options.protocol.empty()) kafka["security_protocol"] = options.protocol;
+  if (!options.ca_file.empty()) {
+    ESAAS_TRY(kafka["ca_certificates"], read_whole(options.ca_file, "ca-certificates"));
+  }
+  if (!options.mechanism.empty()) kafka["sasl_mechanism"] = options.mechanism;
+  if (!options.user.empty()) kafka["sasl_username"] = options.user;
+  if (!options.password_file.empty()) {
+    ESAAS_TRY(kafka["sasl_password"], store::read_secret(options.password_file, "sasl-password-file"));
+  }
+  return kafka;
+}
+
+Result<json::object> body_of(const SinkOptions& options) {
+  json::object body;
+  if (!options.webhook.empty()) {
+    json::object& webhook = body["webhook"].emplace_object();
+    webhook["url"] = options.webhook;
+    if (options.no_secret) webhook["secret"] = "";
+    if (!options.secret_file.empty()) {
+      ESAAS_TRY(webhook["secret"], store::read_secret(options.secret_file, "secret-file"));
+    }
+    if (!options.format.empty()) webhook["format"] = options.format;
+    if (options.is_bearer) webhook["secret_use"] = "bearer";
+  } else {
+    ESAAS_TRY(body["kafka"], kafka_of(options));
+  }
+  if (!options.tenant.empty()) body["tenant"] = options.tenant;
+  if (!options.cluster.empty()) body["cluster"] = options.cluster;
+  if (options.from_seq != 0) body["from_seq"] = options.from_seq;
+  return body;
+}
+
+int print_change(const Session& session, const SinkOptions& options, const Result<json::object>& answer,
+                 const std::string& done) {
+  if (!answer) return print_error(answer.error());
+  const std::string told = options.change.dry_run ? "it would be accepted; nothing is changed" : done;
+  std::cout << (session.json ? json::serialize(*answer) : told) << "\n";
+  for (const json::value& warning : array_at(*answer, {"warnings"})) {
+    if (warning.is_string()) std::cerr << "esaas: warning: " << std::string_view(warning.get_string()) << "\n";
+  }
+  return kSuccess;
+}
+
+int set(const Session& session, const SinkOptions& options) {
+  const auto body = body_of(options);
+  if (!body) return print_error(body.error());
+  return print_change(session, options, send_change(session, options.change, "PUT", sink_path(options.name), *body),
+                      "sink " + options.name + " is configured");
+}
+
+void add_security(CLI::App& command, CLI::Option& brokers, SinkOptions& options) {
+  command
+      .add_option("--security-protocol", options.protocol, "plaintext (the default), ssl, sasl_plaintext or sasl_ssl")
+      ->needs(&brokers);
+  command
+      .add_option("--ca-certificates", options.ca_file,
+                  "CA certificates of the brokers (PEM); default: the server's system certificates")
+      ->needs(&brokers);
+  command.add_option("--sasl-mechanism", options.mechanism, "PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512")->needs(&brokers);
+  command.add_option("--sasl-username", options.user, "SASL user name")->needs(&brokers);
+  command
+      .add_option("--sasl-password-file", options.password_file,
+                  "File with the password as its first line; default: keep the current password")
+      ->needs(&brokers);
+}
+
+void add_set(CLI::App& sink, Session& session, Action& action) {
+  const auto options = std::make_shared<SinkOptions>();
+  auto* command = sink.add_subcommand("set", "Create or change a sink");
+  command->add_option("name", options->name, "Lower-case letters, digits and dashes")->required();
+  auto* webhook = command->add_option("--webhook", options->webhook, "POST them to this URL");
+  auto* secret = command->add_option("--secret-file", options->secret_file,
+                                     "Sign each body with the first line of this file (HMAC-SHA-256)");
+  command->add_flag("--bearer", options->is_bearer, "Send that secret as the token of the header Authorization instead")
+      ->needs(webhook);
+  auto* none = command->add_flag("--no-secret", options->no_secret, "Stop signing; default: keep the current secret");
+  command
+      ->add_option(
+          "--format", options->format,
+          "Body format: cloudevents-batch (an array) or cloudevents (one event each); default: the esaas envelope")
+      ->needs(webhook);
+  auto* brokers = command->add_option("--kafka", options->brokers, "Comma-separated HOST:PORT of the brokers");
+  auto* topic = command->add_option("--topic", options->topic, "The topic that they are sent to");
+  secret->needs(webhook);
+  none->needs(webhook)->excludes(secret);
+  brokers->needs(topic)->excludes(webhook);
+  topic->needs(brokers);
+  add_security(*command, *brokers, *options);
+  command->add_option("--tenant", options->tenant, "Only events of this tenant");
+  command->add_option("--cluster", options->cluster, "Only events of this cluster");
+  command->add_option("--from-seq", options->from_seq,
+                      "First event number, 1 for all; default: a new sink starts with the next event, an existing one "
+                      "keeps its position");
+  add_sink_change_options(*command, options->change);
+  command->callback([options, &session, &action] { action = [options, &session] { return set(session, *options); }; });
+}
+
+}  // namespace
+
+void add_sink_commands(CLI::App& app, Session& session, Action& action) {
+  auto* sink = app.add_subcommand("sink", "Forward events to webhooks and Kafka");
+  sink->require_subcommand(1);
+  add_set(*sink, session, action);
+  sink->add_subcommand("list", "List sinks and their progress")->callback([&session, &action] {
+    action = [&session] {
+      return session.print_list("/v1/sinks", 0,
+                                {{"NAME", "name"},
+                                 {"WEBHOOK", "webhook.url"},
+                                 {"TOPIC", "kafka.topic"},
+                                 {"TENANT", "tenant"},
+                                 {"CLUSTER", "cluster"},
+                                 {"THROUGH SEQ", "through_seq"},
+                                 {"LAG", "lag_events"},
+                                 {"STALLED SINCE", "stalled.since"}});
+    };
+  });
+
+  const auto shown = std::make_shared<SinkOptions>();
+  auto* show = sink->add_subcommand("show", "Show one sink and its last error");
+  show->add_option("name", shown->name)->required();
+  show->callback([shown, &session, &action] {
+    action = [shown, &session] {
+      return session.print_object(sink_path(shown->name), {{"name", "name"},
+                                                           {"webhook", "webhook.url"},
+                                                           {"format", "webhook.format"},
+                                                           {"signed", "webhook.signed"},
+                                                           {"sends token", "webhook.sends_token"},
+                                                           {"brokers", "kafka.brokers"},
+                                                           {"topic", "kafka.topic"},
+                                                           {"security protocol", "kafka.security_protocol"},
+                                                           {"sasl mechanism", "kafka.sasl_mechanism"},
+                                                           {"sasl username", "kafka.sasl_username"},
+                                                           {"has password", "kafka.has_password"},
+                                                           {"tenant", "tenant"},
+                                                           {"cluster", "cluster"},
+                                                           {"from seq", "from_seq"},
+                                                           {"through seq", "through_seq"},
+                                                           {"lag", "lag_events"},
+                                                           {"events set aside", "set_aside"},
+                                                           {"failures", "failures"},
+                                                           {"last error", "last_error"},
+                                                           {"stalled since", "stalled.since"},
+                                                           {"stalled by", "stalled.why"}});
+    };
+  });
+
+  const auto removed = std::make_shared<SinkOptions>();
+  auto* remove = sink->add_subcommand("remove", "Remove a sink and its position");
+  remove->add_option("name", removed->name)->required();
+  add_sink_change_options(*remove, removed->change);
+  remove->callback([removed, &session, &action] {
+    action = [removed, &session] {
+      return print_change(session, *removed,
+                          send_change(session, removed->change, "DELETE", sink_path(removed->name), {}),
+                          "sink " + removed->name + " is removed");
+    };
+  });
+}
+
+}  // namespace esaas::api::cli

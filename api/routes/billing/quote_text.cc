@@ -1,0 +1,44 @@
+#include "api/routes/billing/quote_text.h"
+
+#include "store/billing/quote.h"
+
+namespace esaas::api {
+
+std::string rate_text(std::int64_t amount, std::uint32_t minor_digits) {
+  std::string text = billing::to_decimal(amount, minor_digits + kRateDigits);
+  std::uint32_t extra = kRateDigits;
+  for (; extra > 0 && text.ends_with('0'); --extra) text.pop_back();
+  if (text.ends_with('.')) text.pop_back();
+  return text;
+}
+
+billing::PriceBook price_book_of(const state::Fleet& head) {
+  return billing::PriceBook({head.price_lists().begin(), head.price_lists().end()});
+}
+
+Result<boost::json::object> present_quote(const Call& call, const state::Cluster& cluster) {
+  using enum billing::BillKind;
+  const billing::PriceBook book = price_book_of(*call.foundation.front.head());
+  const model::PriceList* prices = book.in_force(cluster.tenant(), to_us(call.foundation.now()));
+  const store::Quote quote(cluster, prices);
+  boost::json::object object{{"cpus_milli", quote.amount(kCpu)},
+                             {"mem_mib", quote.amount(kMemory)},
+                             {"storage_mib", quote.amount(kStorage)},
+                             {"ssd_mib", quote.amount(kSsd)},
+                             {"high_availability_permille", quote.availability_permille()}};
+  if (prices == nullptr) return object;
+  const std::uint32_t digits = prices->minor_digits();
+  ESAAS_TRY(const std::int64_t hourly, quote.cost(1, digits + kRateDigits));
+  ESAAS_TRY(const std::int64_t monthly, quote.cost(store::kHoursPerMonth, digits));
+  object["currency"] = prices->currency();
+  object["hourly"] = rate_text(hourly, digits);
+  object["monthly"] = billing::to_decimal(monthly, digits);
+  auto& by_kind = object["monthly_by_kind"].emplace_object();
+  for (const billing::BillKind kind : billing::kBillKinds) {
+    ESAAS_TRY(const std::int64_t part, quote.cost(store::kHoursPerMonth, digits, kind));
+    by_kind[billing::name_of(kind)] = billing::to_decimal(part, digits);
+  }
+  return object;
+}
+
+}  // namespace esaas::api

@@ -1,0 +1,159 @@
+// The answers to ?dry_run=true (submit.h).
+
+#include <algorithm>
+
+#include "api/routes/billing/quote_text.h"
+#include "api/routes/clusters/look.h"
+#include "api/routes/clusters/restore_outlook.h"
+#include "api/routes/operations/fit_preview.h"
+#include "api/routes/present.h"
+#include "api/routes/submit.h"
+#include "core/base/proto_json.h"
+#include "core/events/event.pb.h"
+#include "core/model/request.h"
+#include "core/model/rule_names.h"
+#include "reconcilers/preview/consequences.h"
+#include "reconcilers/preview/data_moved.h"
+#include "reconcilers/preview/outlook.h"
+
+namespace esaas::api {
+namespace {
+
+namespace asio = boost::asio;
+namespace json = boost::json;
+
+asio::awaitable<Result<loop::Preview>> preview(const Call& call, loop::Submission submission) {
+  using Previewed = Result<loop::Preview>;
+  std::function<void(std::function<void(Previewed)>)> start = [&front = call.foundation.front,
+                                                               &submission](std::function<void(Previewed)> answer) {
+    front.preview(std::move(submission), std::move(answer));
+  };
+  co_return co_await ask_in_share(call.exchange, call.foundation.shares->previews, std::move(start),
+                                  "the controller did not answer in time; a preview changes nothing");
+}
+
+bool is_queued(const loop::Preview& previewed) {
+  return previewed.cluster != nullptr &&
+         std::ranges::count(previewed.cluster->queued_operations(), previewed.events.front().operation_id()) > 0;
+}
+
+/// Elasticsearch is asked only when the figures need it.
+asio::awaitable<Result<reconcile::Observation>> look_at_stores(const Call& call, std::string cluster,
+                                                               const model::Request& request) {
+  if (!reconcile::moves_what_nodes_keep(request)) co_return fail(ErrorCode::kUnavailable, "");
+  reconcile::Questions questions;
+  questions.stores = true;
+  co_return co_await look_at(call, std::move(cluster), std::move(questions));
+}
+
+/// A queued change of size often corrects one that does not fit, so it is judged as if it began now.
+asio::awaitable<json::object> fit_of(const Call& call, std::shared_ptr<const state::Cluster> before,
+                                     const loop::Preview& previewed, const model::Request& request, bool is_single) {
+  std::shared_ptr<const state::Cluster> after = previewed.cluster;
+  if (is_queued(previewed) && !model::runs_alongside(request)) {
+    if (!request.has_scale() && !request.has_resize()) co_return unknown_fit("it waits for another operation");
+    after = std::make_shared<state::Cluster>(reconcile::with_size_of(request, *after));
+  }
+  co_return co_await preview_fit(call, std::move(before), std::move(after), is_single);
+}
+
+json::object data_json(const reconcile::DataMoved& moved) {
+  if (!moved.unknown.empty()) return json::object{{"unknown", moved.unknown}};
+  return json::object{{"moved_bytes_min", moved.least},
+                      {"moved_bytes_max", moved.most},
+                      {"dropped_bytes", moved.dropped},
+                      {"estimated", moved.estimated},
+                      {"how", moved.how}};
+}
+
+/// An operation that would be queued has no figures yet: they depend on those before it.
+Result<void> add_figures(const Call& call, const state::Cluster* before, const loop::Preview& previewed,
+                         const model::Request& request, json::object& object) {
+  if (previewed.cluster == nullptr || is_queued(previewed)) return {};
+  const auto nodes = reconcile::node_changes(before, *previewed.cluster, request);
+  object["nodes"] = {{"restarted", nodes.restarted},
+                     {"added", nodes.added},
+                     {"removed", nodes.removed},
+                     {"all_at_once", nodes.all_at_once}};
+  json::object& cost = object["cost"].emplace_object();
+  if (before != nullptr) {
+    ESAAS_TRY(cost["before"], present_quote(call, *before));
+  }
+  ESAAS_TRY(cost["after"], present_quote(call, *previewed.cluster));
+  return {};
+}
+
+}  // namespace
+
+asio::awaitable<Result<json::object>> preview_operation(const Call& call, loop::Submission submission) {
+  const std::string name = std::get<command::SubmitOperation>(submission.command).cluster;
+  model::Request request = std::get<command::SubmitOperation>(submission.command).request;
+  const auto before = call.foundation.front.cluster(name);
+  auto previewed = co_await preview(call, std::move(submission));
+  // The new version may refuse what is there.
+  std::optional<reconcile::Observation> seen;
+  if (before != nullptr && request.has_upgrade() && (previewed || reconcile::is_of_plugins(previewed.error()))) {
+    if (auto answer = co_await look_at(call, before->name(), {})) seen = std::move(*answer);
+  }
+  if (!previewed) {
+    Error refusal = std::move(previewed).error();
+    if (seen)
+      refusal = reconcile::with_other_obstacles(std::move(refusal), *before, request.upgrade().version(), *seen);
+    co_return std::unexpected(std::move(refusal));
+  }
+  // With its defaults filled in.
+  if (request.has_set_companion() || request.has_remove_companion() || request.has_delete_() ||
+      request.has_restore_kept()) {
+    request = previewed->events.front().operation_requested().request();
+  }
+  auto object = to_json(*previewed);
+  ESAAS_CO_CHECK(add_figures(call, before.get(), *previewed, request, object));
+  auto told = reconcile::consequences(before.get(), request, seen ? &*seen : nullptr);
+  bool is_single = false;
+  if (before != nullptr) {
+    const auto stores = co_await look_at_stores(call, name, request);
+    is_single = stores && reconcile::has_single_copies(*stores);
+    const auto moved =
+        reconcile::data_moved(*before, request, stores ? &*stores : nullptr, stores ? "" : stores.error().detail);
+    if (moved) {
+      told.push_back(reconcile::sentence_of(*moved));
+      object["data"] = data_json(*moved);
+    }
+  }
+  if (before != nullptr && request.has_restore_snapshot()) {
+    const auto outlook = co_await look_at_restore(call, name, request.restore_snapshot());
+    if (outlook && !outlook->lacks.empty()) told.push_back("Check the names: " + outlook->lacks + ".");
+    if (outlook && !outlook->open.empty())
+      told.push_back("It would fail, because index " + outlook->open +
+                     " is open. Close it first: esaas cluster indices close " + name + " " + outlook->open);
+  }
+  if (!told.empty()) object["consequences"] = json::array(told.begin(), told.end());
+  auto fit = co_await fit_of(call, before, *previewed, request, is_single);
+  object["fit"] = std::move(fit);
+  co_return object;
+}
+
+json::object to_json(const loop::Preview& preview) {
+  json::object object{{"dry_run", true}};
+  auto& events = object["events"].emplace_array();
+  for (const auto& event : preview.events) events.push_back(present(event));
+  auto& next = object["next"].emplace_array();
+  for (const auto& event : preview.next) next.push_back(present(event));
+  auto& holds = object["holds"].emplace_array();
+  for (const auto& hold : preview.holds) {
+    // A dry run has no offers for a rehearsal, and has applied nothing that could be seen.
+    if (hold.rule() == "rehearsal_waits_for_room" || hold.why().ends_with("it is seen in the cluster.")) continue;
+    holds.emplace_back(esaas::to_json(hold)).as_object()["blocked_by"] = model::block_name(hold.rule());
+  }
+  return object;
+}
+
+asio::awaitable<Result<http::Response>> answer_preview(const Call& call, loop::Submission submission) {
+  ESAAS_CO_TRY(const auto previewed, co_await preview(call, std::move(submission)));
+  json::object object = to_json(previewed);
+  if (!previewed.events.empty() && previewed.events.front().has_evacuation_began())
+    co_await add_evacuation(call, previewed.events.front().evacuation_began().agent_id(), object);
+  co_return http::json_response(object);
+}
+
+}  // namespace esaas::api

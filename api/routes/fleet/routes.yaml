@@ -1,0 +1,138 @@
+# Path items of OpenAPI 3.1. ../README.md explains the short forms and the x- keys.
+/v1/clusters/{cluster}/nodes/{node}/lost:
+  parameters:
+    - Cluster
+    - {name: node, in: path, required: true, schema: {type: string}}
+  post:
+    operationId: declare_node_lost
+    summary: Give up the data of a node whose disk or machine is lost; it restarts elsewhere with an empty volume
+    description: 'Refused while Mesos reports a running task (`task_is_seen`)'
+    x-roles: A
+    parameters: [dry_run, rehearse, IdempotencyKey, Reason]
+    requestBody: {$ref: '#/components/requestBodies/reason'}
+    responses:
+      '200': {$ref: '#/components/responses/preview'}
+      '202': {$ref: '#/components/responses/logged'}
+/v1/ledger:
+  get:
+    operationId: get_ledger
+    summary: Compare the reservations in the log with those of the Mesos master
+    x-roles: VOA
+    x-standby: leader
+    x-no-at: the master is asked, and tells only what is
+    parameters: [tenant, cluster, ledger_status, installation, wide_limit, cursor]
+    responses:
+      '200': {description: 'Lines by cluster, and the sums of all of them', content: {application/json: {schema: {$ref: '#/components/schemas/ledger'}}}}
+/v1/capacity:
+  get:
+    operationId: get_capacity
+    summary: Get each agent's total, reserved and free resources, what still fits, and when the fleet will be full
+    x-roles: voa
+    x-no-at: the master is asked, and tells only what is
+    parameters: [cpus_milli, mem_mib, disk_mib, wide_limit, cursor]
+    responses:
+      '200': {description: 'One page of agents, with the figures of all', content: {application/json: {schema: {$ref: '#/components/schemas/capacity'}}}}
+/v1/agents:
+  get:
+    operationId: list_agents
+    summary: List agents with their nodes and evacuations
+    x-roles: voa
+    x-sync: true
+    x-standby: leader
+    parameters: [wide_limit, cursor, at]
+    responses:
+      '200': {description: 'Items, and next_cursor when there are more', content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/agent'}}}}]}}}}
+/v1/agents/{agent}/evacuate:
+  parameters: [Agent]
+  post:
+    operationId: evacuate_agent
+    summary: "Move what runs on an agent to others, one node of a cluster after the other: each is replaced, then drained. Nothing new is placed there until it is returned"
+    x-roles: a
+    parameters: [dry_run, rehearse, IdempotencyKey, Reason]
+    requestBody: {$ref: '#/components/requestBodies/reason'}
+    responses:
+      '200': {$ref: '#/components/responses/preview'}
+      '202': {$ref: '#/components/responses/logged'}
+/v1/agents/{agent}/return:
+  parameters: [Agent]
+  post:
+    operationId: return_agent
+    summary: Use an agent again after an evacuation
+    x-roles: a
+    parameters: [dry_run, rehearse, IdempotencyKey, Reason]
+    requestBody: {$ref: '#/components/requestBodies/reason'}
+    responses:
+      '200': {$ref: '#/components/responses/preview'}
+      '202': {$ref: '#/components/responses/logged'}
+/v1/agents/{agent}/lost:
+  parameters: [Agent]
+  post:
+    operationId: declare_agent_lost
+    summary: Give up an agent that never comes back; its nodes restart elsewhere with empty volumes
+    description: 'Refused while the Mesos master still has the agent (`agent_is_away`) or reports a running task there (`task_is_seen`)'
+    x-roles: a
+    parameters: [dry_run, rehearse, IdempotencyKey, Reason]
+    requestBody: {$ref: '#/components/requestBodies/reason'}
+    responses:
+      '200': {$ref: '#/components/responses/preview'}
+      '202': {$ref: '#/components/responses/logged'}
+/v1/firewall:
+  get:
+    operationId: list_firewall
+    summary: List for each cluster what its tasks may connect to, and which of its ports only its own agents may reach
+    x-roles: voa
+    x-sync: true
+    x-no-at: firewalls need only what holds now
+    parameters: [agent_address, in_force, wide_limit, cursor]
+    responses:
+      '200':
+        description: The clusters, by name
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [items]
+              properties:
+                next_cursor: {type: string}
+                items:
+                  type: array
+                  items:
+                    type: object
+                    required: [cluster, group, reachable, guarded, peers]
+                    properties:
+                      cluster: {type: string}
+                      group: {type: integer, description: The Unix group of its confined tasks}
+                      reachable: {type: array, items: {type: object, required: [address, port], properties: {address: {type: string}, port: {type: integer}}}}
+                      guarded: {type: array, items: {type: object, required: [address, port], properties: {address: {type: string}, port: {type: integer}}}}
+                      peers: {type: array, items: {type: string}}
+            example: {items: [{cluster: search, group: 1000000012, reachable: [{address: 10.0.0.5, port: 31000}], guarded: [{address: 10.0.0.5, port: 31000}], peers: [10.0.0.5]}]}
+/v1/task-secrets/{ticket}:
+  parameters:
+    - {name: ticket, in: path, required: true, description: 'From the launch of a task; it works once', schema: {type: string}}
+  get:
+    operationId: get_task_secrets
+    summary: Fetch the secrets of a task that starts; for Mesos agents
+    security: []
+    x-roles: open
+    x-sync: true
+    x-standby: leader
+    x-no-at: secrets are not in the log
+    responses:
+      '200': {description: Commands for /bin/sh, content: {text/plain: {schema: {type: string}, example: "export ESAAS_PASSWORD='...'"}}}
+/v1/fleet:
+  get:
+    operationId: get_fleet
+    summary: List clusters by tenant and name, with size, cost and what needs attention
+    x-roles: VOBA
+    x-standby: leader
+    parameters: [tenant, phase, health, label, text, version, attention, wide_limit, cursor, at]
+    responses:
+      '200': {description: One page, content: {application/json: {schema: {$ref: '#/components/schemas/fleet'}}}}
+/v1/search:
+  get:
+    operationId: search
+    summary: Find clusters, tenants, operations and people by name; up to 8 of each, best first
+    x-roles: VOBA
+    parameters: [text, at]
+    responses:
+      '200': {description: What the caller may see, content: {application/json: {schema: {$ref: '#/components/schemas/found'}}}}

@@ -1,0 +1,19 @@
+#pragma once
+// What the routes of signals and advice share.
+
+#include "api/routes/call.h"
+#include "reconcilers/runtime/monitor/monitor.h"
+
+namespace esaas::api {
+
+struct TimeRange {
+  Time from;
+  Time to;
+};
+/// `from` and `to`, which are the whole query: by default the last `usual`, and at most 400 days.
+Result<TimeRange> read_time_range(const Call& call, Duration usual);
+
+/// Null when none is kept.
+const store::History* history_of(const Call& call);
+
+}  // namespace esaas::api

@@ -1,0 +1,73 @@
+#include "reconcilers/companions/kibana/launch.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "core/model/address.h"
+#include "core/model/upgrade_path.h"
+#include "reconcilers/companions/launch.h"
+#include "reconcilers/engines/launch/shell_text.h"
+
+namespace esaas::kibana {
+namespace {
+
+constexpr std::uint32_t kKillGraceMs = 10'000;
+/// Below this the first start, which bundles the pages, does not get through.
+constexpr std::uint32_t kHeapMibMin = 256;
+
+constexpr char kSettingsFile[] = R"(server.host: "{{host}}"
+server.port: {{port}}
+server.basePath: "{{base_path}}"
+elasticsearch.url: "{{url}}"
+path.data: "data"
+logging.quiet: true
+)";
+
+}  // namespace
+
+const Artifact* choose(const Catalogue& catalogue, const std::string& version, const std::string& cluster_version) {
+  if (!version.empty()) return catalogue.find(version);
+  const auto found = std::ranges::find_if(
+      catalogue.artifacts, [&](const auto& entry) { return entry.second.elasticsearch == cluster_version; });
+  return found == catalogue.artifacts.end() ? nullptr : &found->second;
+}
+
+Result<model::LaunchSpec> render_launch(const LaunchInput& input, const Catalogue& catalogue) {
+  const Artifact* artifact = choose(catalogue, input.version, input.cluster_version);
+  if (artifact == nullptr) {
+    return fail(ErrorCode::kNotFound, input.version.empty() ? "The configuration has no Kibana for Elasticsearch " +
+                                                                  input.cluster_version + "."
+                                                            : "The configuration has no Kibana " + input.version + ".");
+  }
+  if (!model::kibana_works_with(artifact->version, input.cluster_version)) {
+    return fail(ErrorCode::kConflict,
+                "Kibana " + artifact->version + " does not work with Elasticsearch " + input.cluster_version + ".");
+  }
+  const std::string home = artifact->directory.empty() ? "kibana-" + artifact->version : artifact->directory;
+  model::CompanionKind kind{.source = {.uri = artifact->uri, .sha256 = artifact->sha256},
+                            .files = {{"kibana.yml", kSettingsFile}},
+                            .kill_grace_ms = kKillGraceMs};
+  std::string& command = kind.command;
+  // An unpacked archive may be shared by tasks, and Kibana writes its bundles into it: each has a copy.
+  command = fmt::format("mkdir -p data\nhome=$(readlink -f {})\n", es::shell_word(home)) +
+            "if [ ! -w \"$home\" ]; then cp -r \"$home\" own && chmod -R u+w own && home=\"$PWD/own\"; fi\n";
+  const std::uint32_t heap = std::max(input.resources.mem_mib() * 3 / 4, kHeapMibMin);
+  if (artifact->node.empty()) {
+    command += fmt::format("NODE_OPTIONS=--max-old-space-size={}\nexport NODE_OPTIONS\n", heap) +
+               "exec \"$home\"/bin/kibana --config \"$PWD/kibana.yml\"\n";
+  } else {
+    const bool is_within = !artifact->node.starts_with('/');
+    const std::string node = is_within ? "\"$home\"/" + es::shell_word(artifact->node) : es::shell_word(artifact->node);
+    command += fmt::format(
+        "exec {} --max-old-space-size={} --no-warnings \"$home\"/src/cli --config \"$PWD/kibana.yml\"\n", node, heap);
+  }
+  companion::Values values;
+  values["host"] = companion::Value::text(model::address_of(input.place));
+  values["port"] = companion::Value::text(std::to_string(input.place.http_port()));
+  values["base_path"] = companion::Value::text(input.base_path);
+  values["url"] = companion::Value::text("http://" + input.elasticsearch_address);
+  return companion::render_launch(kind, values);
+}
+
+}  // namespace esaas::kibana

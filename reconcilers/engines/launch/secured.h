@@ -1,0 +1,24 @@
+#pragma once
+// How a node of a secured cluster gets its keys, and the names by which it knows its peers. Pure.
+
+#include <string>
+#include <string_view>
+
+namespace esaas::es {
+
+/// Environment variables that are added when a launch is sent to Mesos, so that the log holds no secret.
+inline constexpr char kKeyVariable[] = "ESAAS_KEY";
+inline constexpr char kCertificateVariable[] = "ESAAS_CERTIFICATE";
+inline constexpr char kAuthorityVariable[] = "ESAAS_AUTHORITY";
+inline constexpr char kControllerHashVariable[] = "ESAAS_CONTROLLER_HASH";
+
+/// The controller's user name, and the common name of its certificate.
+inline constexpr char kControllerName[] = "esaas";
+/// The common name of every node's certificate.
+inline constexpr char kNodeName[] = "node";
+inline constexpr char kSecurityPlugin[] = "opensearch-security";
+
+/// Shell commands, ending in " && ", that move the variables to node.key, node.crt and ca.crt in ./conf.
+std::string write_credentials();
+
+}  // namespace esaas::es

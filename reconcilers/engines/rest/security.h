@@ -1,0 +1,29 @@
+#pragma once
+// What launches and the controller agree on for a secured cluster, and the requests that manage its users. Pure.
+
+#include <string>
+#include <string_view>
+
+#include "core/events/fwd.h"
+#include "reconcilers/engines/launch/secured.h"
+#include "reconcilers/engines/rest/requests.h"
+
+namespace esaas::event {
+class ElasticsearchRequestIntended;
+}  // namespace esaas::event
+
+namespace esaas::es {
+
+inline constexpr std::string_view kRemoveUser = "remove_user";
+/// The purpose of a request whose subject names the secret with a password's hash, as "ID@VERSION".
+inline constexpr std::string_view kPutUser = "put_user";
+/// Stands for that hash in the body.
+inline constexpr std::string_view kHashPlaceholder = "(password hash)";
+std::string secret_subject(const model::ClusterUser& user);
+
+/// With an empty `hash` the request is as it was logged.
+SettingRequest with_hash(const event::ElasticsearchRequestIntended& request, const std::string& hash);
+
+SettingRequest user_request(const event::ClusterUserChanged& change, std::string_view version);
+
+}  // namespace esaas::es

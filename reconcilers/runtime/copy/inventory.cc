@@ -1,0 +1,130 @@
+#include "reconcilers/runtime/copy/inventory.h"
+
+#include <algorithm>
+
+#include "core/model/capabilities.h"
+#include "reconcilers/engines/copy/translation.h"
+
+namespace esaas::copy {
+namespace {
+
+constexpr char kNotRecoveredBlock[] = "1";
+constexpr char kClosedBlock[] = "4";
+constexpr char kMetadataBlock[] = "9";
+
+Index index_from(const Side& side, const std::string& name, const Json& json) {
+  Object types = object_at(json, {"mappings"});
+  types.erase("_default_");
+  const bool is_optional = can::kOptionalTypes.contains(side.version);
+  const bool has_one = (is_optional || can::kMappingTypes.contains(side.version)) && types.size() == 1;
+  const std::string type = has_one ? std::string(types.begin()->key()) : "";
+  return {.name = name,
+          .uuid = text_at(json, {"settings", "index", "uuid"}),
+          .settings = flat_settings(json_at(json, {"settings"})),
+          .mappings = mappings_by_type(is_optional ? json_at(json, {"mappings", type}) : json_at(json, {"mappings"}),
+                                       side.version),
+          .aliases = object_at(json, {"aliases"}),
+          .data_stream = text_at(json, {"data_stream"}),
+          .type_name = type == "_doc" ? "" : type};
+}
+
+/// The parameter that has an answer name the type, after `separator`.
+std::string with_types(const Side& side, const std::string& separator) {
+  return can::kOptionalTypes.contains(side.version) ? separator + "include_type_name=true" : "";
+}
+
+std::string all_open(const Side& side) {
+  return can::kHiddenIndices.contains(side.version) ? "expand_wildcards=open,hidden" : "expand_wildcards=open";
+}
+
+Activity activity_from(const Side& side, const Json& shard) {
+  Activity activity{.node = text_at(shard, {"routing", "node"}),
+                    .history = text_at(shard, {"commit", "id"}),
+                    .deletes = number_at(shard, {"indexing", "delete_total"})};
+  activity.operations = activity.deletes + number_at(shard, {"indexing", "index_total"});
+  if (can::kSequenceNumbers.contains(side.version)) {
+    activity.history = text_at(shard, {"commit", "user_data", "history_uuid"});
+    activity.operations = number_at(shard, {"seq_no", "max_seq_no"}) + 1;
+    activity.checkpoint = number_at(shard, {"seq_no", "global_checkpoint"}, -1);
+  }
+  return activity;
+}
+
+}  // namespace
+
+std::string Index::sole_type() const {
+  const Object& types = object_at(mappings);
+  return types.size() == 1 ? std::string(types.begin()->key()) : "";
+}
+
+std::string Inventory::readable() const {
+  std::string path;
+  for (const std::string& name : sealed) path += (path.empty() ? "/*,-" : ",-") + escaped(name);
+  return path;
+}
+
+Result<void> update_inventory(const Side& side, Inventory& inventory) {
+  ESAAS_TRY(const Json state, ask(side, "GET", "/_cluster/state/version,blocks"));
+  Inventory fresh;
+  fresh.state = text_at(state, {"state_uuid"});
+  // Such a cluster lists no indices, which must not be taken for their deletion.
+  if (fresh.state.empty() || object_at(state, {"blocks", "global"}).contains(kNotRecoveredBlock)) {
+    return fail(ErrorCode::kUnavailable, "a cluster has not recovered its state yet");
+  }
+  if (fresh.state == inventory.state) return {};
+  for (const auto& entry : object_at(state, {"blocks", "indices"})) {
+    const bool is_closed = object_at(entry.value()).contains(kClosedBlock);
+    const bool is_sealed = !is_closed && object_at(entry.value()).contains(kMetadataBlock);
+    if (is_sealed) fresh.sealed.emplace(entry.key());
+    if ((is_closed || is_sealed) && !is_system_name(entry.key())) fresh.closed.emplace(entry.key());
+  }
+  const std::string path = fresh.sealed.empty() ? "/*" : fresh.readable();
+  ESAAS_TRY(const Json indices, ask(side, "GET", path + "?" + all_open(side) + with_types(side, "&")));
+  for (const auto& entry : object_at(indices)) {
+    const std::string name(entry.key());
+    fresh.indices[name] = index_from(side, name, entry.value());
+  }
+  inventory = std::move(fresh);
+  return {};
+}
+
+Result<Index> read_index(const Side& side, const std::string& name) {
+  ESAAS_TRY(const Json json, ask(side, "GET", path_of(name) + with_types(side, "?")));
+  if (!object_at(json).contains(name)) return fail(ErrorCode::kNotFound, name + " is an alias, not an index");
+  return index_from(side, name, json_at(json, {name}));
+}
+
+bool IndexActivity::has_all_primaries(const Index& index) const {
+  return std::to_string(shards.size()) == text_at(index.settings, {"number_of_shards"});
+}
+
+std::int64_t IndexActivity::operations() const {
+  std::int64_t sum = 0;
+  for (const auto& [number, shard] : shards) sum += shard.operations;
+  return sum;
+}
+
+Result<Activities> read_activity(const Side& side, const std::string& path) {
+  const std::string query = path.empty() || path.starts_with("/*,-") ? "&" + all_open(side) : "";
+  ESAAS_TRY(const auto text, ask_text(side, "GET", path + "/_stats/docs,store,indexing?level=shards" + query, ""));
+  ESAAS_TRY(const Json json, parse_json(text));
+  Activities all;
+  for (const auto& entry : object_at(json, {"indices"})) {
+    IndexActivity& index = all[std::string(entry.key())];
+    const Json& sums = json_at(entry.value(), {"primaries"});
+    index.bytes_per_document =
+        number_at(sums, {"store", "size_in_bytes"}) / std::max<std::int64_t>(1, number_at(sums, {"docs", "count"}));
+    index.in_flight = number_at(sums, {"indexing", "index_current"}) + number_at(sums, {"indexing", "delete_current"});
+    for (const auto& shard : object_at(entry.value(), {"shards"})) {
+      for (const Json& one : array_at(shard.value())) {
+        if (is_true(one, {"routing", "primary"}) &&
+            is_one_of(text_at(one, {"routing", "state"}), {"STARTED", "RELOCATING"})) {
+          index.shards[std::string(shard.key())] = activity_from(side, one);
+        }
+      }
+    }
+  }
+  return all;
+}
+
+}  // namespace esaas::copy

@@ -1,0 +1,34 @@
+#pragma once
+// Indices of the target that the source lacks, or that stand in the way of one of the source's. Only a copy is deleted.
+// Any other may be the last of its data, and is kept (decision 0045).
+
+#include <string>
+
+#include "reconcilers/runtime/copy/copier.h"
+#include "reconcilers/runtime/copy/inventory.h"
+#include "reconcilers/runtime/copy/receipts.h"
+
+namespace esaas::copy {
+
+struct Leftovers {
+  const Side& source;
+  Place receipts;  ///< in the target
+  const Terms& terms;
+  Pass& pass;
+
+  [[nodiscard]] bool is_kept(const Index& index) const;
+  /// Refuses to copy into it.
+  Result<void> check_not_kept(const Index& index) const;
+  /// Deletes the kept indices that are purged. True if there was one.
+  Result<bool> purge(const Inventory& target) const;
+  /// Of an index that the source did not list.
+  Result<void> drop_or_keep(const std::string& name) const;
+  /// The source has another index of this name. Fails when this one is kept.
+  Result<void> make_way(const Index& index, const Checkpoint& checkpoint) const;
+
+ private:
+  Result<void> drop(const Index& index, const std::string& why) const;
+  void keep(const Index& index, const std::string& why) const;
+};
+
+}  // namespace esaas::copy

@@ -1,0 +1,67 @@
+#pragma once
+// ClusterKeys: the certificate authority of each secured cluster and the controller's credentials for it (decision
+// 0038). They are made at the first launch and kept in the secret store. An `id` is a state::keys_of.
+// Thread-compatible.
+
+#include <functional>
+#include <map>
+#include <string>
+
+#include "reconcilers/companions/haproxy/runtime.h"
+#include "reconcilers/loop/ports.h"
+#include "reconcilers/runtime/clients/elasticsearch.h"
+#include "reconcilers/runtime/tls/authority.h"
+#include "store/secrets/secret_store.h"
+
+namespace esaas::event {
+class ElasticsearchRequestIntended;
+}  // namespace esaas::event
+
+namespace esaas::loop {
+
+class ClusterKeys {
+ public:
+  /// `secrets` may be null: no cluster can be secured.
+  ClusterKeys(store::SecretStore* secrets, Duration lifetime) : secrets_(secrets), lifetime_(lifetime) {}
+
+  /// False only when the secret store is known to lack them.
+  bool has(const std::string& id);
+  /// Without the cluster's keys the target has no node: nothing is sent in plain text.
+  es::Target target_of(ClusterAddress address);
+  Result<void> add_credentials(const std::string& id, const model::Place& place, model::LaunchSpec& launch);
+  Result<void> add_certificate(const CompanionAddress& proxy, haproxy::Orders& orders);
+  /// The password hash that `subject` names (es::secret_subject). Any thread.
+  Result<std::string> stored_hash(const std::string& subject) const;
+  /// What gives the password hash for a request that sets a user, in the cluster with the keys `id`; null for any other
+  /// request. It is slow, and may run on any thread while this lives.
+  std::function<Result<std::string>()> hash_for(const std::string& id,
+                                                const event::ElasticsearchRequestIntended& request);
+
+  Result<std::string> authority_of(const std::string& id);
+  /// Derived from the controller's password, so nothing more is stored, erased or backed up.
+  Result<std::string> companion_password(const std::string& id, const std::string& user);
+
+  /// Of the secret with this id, and of its successors.
+  void forget(const std::string& id);
+
+ private:
+  struct Keys {
+    tls::KeyPair authority;
+    std::string trusted;       ///< certificates, this authority's among them
+    bool is_complete = false;  ///< the one that is to be added has been made
+    std::string password;
+    std::string password_hash;
+    es::Target access;
+  };
+  Result<const Keys*> find(const std::string& id);
+  /// Makes only an authority that is being added: nobody can have a certificate of it yet.
+  Result<const Keys*> find_complete(const std::string& id);
+  Result<const Keys*> find_or_make(const std::string& id);
+  Result<void> make(const std::string& secret_id, const std::string& password);
+
+  store::SecretStore* secrets_;
+  Duration lifetime_;
+  std::map<std::string, Keys> known_;
+};
+
+}  // namespace esaas::loop

@@ -1,0 +1,29 @@
+#include "reconcilers/runtime/host/companion_secrets.h"
+
+#include "reconcilers/companions/values.h"
+#include "reconcilers/runtime/kafka/files.h"
+
+namespace esaas::loop {
+
+Result<void> add_secrets(ClusterKeys& keys, const reconcile::Settings& settings, const model::LaunchInputs& inputs,
+                         model::LaunchSpec& launch) {
+  const auto add = [&](const char* name, const Result<std::string>& secret) -> Result<void> {
+    if (!secret) return std::unexpected(secret.error());
+    if (secret->empty()) return {};
+    model::EnvironmentVariable& variable = *launch.add_environment();
+    variable.set_name(name);
+    variable.set_value(*secret);
+    return {};
+  };
+  const model::Upstream& upstream = inputs.upstream();
+  if (!upstream.keys().empty()) ESAAS_CHECK(add(companion::kCaVariable, keys.authority_of(upstream.keys())));
+  if (!upstream.user().empty()) {
+    ESAAS_CHECK(add(companion::kPasswordVariable, keys.companion_password(upstream.keys(), upstream.user())));
+  }
+  const auto* consumed = model::find_kafka(settings.companions.get(), inputs.definition().companion().kafka().name());
+  if (consumed == nullptr) return {};
+  ESAAS_CHECK(add(companion::kKafkaCaVariable, kafka::read_authorities(*consumed)));
+  return add(companion::kKafkaPasswordVariable, kafka::read_password(*consumed));
+}
+
+}  // namespace esaas::loop

@@ -1,0 +1,115 @@
+#include "reconcilers/runtime/host/copy_runner.h"
+
+#include <atomic>
+#include <exception>
+#include <future>
+#include <optional>
+
+#include "core/base/assert.h"
+#include "core/base/text.h"
+#include "reconcilers/engines/launch/shell_text.h"
+#include "reconcilers/engines/rest/security.h"
+#include "reconcilers/runtime/host/copy_work.h"
+
+namespace esaas::loop {
+namespace {
+
+constexpr std::size_t kThreadsPerStage = 4;
+constexpr Duration kCopyTimeout = std::chrono::seconds{60};
+constexpr Duration kStopLook = std::chrono::milliseconds{50};
+
+copy::Side side_of(es::Target target, std::string version, const std::atomic<bool>& is_stopped) {
+  return {std::move(version),
+          [target = std::move(target), &is_stopped](std::string method, std::string path,
+                                                    std::string body) -> Result<es::RequestAnswer> {
+            std::optional<Result<es::RequestAnswer>> answer;
+            boost::asio::io_context io(1);
+            es::Client(io, {}).request(target, {std::move(method), std::move(path), std::move(body)},
+                                       kCopyTimeout * std::ssize(target.endpoints),
+                                       [&](Result<es::RequestAnswer> got) { answer = std::move(got); });
+            while (!answer && !is_stopped) io.run_one_for(kStopLook);
+            if (!answer) return fail(ErrorCode::kUnavailable, "The copy was stopped.");
+            if (!*answer)
+              return fail(answer->error().code,
+                          "Cluster " + target.cluster + " does not answer: " + answer->error().detail);
+            return std::move(*answer);
+          }};
+}
+
+}  // namespace
+
+struct CopyRunner::Link {
+  std::atomic<bool> is_stopped = false;
+  copy::Copier copier;
+};
+
+struct CopyRunner::Task {
+  std::shared_ptr<Link> link;
+  CopyJob job;
+  copy::Side source;
+  copy::Side follower;
+  AskToDrop ask_to_drop;
+  std::vector<es::SettingRequest> users = {};
+
+  [[nodiscard]] Result<gate::Permit> permit(const IndexDrop& drop) const {
+    const auto answer = std::make_shared<std::promise<Result<gate::Permit>>>();
+    auto answered = answer->get_future();
+    ask_to_drop(drop, [answer](Result<gate::Permit> given) { answer->set_value(std::move(given)); });
+    while (answered.wait_for(kStopLook) != std::future_status::ready) {
+      if (link->is_stopped) return fail(ErrorCode::kUnavailable, "The copy was stopped.");
+    }
+    return answered.get();
+  }
+
+  [[nodiscard]] Result<reconcile::CopyResult> run() const {
+    const auto ask = [this](const IndexDrop& drop) { return permit(drop); };
+    return CopyWork{link->copier, job, source, follower, ask, users}.run();
+  }
+};
+
+CopyRunner::~CopyRunner() {
+  for (const auto& [follower, link] : links_) link->is_stopped = true;
+}
+
+/// A first copy may take hours, and must delay neither standbys nor a last pass.
+store::WorkPool& CopyRunner::pool_for(model::CopyStage stage) {
+  return pools_.try_emplace(stage, "copy", kThreadsPerStage).first->second;
+}
+
+std::function<void(CopyJob)> CopyRunner::prepare(const std::string& follower, AskToDrop ask,
+                                                 std::function<void(Result<reconcile::CopyResult>)> done) {
+  if (!links_.contains(follower)) links_.emplace(follower, std::make_shared<Link>());
+  return [this, link = links_.at(follower), ask = std::move(ask), done = std::move(done)](const CopyJob& job) {
+    Task task{link, job, side_of(keys_.target_of(job.source), job.source.version, link->is_stopped),
+              side_of(keys_.target_of(job.follower), job.follower.version, link->is_stopped), ask};
+    for (const event::ClusterUserChanged& change : job.order.users) {
+      es::SettingRequest& request = task.users.emplace_back(es::user_request(change, job.follower.version));
+      if (!change.has_after()) continue;
+      const auto hash = keys_.stored_hash(es::secret_subject(change.after()));
+      if (!hash) {
+        return done(fail(ErrorCode::kNotFound, "The password of user " + change.after().name() +
+                                                   " is not in the secret store: set it again."));
+      }
+      request.body = es::replaced(std::move(request.body), es::kHashPlaceholder, *hash);
+    }
+    pool_for(job.following.stage()).post([task = std::move(task), done] {
+      Result<reconcile::CopyResult> result;
+      try {
+        const AssertionsThrow contained;  // the job shares nothing with the controller
+        result = task.run();
+      } catch (const std::exception& thrown) {
+        task.link->copier.forget();
+        result =
+            fail(ErrorCode::kInternal, std::string("The copier failed. Please report this fault: ") + thrown.what());
+      }
+      if (!result) result.error().detail = to_valid_utf8(result.error().detail);
+      done(std::move(result));
+    });
+  };
+}
+
+void CopyRunner::stop(const std::string& follower) {
+  if (const auto link = links_.extract(follower)) link.mapped()->is_stopped = true;
+}
+
+}  // namespace esaas::loop

@@ -1,0 +1,40 @@
+#pragma once
+// CopyRunner: does the jobs of followers on threads of their own, so that documents never delay the controller.
+// Call it on the controller's thread; `done` comes on another one.
+
+#include <functional>
+#include <map>
+#include <memory>
+
+#include "core/gate/gate.h"
+#include "reconcilers/runtime/host/cluster_keys.h"
+#include "store/os/worker.h"
+
+namespace esaas::loop {
+
+class CopyRunner {
+ public:
+  explicit CopyRunner(ClusterKeys& keys) : keys_(keys) {}
+  /// Ends all jobs.
+  ~CopyRunner();
+
+  /// Asks the controller whether a job may delete an index. Called on the job's thread; the answer comes on any, or
+  /// never.
+  using AskToDrop = std::function<void(const IndexDrop&, const std::function<void(Result<gate::Permit>)>&)>;
+
+  /// The job can be stopped from now on, and runs when the result is called, with its queries complete.
+  std::function<void(CopyJob)> prepare(const std::string& follower, AskToDrop ask,
+                                       std::function<void(Result<reconcile::CopyResult>)> done);
+  void stop(const std::string& follower);
+
+ private:
+  struct Link;
+  struct Task;
+  [[nodiscard]] store::WorkPool& pool_for(model::CopyStage stage);
+
+  ClusterKeys& keys_;
+  std::map<std::string, std::shared_ptr<Link>> links_;  // by follower
+  std::map<model::CopyStage, store::WorkPool> pools_;
+};
+
+}  // namespace esaas::loop

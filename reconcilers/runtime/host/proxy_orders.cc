@@ -1,0 +1,47 @@
+#include "reconcilers/runtime/host/proxy_orders.h"
+
+#include <utility>
+
+#include "core/events/event.pb.h"
+
+namespace esaas::loop {
+namespace {
+
+/// Whoever names a secret in a request names one of this cluster, or none.
+Result<std::string> digest_for(const std::string& cluster, const model::ProxyUser& user,
+                               const store::SecretStore* secrets) {
+  if (secrets == nullptr) return fail(ErrorCode::kUnavailable, "there is no secret store");
+  if (!user.secret_id().starts_with("proxy/" + cluster + "/")) {
+    return fail(ErrorCode::kPermissionDenied, user.secret_id() + " is not a secret of cluster " + cluster);
+  }
+  return secrets->get(user.secret_id(), user.secret_version());
+}
+
+}  // namespace
+
+haproxy::Orders orders_for(const std::string& cluster, const model::ProxyAccess& access,
+                           const event::ServersIntended& intended, const store::SecretStore* secrets,
+                           const std::function<void(const std::string& user, const Error& why)>& on_missing) {
+  haproxy::Orders orders{.asks_for_users = !access.users().empty()};
+  for (const event::ProxyServer& server : intended.servers()) {
+    orders.servers.push_back({.node = server.node(),
+                              .backend = server.kind(),
+                              .address = server.host(),
+                              .port = server.port(),
+                              .drained = server.drained()});
+    const std::size_t slash = server.node().find('/');  // reconcile::server_name
+    orders.cluster = slash == std::string::npos ? cluster : server.node().substr(0, slash);
+  }
+  for (const model::ProxyUser& user : access.users()) {
+    auto digest = digest_for(cluster, user, secrets);
+    if (digest) {
+      orders.digests.insert(std::move(*digest));
+    } else {
+      on_missing(user.name(), digest.error());
+    }
+  }
+  orders.networks.insert(access.allowed().begin(), access.allowed().end());
+  return orders;
+}
+
+}  // namespace esaas::loop

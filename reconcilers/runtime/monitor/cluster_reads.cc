@@ -1,0 +1,39 @@
+#include "reconcilers/runtime/monitor/cluster_reads.h"
+
+#include <algorithm>
+
+#include "reconcilers/loop/parts/cluster_polls.h"
+
+namespace esaas::monitor {
+namespace {
+
+/// Nodes share the timeout, and each needs enough of it to wait for the others.
+constexpr std::size_t kNodesTried = 3;
+constexpr std::chrono::seconds kReadTimeout{18};
+
+}  // namespace
+
+void ClusterReads::add(Read read) {
+  waiting_.push_back(std::move(read));
+  begin_next();
+}
+
+void ClusterReads::begin_next() {
+  if (free_ == 0 || waiting_.empty()) return;
+  --free_;
+  Read read = std::move(waiting_.front());
+  waiting_.pop_front();
+  es::Target target = keys_.target_of(loop::address_of(*read.cluster));
+  if (auto& nodes = target.endpoints; nodes.size() > kNodesTried) {
+    std::ranges::rotate(nodes, nodes.begin() + static_cast<std::ptrdiff_t>(read.failures * kNodesTried % nodes.size()));
+    nodes.resize(kNodesTried);
+  }
+  client_.read(std::move(target), std::move(read.paths), kReadTimeout,
+               [this, answer = std::move(read.answer)](es::Client::Bodies bodies) {
+                 ++free_;
+                 answer(std::move(bodies));
+                 begin_next();
+               });
+}
+
+}  // namespace esaas::monitor

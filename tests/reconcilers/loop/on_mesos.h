@@ -1,0 +1,27 @@
+#pragma once
+// A controller whose platform is the Mesos scheduler, for tests that play the master.
+
+#include <memory>
+
+#include "reconcilers/loop/controller.h"
+#include "reconcilers/mesos/scheduler/scheduler.h"
+
+namespace esaas::loop {
+
+struct OptionsOnMesos : ControllerOptions, mesos::SchedulerOptions {};
+
+class ControllerOnMesos : public Controller {
+ public:
+  /// `ports` are also the link to Mesos.
+  template <typename PortsAndLink>
+  ControllerOnMesos(const OptionsOnMesos& options, state::FleetState state, const store::EventLog& log,
+                    store::LogWriter& writer, PublishedState& published, PortsAndLink& ports)
+      : Controller(options, std::move(state), log, writer, published, ports, [&](const PlatformContext& context) {
+          return std::make_unique<mesos::Scheduler>(context, options, ports);
+        }) {}
+
+  [[nodiscard]] mesos::Scheduler& mesos() { return static_cast<mesos::Scheduler&>(platform()); }
+  [[nodiscard]] bool mesos_connected() const { return platform().status().connected; }
+};
+
+}  // namespace esaas::loop
