@@ -142,7 +142,7 @@ void add_certificate_finding(const Setup& setup, Time now, std::vector<Finding>&
   findings.push_back(
       {"certificates", "",
        "The certificate of the API is valid only until " + to_rfc3339(*setup.certificate_expires_at) + ".",
-       "Renew http.certificate_file, and restart the controller."});
+       "Renew http.tls.certificate_file, and restart the controller."});
 }
 
 }  // namespace esaas::reports
