@@ -85,12 +85,6 @@ std::vector<Hash> InclusionPath::path() const {
   return path;
 }
 
-std::vector<Hash> inclusion_path(std::span<const Hash> records, std::uint64_t index) {
-  InclusionPath found(index, records.size());
-  for (const Hash& record : records) found.add(record);
-  return found.path();
-}
-
 Hash root_of_path(const Hash& record, std::uint64_t index, std::uint64_t size, std::span<const Hash> path) {
   Hash hash = record;
   for (; size > 1; size = (size - 1) / kMerkleChildren + 1) {

@@ -53,9 +53,6 @@ class InclusionPath {
   std::uint64_t next_ = 0;
 };
 
-/// InclusionPath of records that are all at hand. Precondition: `index` is below their number.
-std::vector<Hash> inclusion_path(std::span<const Hash> records, std::uint64_t index);
-
 /// The root that record number `index` of `size` leads to along that path. Compare it with the root that is known. A
 /// path that is too long or too short leads to another root. Precondition: `index` is below `size`.
 Hash root_of_path(const Hash& record, std::uint64_t index, std::uint64_t size, std::span<const Hash> path);

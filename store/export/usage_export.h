@@ -32,9 +32,6 @@ class UsageIntervalExport {
   bool began_ = false;
 };
 
-/// Totals, one a line: tenant, cluster, and the quantities in milli-cpu, MiB, MiB, node and cluster seconds.
-std::string export_totals(const std::vector<UsageTotal>& totals, UsageFormat format);
-
 /// A quantity in amount times seconds: "1234.500000".
 std::string to_decimal_seconds(UsageQuantity quantity);
 

@@ -22,6 +22,12 @@ Hash root_of(const std::vector<Hash>& hashes) {
   return tree.root();
 }
 
+std::vector<Hash> inclusion_path(std::span<const Hash> records, std::uint64_t index) {
+  InclusionPath found(index, records.size());
+  for (const Hash& record : records) found.add(record);
+  return found.path();
+}
+
 /// A node as store/digests/format.md has it.
 Hash node_over(std::span<const Hash> children) {
   std::string text;

@@ -417,18 +417,17 @@ TEST_F(Usage, ExportsInPagesOfBoundedSize) {
   EXPECT_GT(pages, 3U);
 }
 
-TEST(UsageExport, TotalsQuoteWhatNeedsIt) {
-  UsageTotal total;
-  total.tenant = "a,\"b\"";
-  total.cluster = "=1+1";
-  total.cpu = UsageQuantity{1} << 70U;
-  EXPECT_EQ(export_totals({total}, UsageFormat::kCsv),
-            "tenant,cluster,cpu_milli_seconds,mem_mib_seconds,disk_mib_seconds,node_seconds,cluster_seconds\r\n"
-            "\"a,\"\"b\"\"\",'=1+1,1180591620717411.303424,0.000000,0.000000,0.000000,0.000000\r\n");
-  EXPECT_EQ(export_totals({total}, UsageFormat::kJsonLines),
-            "{\"tenant\":\"a,\\\"b\\\"\",\"cluster\":\"=1+1\",\"cpu_milli_seconds\":1180591620717411.303424,"
-            "\"mem_mib_seconds\":0.000000,\"disk_mib_seconds\":0.000000,\"node_seconds\":0.000000,\"cluster_seconds\":"
-            "0.000000}\n");
+TEST(UsageExport, QuotesWhatNeedsIt) {
+  UsageInterval interval;
+  interval.tenant = "a,\"b\"";
+  interval.cluster = "=1+1";
+  std::string csv;
+  append_interval(interval, UsageFormat::kCsv, csv);
+  EXPECT_TRUE(csv.starts_with("\"a,\"\"b\"\"\",'=1+1,")) << csv;
+  std::string json;
+  append_interval(interval, UsageFormat::kJsonLines, json);
+  EXPECT_TRUE(json.starts_with("{\"tenant\":\"a,\\\"b\\\"\",\"cluster\":\"=1+1\",")) << json;
+  EXPECT_EQ(to_decimal_seconds(UsageQuantity{1} << 70U), "1180591620717411.303424");
 }
 
 TEST(UsageExport, DecimalsAreExact) {
