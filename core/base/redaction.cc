@@ -7,7 +7,6 @@
 namespace esaas {
 namespace {
 
-constexpr std::string_view kRedacted = "[redacted]";
 /// Of a token's 43 characters. A shorter part leaves too much to guess.
 constexpr std::size_t kTokenPartMin = 28;
 

@@ -8,6 +8,7 @@ namespace esaas {
 
 /// Every API token begins with it.
 inline constexpr std::string_view kTokenPrefix = "esaas_";
+inline constexpr std::string_view kRedacted = "[redacted]";
 
 /// Also most of one. Names of indices, which have no capital letters, never count.
 bool has_token(std::string_view text);

@@ -35,6 +35,12 @@ files = [{name = "page.json", template = '{"title": "{{parameter.title}}", "urls
 SERVE = """if [ "$ESAAS_PARAMETER_TITLE" = broken ]; then echo 'ERROR: no such title' >&2; exit 1; fi
 exec python3 -m http.server --bind "$ESAAS_HOST" "$ESAAS_PORT"
 """
+TALKATIVE = """[[companion]]
+name = "talkative"
+command = 'echo "ERROR: cannot log in with $ESAAS_PASSWORD and $ESAAS_KAFKA_PASSWORD." >&2; exit 1'
+access = "monitor"
+kafka = true
+"""
 
 
 def status(*request):
@@ -210,9 +216,18 @@ class Companions(ClusterStory):
         self.wait_count(2000)
         self.report(f"nor while the index refused writes: {self.count()} documents of 2000 messages")
 
+    def check_printed_passwords(self):
+        added = self.set("talk", "talkative", "--kafka", "logs", "--topic", "app", wait=False)
+        masked = "cannot log in with [redacted] and [redacted]."
+        self.esaas.wait("the failure is explained", lambda: "cannot log in" in str(self.listed()["talk"]))
+        assert masked in str(self.listed()["talk"])
+        self.esaas.wait("its log is masked", lambda: masked in self.esaas.run("cluster", "logs", self.name, "talk-0", check=False).stdout)
+        self.undo(added)
+        self.report("passwords that a companion prints are masked")
+
     def secured(self):
         """TLS and passwords towards both Kafka and the cluster. The indexer's user may only write its index."""
-        kafka = self.begin_with_kafka(self.exporter_table, secured=True)
+        kafka = self.begin_with_kafka(self.exporter_table, TALKATIVE, secured=True)
         self.set_indexer()
         kafka.produce("app", numbered(100))
         self.wait_count(100)
@@ -224,6 +239,7 @@ class Companions(ClusterStory):
             assert status(indexer, *request) == 403, request
         self.check_exporter()
         self.check_graphite()
+        self.check_printed_passwords()
         self.do("companion remove", "indexer")
         self.esaas.wait("its user is deleted", lambda: status(indexer, "/_cluster/health") == 401)
         last = self.esaas.cluster(self.name)["revision"]

@@ -1,5 +1,8 @@
 #include "reconcilers/runtime/host/companion_secrets.h"
 
+#include <boost/algorithm/string/replace.hpp>
+
+#include "core/base/redaction.h"
 #include "reconcilers/companions/values.h"
 #include "reconcilers/runtime/kafka/files.h"
 
@@ -24,6 +27,22 @@ Result<void> add_secrets(ClusterKeys& keys, const reconcile::Settings& settings,
   if (consumed == nullptr) return {};
   ESAAS_CHECK(add(companion::kKafkaCaVariable, kafka::read_authorities(*consumed)));
   return add(companion::kKafkaPasswordVariable, kafka::read_password(*consumed));
+}
+
+void mask_passwords(ClusterKeys& keys, const reconcile::Settings& settings, const state::Cluster* cluster,
+                    TaskLog& log) {
+  const auto mask = [&](const Result<std::string>& password) {
+    if (!password || password->empty()) return;
+    for (std::string* text : {&log.out, &log.err}) boost::replace_all(*text, *password, kRedacted);
+  };
+  if (settings.companions) {
+    for (const model::KafkaCluster& kafka : settings.companions->kafkas) mask(kafka::read_password(kafka));
+  }
+  if (cluster == nullptr) return;
+  for (const state::Node& node : cluster->nodes()) {
+    const model::Upstream& upstream = node.task().inputs().upstream();
+    if (!upstream.user().empty()) mask(keys.companion_password(upstream.keys(), upstream.user()));
+  }
 }
 
 }  // namespace esaas::loop

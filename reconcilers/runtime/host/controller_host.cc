@@ -114,7 +114,7 @@ class ControllerHost::Impl final : public Ports {
 
   void read_failure(FailedTask task) override {
     const TaskOnAgent on_agent{.task_id = task.task_id, .agent_id = task.agent_id};
-    mesos_.read_log(on_agent, [this, task = std::move(task)](const Result<TaskLog>& log) {
+    live_reads_.read_masked_log(on_agent, [this, task = std::move(task)](const Result<TaskLog>& log) {
       Result<std::string> text = log ? Result<std::string>(log->out + "\n" + log->err) : std::unexpected(log.error());
       controller_.failures().read(task, text, config_.now());
       turn_soon();

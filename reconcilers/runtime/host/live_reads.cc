@@ -2,7 +2,9 @@
 
 #include <utility>
 
+#include "core/model/ids.h"
 #include "reconcilers/loop/parts/cluster_polls.h"
+#include "reconcilers/runtime/host/companion_secrets.h"
 
 namespace esaas::loop {
 namespace {
@@ -43,8 +45,16 @@ void LiveReads::read_log(const TaskOnAgent& task, std::function<void(Result<Task
     return answer(fail(ErrorCode::kResourceExhausted, "too many pending log reads", "", "logs_max"));
   }
   ++logs_under_way_;
-  mesos_.read_log(task, [this, answer = std::move(answer)](Result<TaskLog> log) {
+  read_masked_log(task, [this, answer = std::move(answer)](Result<TaskLog> log) {
     --logs_under_way_;
+    answer(std::move(log));
+  });
+}
+
+void LiveReads::read_masked_log(const TaskOnAgent& task, std::function<void(Result<TaskLog>)> answer) {
+  mesos_.read_log(task, [this, id = model::parse_id(task.task_id), answer = std::move(answer)](Result<TaskLog> log) {
+    const auto cluster = id ? published_.cluster(id->cluster) : nullptr;
+    if (log) mask_passwords(keys_, config_.controller.settings, cluster.get(), *log);
     answer(std::move(log));
   });
 }

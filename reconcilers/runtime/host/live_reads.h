@@ -24,6 +24,8 @@ class LiveReads {
   void observe(const std::string& name, reconcile::Questions questions,
                std::function<void(Result<reconcile::Observation>)> answer);
   void read_log(const TaskOnAgent& task, std::function<void(Result<TaskLog>)> answer);
+  /// The same without a limit, for failed tasks.
+  void read_masked_log(const TaskOnAgent& task, std::function<void(Result<TaskLog>)> answer);
 
  private:
   const HostConfig& config_;
