@@ -1,4 +1,4 @@
-"""tutorial_test.py ESAAS: .ci/demo with this program, and then the README's five minutes and the manual's tutorial, as they are pasted.
+"""tutorial_test.py ESAAS: .ci/demo with this program, and then the README's five minutes, the tutorial and the API guide, as they are pasted.
 
 It has a network of its own, since those pages use the demo's addresses.
 """
@@ -67,9 +67,10 @@ def follow(root):
     exports = re.search(r"^    (export .*\n)", run_demo(root / "demo"), re.MULTILINE)[1]
     five_minutes = (TOP / "README.md").read_text().partition("## Five minutes")[2].partition("\n## ")[0]
     tutorial = (TOP / "api/manual/first-cluster.md").read_text()
+    guide = (TOP / "api/manual/api.md").read_text()
     defaults = ["esaas cluster create plain --tenant demo --dry-run\n",  # and the size that the console's form begins with
                 "esaas cluster create small --tenant demo --mem-mib 2048 --dry-run\n"]
-    printed = paste([exports, *defaults, *commands_of(five_minutes), *commands_of(tutorial)], root)
+    printed = paste([exports, *defaults, *commands_of(five_minutes), *commands_of(tutorial), *commands_of(guide)], root)
     for command, output in printed:
         print(f"$ {command}{output[:1500]}")
     for beginning, expected in {**EXPECTED, **dict.fromkeys(defaults, r"room:\s+It fits")}.items():
@@ -78,7 +79,7 @@ def follow(root):
 
     again = run_demo(root / "demo")
     assert "serves already" in again and "sample data" not in again, again
-    print(f"{len(printed) - len(defaults) - 1} commands of the two pages worked")
+    print(f"{len(printed) - len(defaults) - 1} commands of the three pages worked")
 
 
 def main():
