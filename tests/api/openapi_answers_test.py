@@ -156,7 +156,7 @@ def value_of(example):
 
 
 def main(files, write=False):
-    document = describe.describe()
+    document = describe.describe(describe.without_internals(describe.read_paths()))
     checker = Checker(document)
     operations = operations_of(document)
     problems = collections.Counter()
