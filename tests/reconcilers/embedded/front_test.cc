@@ -1,8 +1,12 @@
 // The HTTP front: status codes, encodings, bounds, streams, durability.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <sys/syscall.h>
+#include <unistd.h>
 
+#include <cerrno>
 #include <fstream>
+#include <utility>
 
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/read.hpp>
@@ -13,6 +17,17 @@
 #include "tests/contract/mesos/raw_client.h"
 #include "tests/reconcilers/embedded/driver.h"
 #include "tests/reconcilers/embedded/served_model.h"
+
+namespace {
+thread_local bool is_next_sync_out_of_room = false;
+}
+
+/// Replaces the C library's for this program: a test cannot fill a disk without root.
+extern "C" int fsync(int descriptor) {
+  if (!std::exchange(is_next_sync_out_of_room, false)) return static_cast<int>(::syscall(SYS_fsync, descriptor));
+  errno = ENOSPC;
+  return -1;
+}
 
 namespace esaas::embedded::testing {
 namespace {
@@ -346,7 +361,7 @@ TEST(FrontDurability, RestartKeepsFrameworksTasksAndReservations) {
 
 TEST(FrontDurability, OnAFullDiskItWaitsAndTellsNothingThatIsNotSaved) {
   TemporaryFolder folder;
-  const auto fill_disk = [&] { std::filesystem::create_symlink("/dev/full", folder.path() / "state.new"); };
+  const auto fill_disk = [] { is_next_sync_out_of_room = true; };
   int waits = 0;
   Time now = kStart;
   Engine::Hooks hooks;
