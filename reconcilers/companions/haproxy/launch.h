@@ -32,13 +32,13 @@ struct LaunchInput {
 };
 
 /// Names that the configuration and the commands to it share.
-inline constexpr std::string_view kElasticsearch = "elasticsearch";  ///< a backend
-inline constexpr std::string_view kKibana = "kibana";                ///< a backend
-inline constexpr std::string_view kUsersFile = "./users.map";        ///< digests of who may come in (runtime.h)
-inline constexpr std::string_view kNetworksFile = "./networks.acl";  ///< where from
-inline constexpr std::string_view kDoorsFile = "./doors.map";        ///< "users" and "networks": "all" or "listed"
-inline constexpr std::string_view kClusterDoor = "cluster";          ///< there too: whose nodes the servers are
-inline constexpr std::string_view kQueriesFile = "./queries.map";    ///< recent searches, in memory only
+inline constexpr std::string_view kElasticsearch = "elasticsearch";    ///< a backend
+inline constexpr std::string_view kKibana = "kibana";                  ///< a backend
+inline constexpr std::string_view kUsersFile = "./users.map";          ///< digests of who may come in (runtime.h)
+inline constexpr std::string_view kNetworksFile = "./networks.acl";    ///< where from
+inline constexpr std::string_view kDoorsFile = "./doors.map";          ///< "users" and "networks": "all" or "listed"
+inline constexpr std::string_view kClusterDoor = "cluster";            ///< there too: whose nodes the servers are
+inline constexpr std::string_view kQueriesFile = "./queries.map";      ///< recent searches, in memory only
 inline constexpr std::string_view kCertificateFile = "./clients.pem";  ///< what a secure proxy shows to clients
 inline constexpr std::string_view kAuthorityFile = "./nodes.crt";      ///< by which it knows the nodes
 inline constexpr std::uint32_t kElasticsearchSlots = 100;

@@ -356,7 +356,7 @@ class Client::Impl : public std::enable_shared_from_this<Client::Impl>, public Z
   std::deque<SessionAction> pending_;
   bool pumping_ = false;
   std::map<std::string, std::string> roles_told_;  ///< those that the owner was told to be refused, and why
-  bool begun_ = false;  ///< a first subscription worked: what comes after it goes on
+  bool begun_ = false;                             ///< a first subscription worked: what comes after it goes on
 };
 
 Client::Client(asio::io_context& io, ClientConfig config, Handler& handler)

@@ -33,7 +33,7 @@ using Sessions = std::map<std::string, std::uint32_t, std::less<>>;
 /// What a proxy says of the servers of its orders.
 struct Answer {
   Sessions sessions = {};
-  std::set<std::string, std::less<>> up = {};  ///< nodes that it found well (nodes_that_are_up)
+  std::set<std::string, std::less<>> up = {};                  ///< nodes that it found well (nodes_that_are_up)
   std::set<std::pair<std::string, std::string>> queries = {};  ///< paths and bodies
 };
 

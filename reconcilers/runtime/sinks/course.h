@@ -22,8 +22,8 @@ struct CourseSettings {
   std::uint64_t report_passed = 100'000;               ///< events that it does not want, passed without a report
   Duration retry_first = std::chrono::milliseconds{250};
   Duration retry_longest = std::chrono::seconds{30};
-  Duration asked_longest = std::chrono::years{10};    ///< who asks to be left alone for longer is tried then
-  std::uint32_t failures_until_stalled = 5;           ///< in a row
+  Duration asked_longest = std::chrono::years{10};  ///< who asks to be left alone for longer is tried then
+  std::uint32_t failures_until_stalled = 5;         ///< in a row
 };
 
 class Course {

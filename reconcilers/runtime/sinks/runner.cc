@@ -167,18 +167,17 @@ class Worker {
     std::vector<loop::Submission> one(1);
     one.front().command = std::move(report);
     one.front().caller = {.token_id = "sinks", .tenant = "", .role = model::TOKEN_ROLE_ADMIN, .address = "local"};
-    around_.front.submit(
-        std::move(one),
-        [bell = around_.bell, answer = std::move(answer)](const std::vector<Result<loop::Accepted>>& results) {
-          const auto& result = results.front();
-          const bool is_old_news =
-              !result && (result.error().code == ErrorCode::kConflict || result.error().code == ErrorCode::kNotFound);
-          {
-            const std::lock_guard lock(bell->mutex);
-            answer->taken = result.has_value() || is_old_news;
-          }
-          bell->rung.notify_all();
-        });
+    around_.front.submit(std::move(one), [bell = around_.bell, answer = std::move(answer)](
+                                             const std::vector<Result<loop::Accepted>>& results) {
+      const auto& result = results.front();
+      const bool is_old_news =
+          !result && (result.error().code == ErrorCode::kConflict || result.error().code == ErrorCode::kNotFound);
+      {
+        const std::lock_guard lock(bell->mutex);
+        answer->taken = result.has_value() || is_old_news;
+      }
+      bell->rung.notify_all();
+    });
   }
 
   /// So that what was delivered is not delivered again after an orderly stop.

@@ -135,7 +135,7 @@ struct LaunchCommand {
   std::string agent_id;
   std::string agent_name;
   std::string hostname;  ///< the address that it listens on
-  std::string user;  ///< empty: the runner's choice
+  std::string user;      ///< empty: the runner's choice
   wire::TaskInfo info;
 };
 

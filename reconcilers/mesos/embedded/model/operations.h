@@ -17,7 +17,7 @@ struct OperationContext {
   std::string agent_text;                ///< how errors name the agent
   const Resources& agent_total;          ///< with the volumes that there are
   const Resources& agent_used;
-  bool resizes_volumes = true;           ///< the agent can
+  bool resizes_volumes = true;  ///< the agent can
 };
 
 /// What an operation takes away and what it puts there instead; the quantities are the same.
