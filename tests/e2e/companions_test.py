@@ -40,6 +40,10 @@ name = "talkative"
 command = 'echo "ERROR: cannot log in with $ESAAS_PASSWORD and $ESAAS_KAFKA_PASSWORD." >&2; exit 1'
 access = "monitor"
 kafka = true
+[[companion]]
+name = "guesser"
+command = 'echo "ERROR: is it $ESAAS_PARAMETER_GUESS?" >&2; exit 1'
+parameters = [{name = "guess", pattern = ".*"}]
 """
 
 
@@ -225,6 +229,12 @@ class Companions(ClusterStory):
         self.undo(added)
         self.report("passwords that a companion prints are masked")
 
+    def check_guesses_are_not_confirmed(self):
+        added = self.set("guess", "guesser", "--parameter", f"guess={KAFKA_PASSWORD}", wait=False)
+        self.esaas.wait("the guess is logged", lambda: "is it" in str(self.listed()["guess"]))
+        assert "[redacted]" not in str(self.listed()["guess"])
+        self.undo(added)
+
     def secured(self):
         """TLS and passwords towards both Kafka and the cluster. The indexer's user may only write its index."""
         kafka = self.begin_with_kafka(self.exporter_table, TALKATIVE, secured=True)
@@ -245,6 +255,7 @@ class Companions(ClusterStory):
         last = self.esaas.cluster(self.name)["revision"]
         told = self.esaas.run("--at", str(last), "events", "--json").stdout + (self.esaas.root / "esaas.log").read_text()
         assert "imkafka" in told and password not in told and KAFKA_PASSWORD[:8] not in told
+        self.check_guesses_are_not_confirmed()
 
     def image(self):
         """The exporter from an image."""

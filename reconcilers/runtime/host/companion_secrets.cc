@@ -29,20 +29,16 @@ Result<void> add_secrets(ClusterKeys& keys, const reconcile::Settings& settings,
   return add(companion::kKafkaPasswordVariable, kafka::read_password(*consumed));
 }
 
-void mask_passwords(ClusterKeys& keys, const reconcile::Settings& settings, const state::Cluster* cluster,
+void mask_passwords(ClusterKeys& keys, const reconcile::Settings& settings, const model::LaunchInputs& inputs,
                     TaskLog& log) {
   const auto mask = [&](const Result<std::string>& password) {
     if (!password || password->empty()) return;
     for (std::string* text : {&log.out, &log.err}) boost::replace_all(*text, *password, kRedacted);
   };
-  if (settings.companions) {
-    for (const model::KafkaCluster& kafka : settings.companions->kafkas) mask(kafka::read_password(kafka));
-  }
-  if (cluster == nullptr) return;
-  for (const state::Node& node : cluster->nodes()) {
-    const model::Upstream& upstream = node.task().inputs().upstream();
-    if (!upstream.user().empty()) mask(keys.companion_password(upstream.keys(), upstream.user()));
-  }
+  const model::Upstream& upstream = inputs.upstream();
+  if (!upstream.user().empty()) mask(keys.companion_password(upstream.keys(), upstream.user()));
+  const auto* consumed = model::find_kafka(settings.companions.get(), inputs.definition().companion().kafka().name());
+  if (consumed != nullptr) mask(kafka::read_password(*consumed));
 }
 
 }  // namespace esaas::loop

@@ -11,9 +11,9 @@ namespace esaas::loop {
 Result<void> add_secrets(ClusterKeys& keys, const reconcile::Settings& settings, const model::LaunchInputs& inputs,
                          model::LaunchSpec& launch);
 
-/// Takes the passwords out of what a task has printed: those of every Kafka, and those of the companions of `cluster`,
-/// which is null if it is gone.
-void mask_passwords(ClusterKeys& keys, const reconcile::Settings& settings, const state::Cluster* cluster,
+/// Takes the passwords that a task with these inputs is given out of what it has printed. No others: a mask confirms a
+/// guess, so a tenant could find another's password by having guesses printed.
+void mask_passwords(ClusterKeys& keys, const reconcile::Settings& settings, const model::LaunchInputs& inputs,
                     TaskLog& log);
 
 }  // namespace esaas::loop
