@@ -121,6 +121,13 @@ fetched() {
   echo "$folder"
 }
 
+# from_maven COORDINATES FOLDER
+from_maven() {
+  timeout 600 mvn -q -B dependency:copy -Dartifact="$1" -DoutputDirectory="$2" >"$2/log" 2>&1 && return
+  tail -n 20 "$2/log" >&2
+  die "Maven could not fetch $1"
+}
+
 install_for_python() { python3 -m venv "$1" && timeout 400 "$1/bin/python" -m pip -q install --no-compile -r "$2"; }
 install_for_node() {
   mkdir "$1" && cp "$(dirname "$2")/package.json" "$2" "$1/" &&

@@ -64,7 +64,7 @@ def configure(esaas, story):
         plugin = fetched_tool("plugin", esaas.version)
         more = f'[[elasticsearch.plugins]]\nname = "delete-by-query"\nuri = "file://{plugin}"\n' + esaas.artifact("2.4.6")
     if story == "engines":
-        more = esaas.artifact("8.19.0") + esaas.artifact("opensearch 2.19.4")
+        more = esaas.artifact("8.19.0") + esaas.artifact("opensearch 2.19.1")
     if story == "monitoring":
         esaas.absent_broker = socket.socket()  # holds a port on which nothing listens
         esaas.absent_broker.bind(("127.0.0.1", 0))

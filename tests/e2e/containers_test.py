@@ -1,4 +1,4 @@
-"""containers_test.py ESAAS embedded|docker|mesos: OpenSearch 2.19.4 and HAProxy from images, on the embedded Mesos or on a real
+"""containers_test.py ESAAS embedded|docker|mesos: OpenSearch 2.19.1 and HAProxy from images, on the embedded Mesos or on a real
 one with its Docker containerizer or its own.
 
 The cluster has one node, so its documents can only come back from that node's volume. The firewall runs, in a network of the
@@ -82,7 +82,7 @@ class Containers(ClusterStory):
         (self.esaas.repositories / "bank").mkdir()
         assert os.listdir(Path(f"/proc/{java}", "root", *self.esaas.repositories.parts[1:])) == ["shop"]
         assert MEM_MIB <= memory_limit_mib(java) <= MEM_MIB + EXECUTOR_MIB, memory_limit_mib(java)
-        for node, words in (("data-0", "version[2.19.4]"), ("proxy-0", "elasticsearch/es1")):
+        for node, words in (("data-0", "version[2.19.1]"), ("proxy-0", "elasticsearch/es1")):
             log = self.esaas.run("cluster", "logs", self.name, node, "--lines", "1000").stdout
             assert words in log, log
         self.report("user, processes, snapshots, memory limit and logs are the task's")

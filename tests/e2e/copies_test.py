@@ -17,7 +17,7 @@ from documents import Secured, Writer, ask
 from installation import Installation, java_home
 from killing import Killing
 
-FIRST, SECOND, THIRD, SECURED = "2.3.3", "opensearch 3.3.2", "9.2.0", "opensearch 2.19.4"
+FIRST, SECOND, THIRD, SECURED = "2.3.3", "opensearch 3.5.0", "9.2.0", "opensearch 2.19.1"
 
 
 class AnyEngineWriter(Writer):
@@ -66,7 +66,7 @@ def life(esaas):
     refused = old.do("upgrade", SECOND, check=False)
     assert "supports no upgrade" in refused.stderr and "esaas cluster copy" in refused.stderr, refused
 
-    new = Copied(esaas, "new").create_of("OpenSearch-3.3.2", 1)
+    new = Copied(esaas, "new").create_of("OpenSearch-3.5.0", 1)
     assert os.readlink(f"/proc/{new.pids()['data-0']}/exe").startswith(str(esaas.root)), "its Java was downloaded"
     stopped = new.do("copy old", check=False).stdout
     assert "1 of 2 queries" in stopped and "filtered" in stopped and "4711" not in stopped, stopped

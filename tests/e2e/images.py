@@ -11,7 +11,7 @@ from scheduler import Scheduler  # noqa: E402
 
 __all__ = ["DockerLab", "Scheduler", "Unavailable", "is_alive", "memory_limit_mib", "wait_until"]
 
-OPENSEARCH, HAPROXY = "opensearch:2.19.4", "haproxy:2.6"
+OPENSEARCH, HAPROXY = "opensearch:2.19.1", "haproxy:2.6"
 # Published images have their own user, entrypoint and working directory. None of them may take effect.
 AS_PUBLISHED = ["USER 1000", 'ENTRYPOINT ["false"]', 'CMD ["unused"]', "WORKDIR /usr/share"]
 
@@ -19,12 +19,12 @@ AS_PUBLISHED = ["USER 1000", 'ENTRYPOINT ["false"]', 'CMD ["unused"]', "WORKDIR 
 def build_images(docker):
     docker.build(HAPROXY, AS_PUBLISHED)
     docker.build(OPENSEARCH, ["COPY program /usr/share/opensearch", "ENV JAVA_HOME=/usr", *AS_PUBLISHED],
-                 elasticsearch_archive("opensearch-2.19.4"))
+                 elasticsearch_archive("opensearch-2.19.1"))
 
 
 class ImageInstallation(Installation):
     def __init__(self, binary, **options):
-        super().__init__(binary, version="opensearch 2.19.4", **options)
+        super().__init__(binary, version="opensearch 2.19.1", **options)
 
     def artifact(self, version):
         return f"""[haproxy]

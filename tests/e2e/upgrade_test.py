@@ -13,7 +13,7 @@ from installation import Installation
 from under_writes import CONTROLLER, IN_STEP, UnderWrites
 
 PATHS = {("2.3.3", "2.4.6"): "rolling", ("6.8.23", "7.17.28"): "rolling", ("2.4.6", "5.6.16"): "full",
-         ("7.17.28", "8.19.0"): "rolling", ("6.8.23", "opensearch 1.3.20"): "rolling", ("7.10.2", "opensearch 2.19.4"): "rolling"}
+         ("7.17.28", "8.19.0"): "rolling", ("6.8.23", "opensearch 1.3.20"): "rolling", ("7.10.2", "opensearch 2.19.1"): "rolling"}
 
 
 class Upgrade(UnderWrites):

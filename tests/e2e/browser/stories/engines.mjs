@@ -43,7 +43,7 @@ export default {
     await open();
     await operator.sees("Elasticsearch 2.3.3", operator.row("orders"));
     await open("orders", "Change", "Upgrade");
-    await operator.fill({ Version: "OpenSearch 2.19.4" });
+    await operator.fill({ Version: "OpenSearch 2.19.1" });
     await operator.sees(
       operator.reads(/no upgrade.*cluster copy/, /不支持从.*cluster copy/),
       operator.area.getByRole("alert"),
@@ -68,7 +68,7 @@ export default {
   async "create tiers, in a cluster too large to start"() {
     await fillNewCluster({
       Name: "tiers",
-      Version: "OpenSearch 2.19.4",
+      Version: "OpenSearch 2.19.1",
       "Memory (GiB)": 32,
       "Warm nodes": 1,
       "Cold nodes": 1,
@@ -76,12 +76,12 @@ export default {
     assert.deepEqual(await operator.input("Version").locator("option").allTextContents(), [
       "Elasticsearch 8.19.0",
       "Elasticsearch 2.3.3",
-      "OpenSearch 2.19.4",
+      "OpenSearch 2.19.1",
     ]);
     await operator.look("create-tiers");
     await operator.press("Create cluster");
     await operator.follow("tiers");
-    await operator.sees("OpenSearch 2.19.4", operator.fact("Version"));
+    await operator.sees("OpenSearch 2.19.1", operator.fact("Version"));
     const { spec } = await api("GET", "/v1/clusters/tiers");
     assert(spec.security);
     assert.deepEqual(spec.node_groups.flatMap(({ roles }) => roles).sort(), ["cold", "hot", "master", "warm"]);
