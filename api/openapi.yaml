@@ -40,7 +40,7 @@ components:
     IfMatch: {name: If-Match, in: header, description: 'ETag from a previous response; 412 if the cluster has changed since', schema: {type: string}}
     Reason: {name: X-Reason, in: header, description: 'Reason for the change, kept in the audit log; can also be sent as "reason" in the body', schema: {type: string, maxLength: 500}}
     LastEventId: {name: Last-Event-ID, in: header, description: 'Number of the last event received', schema: {type: integer}}
-    action: {name: action, in: query, schema: {type: string, enum: [create, scale, resize, delete, suspend, resume, label, restart, upgrade, configure, settings, replicas, open_indices, close_indices, index_settings, install_plugin, remove_plugin, register_repository, take_snapshot, delete_snapshot, restore_snapshot, policies, proxies, install_kibana, remove_kibana, set_companion, remove_companion, security, set_user, remove_user, copy, switch_over, release, undelete, protect, restore_kept, purge_kept, reinstate, set_retention, pause, continue, cancel, override, create_tenant, delete_tenant, set_quota, set_policies, issue_token, revoke_token, use_token, request, configure_sink, remove_sink, publish_price_list, close_invoice, set_budget, set_billing_terms, name_seller, silence_alert, end_silence, set_autoscaling, book, sign_digest, set_account, remove_account, set_password, sign_in, sign_out, take_backup, take_over_installation, evacuate_agent, return_agent, declare_lost]}}
+    action: {name: action, in: query, schema: {type: string, enum: [create, scale, resize, delete, suspend, resume, label, restart, upgrade, configure, settings, replicas, open_indices, close_indices, index_settings, install_plugin, remove_plugin, register_repository, take_snapshot, delete_snapshot, restore_snapshot, policies, lifecycle, content, read_documents, proxies, install_kibana, remove_kibana, set_companion, remove_companion, security, set_user, remove_user, copy, switch_over, release, undelete, protect, restore_kept, purge_kept, reinstate, set_retention, pause, continue, cancel, override, create_tenant, delete_tenant, set_quota, set_policies, issue_token, revoke_token, use_token, request, configure_sink, remove_sink, publish_price_list, close_invoice, set_budget, set_billing_terms, name_seller, silence_alert, end_silence, set_autoscaling, book, sign_digest, set_account, remove_account, set_password, sign_in, sign_out, take_backup, take_over_installation, evacuate_agent, return_agent, declare_lost]}}
     in_force: {name: in_force, in: query, description: The agent has loaded its rules; only then does it count as having a firewall, schema: {type: boolean}}
     agent_address: {name: address, in: query, description: Only clusters with a node on the agent of this address, schema: {type: string}}
     at: {name: at, in: query, description: 'Point in time: an event number or an RFC 3339 time between the first and the newest event. The response header ESaaS-Seq has the number of the last event before it', schema: {type: string}}
@@ -978,6 +978,7 @@ components:
             plugins: {type: array, maxItems: 32, items: {$ref: '#/components/schemas/plugin'}}
             access: {type: object}
             policies: {$ref: '#/components/schemas/policies'}
+            lifecycle: {type: object, additionalProperties: false, properties: {rules: {$ref: '#/components/schemas/lifecycle_rules'}}}
         labels: {type: array, items: {$ref: '#/components/schemas/label_pair'}}
     create_cluster:
       type: object
@@ -1065,6 +1066,20 @@ components:
                   name: {type: string}
                   password: {type: string, minLength: 8, maxLength: 128, description: 'Absent, it stays as it is'}
             allowed: {type: array, items: {type: string}, description: 'Source networks as 10.0.0.0/8; none, all'}
+        limits:
+          type: object
+          description: For each user at each proxy. Absent, they stay as they are
+          additionalProperties: false
+          properties:
+            users:
+              type: array
+              items:
+                type: object
+                additionalProperties: false
+                properties:
+                  user: {type: string, description: 'Or an address without a user; empty, each of the others'}
+                  requests_per_s: {type: integer, minimum: 0, description: 0 is no limit}
+                  concurrent: {type: integer, minimum: 0, description: 0 is no limit}
         reason: {type: string, maxLength: 500}
     set_companion:
       type: object
@@ -1241,7 +1256,170 @@ components:
       additionalProperties: false
       properties:
         indices: {type: array, maxItems: 256, items: {type: string}, description: 'Names or patterns; none, all'}
+        global_state: {type: boolean, description: 'Templates, pipelines, lifecycle policies and persistent settings too'}
+        features: {type: string, description: 'Feature states of Elasticsearch, with commas between them'}
         reason: {type: string, maxLength: 500}
+    lifecycle_rules:
+      type: array
+      maxItems: 32
+      description: The first that selects an index decides. Ages count from its rollover, or from the end of the date in its name
+      items:
+        type: object
+        additionalProperties: false
+        required: [indices]
+        properties:
+          indices: {type: string, description: 'A data stream, an alias, a name without its date or number, or a pattern'}
+          rollover_after_s: {type: integer, minimum: 60}
+          rollover_mib: {type: integer, minimum: 1}
+          warm_after_s: {type: integer, minimum: 0}
+          cold_after_s: {type: integer, minimum: 0}
+          merge_after_s: {type: integer, minimum: 0}
+          delete_after_s: {type: integer, minimum: 3600}
+          total_mib: {type: integer, minimum: 1, description: Of all primary shards; beyond it the oldest indices are deleted}
+          repository: {type: string, description: Takes a snapshot of each index before it is deleted}
+    set_lifecycle:
+      type: object
+      additionalProperties: false
+      required: [rules]
+      properties:
+        rules: {$ref: '#/components/schemas/lifecycle_rules'}
+        confirm: {type: string, description: "The cluster's name, if a rule deletes"}
+        reason: {type: string, maxLength: 500}
+    lifecycle:
+      type: object
+      required: [rules, items]
+      properties:
+        rules: {$ref: '#/components/schemas/lifecycle_rules'}
+        note: {type: string, description: 'Why the rules rest, or the indices are not listed'}
+        next_cursor: {type: string}
+        items:
+          type: array
+          items:
+            type: object
+            required: [index, rule, status, primary_bytes, documents, segments]
+            properties:
+              index: {type: string}
+              rule: {type: string}
+              status: {type: string, enum: [current, finished, due, left_alone]}
+              primary_bytes: {type: integer}
+              documents: {type: integer}
+              segments: {type: integer}
+              tier: {type: string, description: That it should be on}
+              finished_at: {type: string, format: date-time}
+              deletes_at: {type: string, format: date-time}
+              why: {type: string, description: 'It is due for deletion, or left alone'}
+    content_kind: {type: string, enum: [pipeline, component_template, index_template, template, alias]}
+    set_content:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items:
+          type: array
+          maxItems: 100
+          items:
+            type: object
+            additionalProperties: false
+            required: [kind, name, body]
+            properties:
+              kind: {$ref: '#/components/schemas/content_kind'}
+              name: {type: string}
+              body: {type: object, description: 'As the engine takes it. Of an alias: indices with its properties, or rollover'}
+        reason: {type: string, maxLength: 500}
+    content:
+      type: object
+      required: [items]
+      properties:
+        items:
+          type: array
+          items:
+            type: object
+            required: [kind, name, body, status]
+            properties:
+              kind: {$ref: '#/components/schemas/content_kind'}
+              name: {type: string}
+              body: {type: object, additionalProperties: true}
+              status: {type: string, enum: [applied, drifted, unknown]}
+              drift: {type: string}
+    document_search:
+      type: object
+      additionalProperties: false
+      properties:
+        indices: {type: string, description: 'Names or patterns, with commas between them; default: all'}
+        query: {type: string, maxLength: 4096, description: "In Lucene's syntax; all words must match"}
+        time_field: {type: string, description: 'Default: @timestamp. Empty: no order'}
+        from: {type: string, description: 'A time, or so long ago, such as 15m. Without it there is no range and no histogram'}
+        to: {type: string, description: 'Default: now'}
+        size: {type: integer, minimum: 0, maximum: 500, default: 100}
+        offset: {type: integer, minimum: 0, maximum: 10000}
+    found_documents:
+      type: object
+      required: [total, took_ms, is_partial, fields, items]
+      properties:
+        total: {type: integer}
+        took_ms: {type: integer}
+        is_partial: {type: boolean, description: Some shards did not answer in time}
+        failure: {type: string, description: Of the first shard that failed}
+        histogram:
+          type: object
+          required: [interval_s, buckets]
+          properties:
+            interval_s: {type: integer}
+            buckets: {type: array, items: {type: object, required: [at, count], properties: {at: {type: string, format: date-time}, count: {type: integer}}}}
+        fields:
+          type: array
+          description: Of the items, with their five most frequent values
+          items:
+            type: object
+            required: [name, documents, top]
+            properties:
+              name: {type: string}
+              documents: {type: integer}
+              top: {type: array, items: {type: object, required: [value, count], properties: {value: {type: string}, count: {type: integer}}}}
+        items:
+          type: array
+          items:
+            type: object
+            required: [index, id, fields]
+            properties:
+              index: {type: string}
+              id: {type: string}
+              time: {type: string, description: As the document has it}
+              fields: {type: object, additionalProperties: {type: string}, description: By their dotted names}
+    engine_request:
+      type: object
+      additionalProperties: false
+      required: [path]
+      properties:
+        method: {type: string, enum: [GET, POST]}
+        path: {type: string, maxLength: 2000}
+        body: {type: string}
+    engine_answer:
+      type: object
+      required: [status, body]
+      properties:
+        status: {type: integer}
+        body: {type: string}
+    query_group:
+      type: object
+      required: [user, path, shape, count, percent, mean_ms, max_ms, last_at]
+      properties:
+        user: {type: string, description: "Or the client's address"}
+        path: {type: string}
+        shape: {type: string, description: The body without its values}
+        count: {type: integer, description: In the sample}
+        percent: {type: integer}
+        mean_ms: {type: integer}
+        max_ms: {type: integer}
+        last_at: {type: string, format: date-time}
+    queries:
+      type: object
+      required: [sampled, slow_ms, frequent, slow]
+      properties:
+        sampled: {type: integer}
+        slow_ms: {type: integer, description: From which a search counts as slow}
+        frequent: {type: array, items: {$ref: '#/components/schemas/query_group'}}
+        slow: {type: array, items: {$ref: '#/components/schemas/query_group'}}
     policies:
       type: object
       additionalProperties: false
@@ -1352,6 +1530,8 @@ components:
         delete_snapshot: {$ref: '#/components/schemas/asked.DeleteSnapshot'}
         restore_snapshot: {$ref: '#/components/schemas/asked.RestoreSnapshot'}
         policies: {$ref: '#/components/schemas/set_policies'}
+        lifecycle: {$ref: '#/components/schemas/set_lifecycle'}
+        content: {$ref: '#/components/schemas/asked.SetContent'}
         proxies:
           description: 'Without passwords; set them with PUT /v1/clusters/CLUSTER/proxies'
           allOf: [{$ref: '#/components/schemas/asked.SetProxies'}]
@@ -1551,12 +1731,12 @@ components:
       additionalProperties: false
       required: [role]
       properties:
-        role: {type: string, enum: [viewer, operator, billing, admin]}
+        role: {type: string, enum: [viewer, operator, billing, admin, searcher]}
         tenant: {type: string, description: 'Default: the caller''s tenant; empty: all tenants'}
         description: {type: string, maxLength: 255}
         expires_at: {type: string, description: In 90 days when absent}
         service: {type: string, maxLength: 100, description: 'Name of the program that uses the token; not for personal tokens'}
-    role: {type: string, enum: [viewer, operator, billing, admin]}
+    role: {type: string, enum: [viewer, operator, billing, admin, searcher]}
     grant:
       type: object
       additionalProperties: false
@@ -1591,6 +1771,7 @@ components:
         tenant: {type: string, description: 'Of the grant in use; empty: all tenants'}
         role: {$ref: '#/components/schemas/role'}
         person: {$ref: '#/components/schemas/person'}
+        is_searcher: {type: boolean, description: The person has the role searcher in this tenant too}
         session: {type: integer, description: "Which of the person's sessions this is"}
         csrf_token: {type: string, description: Send it as X-CSRF-Token}
     person:

@@ -11,13 +11,18 @@ struct RoleName {
 };
 constexpr std::array kRoleNames{
     RoleName{model::TOKEN_ROLE_VIEWER, "viewer"}, RoleName{model::TOKEN_ROLE_OPERATOR, "operator"},
-    RoleName{model::TOKEN_ROLE_BILLING, "billing"}, RoleName{model::TOKEN_ROLE_ADMIN, "admin"}};
+    RoleName{model::TOKEN_ROLE_BILLING, "billing"}, RoleName{model::TOKEN_ROLE_ADMIN, "admin"},
+    RoleName{model::TOKEN_ROLE_SEARCHER, "searcher"}};
 
 }  // namespace
 
 bool allows(const Access& access, const command::Caller& caller) {
   if (access.open) return true;
-  return access.roles.contains(caller.role) && (!access.all_tenants || caller.tenant.empty());
+  const bool searches = caller.role == model::TOKEN_ROLE_SEARCHER || caller.is_searcher;
+  const bool has_role = access.roles.contains(caller.role) ||
+                        (searches && access.roles.contains(model::TOKEN_ROLE_SEARCHER)) ||
+                        (caller.role == model::TOKEN_ROLE_SEARCHER && access.roles.contains(model::TOKEN_ROLE_VIEWER));
+  return has_role && (!access.all_tenants || caller.tenant.empty());
 }
 
 bool may_see(const command::Caller& caller, std::string_view tenant) {

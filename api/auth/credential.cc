@@ -1,6 +1,7 @@
 #include "api/auth/credential.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "api/auth/access.h"
@@ -16,8 +17,9 @@ const model::Grant& grant_in_use(const model::Account& account, const std::strin
   const auto found = std::ranges::find(account.grants(), chosen, grant_text);
   if (found != account.grants().end()) return *found;
   return *std::ranges::max_element(account.grants(), {}, [](const model::Grant& grant) {
-    return std::pair(grant.role() == model::TOKEN_ROLE_BILLING ? 0 : static_cast<int>(grant.role()),
-                     grant.tenant().empty());
+    constexpr std::array kNarrowFirst{model::TOKEN_ROLE_BILLING, model::TOKEN_ROLE_VIEWER, model::TOKEN_ROLE_SEARCHER,
+                                      model::TOKEN_ROLE_OPERATOR, model::TOKEN_ROLE_ADMIN};
+    return std::pair(std::ranges::find(kNarrowFirst, grant.role()) - kNarrowFirst.begin(), grant.tenant().empty());
   });
 }
 
@@ -64,12 +66,16 @@ Result<command::Caller> authenticate(const loop::Front& front, const Credential&
   const auto session = std::ranges::find(person->sessions(), credential.hash, &state::Session::hash);
   if (session == person->sessions().end() || session->ends_at_us() <= to_us(now)) return session_has_ended();
   const model::Grant& grant = grant_in_use(person->account(), credential.grant);
+  const auto searches_there = [&](const model::Grant& other) {
+    return other.role() == model::TOKEN_ROLE_SEARCHER && (other.tenant().empty() || other.tenant() == grant.tenant());
+  };
   return command::Caller{.token_id = {},
                          .tenant = grant.tenant(),
                          .role = grant.role(),
                          .address = peer_address,
                          .person = credential.person,
-                         .session = session->seq()};
+                         .session = session->seq(),
+                         .is_searcher = std::ranges::any_of(person->account().grants(), searches_there)};
 }
 
 Result<void> check_still_valid(const loop::Front& front, const Credential& credential, const command::Caller& caller,

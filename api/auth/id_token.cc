@@ -94,10 +94,28 @@ Result<model::Account> account_of(const json::object& claims, const OidcSettings
   }
   account.set_display_name(std::string(string_at(claims, {"name"})));
   account.set_identity(settings.issuer + " " + std::string(string_at(claims, {"sub"})));
+  if (!claims.contains(settings.groups_claim) && object_at(claims, {"_claim_names"}).contains(settings.groups_claim)) {
+    return bad_token(
+        "only points to the groups, because there are too many: have the provider send the groups that are assigned "
+        "to the application, or map its roles");
+  }
+  // Anybody may claim an address that nobody has verified.
+  if (settings.groups_claim == "email" && text_at(claims, {"email_verified"}) == "false") return account;
   for (const GroupGrant& mapping : settings.groups) {
     if (claim_has(claims, settings.groups_claim, mapping.group)) *account.add_grants() = mapping.grant;
   }
   return account;
+}
+
+/// `groups` is no standard scope. Entra ID, Google and Keycloak reject a sign-in that asks for a scope which they do
+/// not list. Other providers may need it without listing it.
+std::string scopes_for(const OidcSettings& settings, const json::object& provider) {
+  if (!settings.scopes.empty()) return settings.scopes;
+  const bool is_strict = provider.contains("msgraph_host") || settings.issuer == "https://accounts.google.com" ||
+                         string_at(provider, {"authorization_endpoint"}).ends_with("/protocol/openid-connect/auth");
+  std::string scopes = "openid profile";
+  if (settings.name_claim == "email" || settings.groups_claim == "email") scopes += " email";
+  return !is_strict || claim_has(provider, "scopes_supported", "groups") ? scopes + " groups" : scopes;
 }
 
 }  // namespace esaas::api::auth

@@ -19,4 +19,7 @@ Result<boost::json::object> verify_id_token(const std::string& token, const boos
 /// With the grants of the person's groups.
 Result<model::Account> account_of(const boost::json::object& claims, const OidcSettings& settings);
 
+/// What a sign-in asks for, of the provider with this discovery document.
+std::string scopes_for(const OidcSettings& settings, const boost::json::object& provider);
+
 }  // namespace esaas::api::auth

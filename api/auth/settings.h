@@ -23,7 +23,7 @@ struct OidcSettings {
   std::string client_id;
   std::filesystem::path client_secret_file;  ///< empty: a public client
   std::filesystem::path ca_file;             ///< empty: the system's
-  std::string scopes = "openid profile groups";
+  std::string scopes;                        ///< empty: by scopes_for
   std::string name_claim = "preferred_username";
   std::string groups_claim = "groups";
   std::vector<GroupGrant> groups;

@@ -170,9 +170,10 @@ void add_limit(CLI::App& command, std::size_t& limit) {
 }
 
 int run(int argc, char** argv, const Programs& programs) {
-  // The helpers of the embedded Mesos parse their own arguments, and must not meet ours.
+  // The programs that run as or beside tasks parse their own arguments, and must not meet ours.
   const std::string first = argc > 1 ? argv[1] : "";
   if (first == "task-supervisor") return programs.task_supervisor(argc - 1, argv + 1);
+  if (first == "indexer" && argc == 3) return programs.indexer(argv[2]);
   if (first == "embedded-mesos") return programs.embedded_mesos({argv + 2, argv + argc});
 
   CLI::App app("Elasticsearch as a service, on Mesos");

@@ -7,11 +7,12 @@
 
 namespace esaas::api::cli {
 
-/// What the binary brings along besides the client: the server and the two hidden helpers of the embedded Mesos.
+/// What the binary brings along besides the client: the server, the indexer, and the helpers of the embedded Mesos.
 struct Programs {
   std::function<int(const std::string& config_file, bool check_only)> serve;
   std::function<int(const std::vector<std::string>& arguments)> embedded_mesos;
   std::function<int(int argc, char** argv)> task_supervisor;
+  std::function<int(const std::string& settings_file)> indexer = {};
   std::string version;
 };
 

@@ -20,6 +20,8 @@ void add_admin_commands(CLI::App& app, Session& session, Action& action);
 void add_person_commands(CLI::App& app, Session& session, Action& action);
 /// Below `esaas cluster`.
 void add_companion_commands(CLI::App& cluster, Session& session, Action& action);
+void add_contents_commands(CLI::App& cluster, Session& session, Action& action);
+void add_search_commands(CLI::App& cluster, Session& session, Action& action);
 void add_copy_commands(CLI::App& cluster, Session& session, Action& action);
 void add_security_commands(CLI::App& cluster, Session& session, Action& action);
 void add_keeping_commands(CLI::App& cluster, Session& session, Action& action);

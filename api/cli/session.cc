@@ -102,12 +102,13 @@ void Session::print_data(const json::value& value) const {
   std::cout << (output == "yaml" ? to_yaml(value) : json::serialize(value) + "\n");
 }
 
+Time wall_clock() { return std::chrono::floor<Duration>(std::chrono::system_clock::now()); }
+
 std::optional<Terminal> Session::terminal() const {
   if (json || (!output.empty() && output != "table") || ::isatty(STDOUT_FILENO) == 0) return std::nullopt;
   ::winsize size{};
   const bool is_known = ::ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0;
-  return Terminal{is_known ? size.ws_col : 80U, std::chrono::floor<Duration>(std::chrono::system_clock::now()),
-                  wants_colours()};
+  return Terminal{is_known ? size.ws_col : 80U, wall_clock(), wants_colours()};
 }
 
 std::string Session::prose(std::string_view lines) const {

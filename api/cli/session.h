@@ -16,6 +16,7 @@
 #include "api/cli/output.h"
 #include "api/cli/terminal_table.h"
 #include "core/base/result.h"
+#include "core/base/time.h"
 
 namespace esaas::api::cli {
 
@@ -60,6 +61,8 @@ struct Session {
   /// GET of an object, printed as "name: value" lines of these columns, or as JSON.
   int print_object(const std::string& target, const std::vector<Column>& columns, const Tables& tables = {}) const;
 };
+
+Time wall_clock();
 
 /// "/v1/audit" and {"user", "x"}, {"text", ""} become "/v1/audit?user=x": empty values are left out.
 std::string with_query(std::string path, const std::vector<std::pair<std::string, std::string>>& parameters);

@@ -146,6 +146,16 @@ void check_built_in(TableReader& reader, const toml::table& table, const model::
   }
 }
 
+/// The agents of the embedded Mesos are this machine, where this program need not be installed.
+std::vector<model::CompanionKind> built_in_kinds_for(const MesosConfig& mesos) {
+  std::vector<model::CompanionKind> kinds = companion::built_in_kinds();
+  std::error_code unknown;
+  const std::filesystem::path own = std::filesystem::read_symlink("/proc/self/exe", unknown);
+  if (mesos.embedded && !unknown)
+    std::ranges::find(kinds, companion::kIndexerKind, &model::CompanionKind::name)->source.program = own.string();
+  return kinds;
+}
+
 }  // namespace
 
 void read_companions(TableReader& top, const std::filesystem::path& directory, Config& config,
@@ -155,7 +165,7 @@ void read_companions(TableReader& top, const std::filesystem::path& directory, C
                                       [&](TableReader& reader, const toml::table&, model::KafkaCluster& kafka) {
                                         read_kafka(reader, directory, kafka);
                                       });
-  const model::CompanionCatalogue built_in{.kinds = companion::built_in_kinds()};
+  const model::CompanionCatalogue built_in{.kinds = built_in_kinds_for(config.mesos)};
   const auto read_kind = [&](TableReader& reader, const toml::table& table, model::CompanionKind& kind) {
     if (kind.name == model::kHaproxyKind || kind.name == model::kKibanaKind) {
       reader.mistake("name", "is reserved: use [haproxy] or [[kibana]]");

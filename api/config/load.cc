@@ -316,20 +316,25 @@ void read_artifacts(const toml::array* array, const std::string& product, Config
   }
 }
 
-void read_kibanas(const toml::array* array, Config& config, Reading& reading) {
+/// `table` is "kibana" or "dashboards".
+void read_kibanas(const toml::array* array, const std::string& table, Config& config, Reading& reading) {
   if (array == nullptr) return;
+  const char* engine = table == "kibana" ? "elasticsearch" : "opensearch";
   std::set<std::string> versions;
   std::set<std::string> defaults;
   for (const auto& node : *array) {
-    TableReader reader(node.as_table(), "kibana.", reading.mistakes);
+    TableReader reader(node.as_table(), table + ".", reading.mistakes);
     KibanaConfig kibana;
     reader.text("version", kibana.version);
     reader.text("uri", kibana.uri);
     reader.text("sha256", kibana.sha256);
     reader.text("directory", kibana.directory);
     reader.text("node", kibana.node);
-    reader.text("elasticsearch", kibana.elasticsearch);
+    reader.text(engine, kibana.elasticsearch);
     reader.done();
+    for (std::string* version : {&kibana.version, &kibana.elasticsearch}) {
+      if (table != "kibana" && !version->empty()) version->insert(0, "opensearch ");
+    }
     if (kibana.version.empty()) reader.mistake("version", "is missing: set a version such as \"5.1.1\"");
     if (kibana.uri.empty()) reader.mistake("uri", "is missing: set the URI from which agents fetch the archive");
     check_sha256(reader, kibana.sha256);
@@ -337,11 +342,10 @@ void read_kibanas(const toml::array* array, Config& config, Reading& reading) {
       reader.mistake("version", "is listed twice");
     }
     if (!kibana.elasticsearch.empty() && !model::kibana_works_with(kibana.version, kibana.elasticsearch)) {
-      reader.mistake("elasticsearch",
-                     "is " + kibana.elasticsearch + ", which Kibana " + kibana.version + " does not work with");
+      reader.mistake(engine, "is " + kibana.elasticsearch + ", which Kibana " + kibana.version + " does not work with");
     }
     if (!kibana.elasticsearch.empty() && !defaults.insert(kibana.elasticsearch).second) {
-      reader.mistake("elasticsearch", "already has another Kibana");
+      reader.mistake(engine, "already has another Kibana");
     }
     config.kibanas.push_back(std::move(kibana));
   }
@@ -433,7 +437,7 @@ Config read_all(const toml::table& table, Reading& reading) {
   haproxy.text("image", config.haproxy_image);
   check_image(haproxy, config.haproxy_image);
   haproxy.done();
-  read_kibanas(reader.tables("kibana"), config, reading);
+  for (const char* program : {"kibana", "dashboards"}) read_kibanas(reader.tables(program), program, config, reading);
   read_companions(reader, reading.directory, config, reading.mistakes);
   config.isolation = read_isolation(reader.table("isolation"), reading.mistakes);
   read_log(reader.table("log"), config.log, reading);

@@ -27,7 +27,7 @@ auth::GroupGrant read_group(const toml::table* table, std::vector<Mistake>& mist
   if (tenant != "*") mapping.grant.set_tenant(tenant);
   mapping.grant.set_role(auth::parse_role(role).value_or(model::TOKEN_ROLE_UNSPECIFIED));
   if (mapping.grant.role() == model::TOKEN_ROLE_UNSPECIFIED)
-    reader.mistake("role", "must be viewer, operator, billing or admin");
+    reader.mistake("role", "must be viewer, searcher, operator, billing or admin");
   reader.done();
   return mapping;
 }
@@ -49,7 +49,7 @@ auth::OidcSettings read_oidc(const toml::table* table, const std::filesystem::pa
   }
   reader.path("ca_file", oidc.ca_file, directory);
   reader.text("scopes", oidc.scopes);
-  if (!oidc.scopes.contains("openid")) reader.mistake("scopes", "must include openid");
+  if (!oidc.scopes.empty() && !oidc.scopes.contains("openid")) reader.mistake("scopes", "must include openid");
   reader.text("name_claim", oidc.name_claim);
   reader.text("groups_claim", oidc.groups_claim);
   if (const toml::array* groups = reader.tables("group")) {

@@ -7,7 +7,7 @@ from typing import Any
 import yaml  # type: ignore[import]
 
 Schema = dict[str, Any]
-ROLES = {"V": "VIEWER", "O": "OPERATOR", "B": "BILLING", "A": "ADMIN"}
+ROLES = {"V": "VIEWER", "O": "OPERATOR", "B": "BILLING", "A": "ADMIN", "S": "SEARCHER"}
 STANDBY = {"copy": "kCopy", "leader": "kLeader", "own": "kOwn"}
 # They say how the server works, which is no part of the contract.
 INTERNAL = ("x-handler", "x-change", "x-sync", "x-standby")
@@ -61,7 +61,7 @@ def access_of(operation: Schema) -> str:
     if letters == "open":
         return "{.open = true, .roles = {}}"
     if not set(letters.upper()) <= set(ROLES) or not (letters.isupper() or letters.islower()):
-        raise SystemExit(f"{operation['operationId']}: x-roles is open, or letters of VOBA in one case, not {letters}")
+        raise SystemExit(f"{operation['operationId']}: x-roles is open, or letters of VOBAS in one case, not {letters}")
     roles = ", ".join(f"model::TOKEN_ROLE_{ROLES[one]}" for one in letters.upper())
     return f"{{.roles = {{{roles}}}, .all_tenants = {str(letters.islower()).lower()}}}"
 

@@ -13,6 +13,7 @@
 #include "core/model/request.h"
 #include "core/model/rule_names.h"
 #include "reconcilers/preview/consequences.h"
+#include "reconcilers/preview/contents_outlook.h"
 #include "reconcilers/preview/data_moved.h"
 #include "reconcilers/preview/outlook.h"
 
@@ -55,6 +56,16 @@ asio::awaitable<json::object> fit_of(const Call& call, std::shared_ptr<const sta
     after = std::make_shared<state::Cluster>(reconcile::with_size_of(request, *after));
   }
   co_return co_await preview_fit(call, std::move(before), std::move(after), is_single);
+}
+
+asio::awaitable<std::vector<std::string>> look_at_contents(const Call& call, const state::Cluster& cluster,
+                                                           const model::Request& request) {
+  reconcile::Questions questions = reconcile::questions_about(cluster, request);
+  std::string name = cluster.name();
+  const auto seen = co_await look_at(call, std::move(name), std::move(questions));
+  if (seen) co_return reconcile::consequences_for_contents(cluster, request, *seen, call.foundation.now());
+  co_return std::vector<std::string>(1,
+                                     "It is not known what would change in the engine: " + seen.error().detail + ".");
 }
 
 json::object data_json(const reconcile::DataMoved& moved) {
@@ -109,6 +120,8 @@ asio::awaitable<Result<json::object>> preview_operation(const Call& call, loop::
   auto object = to_json(*previewed);
   ESAAS_CO_CHECK(add_figures(call, before.get(), *previewed, request, object));
   auto told = reconcile::consequences(before.get(), request, seen ? &*seen : nullptr);
+  if (before != nullptr && (request.has_lifecycle() || request.has_content()))
+    told = co_await look_at_contents(call, *before, request);
   bool is_single = false;
   if (before != nullptr) {
     const auto stores = co_await look_at_stores(call, name, request);

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "api/http/exchange.h"
+#include "api/routes/data/recent_reads.h"
 #include "core/base/result.h"
 
 namespace esaas::api {
@@ -19,6 +20,8 @@ struct Shares {
   loop::FairShares observations{64};
   loop::FairShares task_logs{32};
   loop::FairShares inspections{64};
+  loop::FairShares searches{32};
+  RecentReads audited_reads;
   /// Half of all, so that exports and programs find room. A console without one polls.
   loop::FairShares console_streams;
 };

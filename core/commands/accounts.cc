@@ -36,7 +36,7 @@ Result<model::Account> checked_account(const state::FleetState& state, model::Ac
   std::set<std::pair<std::string, model::TokenRole>> grants;
   for (const model::Grant& grant : account.grants()) {
     if (grant.role() == model::TOKEN_ROLE_UNSPECIFIED) {
-      return refuse("grants", "each grant needs a role: viewer, operator, billing or admin", "required");
+      return refuse("grants", "each grant needs a role: viewer, searcher, operator, billing or admin", "required");
     }
     if (!caller.tenant.empty() && grant.tenant() != caller.tenant) {
       return fail(ErrorCode::kPermissionDenied, "grants: you can grant roles in tenant " + caller.tenant + " only",

@@ -53,6 +53,7 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
 Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::InstallKibana& request);
 Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::RemoveKibana& request);
 Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::SetReplicas& request);
+Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::RestoreSnapshot& request);
 Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::SetPolicies& request);
 
 /// One that only asks something of Elasticsearch: the reconciler of requests does the rest.

@@ -19,18 +19,15 @@ model::Resources small(std::uint32_t cpus_milli, std::uint32_t mem_mib, std::uin
   return resources;
 }
 
-model::ProxyAccess sorted(model::ProxyAccess access) {
+/// What the request leaves out stays.
+model::ProxyAccess access_after(const model::ProxyAccess& before, const model::SetProxies& request) {
+  model::ProxyAccess access = request.has_access() ? request.access() : before;
+  if (request.has_limits() || !access.has_limits())
+    *access.mutable_limits() = request.has_limits() ? request.limits() : before.limits();
   std::ranges::sort(*access.mutable_users(), {}, [](const model::ProxyUser& user) { return user.name(); });
+  std::ranges::sort(*access.mutable_limits()->mutable_users(), {}, [](const auto& limit) { return limit.user(); });
+  if (access.limits().users().empty()) access.clear_limits();
   return access;
-}
-
-bool is_same_access(const model::ProxyAccess& left, const model::ProxyAccess& right) {
-  const auto same_user = [](const model::ProxyUser& one, const model::ProxyUser& other) {
-    return one.name() == other.name() && one.secret_id() == other.secret_id() &&
-           one.secret_version() == other.secret_version();
-  };
-  return std::ranges::equal(left.users(), right.users(), same_user) &&
-         std::ranges::equal(left.allowed(), right.allowed());
 }
 
 /// The group of that name, null when there is none. An old cluster may have given the name to nodes of Elasticsearch.
@@ -95,9 +92,9 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
     }
     if (before->count() != after.count()) events.push_back(scaled(after.name(), before->count(), after.count()));
   }
-  if (request.has_access()) {
-    const model::ProxyAccess access = sorted(request.access());
-    if (!is_same_access(access, cluster.spec().access())) {
+  if (request.has_access() || request.has_limits()) {
+    const model::ProxyAccess access = access_after(cluster.spec().access(), request);
+    if (access.SerializeAsString() != cluster.spec().access().SerializeAsString()) {
       event::Event event;
       auto& payload = *event.mutable_proxy_access_changed();
       *payload.mutable_before() = cluster.spec().access();

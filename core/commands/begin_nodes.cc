@@ -91,6 +91,7 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
     ESAAS_CHECK(in_range(request.count(), 1, kInstancesMax, "count"));
   } else {
     ESAAS_CHECK(elasticsearch_group_of(cluster, request.group()));
+    ESAAS_CHECK(validate_count(group, request.count()));
   }
   if (group->count() == request.count()) {
     return refuse("count", "group " + group->name() + " has " + std::to_string(group->count()) + " nodes already",

@@ -3,6 +3,7 @@
 #include "core/commands/begin.h"
 #include "core/commands/checks.h"
 #include "core/events/event.pb.h"
+#include "core/model/capabilities.h"
 
 namespace esaas::command {
 
@@ -17,6 +18,16 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
     ESAAS_CHECK(validate_confirm(request.confirm(), cluster.name(),
                                  "without a replica the loss of one node loses the data that it holds"));
   }
+  return begin_asking(cluster, id);
+}
+
+/// Before 7 the global state has the quorum of the cluster that took the snapshot.
+Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::RestoreSnapshot& request) {
+  const std::string& version = cluster.spec().version();
+  if (request.global_state() && !can::kKeepVotes.contains(version))
+    return refuse("global_state", "needs Elasticsearch 7 or later, or OpenSearch", "engine_restores_state");
+  if (request.has_features() && !can::kFeatureStates.contains(version))
+    return refuse("features", "needs Elasticsearch 7.12 or later", "engine_restores_state");
   return begin_asking(cluster, id);
 }
 

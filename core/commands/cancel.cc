@@ -6,6 +6,7 @@
 #include "core/commands/begin.h"
 #include "core/commands/checks.h"
 #include "core/commands/companions.h"
+#include "core/commands/contents.h"
 #include "core/commands/corrections.h"
 #include "core/commands/operation_holds.h"
 #include "core/commands/second_chance.h"
@@ -237,6 +238,7 @@ std::string told(const event::Event& event) {
     case event::Event::kPluginsChanged: return "The plugins are as they were before.";
     case event::Event::kProxyAccessChanged: return "Access through the proxies is as it was before.";
     case event::Event::kSecurityChanged: return "Security is as it was before.";
+    case event::Event::kLifecycleChanged:
     case event::Event::kPoliciesChanged: return "The policies are as they were before.";
     case event::Event::kClusterVersionChanged:
       return "The version is " + event.cluster_version_changed().after() + " again.";
@@ -358,6 +360,10 @@ Result<Events> cancel(const state::FleetState& state, const state::Operation& op
   }
   if (request.has_policies()) {
     return taken_back(state, operation, *cluster, context, policies_back(*cluster, operation.spec_before()));
+  }
+  if (request.has_lifecycle()) {
+    return taken_back(state, operation, *cluster, context,
+                      {lifecycle_changed(*cluster, operation.spec_before().lifecycle().rules())});
   }
   if (model::runs_alongside(request)) return cancel_beside(operation, *cluster, context);
   ESAAS_CHECK(check_no_master_joins(operation, *cluster, context.now));

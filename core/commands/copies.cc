@@ -93,7 +93,7 @@ Result<void> check_follower(const state::Cluster& cluster, const model::Request&
     return unfit(fmt::format("{0} is released and only an address of {1}: change {1} instead", cluster.name(), source));
   }
   if (request.has_copy() || request.has_security()) return unfit(follows + ": switch to it or release it first");
-  if (request.has_set_user() || request.has_remove_user() || request.has_restore_snapshot()) {
+  if (request.has_set_user() || request.has_remove_user() || request.has_restore_snapshot() || request.has_content()) {
     return unfit(follows + " and takes its users and indices from there");
   }
   // Nothing is copied to a former source before its rescue, which may need the volume.

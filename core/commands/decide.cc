@@ -11,6 +11,7 @@
 #include "core/commands/billing_terms.h"
 #include "core/commands/books.h"
 #include "core/commands/checks.h"
+#include "core/commands/contents.h"
 #include "core/commands/decide_operation.h"
 #include "core/commands/second_chance.h"
 #include "core/commands/set_aside.h"
@@ -69,7 +70,8 @@ Result<Events> decide(const state::FleetState& state, const CreateTenant& comman
 
 Result<void> check_issue(const state::FleetState& state, const IssueToken& command, const Context& context) {
   if (command.role == model::TOKEN_ROLE_UNSPECIFIED) {
-    return fail(ErrorCode::kInvalidArgument, "role: must be viewer, operator, billing or admin", "role", "required");
+    return fail(ErrorCode::kInvalidArgument, "role: must be viewer, searcher, operator, billing or admin", "role",
+                "required");
   }
   if (command.expires_at <= context.now) {
     return fail(ErrorCode::kInvalidArgument, "expires_at: is in the past", "expires_at", "in_the_future");

@@ -37,6 +37,7 @@ struct Caller {
   std::string url = {};
   std::string person = {};    ///< empty for a service
   std::uint64_t session = 0;  ///< 0 with a token
+  bool is_searcher = false;   ///< a person who has that role in the tenant too
 
   /// The name under which the log records the caller's actions.
   [[nodiscard]] const std::string& actor() const { return person.empty() ? token_id : person; }
@@ -303,13 +304,20 @@ struct ReinstateCluster {
   std::string cluster;
 };
 
+/// The caller is about to read documents.
+struct NoteDocumentsRead {
+  std::string cluster;
+  std::string indices;
+  std::string endpoint;
+};
+
 using Command =
     std::variant<SubmitOperation, ControlOperation, CreateTenant, SetTenantQuota, SetTenantPolicies, PublishPriceList,
                  CloseInvoice, SetBudget, IssueToken, RevokeToken, NoteTokenUse, NoteRefusal, BeginBackup, NoteBackup,
                  AlertBudget, ConfigureSink, RemoveSink, ReportSink, TakeOverInstallation, DeleteTenant, EvacuateAgent,
                  ReturnAgent, DeclareLost, SetBillingTerms, NameSeller, MakeBooking, CreateAccount, ChangeAccount,
                  RemoveAccount, SignIn, SignOut, ReportAlert, SilenceAlert, SetAutoscaling, DecideScaling,
-                 NotePlanDifference, SetTenantRetention, ReinstateCluster>;
+                 NotePlanDifference, SetTenantRetention, ReinstateCluster, NoteDocumentsRead>;
 
 /// By version of Kibana: the version of Elasticsearch that it is the default for, empty for none.
 using Kibanas = std::map<std::string, std::string, std::less<>>;

@@ -104,6 +104,8 @@ Result<void> check_existing(const state::Cluster& cluster, const SubmitOperation
     return fail(ErrorCode::kInvalidArgument, "confirm: repeat the cluster's name to delete it with all its data",
                 "confirm", "confirm_names_the_cluster");
   }
+  if (const model::ScaleNodeGroup& scale = command.request.scale(); command.request.has_scale())
+    ESAAS_CHECK(validate_count(state::find_group(cluster.spec(), scale.group()), scale.count()));
   if (command.request.has_proxies()) {
     ESAAS_CHECK(check_secrets(command.request.proxies().access(), cluster.name(), "access"));
   }
@@ -216,7 +218,8 @@ Result<Events> decide(const state::FleetState& state, const SubmitOperation& com
     ESAAS_TRY(settled.request, settle_keeping(state, *cluster, command.request, context));
     return decide_settled(state, settled, context);
   }
-  if (!command.request.has_create() && !command.request.has_upgrade()) return decide_settled(state, command, context);
+  if (!command.request.has_create() && !command.request.has_upgrade() && !command.request.has_install_kibana())
+    return decide_settled(state, command, context);
   SubmitOperation settled = command;
   settle_engine(state.head, settled.request, context);
   return decide_settled(state, settled, context);

@@ -27,9 +27,6 @@ Result<void> check_has_security(const std::string& version, std::string_view fie
 Result<void> check_tiers(const model::ClusterSpec& spec) {
   const auto& groups = spec.node_groups();
   if (std::ranges::all_of(groups, &std::string_view::empty, state::tier_of)) return {};
-  if (!can::kDataTiers.contains(spec.version())) {
-    return refuse("spec.node_groups", "data tiers need Elasticsearch 8 or later, or OpenSearch", "engine_has_tiers");
-  }
   const auto takes_new_indices = [](const model::NodeGroup& group) {
     return state::holds_data(group) && (state::tier_of(group).empty() || state::tier_of(group) == "hot");
   };
@@ -41,6 +38,8 @@ Result<void> check_tiers(const model::ClusterSpec& spec) {
 
 void settle_engine(const state::Fleet& head, model::Request& request, const Context& context) {
   if (request.has_upgrade()) request.mutable_upgrade()->set_version(model::engine_name(request.upgrade().version()));
+  if (request.has_install_kibana())
+    request.mutable_install_kibana()->set_version(model::engine_name(request.install_kibana().version()));
   if (!request.create().has_spec()) return;
   model::ClusterSpec& spec = *request.mutable_create()->mutable_spec();
   spec.set_version(model::engine_name(spec.version()));

@@ -10,6 +10,7 @@
 #include "core/commands/checks.h"
 #include "core/commands/cluster_security.h"
 #include "core/commands/companions.h"
+#include "core/commands/contents.h"
 #include "core/commands/copies.h"
 #include "core/commands/second_chance.h"
 #include "core/commands/validate.h"
@@ -137,6 +138,8 @@ std::optional<Kind> find_kind(const Request& request) {
     case Request::kSetCompanion: return Kind{valid<&Request::set_companion>, begun<&Request::set_companion>};
     case Request::kRemoveCompanion: return Kind{valid<&Request::remove_companion>, begun<&Request::remove_companion>};
     case Request::kPolicies: return Kind{valid<&Request::policies>, begun<&Request::policies>};
+    case Request::kLifecycle: return Kind{valid<&Request::lifecycle>, begun<&Request::lifecycle>};
+    case Request::kContent: return Kind{valid<&Request::content>, begun<&Request::content>};
     case Request::kSettings: return Kind{valid<&Request::settings>, asking};
     case Request::kReplicas: return Kind{valid<&Request::replicas>, begun<&Request::replicas>};
     case Request::kIndexSettings: return Kind{valid_index_settings, asking, {}, index_settings};
@@ -147,7 +150,8 @@ std::optional<Kind> find_kind(const Request& request) {
     case Request::kTakeSnapshot: return Kind{valid<&Request::take_snapshot>, asking, "delete the snapshot instead"};
     case Request::kDeleteSnapshot: return Kind{valid<&Request::delete_snapshot>, asking, kGone};
     case Request::kRestoreSnapshot:
-      return Kind{valid<&Request::restore_snapshot>, asking, "delete or close the indices that were restored"};
+      return Kind{valid<&Request::restore_snapshot>, begun<&Request::restore_snapshot>,
+                  "delete or close the indices that were restored"};
     case Request::kSecurity:
       return Kind{valid<&Request::security>, begun<&Request::security>, "turn security on or off again instead"};
     case Request::kSetUser: return Kind{valid<&Request::set_user>, asking, "set or remove the user instead"};

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "core/commands/checks.h"
+#include "core/commands/contents.h"
 #include "core/commands/validate_group.h"
 #include "core/commands/validate_settings.h"
 #include "core/state/fleet_state.h"
@@ -60,13 +61,23 @@ Result<void> validate(const model::CreateCluster& request) {
   ESAAS_CHECK(validate_plugins(spec.plugins(), "spec.plugins"));
   ESAAS_CHECK(validate_access(spec.access(), "spec.access"));
   ESAAS_CHECK(validate_policies(spec.policies(), "spec.policies"));
+  ESAAS_CHECK(validate_rules(spec.lifecycle().rules(), "spec.lifecycle.rules"));
+  if (spec.has_content())
+    return refuse("spec.content", "is declared by a request of its own, once the cluster exists", "declared_later");
   ESAAS_CHECK(validate_labels(request.labels()));
   return validate_shape(spec, "spec.node_groups");
 }
 
+Result<void> validate_count(const model::NodeGroup* group, std::uint32_t count) {
+  const std::string_view tier = group == nullptr ? "" : state::tier_of(*group);
+  const bool is_dispensable = (tier == "warm" || tier == "cold") && !state::is_master_eligible(*group);
+  return in_range(count, is_dispensable ? 0 : 1, kNodesPerClusterMax, "count");
+}
+
 Result<void> validate(const model::ScaleNodeGroup& request) {
   ESAAS_CHECK(validate_name(request.group(), "group", 20));
-  return in_range(request.count(), 1, kNodesPerClusterMax, "count");
+  // Whether the group may be left without nodes depends on its roles.
+  return request.count() == 0 ? Result<void>() : in_range(request.count(), 1, kNodesPerClusterMax, "count");
 }
 
 Result<void> validate(const model::ResizeNodeGroup& request) {

@@ -48,6 +48,8 @@ Result<void> validate_name(std::string_view name, std::string_view field, std::s
 
 Result<void> validate(const model::CreateCluster& request);
 Result<void> validate(const model::ScaleNodeGroup& request);
+/// Only a warm or cold tier may be left without nodes. `group` may be null.
+Result<void> validate_count(const model::NodeGroup* group, std::uint32_t count);
 Result<void> validate(const model::ResizeNodeGroup& request);
 Result<void> validate(const model::LabelCluster& request);
 Result<void> validate(const model::RestartCluster& request);
@@ -78,6 +80,8 @@ Result<void> check_plugins_fit(const Plugins& plugins, const std::string& versio
 /// Users by unique names with a secret each, networks in CIDR notation.
 Result<void> validate_access(const model::ProxyAccess& access, const std::string& field);
 Result<void> validate_policies(const model::Policies& policies, const std::string& field);
+/// A name or a pattern, as Elasticsearch allows them in a path: no separator, nothing that a path or a shell reads.
+Result<void> validate_index(const std::string& name, const std::string& field);
 /// At least one name or pattern.
 Result<void> validate_index_names(const google::protobuf::RepeatedPtrField<std::string>& names);
 Result<void> validate_repository_name(const std::string& name, const std::string& field);

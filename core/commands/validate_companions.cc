@@ -6,7 +6,7 @@
 #include "core/commands/checks.h"
 #include "core/commands/validate.h"
 #include "core/commands/validate_group.h"
-#include "core/model/version.h"
+#include "core/model/engine.h"
 
 namespace esaas::command {
 namespace {
@@ -14,6 +14,25 @@ namespace {
 Result<void> validate_user(const model::ProxyUser& user, const std::string& field) {
   ESAAS_CHECK(validate_word(user.name(), field + ".name", "._@-", 64));
   ESAAS_CHECK(validate_word(user.secret_id(), field + ".secret_id", "._/-", 128));
+  return {};
+}
+
+Result<void> validate_limits(const model::ProxyLimits& limits, const std::string& field) {
+  constexpr std::uint64_t kLimitMax = 1'000'000;
+  if (limits.users_size() > kProxyUsersMax) {
+    return refuse(field + ".users", "has too many entries; the maximum is " + std::to_string(kProxyUsersMax),
+                  "users_max");
+  }
+  std::set<std::string_view> seen;
+  for (int i = 0; i < limits.users_size(); ++i) {
+    const model::UserLimit& limit = limits.users(i);
+    const std::string one = field + ".users[" + std::to_string(i) + "]";
+    if (!limit.user().empty()) ESAAS_CHECK(validate_word(limit.user(), one + ".user", "._@-:", 64));
+    if (!seen.insert(limit.user()).second)
+      return refuse(one + ".user", "\"" + limit.user() + "\" is given twice", "unique");
+    ESAAS_CHECK(in_range(limit.requests_per_s(), 0, kLimitMax, one + ".requests_per_s"));
+    ESAAS_CHECK(in_range(limit.concurrent(), 0, kLimitMax, one + ".concurrent"));
+  }
   return {};
 }
 
@@ -41,18 +60,19 @@ Result<void> validate_access(const model::ProxyAccess& access, const std::string
     return refuse(field + ".allowed[" + std::to_string(i) + "]",
                   "\"" + access.allowed(i) + "\" must be a network in CIDR notation, such as 10.0.0.0/8", "cidr");
   }
-  return {};
+  return validate_limits(access.limits(), field + ".limits");
 }
 
 Result<void> validate(const model::SetProxies& request) {
   ESAAS_CHECK(in_range(request.count(), 0, kCompanionsMax, "count"));
   ESAAS_CHECK(validate_resources(request.resources(), "resources", true));
   ESAAS_CHECK(validate_access(request.access(), "access"));
+  ESAAS_CHECK(validate_limits(request.limits(), "limits"));
   return validate_constraints(request.constraints(), "constraints");
 }
 
 Result<void> validate(const model::InstallKibana& request) {
-  if (!request.version().empty() && !model::parse_version(request.version())) {
+  if (!request.version().empty() && !model::parse_engine(request.version())) {
     return refuse("version", "\"" + request.version() + "\" must be a version, such as 5.1.1", "version");
   }
   return validate_resources(request.resources(), "resources", true);

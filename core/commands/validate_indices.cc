@@ -13,22 +13,6 @@ constexpr std::size_t kLocationLengthMax = 1000;
 
 using Names = google::protobuf::RepeatedPtrField<std::string>;
 
-/// A name or a pattern, as Elasticsearch allows them in a path: no separator, nothing that a path or a shell reads.
-Result<void> validate_index(const std::string& name, const std::string& field) {
-  if (name.empty()) return refuse(field, "is empty", "required");
-  if (name.size() > kIndexLengthMax) return refuse(field, "has more than 255 characters", "length");
-  if (name == "." || name == ".." || name.front() == '-' || name.front() == '+') {
-    return refuse(field, "\"" + name + "\" is not a valid index name", "index_name");
-  }
-  constexpr std::string_view kNever = " \"\\/,|<>?#:%&{}";
-  const auto is_bad = [kNever](char c) {
-    return is_upper(c) || static_cast<unsigned char>(c) < 0x20 || c == 0x7f || kNever.find(c) != std::string_view::npos;
-  };
-  if (std::ranges::none_of(name, is_bad)) return {};
-  return refuse(field, "\"" + name + "\": index names are lower case, without spaces, commas, slashes and the like",
-                "index_name");
-}
-
 Result<void> validate_indices(const Names& names) {
   if (names.size() > kIndicesMax) {
     return refuse("indices", "has too many entries; the maximum is " + std::to_string(kIndicesMax), "indices_max");
@@ -72,6 +56,21 @@ Result<void> validate_location(const std::string& location) {
 
 }  // namespace
 
+Result<void> validate_index(const std::string& name, const std::string& field) {
+  if (name.empty()) return refuse(field, "is empty", "required");
+  if (name.size() > kIndexLengthMax) return refuse(field, "has more than 255 characters", "length");
+  if (name == "." || name == ".." || name.front() == '-' || name.front() == '+') {
+    return refuse(field, "\"" + name + "\" is not a valid index name", "index_name");
+  }
+  constexpr std::string_view kNever = " \"\\/,|<>?#:%&{}";
+  const auto is_bad = [kNever](char c) {
+    return is_upper(c) || static_cast<unsigned char>(c) < 0x20 || c == 0x7f || kNever.find(c) != std::string_view::npos;
+  };
+  if (std::ranges::none_of(name, is_bad)) return {};
+  return refuse(field, "\"" + name + "\": index names are lower case, without spaces, commas, slashes and the like",
+                "index_name");
+}
+
 Result<void> validate_index_names(const google::protobuf::RepeatedPtrField<std::string>& names) {
   if (names.empty()) return refuse("indices", "is empty: name the indices, or patterns of names", "required");
   return validate_indices(names);
@@ -112,6 +111,9 @@ Result<void> validate(const model::DeleteSnapshot& request) {
 }
 
 Result<void> validate(const model::RestoreSnapshot& request) {
+  if (request.has_features()) ESAAS_CHECK(validate_word(request.features(), "features", "_,", 500));
+  if (request.features().contains("security"))
+    return refuse("features", "must not include security, which would replace the cluster's users", "keeps_users");
   ESAAS_CHECK(validate_repository_name(request.repository(), "repository"));
   ESAAS_CHECK(validate_snapshot_name(request.snapshot(), "snapshot"));
   return validate_indices(request.indices());

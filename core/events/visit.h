@@ -163,6 +163,10 @@ void visit(const Event& event, Visitor&& visitor) {
     case Event::kClusterKeysReplaced: return std::forward<Visitor>(visitor)(event.cluster_keys_replaced());
     case Event::kWriteBlocksLeft: return std::forward<Visitor>(visitor)(event.write_blocks_left());
     case Event::kNodeResized: return std::forward<Visitor>(visitor)(event.node_resized());
+    case Event::kLifecycleChanged: return std::forward<Visitor>(visitor)(event.lifecycle_changed());
+    case Event::kIndicesSpared: return std::forward<Visitor>(visitor)(event.indices_spared());
+    case Event::kContentChanged: return std::forward<Visitor>(visitor)(event.content_changed());
+    case Event::kDocumentsRead: return std::forward<Visitor>(visitor)(event.documents_read());
     case Event::PAYLOAD_NOT_SET: return;
   }
 }

@@ -5,6 +5,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
+#include "core/state/contents.h"
 #include "core/state/following.h"
 #include "core/state/kept.h"
 #include "core/state/node_facts.h"
@@ -38,8 +39,9 @@ std::optional<Act> act_of_request(const event::ElasticsearchRequestIntended& req
   if (request.path().starts_with("/_cluster/reroute")) return if_so(!request.body().empty(), Act::kEmptyShard);
   if (request.method() != "DELETE") return std::nullopt;
   if (request.path().starts_with("/_snapshot")) return Act::kDeleteSnapshot;
-  // Users, roles and templates can be made again. Whatever else is deleted counts as an index.
-  for (const std::string_view harmless : {"/_security/", "/_plugins/_security/", "/_template/"}) {
+  // Users, roles, templates and pipelines can be made again. Whatever else is deleted counts as an index.
+  for (const std::string_view harmless : {"/_security/", "/_plugins/_security/", "/_template/", "/_index_template/",
+                                          "/_component_template/", "/_ingest/pipeline/"}) {
     if (request.path().starts_with(harmless)) return std::nullopt;
   }
   return Act::kDeleteIndex;
@@ -116,6 +118,15 @@ bool shows_decision(const state::Cluster* cluster, const Event& event) {
   return (kept != nullptr && kept->purge_seq() == seq) || (node != nullptr && node->release_seq() == seq);
 }
 
+/// The request names one index that is not kept, of a cluster that leads and has a rule that deletes.
+bool shows_rule(const state::Cluster* cluster, const Event& event) {
+  const event::ElasticsearchRequestIntended& request = event.elasticsearch_request_intended();
+  if (cluster == nullptr || cluster->has_following() || state::find_kept(*cluster, request.subject()) != nullptr)
+    return false;
+  if (request.path().find_first_of("*,") != std::string::npos || request.path().starts_with("/_")) return false;
+  return std::ranges::any_of(cluster->spec().lifecycle().rules(), state::deletes);
+}
+
 }  // namespace
 
 Result<Permit> pass(Act act, const model::Warrant& warrant) {
@@ -171,6 +182,10 @@ Result<void> check(const state::FleetState& state, std::string_view name, const 
     case model::GROUND_DECIDED:
       if (shows_decision(cluster, event)) return {};
       return refuse_act(*act, "the log has no such decision");
+    case model::GROUND_POLICY:
+      if (event.elasticsearch_request_intended().purpose() != state::kLifecycleDelete || shows_rule(cluster, event))
+        return {};
+      return refuse_act(*act, "no lifecycle rule deletes it");
     default: return {};
   }
 }

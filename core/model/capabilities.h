@@ -38,8 +38,11 @@ inline constexpr Engines kFindDaemonOptionInValues{before({7})};
 inline constexpr Engines kWriteToMajority{before({5})};
 /// If the first start of a new shard fails, it waits for ever for a copy that never existed.
 inline constexpr Engines kAbandonNewShards{before({5})};
+/// It needs no security manager, which Java 24 has dropped.
+inline constexpr Engines kRunWithoutSecurityManager{since({8, 18}), since({3})};
 inline constexpr Engines kRunAsRoot{before({5})};
-inline constexpr Engines kDataTiers{since({8}), kAllVersions};
+/// Tiers are roles of nodes, and indices prefer them. Otherwise they are the attribute `tier`, which indices require.
+inline constexpr Engines kTierRoles{since({8})};
 /// TLS, users and roles, if the catalogue's build includes them.
 inline constexpr Engines kSecurity{since({6, 8}), since({2})};
 /// Before that, builds without it are common, so the catalogue has to say that one has it.
@@ -84,15 +87,27 @@ inline constexpr Engines kDefaultPipeline{since({6, 5}), kAllVersions};
 /// A template has a list index_patterns instead of one pattern.
 inline constexpr Engines kTemplatePatterns{since({6}), kAllVersions};
 inline constexpr Engines kComposableTemplates{since({7, 8}), kAllVersions};
+inline constexpr Engines kDataStreams{since({7, 9}), kAllVersions};
+/// POST /_migration/system_features reindexes the engine's own indices.
+inline constexpr Engines kMigrateSystemIndices{since({7, 16})};
+/// A restore of the global state includes all feature states, the users too, unless it names them.
+inline constexpr Engines kFeatureStates{since({7, 12})};
+inline constexpr Engines kRollover{since({5}), kAllVersions};
+/// A date histogram has a fixed_interval instead of an interval.
+inline constexpr Engines kFixedInterval{since({7, 2}), kAllVersions};
 /// Date formats are patterns of java.time. Before, they are Joda's, in which Y is the year and not the week-based one.
 inline constexpr Engines kJavaDateFormats{since({7}), kAllVersions};
 /// Stored scripts are in the cluster state under their id alone.
 inline constexpr Engines kStoredScripts{since({6}), kAllVersions};
-/// Nodes carry their tier as the attribute `tier`.
-inline constexpr Engines kTierAttribute{since({7}), kAllVersions};
 /// index.mapping.total_fields.limit and index.mapping.depth.limit.
 inline constexpr Engines kMappingLimits{since({5}), kAllVersions};
 /// index.max_ngram_diff, index.max_terms_count and similar settings.
 inline constexpr Engines kSearchLimits{since({6, 4}), kAllVersions};
+
+// ---- Kibana; the second column is OpenSearch Dashboards ----
+/// It is given a list of nodes, and no longer takes elasticsearch.url from 7 on.
+inline constexpr Engines kKibanaHosts{since({6, 6}), kAllVersions};
+inline constexpr Engines kKibanaRewritesBasePath{since({6, 3}), kAllVersions};
+inline constexpr Engines kKibanaQuietLogging{before({8}), kAllVersions};
 
 }  // namespace esaas::can

@@ -36,8 +36,10 @@ struct TemplateFile {
   std::string text = {};
 };
 
-/// What a companion's user may do in a secured cluster. Reading and writing include monitoring.
-enum class CompanionAccess : std::uint8_t { kNone, kMonitor, kRead, kWrite };
+/// What a companion's user may do in a secured cluster. All from kRead on include monitoring. kIndex is kWrite, and
+/// also searching for what it has written; kSearch is kRead, and all that shows how indices are defined. The numbers
+/// are part of the users' names.
+enum class CompanionAccess : std::uint8_t { kNone, kMonitor, kRead, kWrite, kIndex, kSearch };
 
 struct CompanionKind {
   std::string name = {};

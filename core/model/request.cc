@@ -71,6 +71,8 @@ std::optional<ActiveKind> active_kind_of(const Request& request) {
     case Request::kDeleteSnapshot:
     case Request::kRestoreSnapshot:
     case Request::kPolicies:
+    case Request::kLifecycle:
+    case Request::kContent:
     case Request::kSetUser:
     case Request::kRemoveUser:
     case Request::kCopy:
@@ -122,10 +124,12 @@ std::vector<std::string> things_of(const Request& request) {
       break;
     case Request::kReplicas: return replicas_of(request.replicas());
     case Request::kPolicies: return {"policies"};
+    case Request::kLifecycle: return {"lifecycle"};
+    case Request::kContent: return {"content"};
     case Request::kProxies:
       things.push_back(count_of("proxy"));
       if (request.proxies().has_resources()) things.push_back(size_of("proxy"));
-      if (request.proxies().has_access()) things.emplace_back("access");
+      if (request.proxies().has_access() || request.proxies().has_limits()) things.emplace_back("access");
       break;
     case Request::kInstallKibana:
     case Request::kRemoveKibana: return {count_of("kibana")};

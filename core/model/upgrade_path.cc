@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <array>
 
+#include "core/model/capabilities.h"
+
 namespace esaas::model {
 namespace {
 
@@ -14,7 +16,7 @@ struct Major {
   Engines rolls_from;     ///< besides its own older versions
   Engines restarts_from;  ///< by a full restart only
   Engines opens;          ///< creators of the indices that it reads and writes
-  JavaRange java;         ///< Java 24 dropped the security manager
+  JavaRange java;         ///< of its first versions
 };
 
 // clang-format off
@@ -115,13 +117,18 @@ std::string creator_of(std::uint32_t created_id) {
 
 JavaRange java_for(std::string_view name) {
   const Major* major = find_major(name);
-  return major == nullptr ? JavaRange{} : major->java;
+  if (major == nullptr) return {};
+  return can::kRunWithoutSecurityManager.contains(name) ? JavaRange{major->java.oldest} : major->java;
 }
 
 bool kibana_works_with(std::string_view kibana_text, std::string_view elasticsearch_text) {
-  const auto kibana = parse_version(kibana_text);
-  const auto elasticsearch = parse_version(elasticsearch_text);
-  if (!kibana || !elasticsearch) return false;
+  const auto program = parse_engine(kibana_text);
+  const auto engine = parse_engine(elasticsearch_text);
+  if (!program || !engine || program->product != engine->product) return false;
+  const Version* kibana = &program->version;
+  const Version* elasticsearch = &engine->version;
+  if (engine->product == Product::kOpenSearch)
+    return elasticsearch->major == kibana->major && elasticsearch->minor >= kibana->minor;
   // Until 5.0 the two counted for themselves.
   constexpr std::uint32_t kFirstFor2 = 2;
   if (kibana->major == 4) {

@@ -39,6 +39,7 @@ JavaRange java_for(std::string_view name);
 
 /// Kibana of this version works with Elasticsearch of that one, as Elastic says: of the same major version and no older
 /// minor one; Kibana 4.2 to 4.6 with 2.0 to 2.4, one by one, or a later minor version. False for what is no version.
+/// OpenSearch Dashboards is named like its engine, "opensearch 2.19.1", and has the same rule.
 bool kibana_works_with(std::string_view kibana, std::string_view elasticsearch);
 
 }  // namespace esaas::model

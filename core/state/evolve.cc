@@ -6,6 +6,7 @@
 #include "core/base/assert.h"
 #include "core/events/visit.h"
 #include "core/model/mesos_operation_state.h"
+#include "core/state/contents.h"
 #include "core/state/evolve_agents.h"
 #include "core/state/evolve_books.h"
 #include "core/state/evolve_clock.h"

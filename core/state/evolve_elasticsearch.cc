@@ -4,6 +4,7 @@
 
 #include "core/model/capabilities.h"
 #include "core/state/companions.h"
+#include "core/state/contents.h"
 #include "core/state/fleet_state.h"
 #include "core/state/following.h"
 
@@ -196,6 +197,7 @@ void apply(Cluster& cluster, const event::PolicyRunBegan& payload, const event::
   found->set_began_at_us(event.time_at_us());
   found->set_finished(false);
   found->clear_failure();
+  if (payload.has_index()) *found->mutable_index() = payload.index();
 }
 
 void apply(Cluster& cluster, const event::PolicyRunFinished& payload, const event::Event&) {
@@ -204,6 +206,7 @@ void apply(Cluster& cluster, const event::PolicyRunFinished& payload, const even
   if (found == runs.end() || found->subject() != payload.subject()) return;
   found->set_finished(true);
   found->set_failure(payload.failure());
+  if (payload.policy() == kLifecycleMerge) note_merged(cluster, payload.subject());
 }
 
 }  // namespace esaas::state

@@ -53,6 +53,7 @@ model::LaunchInputs wanted_inputs(const Cluster& cluster, const Node& node) {
   inputs.set_restart_seq(wanted.restart_seq);
   if (cluster.spec().security()) inputs.set_secure(true);
   if (cluster.has_authority_steps()) inputs.set_authority_steps(cluster.authority_steps());
+  if (cluster.spec().access().has_limits() && is_proxy(wanted.group)) inputs.set_can_limit(true);
   if (wanted.group.has_companion()) *inputs.mutable_definition() = companion_definition(wanted.group);
   return inputs;
 }
@@ -62,6 +63,7 @@ bool runs_as_wanted(const Cluster& cluster, const Node& node) {
   const Wanted wanted = wanted_of(cluster, node);
   const model::LaunchInputs& inputs = node.task().inputs();
   if (wanted.group.has_companion() && !is_same_definition(inputs.definition(), wanted.group)) return false;
+  if (cluster.spec().access().has_limits() && is_proxy(wanted.group) && !inputs.can_limit()) return false;
   return inputs.version() == wanted.version && inputs.restart_seq() == wanted.restart_seq &&
          inputs.secure() == cluster.spec().security() &&
          std::ranges::equal(inputs.settings(), wanted.settings, kEqual) &&

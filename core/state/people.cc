@@ -39,7 +39,7 @@ std::string home_tenant(const model::Account& account) {
 bool covers(const model::Account& account, std::string_view tenant, model::TokenRole role) {
   return !account.disabled() && std::ranges::any_of(account.grants(), [&](const model::Grant& grant) {
     const bool has_role = grant.role() == role || grant.role() == model::TOKEN_ROLE_ADMIN ||
-                          (grant.role() == model::TOKEN_ROLE_OPERATOR && role == model::TOKEN_ROLE_VIEWER);
+                          (grant.role() != model::TOKEN_ROLE_BILLING && role == model::TOKEN_ROLE_VIEWER);
     return has_role && (grant.tenant().empty() || grant.tenant() == tenant);
   });
 }

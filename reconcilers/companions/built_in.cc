@@ -11,6 +11,48 @@ model::CompanionParameter index_parameter() {
   return {"index", "The index or alias that receives the messages.", "[a-z0-9][a-z0-9._-]{0,199}", "logs"};
 }
 
+model::CompanionParameter rate_parameter() {
+  return {"rate", "The most messages a second for each instance, from 10; 0: no limit.", "0|[1-9][0-9]{1,6}", "0"};
+}
+
+// ---- The indexer (runtime/indexer) ----
+
+constexpr char kIndexerFile[] = R"json({
+  "instance": "{{instance}}", "cluster": "{{upstream}}", "nodes": {{addresses}},
+  "ca_file": "{{ca_file}}", {{#secure}}"user": "{{user}}", "password": "{{password}}",{{/secure}}
+  "index": "{{parameter.index}}", "dated": "{{parameter.dated}}", "pipeline": "{{parameter.pipeline}}",
+  "rate": "{{parameter.rate}}", {{#mapping_types}}"needs_type": true,{{/mapping_types}}
+  "brokers": {{kafka.brokers}}, "topics": {{kafka.topics}}, "group": "{{kafka.group}}",
+  {{#kafka.user}}"kafka_user": "{{.}}", "kafka_password_file": "kafka.password",{{/kafka.user}}
+  "kafka_protocol": "{{kafka.protocol}}", "kafka_ca_file": "{{kafka.ca_file}}", "kafka_mechanism": "{{kafka.mechanism}}"
+}
+)json";
+
+constexpr char kIndexerCommand[] = R"sh(printf %s "$ESAAS_KAFKA_PASSWORD" > kafka.password
+command -v "$ESAAS_PROGRAM" > /dev/null || { echo "ERROR: $ESAAS_PROGRAM is not installed on this agent." >&2; exit 1; }
+exec "$ESAAS_PROGRAM" indexer indexer.json
+)sh";
+
+model::CompanionKind indexer() {
+  return {.name = kIndexerKind,
+          .description = "Indexes each message from Kafka once, and keeps those that are rejected.",
+          .source = {.program = "esaas"},
+          .command = kIndexerCommand,
+          .files = {{"indexer.json", kIndexerFile}},
+          .parameters = {{"index", "The index, alias or data stream that receives the messages.",
+                          "[a-z0-9][a-z0-9._-]{0,199}", "logs"},
+                         {"dated", "With daily or monthly, the date of each message is added to the index name.",
+                          "no|daily|monthly", "no"},
+                         {"pipeline", "The ingest pipeline for the messages.", "[A-Za-z0-9._@-]{0,200}", ""},
+                         rate_parameter()},
+          .health = {.ready_after = kReadyAfter},
+          .consumes_kafka = true,
+          .access = model::CompanionAccess::kIndex,
+          .index_parameter = "index",
+          .cpus_milli = 500,
+          .kill_grace_ms = 30'000};
+}
+
 // ---- rsyslog ----
 
 /// imkafka commits what it has queued. So the queue is short, and when it is full it blocks instead of dropping.
@@ -34,6 +76,7 @@ ruleset(name="send") {
   action(type="omelasticsearch" server={{urls}} searchIndex="{{parameter.index}}" template="document"
          {{#mapping_types}}searchType="events"{{/mapping_types}}{{^mapping_types}}esVersion.major="8"{{/mapping_types}}
          {{#secure}}usehttps="on" tls.cacert="{{ca_file}}" uid="{{user}}" pwd="{{password}}"{{/secure}}
+         {{#data_streams}}writeoperation="create"{{/data_streams}}
          bulkmode="on" maxbytes="10m" retryFailures="on" retryRuleset="retry" ratelimit.interval="0"
          action.resumeRetryCount="-1" action.resumeInterval="1" action.resumeIntervalMax="5")
 }
@@ -58,6 +101,7 @@ ruleset(name="index" queue.type="FixedArray" queue.size=`echo $QUEUE` queue.dequ
     set $!message = $rawmsg;
     set $!@timestamp = exec_template("now");
   }
+  {{#data_streams}}if $!@timestamp == "" then set $!@timestamp = exec_template("now");{{/data_streams}}
   call send
 }
 ruleset(name="gate" queue.type="Direct") {
@@ -115,9 +159,7 @@ model::CompanionKind rsyslog() {
           .source = {.program = "rsyslogd"},
           .command = kRsyslogCommand,
           .files = {{"rsyslog.conf", kRsyslogFile}, {"gate.sh", kRsyslogGate}},
-          .parameters = {index_parameter(),
-                         {"rate", "The most messages a second for each instance, from 10; 0: no limit.",
-                          "0|[1-9][0-9]{1,6}", "0"}},
+          .parameters = {index_parameter(), rate_parameter()},
           .health = {.ready_after = kReadyAfter},
           .consumes_kafka = true,
           .access = model::CompanionAccess::kWrite,
@@ -145,6 +187,7 @@ output {
   elasticsearch {
     hosts => {{urls}}
     index => "{{parameter.index}}"
+    {{#data_streams}}action => "create"{{/data_streams}}
     manage_template => false
     ilm_enabled => false
     {{#secure}}user => "{{user}}" password => "{{password}}" ssl_certificate_authorities => ["{{ca_file}}"]{{/secure}}
@@ -278,6 +321,8 @@ model::CompanionKind exporter() {
 
 }  // namespace
 
-std::vector<model::CompanionKind> built_in_kinds() { return {rsyslog(), logstash(), graphite(), exporter()}; }
+std::vector<model::CompanionKind> built_in_kinds() {
+  return {indexer(), rsyslog(), logstash(), graphite(), exporter()};
+}
 
 }  // namespace esaas::companion

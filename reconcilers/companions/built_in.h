@@ -7,6 +7,10 @@
 
 namespace esaas::companion {
 
+inline constexpr char kIndexerKind[] = "indexer";
+/// Before the name of an indexer's index: where it keeps what the engine has rejected.
+inline constexpr char kRejectedPrefix[] = "rejected-";
+
 /// One without a `source.program` is offered only when the configuration says where its program is.
 std::vector<model::CompanionKind> built_in_kinds();
 

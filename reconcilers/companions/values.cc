@@ -28,6 +28,8 @@ void add_upstream(const model::Upstream& upstream, Values& values) {
   values["engine"] = Value::text(std::string(model::engine_product(upstream.version())));
   values["version"] = Value::text(std::string(model::engine_number(upstream.version())));
   values["mapping_types"] = Value::flag(can::kMappingTypes.contains(upstream.version()));
+  values["data_streams"] = Value::flag(can::kDataStreams.contains(upstream.version()));
+  values["upstream"] = Value::text(upstream.cluster());
   values["secure"] = Value::flag(is_secure);
   values["ca"] = secret_if(is_secure, kCaVariable);
   values["ca_file"] = Value::text(is_secure ? "ca.crt" : "");

@@ -9,6 +9,7 @@
 
 #include "core/base/text.h"
 #include "core/model/capabilities.h"
+#include "core/model/tiers.h"
 #include "reconcilers/facts/allocation_setting.h"
 #include "reconcilers/facts/group_members.h"
 #include "reconcilers/facts/shard_facts.h"
@@ -88,23 +89,54 @@ IndexPatterns patterns_in(std::string_view names) {
   return IndexPatterns(patterns);
 }
 
-/// By filters on names alone: what others say of a node is not known, and forbids nothing.
-std::size_t count_allowed(const std::vector<std::string>& filters, const std::set<std::string_view>& nodes) {
-  std::vector<std::string_view> allowed(nodes.begin(), nodes.end());
+std::string_view tier_in(const Departure& nodes, std::string_view node) {
+  const auto found = nodes.tiers.find(node);
+  return found == nodes.tiers.end() ? std::string_view() : found->second;
+}
+
+/// The first of these roles that some member has. One that leaves counts until it is gone, and one without a tier has
+/// every role. Empty: none has any.
+std::string_view preferred_tier(std::string_view roles, const Departure& nodes) {
+  for (std::string_view role : split(roles, ',')) {
+    role = trimmed(role);
+    if (!role.starts_with("data_")) continue;
+    const std::string_view tier = role == "data_content" ? "hot" : role.substr(5);
+    const auto has_it = [&](std::string_view node) {
+      return tier_in(nodes, node).empty() || tier_in(nodes, node) == tier;
+    };
+    if (std::ranges::any_of(nodes.staying, has_it) || std::ranges::any_of(nodes.leaving, has_it)) return tier;
+  }
+  return {};
+}
+
+/// By filters on names and tiers: what others say of a node is not known, and forbids nothing.
+std::size_t count_allowed(const std::vector<std::string>& filters, const Departure& nodes) {
+  std::vector<std::string_view> allowed(nodes.staying.begin(), nodes.staying.end());
   const auto keep = [&](std::string_view names, bool is_named) {
     const IndexPatterns patterns = patterns_in(names);
     std::erase_if(allowed, [&](std::string_view node) { return patterns.match(node) != is_named; });
   };
   std::optional<std::string_view> included;
+  bool includes_others = false;
   for (const std::string_view filter : filters) {
     const auto equals = filter.find('=');
     const std::string_view key = filter.substr(0, equals);
     if (key == "exclude._name") keep(filter.substr(equals + 1), false);
     if (key == "require._name") keep(filter.substr(equals + 1), true);
     if (key == "include._name") included = filter.substr(equals + 1);
-    if (key.starts_with("include.") && key != "include._name") return allowed.size();
+    // Without tiers of ours, the attribute may come from a group's own settings.
+    if (key == model::kRequiredTier && !nodes.tiers.empty()) {
+      const IndexPatterns tiers = patterns_in(filter.substr(equals + 1));
+      std::erase_if(allowed, [&](std::string_view node) { return !tiers.match(tier_in(nodes, node)); });
+    }
+    if (key == model::kPreferredTiers) {
+      const std::string_view tier = preferred_tier(filter.substr(equals + 1), nodes);
+      std::erase_if(allowed, [&](auto node) { return !tier_in(nodes, node).empty() && tier_in(nodes, node) != tier; });
+    } else if (key.starts_with("include.") && key != "include._name") {
+      includes_others = true;
+    }
   }
-  if (included) keep(*included, true);
+  if (included && !includes_others) keep(*included, true);
   return allowed.size();
 }
 
@@ -161,7 +193,7 @@ class Obstacles {
     for (const std::string& filter : filters) work += filter.size() * nodes_.staying.size();
     if (filter_work_ + work > kFilterWorkMax) return nodes_.staying.size();
     filter_work_ += work;
-    return allowed_[filters] = count_allowed(filters, nodes_.staying);
+    return allowed_[filters] = count_allowed(filters, nodes_);
   }
 
   void look_at(std::string_view name, const IndexPlaces& places, const IndexInfo* index) {
@@ -233,6 +265,13 @@ class Obstacles {
   std::string in_all_;
 };
 
+void add_tiers(const state::Cluster& cluster, Departure& nodes) {
+  for (const Node& node : cluster.nodes()) {
+    const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
+    if (group != nullptr && !state::tier_of(*group).empty()) nodes.tiers.emplace(node.name(), state::tier_of(*group));
+  }
+}
+
 /// Those that leave when the group has this many nodes.
 Departure departure_at(const state::Cluster& cluster, const model::NodeGroup& group, std::uint32_t count,
                        const Observation& seen) {
@@ -250,6 +289,7 @@ Departure departure_at(const state::Cluster& cluster, const model::NodeGroup& gr
     const bool is_member = std::ranges::find(seen.nodes, node.name()) != seen.nodes.end();
     if (is_member && !nodes.leaving.contains(node.name())) nodes.staying.insert(node.name());
   }
+  add_tiers(cluster, nodes);
   return nodes;
 }
 
@@ -265,6 +305,7 @@ Departure departure_with(const View& view, const Node& node) {
       replaced.insert(other.replaces());
     }
   }
+  add_tiers(view.cluster(), nodes);
   nodes.is_replaced = std::ranges::includes(replaced, nodes.leaving);
   return nodes;
 }
@@ -392,7 +433,7 @@ std::optional<Refusal> refuse_scale_in(const state::Cluster& cluster, const mode
   const std::string& name = request.has_resize() ? request.resize().group() : request.scale().group();
   const std::uint32_t count = request.has_resize() ? request.resize().count() : request.scale().count();
   const model::NodeGroup* group = state::find_group(cluster.spec(), name);
-  if (group == nullptr || count == 0 || !state::holds_data(*group)) return std::nullopt;
+  if (group == nullptr || (count == 0 && request.has_resize()) || !state::holds_data(*group)) return std::nullopt;
   const Departure nodes = departure_at(cluster, *group, count, seen);
   if (nodes.leaving.empty() || nodes.staying.empty()) return std::nullopt;
   Obstacles obstacles(seen, nodes);

@@ -8,6 +8,7 @@
 // is not waited for when every node that stays has one. Nor is any, where each node that leaves is replaced: an index
 // with as many copies as nodes, or more, got one on the new node, and is without it afterwards as it was before.
 
+#include <map>
 #include <set>
 #include <string_view>
 
@@ -21,8 +22,9 @@ inline constexpr std::string_view kDrainWaits = "drain_waits_for_shards";
 /// Names of data nodes. Borrowed.
 struct Departure {
   std::set<std::string_view> leaving;
-  std::set<std::string_view> staying;  ///< members that could take copies
-  bool is_replaced = false;            ///< each that leaves, by one that stays
+  std::set<std::string_view> staying;                       ///< members that could take copies
+  std::map<std::string_view, std::string_view> tiers = {};  ///< of those that stay or leave and have one
+  bool is_replaced = false;                                 ///< each that leaves, by one that stays
   /// Of the View that it was made from, if it is the same for all nodes that leave: then so is what follows from it.
   ShardFindings* shared = nullptr;
 };

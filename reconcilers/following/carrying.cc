@@ -6,6 +6,7 @@
 #include <iterator>
 #include <set>
 
+#include "core/commands/contents.h"
 #include "core/commands/repositories.h"
 #include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/facts/other_copy.h"
@@ -141,9 +142,14 @@ bool carry_repositories(const View& view, Draft& draft) {
 }
 
 void carry_policies(const View& view, std::vector<event::Event>& events) {
-  if (!view.source()->spec().has_policies()) return;
   const model::ClusterSpec& own = view.cluster().spec();
-  const model::Policies after = with_policies_of(view.source()->spec().policies(), own.policies());
+  const model::ClusterSpec& theirs = view.source()->spec();
+  if (theirs.has_lifecycle() && !own.has_lifecycle())
+    events.push_back(command::lifecycle_changed(view.cluster(), theirs.lifecycle().rules()));
+  if (theirs.has_content() && !own.has_content())
+    *events.emplace_back().mutable_content_changed()->mutable_after() = theirs.content();
+  if (!theirs.has_policies()) return;
+  const model::Policies after = with_policies_of(theirs.policies(), own.policies());
   if (own.has_policies() && after.SerializeAsString() == own.policies().SerializeAsString()) return;
   event::PoliciesChanged& payload = *events.emplace_back().mutable_policies_changed();
   if (own.has_policies()) *payload.mutable_before() = own.policies();
@@ -162,7 +168,9 @@ std::vector<std::string> differences_in_setup(const View& view) {
   }
   const model::Policies& theirs = view.source()->spec().policies();
   const model::Policies& own = view.cluster().spec().policies();
-  if (with_policies_of(theirs, own).SerializeAsString() != with_policies_of(own, theirs).SerializeAsString())
+  const auto rules_of = [](const state::Cluster& cluster) { return cluster.spec().lifecycle().SerializeAsString(); };
+  if (with_policies_of(theirs, own).SerializeAsString() != with_policies_of(own, theirs).SerializeAsString() ||
+      (view.cluster().spec().has_lifecycle() && rules_of(view.cluster()) != rules_of(*view.source())))
     sentences.push_back(view.cluster().name() + " keeps the policies of its own, which differ from the source's.");
   return sentences;
 }

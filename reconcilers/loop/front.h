@@ -14,6 +14,8 @@
 #include "core/base/result.h"
 #include "core/commands/decide.h"
 #include "core/state/state.pb.h"
+#include "reconcilers/companions/haproxy/runtime.h"
+#include "reconcilers/engines/rest/request_answer.h"
 #include "reconcilers/loop/fair_shares.h"
 #include "reconcilers/loop/survey.h"
 #include "reconcilers/plan/observation.h"
@@ -122,6 +124,16 @@ struct TaskLog {
   std::string err;
 };
 
+/// A request to a cluster's engine that changes nothing. Whoever makes one sees to that.
+struct EngineRead {
+  std::string method;
+  std::string path;
+  std::string body;
+};
+
+/// The rule of a refusal that ends within seconds.
+inline constexpr std::string_view kSearchUserPending = "search_user_pending";
+
 class Front {
  public:
   virtual ~Front() = default;
@@ -151,6 +163,20 @@ class Front {
   // NOLINTNEXTLINE(performance-unnecessary-value-param): who overrides it keeps them
   virtual void read_log(TaskOnAgent /*task*/, std::function<void(Result<TaskLog>)> answer) {
     answer(fail(ErrorCode::kUnavailable, "There is no agent to read logs from."));
+  }
+
+  /// Sends it to a data node; in a secured cluster as a user who can only read. Any status is an answer. Errors as of
+  /// `observe`; kUnavailable by kSearchUserPending until a DocumentsRead has led to that user.
+  // NOLINTNEXTLINE(performance-unnecessary-value-param): who overrides it keeps them
+  virtual void read_documents(std::string /*cluster*/, EngineRead /*read*/,
+                              std::function<void(Result<es::RequestAnswer>)> answer) {
+    answer(fail(ErrorCode::kUnavailable, "this controller cannot reach the cluster"));
+  }
+
+  /// What the proxies that lead to the cluster have sampled. kConflict: there are none.
+  // NOLINTNEXTLINE(performance-unnecessary-value-param): who overrides it keeps them
+  virtual void read_searches(std::string /*cluster*/, std::function<void(Result<haproxy::Searches>)> answer) {
+    answer(fail(ErrorCode::kUnavailable, "this controller cannot reach the cluster"));
   }
 
   /// Calls `done` when the status has a survey of Mesos that is as new as can be had.

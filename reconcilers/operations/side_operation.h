@@ -79,5 +79,6 @@ void reconcile_take_snapshot(SideOperation& operation);
 void reconcile_delete_snapshot(SideOperation& operation);
 void reconcile_restore(SideOperation& operation);
 void reconcile_user(SideOperation& operation);
+void reconcile_content(SideOperation& operation);
 
 }  // namespace esaas::reconcile

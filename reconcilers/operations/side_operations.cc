@@ -50,6 +50,7 @@ void reconcile_one(const View& view, Draft& draft, SideOperation& operation) {
   }
   // What is wanted from now on is in the state already: nobody has to be asked.
   if (operation.request().has_policies()) return operation.succeed("The policies are set.");
+  if (operation.request().has_lifecycle()) return operation.succeed("The lifecycle rules are set.");
   if (operation.request().has_protect()) {
     return operation.succeed(operation.request().protect().enabled() ? "The cluster is protected from deletion."
                                                                      : "The cluster can be deleted again.");
@@ -65,6 +66,7 @@ void reconcile_one(const View& view, Draft& draft, SideOperation& operation) {
   if (kind && kind->asks != nullptr) return ask_about_indices(operation, kind->asks(request));
   if (request.has_settings()) return reconcile_settings(operation);
   if (is_about_user) return reconcile_user(operation);
+  if (request.has_content()) return reconcile_content(operation);
   if (request.has_replicas()) return reconcile_replicas(operation);
   if (request.has_register_repository()) return reconcile_repository(operation);
   if (request.has_take_snapshot()) return reconcile_take_snapshot(operation);

@@ -5,9 +5,16 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/json/parse.hpp>
+#include <boost/json/serialize.hpp>
 #include <map>
 #include <set>
 
+#include "core/base/text.h"
+#include "core/events/event.pb.h"
+#include "core/model/capabilities.h"
+#include "core/state/contents.h"
+#include "reconcilers/engines/copy/index_names.h"
 #include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/operations/side_operation.h"
 #include "reconcilers/requests/index_patterns.h"
@@ -18,12 +25,16 @@ namespace esaas::reconcile {
 namespace {
 
 /// The open indices of this cluster that Elasticsearch and its programs keep for themselves. Who restores everything
-/// does not mean them, and one of them makes Elasticsearch refuse the rest. Those of data streams are restored with
-/// these.
+/// does not mean them, and one of them makes Elasticsearch refuse the rest. A data stream is left out by its own name.
 std::vector<std::string> open_system_indices(const Observation& seen) {
   std::vector<std::string> names;
   for (const IndexInfo& index : seen.indices) {
-    if (index.open && index.name.starts_with('.') && !index.name.starts_with(".ds-")) names.push_back(index.name);
+    if (!index.data_stream.empty() && copy::is_system_name(index.data_stream)) {
+      if (std::ranges::count(names, index.data_stream) == 0) names.push_back(index.data_stream);
+      names.push_back(index.name);
+    } else if (index.open && copy::is_system_name(index.name) && !index.name.starts_with(".ds-")) {
+      names.push_back(index.name);
+    }
   }
   return names;
 }
@@ -55,15 +66,27 @@ std::vector<std::string> indices_to_ask_for(const model::RestoreSnapshot& wanted
   return indices;
 }
 
+std::string restore_body(const model::RestoreSnapshot& wanted, const std::vector<std::string>& indices,
+                         std::string_view version) {
+  boost::json::value body = boost::json::parse(es::snapshot_body(indices, wanted.global_state()));
+  if (wanted.has_features() || (wanted.global_state() && can::kFeatureStates.contains(version))) {
+    const std::vector<std::string_view> features =
+        split(wanted.has_features() ? std::string_view(wanted.features()) : "none", ',');
+    body.get_object()["feature_states"] = boost::json::array(features.begin(), features.end());
+  }
+  return boost::json::serialize(body);
+}
+
 /// The restore that was asked for already, or the one to ask for.
 WantedRequest restore_request(const SideOperation& operation, const model::RestoreSnapshot& wanted) {
   const std::string name = subject_of(wanted.repository(), wanted.snapshot());
+  const std::string& version = operation.view().cluster().spec().version();
   WantedRequest request{
       .purpose = std::string(kRestore),
       .subject = name,
       .method = "POST",
       .path = snapshot_path(wanted.repository(), wanted.snapshot()) + "/_restore?wait_for_completion=false",
-      .body = es::snapshot_body(indices_to_ask_for(wanted), false)};
+      .body = restore_body(wanted, indices_to_ask_for(wanted), version)};
   for (const state::ElasticsearchRequest& asked : operation.view().cluster().requests()) {
     if (asked.operation() != operation.record().id() || asked.purpose() != kRestore) continue;
     request.subject = asked.subject();
@@ -76,7 +99,7 @@ WantedRequest restore_request(const SideOperation& operation, const model::Resto
   for (const std::string& index : kept) indices.push_back("-" + index);
   request.subject += std::string(kWithout) + joined(kept);
   // The snapshot need not have them.
-  request.body = R"({"ignore_unavailable":true,)" + es::snapshot_body(indices, false).substr(1);
+  request.body = R"({"ignore_unavailable":true,)" + restore_body(wanted, indices, version).substr(1);
   return request;
 }
 
@@ -117,14 +140,14 @@ Primaries primaries_of(const Observation& seen, const model::RestoreSnapshot& wa
 /// The limit on patterns goes by the cluster's indices, and a snapshot may have far more.
 constexpr std::ptrdiff_t kPatternsOnSnapshotMax = 8;
 
-/// Of the snapshot's indices that were asked for. Those with a dot may be left out on purpose.
+/// Of the snapshot's indices that were asked for. The engine's own may be left out on purpose.
 std::vector<std::string> missing_indices(const Observation& seen, const model::RestoreSnapshot& wanted) {
   const SnapshotInfo* snapshot = find_snapshot(seen, wanted.repository(), wanted.snapshot());
   if (snapshot == nullptr || std::ranges::count_if(wanted.indices(), has_wildcard) > kPatternsOnSnapshotMax) return {};
   const IndexPatterns patterns(wanted.indices());
   std::vector<std::string> missing;
   for (const std::string& name : snapshot->indices) {
-    if (!std::ranges::binary_search(seen.indices, name, {}, &IndexInfo::name) && !name.starts_with('.') &&
+    if (!std::ranges::binary_search(seen.indices, name, {}, &IndexInfo::name) && !copy::is_system_name(name) &&
         patterns.match(name))
       missing.push_back(name);
   }
@@ -155,6 +178,33 @@ std::string why_restore_waits(const View& view, const Primaries& primaries, cons
       listed({primaries.unassigned.begin(), primaries.unassigned.end()}), operation);
 }
 
+/// The lifecycle would delete an old index again as soon as it is restored.
+void spare_restored(SideOperation& operation, const Observation& seen, const model::RestoreSnapshot& wanted) {
+  constexpr Duration kSparedFor = std::chrono::days{7};
+  constexpr int kNamesMax = 1'000;
+  const state::Cluster& cluster = operation.view().cluster();
+  if (!cluster.spec().has_lifecycle()) return;
+  const SnapshotInfo* snapshot = find_snapshot(seen, wanted.repository(), wanted.snapshot());
+  const std::set<std::string_view> restorable =
+      snapshot == nullptr ? std::set<std::string_view>()
+                          : std::set<std::string_view>(snapshot->indices.begin(), snapshot->indices.end());
+  const Time until = from_us(operation.record().started_at_us()) + kSparedFor;
+  const IndexPatterns patterns(wanted.indices());
+  event::Event event;
+  event::IndicesSpared& spared = *event.mutable_indices_spared();
+  for (const IndexInfo& index : seen.indices) {
+    if (!patterns.select(index) || (snapshot != nullptr && !restorable.contains(index.name))) continue;
+    if (state::spared_until(cluster, index.name) < until) spared.add_indices(index.name);
+  }
+  if (spared.indices().empty()) return;
+  if (spared.indices_size() + cluster.lifecycle_memory().spared_size() > kNamesMax) {
+    spared.clear_indices();
+    spared.add_indices("*");
+  }
+  spared.set_until_at_us(to_us(until));
+  operation.note("spare_indices", std::move(event));
+}
+
 /// A restore may be asked for together with its cluster and its repository. True: it is held.
 bool waits_for_its_grounds(SideOperation& operation, const std::string& repository) {
   const View& view = operation.view();
@@ -176,7 +226,6 @@ bool waits_for_its_grounds(SideOperation& operation, const std::string& reposito
 void reconcile_restore(SideOperation& operation) {
   const model::RestoreSnapshot& wanted = operation.request().restore_snapshot();
   const std::string name = subject_of(wanted.repository(), wanted.snapshot());
-  // The cluster's settings are its own: they are not restored.
   WantedRequest request = restore_request(operation, wanted);
   const auto costly = refuse_costly_patterns(wanted.indices(), operation.view(), operation.record());
   if (operation.find(kRestore, request.subject) == nullptr) {
@@ -198,6 +247,7 @@ void reconcile_restore(SideOperation& operation) {
   const Observation* seen = operation.seen_after(answer.request->answered_at_us());
   if (seen == nullptr) return;
   if (costly) return operation.fail("Elasticsearch is restoring " + name + ", which cannot be followed. " + *costly);
+  spare_restored(operation, *seen, wanted);
   const Primaries primaries = primaries_of(*seen, wanted);
   operation.step("restore", primaries.started, primaries.total);
   if (primaries.total == 0 && !wanted.indices().empty()) {

@@ -45,6 +45,9 @@ struct IndexInfo {
   std::int64_t created_at_us = 0;         ///< by the clock of the master that made it; 0: not known
   std::string translog_durability = {};   ///< empty: as the nodes' settings say
   bool blocks_writes = false;             ///< index.blocks.write
+  std::string data_stream = {};           ///< that it is behind
+  bool is_newest_in_stream = false;       ///< and so takes its writes
+  bool has_engines_lifecycle = false;     ///< by its settings or its data stream's; ISM may manage others too
 };
 
 /// One member, as it tells of itself. Only when it was asked for (Questions).
@@ -62,6 +65,17 @@ struct NodeStore {
   std::string node;
   /// Bytes of all copies that it holds, by index, also of those that are on their way to it.
   std::map<std::string, std::uint64_t, std::less<>> indices;
+};
+
+/// What the lifecycle needs to know of an open index. Figures are of its primary shards. Only when it was asked for.
+struct IndexUse {
+  std::uint64_t bytes = 0;
+  std::uint64_t documents = 0;
+  std::uint64_t segments = 0;
+  std::uint64_t writes = 0;  ///< counts from 0 again when a shard restarts or moves
+  bool is_merging = false;
+  bool is_managed = false;                      ///< by OpenSearch's index state management
+  std::vector<std::string> write_aliases = {};  ///< that have it as is_write_index
 };
 
 struct ShardName {
@@ -93,6 +107,8 @@ struct Questions {
   bool files = false;    ///< of which shards without a primary no member has files
   /// Repository and snapshot; an empty snapshot: all of the repository.
   std::vector<std::pair<std::string, std::string>> snapshots;
+  std::string uses_in = {};                   ///< the engine's version, to ask for each IndexUse; empty: not asked
+  std::vector<std::string> definitions = {};  ///< paths of templates, pipelines and aliases
 
   friend bool operator==(const Questions&, const Questions&) = default;
 };
@@ -139,6 +155,11 @@ struct Observation {
   std::string allocation_explanation;                ///< one sentence; empty when all is assigned, or it was not asked
   /// Which limit the answer exceeded, as "more than 1000 repositories". No part of it is used: the health is UNKNOWN.
   std::string excess = {};
+  std::map<std::string, IndexUse, std::less<>> uses = {};  ///< by index
+  Time engine_time = {};                                   ///< by the clock of the node that told the uses
+  std::string why_no_uses = {};                            ///< they were asked for in vain
+  /// The engine's answers by path; empty for what it does not have.
+  std::map<std::string, std::string, std::less<>> definitions = {};
 };
 
 }  // namespace esaas::reconcile

@@ -5,9 +5,13 @@
 #include <algorithm>
 #include <chrono>
 
+#include "reconcilers/engines/rest/content.h"
+#include "reconcilers/policies/policy_lifecycle.h"
+#include "reconcilers/policies/policy_runs.h"
 #include "reconcilers/policies/policy_shards.h"
 #include "reconcilers/policies/policy_snapshots.h"
 #include "reconcilers/requests/index_replicas.h"
+#include "reconcilers/requests/questions.h"
 #include "reconcilers/requests/request_series.h"
 
 namespace esaas::reconcile {
@@ -58,12 +62,19 @@ void keep_replicas(const View& view, Draft& draft, const model::Policies& polici
               {figure("replicas_min", minimum), figure("indices", breaches.size()), figure("data_nodes", data_nodes)}});
 }
 
-void say_again(const View& view, Draft& draft) {
-  for (const state::Hold& hold : view.cluster().holds()) {
-    if (!hold.rule().starts_with("policy_")) continue;
-    draft.hold(hold.rule(), hold.node(), {hold.why(), {hold.basis().begin(), hold.basis().end()}});
+void report_drift(const View& view, Draft& draft) {
+  const auto declares = [](const state::Operation* operation) { return operation->request().has_content(); };
+  if (view.cluster().has_following() || std::ranges::any_of(view.input().side_operations, declares)) return;
+  std::vector<std::string> drifted;
+  for (const model::ContentItem& item : view.cluster().spec().content().items()) {
+    const es::Found found = es::find_definition(*view.fresh(), item);
+    if (!found.is_known) return hold_as_before(view, draft, kPolicyContentDrift);
+    if (!es::drift_of(item, found, *view.fresh()).empty()) drifted.push_back(model::title_of(item));
   }
-  draft.check_soon();
+  if (drifted.empty()) return;
+  draft.hold(kPolicyContentDrift, "",
+             {fmt::format("The engine's definitions differ from the declared ones: {}.", listed(drifted)), {}},
+             view.now() + std::chrono::minutes{1});
 }
 
 }  // namespace
@@ -77,6 +88,7 @@ bool has_policies(const state::Cluster& cluster, const state::Tenant* tenant) {
   if (std::ranges::any_of(cluster.policy_runs(), [](const state::PolicyRun& run) { return !run.finished(); })) {
     return true;
   }
+  if (needs_upkeep(cluster) || has_lifecycle_work(cluster)) return true;
   const model::Policies* policies = effective_policies(cluster, tenant);
   return policies != nullptr &&
          (policies->has_replicas_min() || policies->has_shards_per_node_max() || policies->has_snapshots());
@@ -85,11 +97,16 @@ bool has_policies(const state::Cluster& cluster, const state::Tenant* tenant) {
 void reconcile_policies(const View& view, Draft& draft) {
   if (!has_policies(view.cluster(), view.input().tenant)) return;
   // What an answer has overtaken would be put right twice; what was a breach is one until the cluster is seen again.
-  if (!sees_all_answers(view)) return say_again(view, draft);
+  if (!sees_all_answers(view)) {
+    hold_as_before(view, draft, "policy_");
+    return draft.check_soon();
+  }
   const model::Policies* policies = effective_policies(view.cluster(), view.input().tenant);
   if (policies != nullptr && policies->has_replicas_min()) keep_replicas(view, draft, *policies);
   keep_shards_per_node(view, draft, policies);
   keep_snapshots(view, draft, policies != nullptr && policies->has_snapshots() ? &policies->snapshots() : nullptr);
+  keep_lifecycle(view, draft);
+  report_drift(view, draft);
 }
 
 }  // namespace esaas::reconcile

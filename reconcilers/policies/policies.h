@@ -11,6 +11,8 @@
 //   snapshots             one every so often, named "esaas-CLUSTER-YYYYMMDD-HHMMSS"; of those, and of no others, the
 //                         oldest good ones go when there are more than are kept. One that failed is a hold until the
 //                         next.
+//
+// Lifecycle rules (policy_lifecycle.h) and the report of drifted content are the cluster's own, never its tenant's.
 
 #include <string_view>
 
@@ -21,6 +23,7 @@ namespace esaas::reconcile {
 
 /// Rules of holds.
 inline constexpr std::string_view kPolicyReplicasMin = "policy_replicas_min";
+inline constexpr std::string_view kPolicyContentDrift = "policy_content_drift";
 /// The name of its runs too (policy_shards.h).
 inline constexpr std::string_view kPolicyShardsPerNodeMax = "policy_shards_per_node_max";
 

@@ -76,25 +76,9 @@ bool delete_oldest(const View& view, Draft& draft, const state::PolicyRun& run, 
 
 void go_on(const View& view, Draft& draft, const state::PolicyRun& run, const model::SnapshotSchedule* schedule) {
   if (schedule == nullptr) return finish_run(draft, run, "The snapshot schedule was removed.");
-  const auto slash = run.subject().find('/');
-  const std::string repository = run.subject().substr(0, slash);
-  const std::string name = run.subject().substr(slash + 1);
-  const auto* request = find_request(view.cluster(), {}, kTakePurpose, {}, run.subject());
-  if (request != nullptr && !request->answered()) return repeat_request(view, draft, *request);
-  // The name is of this moment and this cluster: what has it is ours.
-  if (request != nullptr && !request->accepted() && !is_name_taken(request->why())) {
-    return finish_run(draft, run, request->why());
-  }
-  draft.check_soon();
-  const SnapshotInfo* snapshot = find_snapshot(*view.fresh(), repository, name);
-  if (snapshot == nullptr || snapshot->state == "MISSING") {
-    if (view.now() - from_us(run.began_at_us()) < kShowsWithin) return;
-    return finish_run(draft, run, "Elasticsearch accepted the request but does not list the snapshot.");
-  }
-  if (snapshot->state == "IN_PROGRESS") return;
-  if (snapshot->state != "SUCCESS") {
-    return finish_run(draft, run, snapshot->state + (snapshot->reason.empty() ? "" : ": " + snapshot->reason));
-  }
+  const SnapshotInfo* snapshot = await_snapshot(view, draft, run, kTakePurpose);
+  if (snapshot == nullptr) return;
+  const std::string& repository = snapshot->repository;
   const bool may_delete = !has_other_writer(view, repository);
   if (!may_delete || !delete_oldest(view, draft, run, repository, schedule->keep())) finish_run(draft, run, {});
 }
@@ -124,6 +108,32 @@ bool is_scheduled_name(std::string_view cluster, std::string_view name) {
     if (kShape[i] == '0' ? !is_digit : moment[i] != '-') return false;
   }
   return true;
+}
+
+const SnapshotInfo* await_snapshot(const View& view, Draft& draft, const state::PolicyRun& run,
+                                   std::string_view purpose) {
+  const auto end = [&](std::string failure) {
+    finish_run(draft, run, std::move(failure));
+    return nullptr;
+  };
+  const auto* request = find_request(view.cluster(), {}, purpose, {}, run.subject());
+  if (request != nullptr && !request->answered()) {
+    repeat_request(view, draft, *request);
+    return nullptr;
+  }
+  // The name is of this moment and this cluster: what has it is ours.
+  if (request != nullptr && !request->accepted() && !is_name_taken(request->why())) return end(request->why());
+  draft.check_soon();
+  const std::string_view subject = run.subject();
+  const auto slash = subject.find('/');
+  const SnapshotInfo* snapshot = find_snapshot(*view.fresh(), subject.substr(0, slash), subject.substr(slash + 1));
+  if (snapshot == nullptr || snapshot->state == "MISSING") {
+    if (view.now() - from_us(run.began_at_us()) < kShowsWithin) return nullptr;
+    return end("Elasticsearch accepted the request but does not list the snapshot.");
+  }
+  if (snapshot->state == "IN_PROGRESS") return nullptr;
+  if (snapshot->state == "SUCCESS") return snapshot;
+  return end(snapshot->state + (snapshot->reason.empty() ? "" : ": " + snapshot->reason));
 }
 
 void keep_snapshots(const View& view, Draft& draft, const model::SnapshotSchedule* schedule) {

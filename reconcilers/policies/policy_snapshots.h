@@ -18,4 +18,9 @@ bool is_scheduled_name(std::string_view cluster, std::string_view name);
 /// seen.
 void keep_snapshots(const View& view, Draft& draft, const model::SnapshotSchedule* schedule);
 
+/// The snapshot that a run takes by a request of this purpose, once it has succeeded. Null: not yet, or it failed and
+/// the run is ended. Precondition: the view has a fresh observation.
+const SnapshotInfo* await_snapshot(const View& view, Draft& draft, const state::PolicyRun& run,
+                                   std::string_view purpose);
+
 }  // namespace esaas::reconcile

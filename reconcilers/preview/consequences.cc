@@ -261,6 +261,7 @@ Sentences of(const state::Cluster& cluster, const model::SetProxies& request) {
   const model::ProxyAccess& access = request.has_access() ? request.access() : cluster.spec().access();
   if (access.users().empty() && !cluster.spec().security()) add_sentence(sentences, "No password is required.");
   if (access.allowed().empty()) add_sentence(sentences, "Every network may reach it.");
+  if (!request.limits().users().empty()) add_sentence(sentences, "Each proxy answers 429 to a user beyond its limit.");
   return sentences;
 }
 
@@ -459,6 +460,10 @@ std::vector<std::string> consequences(const state::Cluster* before, const model:
   if (request.has_purge_kept()) return told("Data that exists only there is lost.", kNoWayBack);
   if (request.has_delete_snapshot())
     return told("Data that exists only in this snapshot is lost.", std::string(kNoWayBack));
+  if (request.restore_snapshot().global_state()) {
+    return told("Indices with the same names must be closed or absent: Elasticsearch does not overwrite open indices.",
+                "The cluster's templates, pipelines and persistent settings are replaced by those of the snapshot.");
+  }
   if (request.has_restore_snapshot()) {
     return told("Indices with the same names must be closed or absent: Elasticsearch does not overwrite open indices.");
   }

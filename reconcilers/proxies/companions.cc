@@ -105,7 +105,9 @@ Result<model::LaunchSpec> render_kind(const View& view, const Node& node, model:
 Result<model::LaunchSpec> render_at(const View& view, const Node& node, model::LaunchInputs& inputs,
                                     const model::Place& place) {
   if (view.has_kind(node)) return render_kind(view, node, inputs, place);
-  return is_kibana(view, node) ? render_kibana(view, node, inputs, place) : render_proxy(view, node, place);
+  if (is_kibana(view, node)) return render_kibana(view, node, inputs, place);
+  inputs.set_can_limit(true);
+  return render_proxy(view, node, place);
 }
 
 /// The health check's own words, if it has failed in this task's life.

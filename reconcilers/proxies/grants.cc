@@ -10,7 +10,9 @@
 #include "core/base/hash.h"
 #include "core/model/capabilities.h"
 #include "core/state/companions.h"
+#include "core/state/contents.h"
 #include "core/state/security.h"
+#include "reconcilers/companions/built_in.h"
 #include "reconcilers/companions/values.h"
 #include "reconcilers/engines/rest/security.h"
 #include "reconcilers/facts/certificates.h"
@@ -34,25 +36,48 @@ std::optional<Grant> grant_of(const View& view, const state::Cluster& owner, con
                std::move(indices)};
 }
 
+/// What an access allows besides monitoring, as the members of a list in JSON.
+struct Privileges {
+  std::string_view of_x_pack;
+  std::string_view of_plugin;
+  std::string_view of_plugin_in_cluster = {};
+};
+
+Privileges privileges_of(model::CompanionAccess access) {
+  switch (access) {
+    case model::CompanionAccess::kRead:
+      return {R"("read","view_index_metadata")", R"("read")", R"(,"cluster_composite_ops_ro")"};
+    case model::CompanionAccess::kWrite:
+      return {R"("create_index","index","auto_configure")",
+              R"("create_index","index","indices:admin/mapping/auto_put")", R"(,"indices:data/write/bulk")"};
+    case model::CompanionAccess::kIndex:
+      return {R"("create_index","index","read","indices:admin/auto_create","indices:admin/mapping/auto_put",)"
+              R"("indices:admin/refresh*")",
+              R"("create_index","index","read","indices:admin/mapping/auto_put","indices:admin/refresh*")",
+              R"(,"indices:data/write/bulk")"};
+    case model::CompanionAccess::kSearch:
+      return {R"("read","view_index_metadata","indices:admin/analyze*")",
+              R"("read","indices:admin/get","indices:admin/mappings/*get*","indices:admin/aliases/get",)"
+              R"("indices:admin/analyze*","indices:admin/validate/query*")",
+              R"(,"cluster_composite_ops_ro")"};
+    case model::CompanionAccess::kNone:
+    case model::CompanionAccess::kMonitor: break;
+  }
+  return {R"("view_index_metadata")", R"("indices:admin/aliases/get")"};
+}
+
 std::string role_body(const Grant& grant, bool is_plugin) {
-  const std::string indices = boost::json::serialize(boost::json::string_view(grant.indices));
-  const bool writes = grant.access == model::CompanionAccess::kWrite;
-  const bool reads = grant.access == model::CompanionAccess::kRead;
+  boost::json::array names;
+  names.emplace_back(grant.indices);
+  if (grant.access == model::CompanionAccess::kIndex) names.emplace_back(companion::kRejectedPrefix + grant.indices);
+  const Privileges privileges = privileges_of(grant.access);
   if (!is_plugin) {
-    return fmt::format(R"({{"cluster":["monitor"],"indices":[{{"names":[{}],"privileges":["monitor",{}]}}]}})", indices,
-                       writes  ? R"("create_index","index","auto_configure")"
-                       : reads ? R"("read","view_index_metadata")"
-                               : R"("view_index_metadata")");
+    return fmt::format(R"({{"cluster":["monitor"],"indices":[{{"names":{},"privileges":["monitor",{}]}}]}})",
+                       serialize(names), privileges.of_x_pack);
   }
   return fmt::format(R"({{"cluster_permissions":["cluster_monitor"{}],)"
-                     R"("index_permissions":[{{"index_patterns":[{}],"allowed_actions":["indices_monitor",{}]}}]}})",
-                     writes  ? R"(,"indices:data/write/bulk")"
-                     : reads ? R"(,"cluster_composite_ops_ro")"
-                             : "",
-                     indices,
-                     writes  ? R"("create_index","index","indices:admin/mapping/auto_put")"
-                     : reads ? R"("read")"
-                             : R"("indices:admin/aliases/get")");
+                     R"("index_permissions":[{{"index_patterns":{},"allowed_actions":["indices_monitor",{}]}}]}})",
+                     privileges.of_plugin_in_cluster, serialize(names), privileges.of_plugin);
 }
 
 std::string user_body(const Grant& grant, bool is_plugin) {
@@ -93,21 +118,23 @@ std::vector<std::pair<std::string, std::string>> grant_changes(const View& view)
   if (view.source() != nullptr) owners.push_back(view.source());
   std::vector<std::pair<std::string, std::string>> changes;
   std::set<std::string> used;
+  const auto want = [&](const Grant& grant) {
+    used.insert(grant.name);
+    if (!is_granted(cluster, "role/" + grant.name)) {
+      changes.emplace_back("role/" + grant.name, role_body(grant, is_plugin));
+    } else if (!is_granted(cluster, "user/" + grant.name)) {
+      changes.emplace_back("user/" + grant.name, user_body(grant, is_plugin));
+    }
+  };
   for (const state::Cluster* owner : owners) {
     for (const state::Node& node : owner->nodes()) {
       if (may_run(node) && node.task().inputs().has_upstream()) used.insert(node.task().inputs().upstream().user());
     }
     for (const model::NodeGroup& group : owner->spec().node_groups()) {
-      const auto grant = grant_of(view, *owner, group);
-      if (!grant) continue;
-      used.insert(grant->name);
-      if (!is_granted(cluster, "role/" + grant->name)) {
-        changes.emplace_back("role/" + grant->name, role_body(*grant, is_plugin));
-      } else if (!is_granted(cluster, "user/" + grant->name)) {
-        changes.emplace_back("user/" + grant->name, user_body(*grant, is_plugin));
-      }
+      if (const auto grant = grant_of(view, *owner, group)) want(*grant);
     }
   }
+  if (cluster.is_searched()) want({state::kSearchUser, model::CompanionAccess::kSearch, "*"});
   for (const std::string& subject : cluster.companion_grants().subjects() | std::views::reverse) {
     if (!used.contains(name_in_subject(subject))) changes.emplace_back(subject, "");
   }

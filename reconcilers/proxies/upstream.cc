@@ -48,6 +48,10 @@ Result<model::Upstream> wanted_upstream(const View& view, const state::Node& nod
   const state::Cluster* cluster = upstream_cluster(view);
   if (cluster == nullptr) return fail(ErrorCode::kUnavailable, "The cluster that this one follows is not known.");
   if (pauses_for_switch(view, node)) return fail(ErrorCode::kUnavailable, "It pauses while the address is switched.");
+  // Its first write would create an index in the place of a data stream or an alias that is about to be declared.
+  const auto declares = [](const state::Operation* operation) { return operation->request().has_content(); };
+  if (consumes_kafka(view.cluster(), node) && std::ranges::any_of(view.input().side_operations, declares))
+    return fail(ErrorCode::kUnavailable, "It is waiting for the declared content.");
   model::Upstream upstream;
   upstream.set_cluster(cluster->name());
   upstream.set_version(cluster->spec().version());

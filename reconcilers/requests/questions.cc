@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <chrono>
 
+#include "core/state/contents.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/node_facts.h"
+#include "reconcilers/engines/rest/content.h"
 #include "reconcilers/requests/policy_requests.h"
 #include "reconcilers/requests/requests.h"
 
@@ -54,7 +56,26 @@ void add_question(Questions& questions, const std::string& subject) {
   if (slash != std::string::npos) add_question(questions, subject.substr(0, slash), subject.substr(slash + 1));
 }
 
+void add_definitions(const model::ContentItems& items, Questions& questions) {
+  for (const model::ContentItem& item : items) {
+    std::string path = es::path_of(item);
+    if (std::ranges::count(questions.definitions, path) == 0) questions.definitions.push_back(std::move(path));
+  }
+}
+
 }  // namespace
+
+bool needs_upkeep(const state::Cluster& cluster) {
+  return !cluster.has_following() && (cluster.spec().has_lifecycle() || cluster.spec().has_content());
+}
+
+void ask_for_upkeep(const state::Cluster& cluster, Questions& questions) {
+  if (cluster.spec().has_lifecycle()) questions.uses_in = cluster.spec().version();
+  add_definitions(cluster.spec().content().items(), questions);
+  for (const state::PolicyRun& run : cluster.policy_runs()) {
+    if (!run.finished() && run.policy() == state::kLifecycleSnapshot) add_question(questions, run.subject());
+  }
+}
 
 Questions questions_for(const state::Cluster& cluster, std::span<const state::Operation* const> operations, Time now,
                         std::span<const std::string> repositories) {
@@ -64,6 +85,10 @@ Questions questions_for(const state::Cluster& cluster, std::span<const state::Op
   questions.files = questions.explain && cluster.has_outage();
   for (const state::Operation* operation : operations) {
     const model::Request& request = operation->request();
+    if (request.has_content()) {
+      add_definitions(request.content().items(), questions);
+      add_definitions(cluster.spec().content().items(), questions);
+    }
     if (request.has_take_snapshot())
       add_question(questions, request.take_snapshot().repository(), request.take_snapshot().snapshot());
     if (request.has_delete_snapshot()) {

@@ -22,6 +22,11 @@ inline constexpr std::string_view kSnapshotsFirst = "no_snapshot_in_progress";
 Questions questions_for(const state::Cluster& cluster, std::span<const state::Operation* const> operations, Time now,
                         std::span<const std::string> repositories = {});
 
+/// Adds what lifecycle rules and declared content need to know. That is costly, and so not a part of every poll.
+void ask_for_upkeep(const state::Cluster& cluster, Questions& questions);
+/// Whether it adds anything.
+bool needs_upkeep(const state::Cluster& cluster);
+
 /// The answer tells of every snapshot that is being taken into the repository.
 bool asks_for_running_snapshots(const Questions& asked, const std::string& repository);
 

@@ -61,6 +61,7 @@ std::string why_outdated(const View& view, const Node& node) {
   if (runs.secure() != wanted.secure()) return wanted.secure() ? "Security is turned on." : "Security is turned off.";
   if (runs.restart_seq() != wanted.restart_seq()) return "Its restart was requested.";
   if (!state::is_same_definition(runs.definition(), wanted.definition())) return "Its definition has changed.";
+  if (wanted.can_limit() && !runs.can_limit()) return "It was started before proxies could limit users.";
   if (runs.has_upstream()) return why_upstream_is_stale(view, node);
   model::LaunchInputs settings = runs;
   *settings.mutable_settings() = wanted.settings();

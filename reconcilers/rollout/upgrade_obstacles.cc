@@ -19,12 +19,33 @@ constexpr std::uint64_t kShardsPerNode = 1000;
 constexpr std::string_view kShardsPerNodeSetting = "cluster.max_shards_per_node";
 constexpr std::size_t kIndicesShown = 100;
 
+bool is_too_old(const IndexInfo& index, const std::string& target) {
+  return index.created_version != 0 && !model::can_open(target, index.created_version);
+}
+
+bool is_engines_own(const IndexInfo& index) { return index.name.starts_with('.') && !index.name.starts_with(".ds-"); }
+
+void add_old_system_indices(const state::Cluster& cluster, const Observation& seen, const std::string& target,
+                            std::vector<std::string>& obstacles) {
+  std::vector<std::string> names;
+  for (const IndexInfo& index : seen.indices) {
+    if (is_too_old(index, target) && is_engines_own(index)) names.push_back(index.name);
+  }
+  if (names.empty()) return;
+  obstacles.push_back(fmt::format(
+      "{} cannot read these system indices: {}. They may hold users or dashboards, so do not delete them. {}", target,
+      listed(names, kIndicesShown),
+      can::kMigrateSystemIndices.contains(cluster.spec().version())
+          ? "Migrate them with POST /_migration/system_features, and reindex those that it leaves."
+          : "Reindex each into a new index, and give that its name as an alias."));
+}
+
 /// Named by the version that created them, the oldest first.
 void add_old_indices(const Observation& seen, const std::string& target, std::vector<std::string>& obstacles) {
   std::map<std::uint32_t, std::vector<std::string>> old;
   bool is_one_closed = false;
   for (const IndexInfo& index : seen.indices) {
-    if (index.created_version == 0 || model::can_open(target, index.created_version)) continue;
+    if (!is_too_old(index, target) || is_engines_own(index)) continue;
     old[index.created_version].push_back(index.open ? index.name : index.name + " (closed)");
     is_one_closed = is_one_closed || !index.open;
   }
@@ -77,6 +98,7 @@ std::vector<std::string> upgrade_obstacles(const state::Cluster& cluster, const 
                                            const std::string& target) {
   std::vector<std::string> obstacles;
   add_old_indices(seen, target, obstacles);
+  add_old_system_indices(cluster, seen, target, obstacles);
   add_too_many_shards(seen, target, obstacles);
   if (cluster.name() == "nodes" && can::kRefuseClusterNamedNodes.contains(target)) {
     obstacles.emplace_back(

@@ -22,6 +22,7 @@ bool is_user_action(const event::Event& event) {
     case event::Event::kTokenIssued:
     case event::Event::kTokenRevoked:
     case event::Event::kTokenUsed:
+    case event::Event::kDocumentsRead:
     case event::Event::kAccountSet:
     case event::Event::kAccountRemoved:
     case event::Event::kPasswordSet:
@@ -72,6 +73,7 @@ std::string_view action_of(const event::Event& event) {
     case event::Event::kTokenIssued: return "issue_token";
     case event::Event::kTokenRevoked: return "revoke_token";
     case event::Event::kTokenUsed: return "use_token";
+    case event::Event::kDocumentsRead: return "read_documents";
     case event::Event::kAccountSet: return "set_account";
     case event::Event::kAccountRemoved: return "remove_account";
     case event::Event::kPasswordSet: return "set_password";

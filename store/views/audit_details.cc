@@ -28,6 +28,7 @@ bool changes_what_is_wanted(const event::Event& event) {
     case event::Event::kClusterVersionChanged:
     case event::Event::kPluginsChanged:
     case event::Event::kPoliciesChanged:
+    case event::Event::kLifecycleChanged:
     case event::Event::kSecurityChanged:
     case event::Event::kProxyAccessChanged:
     case event::Event::kElasticsearchRequestIntended: return true;

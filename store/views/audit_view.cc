@@ -96,6 +96,7 @@ void fill_request(const event::Event& event, AuditEntry& entry) {
       entry.request = to_json(event.node_declared_lost());
       break;
     case event::Event::kTokenUsed: entry.request = to_json(event.token_used()); break;
+    case event::Event::kDocumentsRead: entry.request = to_json(event.documents_read()); break;
     case event::Event::kSinkConfigured: fill_asked(event.sink_configured(), entry); break;
     case event::Event::kSinkRemoved: fill_asked(event.sink_removed(), entry); break;
     case event::Event::kPriceListPublished: fill_asked(event.price_list_published(), entry); break;

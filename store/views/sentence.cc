@@ -420,6 +420,17 @@ std::string say(const event::PluginsChanged& e) {
   return "The plugins should be " + names_of(e.after()) + " instead of " + names_of(e.before()) + because(e.why());
 }
 std::string say(const event::PoliciesChanged&) { return "The policies of the cluster were changed."; }
+std::string say(const event::LifecycleChanged&) { return "The lifecycle rules of the cluster were changed."; }
+std::string say(const event::IndicesSpared& e) {
+  return "The lifecycle leaves the restored indices alone until " + to_rfc3339(from_us(e.until_at_us())) + ".";
+}
+std::string say(const event::ContentChanged& e) {
+  return e.adopts() ? "Definitions that are about to be replaced were saved for an undo."
+                    : "The declared content of the cluster was changed.";
+}
+std::string say(const event::DocumentsRead& e) {
+  return "Documents of " + e.indices() + " were read (" + e.endpoint() + ").";
+}
 std::string say(const event::NodeRestartBegan& e) {
   return "Node " + e.node() + " is to be restarted" + because(e.why());
 }
@@ -450,6 +461,8 @@ std::string say(const event::ElasticsearchRequestIntended& e) {
   return "A request is to be sent to Elasticsearch: " + e.method() + " " + e.path() + " (" + e.purpose() + ").";
 }
 std::string say(const event::ElasticsearchRequestAnswered& e) {
+  if (e.status() == 0 && !e.why().empty())
+    return "No answer is awaited any more (" + e.purpose() + ")" + because(e.why());
   return "Elasticsearch " + std::string(e.accepted() ? "did" : "refused") + " what was asked (" + e.purpose() + ")" +
          because(e.why());
 }

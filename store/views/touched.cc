@@ -110,21 +110,24 @@ Change of_definition(const event::CompanionChanged& payload) {
   return change;
 }
 
-Change of_policies(const event::PoliciesChanged& payload) {
+/// Of something that is replaced as a whole: `before` is all that an undo needs.
+Change of_whole(std::string thing, const auto& payload) {
   Change change;
-  change.thing = "policies";
+  change.thing = std::move(thing);
   change.before = payload.before().SerializeAsString();
   change.after = payload.after().SerializeAsString();
+  return change;
+}
+
+Change of_policies(const event::PoliciesChanged& payload) {
+  Change change = of_whole("policies", payload);
   change.policies_before = payload.before();
   change.had_policies = payload.has_before();
   return change;
 }
 
 Change of_access(const event::ProxyAccessChanged& payload) {
-  Change change;
-  change.thing = "access";
-  change.before = payload.before().SerializeAsString();
-  change.after = payload.after().SerializeAsString();
+  Change change = of_whole("access", payload);
   change.access_before = payload.before();
   return change;
 }
@@ -170,6 +173,10 @@ std::vector<Change> changes_of(const event::Event& event) {
     case event::Event::kClusterResumed: changes.push_back(of_suspension(false)); break;
     case event::Event::kPluginsChanged: add_plugins(event.plugins_changed(), changes); break;
     case event::Event::kPoliciesChanged: changes.push_back(of_policies(event.policies_changed())); break;
+    case event::Event::kLifecycleChanged: changes.push_back(of_whole("lifecycle", event.lifecycle_changed())); break;
+    case event::Event::kContentChanged:
+      if (!event.content_changed().adopts()) changes.push_back(of_whole("content", event.content_changed()));
+      break;
     case event::Event::kProxyAccessChanged: changes.push_back(of_access(event.proxy_access_changed())); break;
     case event::Event::kElasticsearchRequestIntended:
       add_requested(event.elasticsearch_request_intended(), changes);

@@ -15,7 +15,7 @@ namespace esaas::store {
 /// One thing that an event changed, and what it was before: what is needed to give it back.
 struct Change {
   std::string thing;
-  std::string before;  ///< as bytes, only to be compared; empty: it was not there
+  std::string before;  ///< as bytes; empty: it was not there
   std::string after;
   // Of what it is about, what applies.
   std::string group;

@@ -317,6 +317,7 @@ Result<Request> inverse_of_proxies(const Changes& all, const state::Cluster& clu
       proxies.set_count(change.count_before);
     } else {
       ESAAS_TRY(*proxies.mutable_access(), access_before(*change.access_before, cluster.spec().access()));
+      if (cluster.spec().access().has_limits()) *proxies.mutable_limits() = proxies.access().limits();
       const bool same = proxies.access().SerializeAsString() == cluster.spec().access().SerializeAsString();
       if (same && all.size() == 1)
         return refuse("only passwords were changed, and the previous ones are erased", "has_an_inverse");
@@ -399,6 +400,17 @@ Request inverse_of_labels(const Changes& all) {
   return request;
 }
 
+Request inverse_of_contents(const Request& asked, const Change& change, const std::string& confirm) {
+  Request request;
+  if (model::Lifecycle lifecycle; asked.has_lifecycle() && lifecycle.ParseFromString(change.before)) {
+    *request.mutable_lifecycle()->mutable_rules() = lifecycle.rules();
+    request.mutable_lifecycle()->set_confirm(confirm);
+  } else if (model::Content content; content.ParseFromString(change.before)) {
+    *request.mutable_content()->mutable_items() = content.items();
+  }
+  return request;
+}
+
 Result<std::vector<Request>> inverse_of(const state::Operation& operation, const Changes& all,
                                         const state::Cluster& cluster, const std::string& confirm) {
   using Kind = model::ActiveKind;
@@ -412,6 +424,8 @@ Result<std::vector<Request>> inverse_of(const state::Operation& operation, const
     if (all.front().had_policies) *request.mutable_policies()->mutable_policies() = *all.front().policies_before;
     return std::vector{std::move(request)};
   }
+  if (asked.has_lifecycle() || asked.has_content())
+    return std::vector{inverse_of_contents(asked, all.front(), confirm)};
   const auto kind = model::active_kind_of(asked);
   if (!kind) return refuse("there is no inverse", "has_an_inverse");
   switch (*kind) {

@@ -18,6 +18,7 @@ namespace {
 using model::TOKEN_ROLE_ADMIN;
 using model::TOKEN_ROLE_BILLING;
 using model::TOKEN_ROLE_OPERATOR;
+using model::TOKEN_ROLE_SEARCHER;
 using model::TOKEN_ROLE_VIEWER;
 
 const std::set<std::string> kNeedsSession{"PUT /v1/session", "DELETE /v1/session", "PUT /v1/me/password",
@@ -41,6 +42,7 @@ std::string expected_roles(const Route& route) {
 bool expected_allowed(const Route& route, model::TokenRole role, bool all_tenants) {
   const auto letters = expected_roles(route);
   if (letters == "open") return true;
+  if (role == TOKEN_ROLE_SEARCHER) return letters == "S" || expected_allowed(route, TOKEN_ROLE_VIEWER, all_tenants);
   const std::map<model::TokenRole, char> letter{
       {TOKEN_ROLE_VIEWER, 'V'}, {TOKEN_ROLE_OPERATOR, 'O'}, {TOKEN_ROLE_BILLING, 'B'}, {TOKEN_ROLE_ADMIN, 'A'}};
   const char capital = letter.at(role);
@@ -125,7 +127,7 @@ TEST(Access, NoRouteIsGoneOrThereTwice) {
 
 TEST(Access, EveryRouteAsEveryRole) {
   Fixture fixture;
-  for (const auto role : {TOKEN_ROLE_VIEWER, TOKEN_ROLE_OPERATOR, TOKEN_ROLE_BILLING, TOKEN_ROLE_ADMIN}) {
+  for (const auto role : {TOKEN_ROLE_VIEWER, TOKEN_ROLE_SEARCHER, TOKEN_ROLE_OPERATOR, TOKEN_ROLE_BILLING, TOKEN_ROLE_ADMIN}) {
     for (const bool all_tenants : {true, false}) {
       const auto token = fixture.api.make_token(role, all_tenants ? "" : "shop");
       for (const auto& route : all_routes()) {
@@ -143,7 +145,7 @@ TEST(Access, EveryRouteAsEveryRole) {
 
 TEST(Access, EveryRouteInASessionOfEveryRole) {
   Fixture fixture;
-  for (const auto role : {TOKEN_ROLE_VIEWER, TOKEN_ROLE_OPERATOR, TOKEN_ROLE_BILLING, TOKEN_ROLE_ADMIN}) {
+  for (const auto role : {TOKEN_ROLE_VIEWER, TOKEN_ROLE_SEARCHER, TOKEN_ROLE_OPERATOR, TOKEN_ROLE_BILLING, TOKEN_ROLE_ADMIN}) {
     for (const bool all_tenants : {true, false}) {
       for (const auto& route : all_routes()) {
         // A new session each time: one route signs out.
@@ -219,6 +221,8 @@ std::string good_body(const Route& route) {
       {"/retention", R"({"keep_s":60})"},
       {"/users/{user}", R"({"reason":"x"})"},
       {"/companions/{name}", R"({"reason":"x"})"},
+      {"/lifecycle", R"({"rules":[]})"},
+      {"/content", R"({"items":[]})"},
       {"/force", R"({"why":"x"})"},
   };
   if (route.verb == http::Verb::kGet) return {};
@@ -235,17 +239,18 @@ TEST(Access, AnotherTenantsThingsAreNotThere) {
   Fixture fixture;
   const auto seq = fixture.api.front.log.last_seq();
   const auto stranger = fixture.api.make_token(TOKEN_ROLE_ADMIN, "other");
+  const auto searcher = fixture.api.make_token(TOKEN_ROLE_SEARCHER, "other");
   for (const auto& route : all_routes()) {
     if (route.path.find('{') == std::string_view::npos) continue;
-    auto client = fixture.api.connect(stranger);
+    auto client = fixture.api.connect(expected_roles(route) == "S" ? searcher : stranger);
     const std::string body = good_body(route);
     const auto path = fill_in(std::string(route.path), fixture.values);
     // What only callers of all tenants may ask says so before it looks.
     const auto expected = route.access.all_tenants ? 403U : 404U;
     EXPECT_EQ(client->request(http::name_of(route.verb), path, body).status, expected) << name_of(route);
   }
-  // Nothing but the stranger's own token was appended.
-  EXPECT_EQ(fixture.api.front.log.last_seq(), seq + 1);
+  // Nothing but the strangers' own tokens was appended.
+  EXPECT_EQ(fixture.api.front.log.last_seq(), seq + 2);
 }
 
 TEST(Access, AnotherTenantsThingsAreInNoList) {

@@ -184,6 +184,17 @@ void FakeFront::read_log(loop::TaskOnAgent task, std::function<void(Result<loop:
   answer_later([answer = std::move(answer), result = std::move(result)] { answer(result); });
 }
 
+void FakeFront::read_documents(std::string /*cluster*/, loop::EngineRead read, std::function<void(Result<es::RequestAnswer>)> answer) {
+  const std::lock_guard lock(mutex_);
+  engine_read = std::move(read);
+  answer_later([answer = std::move(answer), result = engine_answer] { answer(result); });
+}
+
+void FakeFront::read_searches(std::string /*cluster*/, std::function<void(Result<haproxy::Searches>)> answer) {
+  const std::lock_guard lock(mutex_);
+  answer_later([answer = std::move(answer), result = searches] { answer(result); });
+}
+
 void FakeFront::observe(std::string cluster, reconcile::Questions questions,
                         std::function<void(Result<reconcile::Observation>)> answer) {
   const std::lock_guard lock(mutex_);

@@ -39,6 +39,8 @@ class FakeFront : public loop::Front {
                std::function<void(Result<reconcile::Observation>)> answer) override;
   /// Answers `node_log`; kUnavailable while there is none.
   void read_log(loop::TaskOnAgent task, std::function<void(Result<loop::TaskLog>)> answer) override;
+  void read_documents(std::string cluster, loop::EngineRead read, std::function<void(Result<es::RequestAnswer>)> answer) override;
+  void read_searches(std::string cluster, std::function<void(Result<haproxy::Searches>)> answer) override;
   /// Signs at once, with a key that `signing_secrets` keeps.
   void sign_digest(command::Caller caller, std::function<void(Result<std::uint64_t>)> answer) override;
   [[nodiscard]] std::shared_ptr<const state::Cluster> cluster(std::string_view name) const override;
@@ -59,6 +61,9 @@ class FakeFront : public loop::Front {
   std::optional<reconcile::MasterBooks> books;
   reconcile::Stock stock;                             ///< comes with the books
   std::optional<reconcile::Observation> observation;  ///< without snapshots of repositories that it does not list
+  es::RequestAnswer engine_answer{200, "{}"};
+  loop::EngineRead engine_read;  ///< of the last read_documents
+  haproxy::Searches searches;
   std::optional<loop::TaskLog> node_log;
   loop::TaskOnAgent log_asked_of;                                        ///< by the last read_log
   std::optional<std::set<std::pair<std::string, std::string>>> plugins;  ///< of the catalogue; else none is checked

@@ -65,6 +65,24 @@ TEST_F(IdToken, EachClaimIsChecked) {
   EXPECT_EQ(verdict_with("sub", 17), "the ID token has no subject");
 }
 
+TEST(OidcScopes, LeaveOutGroupsWhereTheProviderWouldRejectThem) {
+  OidcSettings settings;
+  EXPECT_EQ(scopes_for(settings, {}), "openid profile groups");
+  EXPECT_EQ(scopes_for(settings, {{"msgraph_host", "graph.microsoft.com"}}), "openid profile");
+  settings.issuer = "https://accounts.google.com";
+  settings.name_claim = "email";
+  EXPECT_EQ(scopes_for(settings, {}), "openid profile email");
+  settings.scopes = "openid";
+  EXPECT_EQ(scopes_for(settings, {}), "openid");
+}
+
+TEST(OidcAccount, IsRefusedWhenTheTokenOnlyPointsToItsGroups) {
+  const boost::json::object claims{{"sub", "17"}, {"preferred_username", "a"}, {"_claim_names", boost::json::object{{"groups", "src1"}}}};
+  const auto account = account_of(claims, OidcSettings());
+  ASSERT_FALSE(account);
+  EXPECT_TRUE(account.error().detail.contains("there are too many")) << account.error().detail;
+}
+
 TEST_F(IdToken, OnlyThePublicKeySignatureOfTheProviderCounts) {
   EXPECT_EQ(verdict(signed_by(new_key(), claims_)), "the ID token is not signed by a key of the provider");
   const std::string good = signed_by(key_, claims_);

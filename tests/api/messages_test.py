@@ -16,7 +16,8 @@ SPEAKING = ["api/auth", "api/routes", "api/serve/setup_findings.cc", "core", "re
 SILENT = ["api/routes/controllers/forwarding", "api/routes/controllers/peer_service",
           *(f"reconcilers/{name}" for name in ("companions", "confinement", "engines/launch", "engines/rest")),
           *(f"reconcilers/mesos/{name}" for name in ("client", "embedded", "endpoint", "master_address", "protocol")),
-          *(f"reconcilers/runtime/{name}" for name in ("clients", "ha", "host/life_clock", "http", "jobs", "kafka", "logging", "monitor", "tls"))]
+          *(f"reconcilers/runtime/{name}" for name in ("clients", "ha", "host/life_clock", "http", "indexer", "jobs", "kafka", "logging", "monitor",
+                                                       "tls"))]
 LITERAL = r'"((?:[^"\\\n]|\\.)*)"'
 TOKEN = re.compile(rf"""//[^\n]*|R"(\w*)\(.*?\)\1"|'(?:[^'\\\n]|\\.)'|ESAAS_ASSERT\(.*?\);|(?P<text>(?:{LITERAL}\s*)+)""", re.S)
 WORDS = re.compile(r"[a-z]+,? [a-z]+,? [a-z]+", re.I)

@@ -1,6 +1,6 @@
 #pragma once
 // Who may call the routes that users rely on, written down apart from their declarations, so that no edit of one widens
-// it unnoticed. V viewer, O operator, B billing, A admin: in capitals with a token of one tenant too, in small letters
+// it unnoticed. V viewer, O operator, B billing, A admin, S searcher: in capitals with a token of one tenant too, in small letters
 // only with one of all tenants; "open" without any. A newer route is tested against its declaration.
 
 #include <map>
@@ -185,6 +185,8 @@ inline const std::map<std::string, std::string>& released_roles() {
       {"GET /v1/clusters/{cluster}/advice", "VOA"},
       {"GET /v1/clusters/{cluster}/advice/history", "VOA"},
       {"POST /v1/clusters/{cluster}/advice/{finding}/repair", "OA"},
+      {"POST /v1/clusters/{cluster}/search", "S"},
+      {"POST /v1/clusters/{cluster}/requests", "S"},
   };
   return kRoles;
 }
@@ -195,7 +197,8 @@ inline std::string roles_of(const auth::Access& access) {
   for (const auto& [role, letter] : {std::pair{model::TOKEN_ROLE_VIEWER, 'V'},
                                      {model::TOKEN_ROLE_OPERATOR, 'O'},
                                      {model::TOKEN_ROLE_BILLING, 'B'},
-                                     {model::TOKEN_ROLE_ADMIN, 'A'}}) {
+                                     {model::TOKEN_ROLE_ADMIN, 'A'},
+{model::TOKEN_ROLE_SEARCHER, 'S'}}) {
     if (access.roles.contains(role)) letters += access.all_tenants ? static_cast<char>(std::tolower(letter)) : letter;
   }
   return letters;

@@ -63,7 +63,7 @@ TEST(Engines, AreSecuredByDefaultAndOnlyIfTheyCanBe) {
   CreateCluster request = test::create_search();
   request.set_name("new");
   *request.mutable_spec()->add_node_groups() = test::group("warm", {NODE_ROLE_WARM}, 1);
-  EXPECT_EQ(story.refusal(test::submit(request)).rule, "engine_has_tiers");
+  EXPECT_TRUE(story.when(test::submit(request))) << "every engine has tiers";
   request.mutable_spec()->set_version("OpenSearch-2.19.4");
   story.accept(test::submit(request));
   EXPECT_EQ(story.cluster("new").spec().version(), "opensearch 2.19.4");

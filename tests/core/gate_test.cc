@@ -5,6 +5,7 @@
 #include <google/protobuf/text_format.h>
 
 #include "core/model/ids.h"
+#include "core/state/contents.h"
 #include "tests/core/story.h"
 
 namespace esaas::gate {
@@ -111,6 +112,17 @@ TEST_F(GateTest, LaterEvidenceAPolicyOrARequestInTheLogPasses) {
                                         by_policy("A policy says so."), by_request(asked, "Asked.")}) {
     for (const auto& [text, effect] : irreversible()) EXPECT_EQ(verdict(text, warrant), kPasses) << text;
   }
+}
+
+TEST_F(GateTest, TheLifecycleDeletesOnlyOneNamedIndexUnderARuleThatDeletes) {
+  const auto deletion = [&](const std::string& path) {
+    const std::string request = R"(subject: "logs-1" method: "DELETE" purpose: ")" + std::string(state::kLifecycleDelete);
+    return verdict("elasticsearch_request_intended { " + request + "\" path: \"" + path + "\" }", by_policy("It is old."));
+  };
+  EXPECT_THAT(deletion("/logs-1"), HasSubstr("no lifecycle rule deletes it"));
+  fold(R"(lifecycle_changed { after { rules { indices: "logs" delete_after_s: 3600 } } })");
+  EXPECT_EQ(deletion("/logs-1"), kPasses);
+  for (const char* path : {"/logs-*", "/a,b", "/_all"}) EXPECT_NE(deletion(path), kPasses) << path;
 }
 
 TEST_F(GateTest, AWarrantHasToTellTheLogWhy) { EXPECT_NE(verdict(kRelease, by_policy("")), kPasses); }

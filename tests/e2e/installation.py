@@ -222,13 +222,13 @@ repository_root = "{self.repositories}"
                 found.append(int(entry.name))
         return found
 
-    def companions(self, program):
-        """Pids of the processes of this program that run in this installation's sandboxes."""
+    def companions(self, program, word=""):
+        """Pids of the processes of this program that run in this installation's sandboxes, and whose command has the word."""
         found = []
         for entry in Path("/proc").iterdir():
             try:
                 line = (entry / "cmdline").read_bytes().decode(errors="replace") if entry.name.isdigit() else ""
-                if Path(line.split("\0")[0]).name == program and str(self.root) in os.readlink(entry / "cwd"):
+                if Path(line.split("\0")[0]).name == program and word in line and str(self.root) in os.readlink(entry / "cwd"):
                     found.append(int(entry.name))
             except OSError:
                 continue
@@ -246,7 +246,7 @@ repository_root = "{self.repositories}"
             except ProcessLookupError:
                 pass
         programs = ("haproxy", "node", "rsyslogd", "python3", "prometheus-elasticsearch-exporter", "sleep")
-        for pid in self.processes() + [pid for program in programs for pid in self.companions(program)]:
+        for pid in self.processes() + self.companions("esaas", "indexer.json") + [pid for program in programs for pid in self.companions(program)]:
             with contextlib.suppress(ProcessLookupError):  # it ended by itself
                 os.kill(pid, signal.SIGKILL)
         if os.environ.get("ESAAS_KEEP") != "1":

@@ -62,6 +62,19 @@ TEST(Restore, NamesEverythingByAStarAndNeverTakesTheUsersOfAnotherCluster) {
   }
 }
 
+TEST(Restore, LeavesOutTheEnginesOwnStreamsAndTakesNoFeatureUnasked) {
+  SideScene side(3, "8.19.0");
+  side.index(".ds-ilm-history-7-2026.01.15-000001", 0).data_stream = "ilm-history-7";
+  side.index(".ds-logs-2026.01.15-000001", 0).data_stream = "logs";
+  model::Request request = restore_from_shared();
+  request.mutable_restore_snapshot()->set_global_state(true);
+  side.start(request);
+  side.reconcile();
+  using ::testing::HasSubstr;
+  EXPECT_THAT(side.lines(), ::testing::ElementsAre(::testing::AllOf(HasSubstr(",-ilm-history-7"), ::testing::Not(HasSubstr("-logs")),
+                                HasSubstr(R"("include_global_state":true)"), HasSubstr(R"("feature_states":["none"])"))));
+}
+
 /// The outcome when the cluster has only the data stream "logs" afterwards, and the snapshot has "books" too.
 std::string outcome_of(const std::string& asked, int more_patterns = 0) {
   SideScene side;

@@ -89,6 +89,21 @@ TEST(ShardLimits, OfAnIndexRefuseAScaleInAndNameAllIndices) {
   EXPECT_THAT(limits.held(), AllOf(HasSubstr("too_few_nodes_for_replicas: "), HasSubstr("logs (1), shop (1)")));
 }
 
+TEST(ShardLimits, CountOnlyTheNodesOfTheTierThatAnIndexWants) {
+  reconcile::Observation seen;
+  reconcile::IndexInfo& index = seen.indices.emplace_back();
+  index.name = "logs";
+  index.shards = 1;
+  seen.shards = {{"logs", 0, true, ShardState::kStarted, "warm-0", ""}};
+  reconcile::Departure nodes{{"warm-0"}, {"data-0"}, {{"warm-0", "warm"}, {"data-0", "hot"}}};
+  for (const char* filter : {"require.tier=warm", "include._tier_preference=data_warm,data_hot"}) {
+    index.filters = {filter};
+    EXPECT_TRUE(reconcile::refuse_shards_without_room(seen, nodes)) << filter;
+  }
+  index.filters = {"require.tier=hot"};
+  EXPECT_FALSE(reconcile::refuse_shards_without_room(seen, nodes));
+}
+
 TEST(ShardLimits, OfTheClusterRefuseAScaleIn) {
   Limits limits;
   limits.spread("logs");

@@ -138,8 +138,8 @@ TEST(OldLogs, KeepEveryKindOfEventOfTheFirstFormat) {
                                             "cluster_deletion_deferred",
                                             "cluster_keys_replaced",
                                             "cluster_undeleted",
-                                            "index_drop_intended",
-                                            "kept_began",
+                                            "content_changed", "documents_read", "indices_spared", "lifecycle_changed", "index_drop_intended",
+ "kept_began",
                                             "kept_ended",
                                             "kept_purged",
                                             "kept_volume_assigned",
@@ -239,6 +239,12 @@ TEST(OldLogs, KeepTheEventsOfASecondChance) {
                            "index_drop_intended", "write_blocks_left", "node_resized", "cluster_keys_replaced"}) {
     EXPECT_TRUE(kinds.contains(kind)) << kind;
   }
+}
+
+TEST(OldLogs, KeepTheEventsOfTheLogPlatform) {
+  const std::set<std::string> kinds = kinds_below("format-1-logs/");
+  for (const char* kind : {"content_changed", "documents_read", "indices_spared", "lifecycle_changed"})
+    EXPECT_TRUE(kinds.contains(kind)) << kind;
 }
 
 /// A server's, and what was restored of it.

@@ -48,7 +48,7 @@ LAYERS = [
     "reconcilers/mesos", *(f"reconcilers/mesos/{name}" for name in ("wire", "protocol", "scheduler", "embedded/model")),
     *(f"reconcilers/runtime/{name}" for name in ("logging", "http", "kafka", "tls")),
     "reconcilers/mesos/client", "reconcilers/mesos/embedded/",
-    *(f"reconcilers/runtime/{name}" for name in ("clients", "copy", "sinks", "host", "jobs", "firewall", "monitor/", "ha/topic",
+    *(f"reconcilers/runtime/{name}" for name in ("clients", "copy", "indexer", "sinks", "host", "jobs", "firewall", "monitor/", "ha/topic",
                                                  "ha/rules", "ha")),
     *(f"api/{name}" for name in ("http", "auth", "config", "messages", "console", "routes/", "marathon", "serve", "cli/")), "api",
 ]

@@ -156,6 +156,7 @@ Result<json::array> planned(const Session& session, const json::object& wanted,
   const bool may_stop = std::ranges::find(full_restarts, name) != full_restarts.end();
   for (DesiredChange& change : changes) {
     if (may_stop && change.request.has_upgrade()) change.request.mutable_upgrade()->set_confirm(name);
+    if (may_stop && change.request.has_lifecycle()) change.request.mutable_lifecycle()->set_confirm(name);
     json::object step = step_of(name, change);
     auto preview = send_step(session, look, step);
     if (!preview && lacks_what_comes_first(preview.error(), change, wanted, !now)) preview = json::object();
@@ -290,7 +291,8 @@ void add_apply_options(CLI::App& command, ApplyOptions& options) {
   command.add_flag("--wait,-w", options.change.wait, "Wait until all operations have ended and show their progress");
   command.add_flag("--dry-run,-n", options.change.dry_run, "Only show the differences");
   command.add_option("--confirm", options.full_restarts,
-                     "Repeat the name of a cluster whose upgrade needs a full restart; may be repeated");
+                     "Repeat the name of a cluster whose upgrade needs a full restart, or whose lifecycle rules "
+                     "delete; may be repeated");
   command.add_flag("--yes,-y", options.is_confirmed, "Do not ask for confirmation");
 }
 

@@ -405,6 +405,8 @@ void add_cluster_commands(CLI::App& app, Session& session, Action& action) {
   add_delete(*cluster, session, action);
   add_rollout_commands(*cluster, session, action);
   add_elasticsearch_commands(*cluster, session, action);
+  add_contents_commands(*cluster, session, action);
+  add_search_commands(*cluster, session, action);
   add_companion_commands(*cluster, session, action);
   add_security_commands(*cluster, session, action);
   add_copy_commands(*cluster, session, action);

@@ -9,8 +9,10 @@
 
 #include "api/cli/clusters/settings_text.h"
 #include "api/cli/output.h"
+#include "core/base/json_reading.h"
 #include "core/base/proto_json.h"
 #include "core/commands/validate.h"
+#include "core/model/content.h"
 #include "core/model/monitoring.pb.h"
 
 namespace esaas::api::cli {
@@ -110,6 +112,16 @@ Result<std::string> difference(const json::value* now, const json::value& wanted
   return text;
 }
 
+/// A section that is the one list of a request.
+Result<void> read_list(const std::string& section, std::string_view member, json::value list,
+                       google::protobuf::Message& request) {
+  if (list.is_null()) return {};
+  model::bodies_to_text(list);
+  auto read = from_json(json::object{{member, std::move(list)}}, request);
+  if (!read) read.error().field.replace(0, member.size(), section);
+  return read;
+}
+
 class Sections {
  public:
   explicit Sections(const json::object& now) : now_(now) {}
@@ -182,6 +194,30 @@ class Sections {
     return {};
   }
 
+  Result<void> content(json::value wanted) {
+    model::SetContent after;
+    ESAAS_CHECK(read_list("content", "items", std::move(wanted), after));
+    model::SetContent before;
+    ESAAS_CHECK(read_list("content", "items", json_at(now_, {"content"}), before));
+    model::sort_items(*after.mutable_items());
+    const auto is_same = [](const model::ContentItem& one, const model::ContentItem& other) {
+      return model::title_of(one) == model::title_of(other) && model::body_of(one) == model::body_of(other);
+    };
+    if (!std::ranges::equal(before.items(), after.items(), is_same))
+      *add("content is changed", "content").request.mutable_content() = after;
+    return {};
+  }
+
+  Result<void> lifecycle(json::value wanted) {
+    model::SetLifecycle after;
+    ESAAS_CHECK(read_list("lifecycle", "rules", std::move(wanted), after));
+    model::SetLifecycle before;
+    ESAAS_CHECK(read_list("lifecycle", "rules", json_at(now_, {"lifecycle"}), before));
+    if (before.SerializeAsString() != after.SerializeAsString())
+      *add("lifecycle rules are changed", "lifecycle").request.mutable_lifecycle() = after;
+    return {};
+  }
+
   std::vector<DesiredChange> changes;
 
  private:
@@ -204,6 +240,8 @@ json::object definition_of(const json::object& cluster) {
       {"name", cluster.at("name")}, {"tenant", cluster.at("tenant")}, {"labels", by_key(cluster.at("labels"))},
       {"spec", std::move(own)},     {"companions", json::array()},    {"autoscaling", json::object()}};
   for (const json::value& group : spec.at("node_groups").as_array()) add_group(group.as_object(), definition);
+  if (spec.contains("content")) model::bodies_to_objects(definition["content"] = json_at(spec, {"content", "items"}));
+  if (spec.contains("lifecycle")) definition["lifecycle"] = json_at(spec, {"lifecycle", "rules"});
   if (const auto* monitoring = cluster.if_contains("monitoring")) {
     for (const json::value& scaler : monitoring->at("scalers").as_array())
       definition["autoscaling"].as_object()[scaler.at("group").as_string()] = scaler.at("policy");
@@ -218,6 +256,10 @@ Result<std::vector<DesiredChange>> section_changes(const json::object& wanted, c
     ESAAS_CHECK(sections.proxies(*proxies));
   if (const auto* kibana = wanted.if_contains("kibana"); kibana != nullptr && !kibana->is_null())
     ESAAS_CHECK(sections.kibana(*kibana));
+  // Before the companions: an indexer's first write would create an index in the place of a data stream.
+  if (const auto* items = wanted.if_contains("content"); items != nullptr && !items->is_null())
+    ESAAS_CHECK(sections.content(*items));
+  if (const auto* rules = wanted.if_contains("lifecycle")) ESAAS_CHECK(sections.lifecycle(*rules));
   if (const auto* list = wanted.if_contains("companions")) {
     if (!list->is_array() && !list->is_null())
       return fail(ErrorCode::kInvalidArgument, "companions: must be a list", "companions", "type");

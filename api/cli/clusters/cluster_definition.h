@@ -13,7 +13,8 @@
 
 namespace esaas::api::cli {
 
-inline constexpr std::array<std::string_view, 4> kSections{"proxies", "kibana", "companions", "autoscaling"};
+inline constexpr std::array<std::string_view, 6> kSections{"proxies",     "kibana",  "companions",
+                                                           "autoscaling", "content", "lifecycle"};
 
 /// Of what GET answers of a cluster. It has no secrets, and so not who may use the proxies.
 boost::json::object definition_of(const boost::json::object& cluster);

@@ -3,6 +3,7 @@
 #include <boost/json/array.hpp>
 #include <boost/json/serialize.hpp>
 
+#include <algorithm>
 #include <iostream>
 #include <memory>
 
@@ -10,6 +11,7 @@
 #include "api/cli/clusters/settings_text.h"
 #include "api/cli/commands.h"
 #include "api/cli/unit_text.h"
+#include "core/base/json_reading.h"
 #include "core/base/url.h"
 #include "store/os/secret_file.h"
 
@@ -24,7 +26,8 @@ struct CompanionOptions {
   std::uint32_t count = 2, cpus_milli = 0, mem_mib = 0, disk_mib = 0;
   std::vector<std::string> users, networks;
   bool open = false, preemptible = false;
-  std::string version;
+  std::string version, user;
+  std::uint32_t requests_per_s = 0, concurrent = 0;
   std::string name, kind, kafka, consumer_group;
   std::vector<std::string> parameters, topics, constraints;
 };
@@ -107,6 +110,51 @@ void add_proxies(CLI::App& parent, Session& session, Action& action) {
       const auto body = proxies_body(*options);
       if (!body) return print_error(body.error());
       return run_change(session, options->change, "PUT", cluster_path(options->cluster, "/proxies"), *body);
+    };
+  });
+}
+
+/// The limits of the others stay, unless somebody changes the cluster in between.
+int set_limit(const Session& session, CompanionOptions& options) {
+  const auto cluster = session.get(cluster_path(options.cluster));
+  if (!cluster) return print_error(cluster.error());
+  std::int64_t count = 0;
+  for (const json::value& group : array_at(*cluster, {"spec", "node_groups"})) {
+    if (string_at(group, {"name"}) == "proxy") count = number_at(group, {"count"});
+  }
+  if (count == 0) {
+    return print_error({ErrorCode::kConflict,
+                        "limits are kept by the proxies: first `esaas cluster proxies " + options.cluster + "`", "",
+                        "has_proxies"});
+  }
+  json::array users;
+  for (const json::value& one : array_at(*cluster, {"spec", "access", "limits", "users"})) {
+    if (string_at(one, {"user"}) != options.user) users.push_back(one);
+  }
+  if (!options.open) {
+    users.push_back(json::object{
+        {"user", options.user}, {"requests_per_s", options.requests_per_s}, {"concurrent", options.concurrent}});
+  }
+  if (options.change.if_match.empty()) options.change.if_match = cell(*cluster, "revision");
+  return run_change(session, options.change, "PUT", cluster_path(options.cluster, "/proxies"),
+                    {{"count", count}, {"limits", json::object{{"users", std::move(users)}}}});
+}
+
+void add_limit_command(CLI::App& parent, Session& session, Action& action) {
+  auto options = std::make_shared<CompanionOptions>();
+  auto* command = add_change(parent, options, "limit", "Show or set how much a user may ask through each proxy");
+  command->add_option("user", options->user,
+                      "A user, or the address of a client without one; default: each of the others");
+  auto* rate = command->add_option("--rate", options->requests_per_s, "Requests a second; 0: no limit");
+  auto* concurrent = command->add_option("--concurrent", options->concurrent, "Requests at once; 0: no limit");
+  command->add_flag("--remove", options->open, "Remove this entry")->excludes(rate, concurrent);
+  command->callback([options, rate, concurrent, &session, &action] {
+    action = [options, changes = options->open || rate->count() + concurrent->count() != 0, &session] {
+      if (changes) return set_limit(session, *options);
+      const auto cluster = session.get(cluster_path(options->cluster));
+      if (!cluster) return print_error(cluster.error());
+      return session.print_items(array_at(*cluster, {"spec", "access", "limits", "users"}),
+                                 {{"USER", "user"}, {"RATE", "requests_per_s"}, {"CONCURRENT", "concurrent"}});
     };
   });
 }
@@ -290,6 +338,7 @@ void add_companion_commands(CLI::App& cluster, Session& session, Action& action)
         action = [options, &session] { return print_endpoints(session, options->cluster); };
       });
   add_proxies(cluster, session, action);
+  add_limit_command(cluster, session, action);
   add_kibana(cluster, session, action);
   add_companion(cluster, session, action);
 }

@@ -60,6 +60,10 @@ class Comparison {
     if (has("access")) {
       return std::unexpected(unchangeable("spec.access", "set passwords with: esaas cluster proxies"));
     }
+    for (const char* section : {"content", "lifecycle"}) {
+      if (has(section))
+        return std::unexpected(unchangeable(std::string("spec.") + section, "it is a section of its own, beside spec"));
+    }
     if (has("security") && wanted_.spec().security() != now_.spec().security()) {
       return std::unexpected(unchangeable("spec.security", "it needs a full restart: use esaas cluster security"));
     }

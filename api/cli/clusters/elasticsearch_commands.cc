@@ -27,10 +27,10 @@ struct PolicyOptions {
 };
 
 struct ElasticsearchOptions {
-  std::string cluster, confirm, repository, snapshot, location, file, into;
+  std::string cluster, confirm, repository, snapshot, location, file, into, features;
   std::vector<std::string> persistent, transient, indices;
   std::uint32_t replicas = 1;
-  bool read_only = false;
+  bool read_only = false, global_state = false;
   PolicyOptions policies;
   ChangeOptions change;
 };
@@ -178,6 +178,31 @@ void add_snapshot_show(CLI::App& snapshot, Session& session, Action& action) {
   });
 }
 
+void add_restore_options(CLI::App* restore, const Options& restored, Session& session, Action& action) {
+  auto* into = restore->add_option("--into", restored->into,
+                                   "Restore into a new cluster of this name, with nodes like this one's");
+  restore
+      ->add_flag("--global-state", restored->global_state,
+                 "Also templates, pipelines, lifecycle policies and persistent settings")
+      ->excludes(into);
+  restore
+      ->add_option("--features", restored->features,
+                   "Also these feature states of Elasticsearch, such as kibana,watcher")
+      ->excludes(into);
+  restore->callback([restored, &session, &action] {
+    action = [restored, &session] {
+      if (!restored->into.empty()) {
+        return run_change(session, restored->change, "POST", snapshot_path(*restored, "/restore-into"),
+                          {{"name", restored->into}, {"indices", names(restored->indices)}});
+      }
+      json::object body{{"indices", names(restored->indices)}};
+      if (restored->global_state) body["global_state"] = true;
+      if (!restored->features.empty()) body["features"] = restored->features;
+      return run_change(session, restored->change, "POST", snapshot_path(*restored, "/restore"), body);
+    };
+  });
+}
+
 void add_snapshots(CLI::App& cluster, Session& session, Action& action) {
   auto* snapshot =
       cluster.add_subcommand("snapshot", "Register and list repositories; take, list, delete and restore snapshots");
@@ -222,17 +247,7 @@ void add_snapshots(CLI::App& cluster, Session& session, Action& action) {
     };
   });
   const auto [restore, restored] = add_one("restore", "Restore indices that are closed or do not exist", true);
-  restore->add_option("--into", restored->into, "Restore into a new cluster of this name, with nodes like this one's");
-  restore->callback([restored, &session, &action] {
-    action = [restored, &session] {
-      if (!restored->into.empty()) {
-        return run_change(session, restored->change, "POST", snapshot_path(*restored, "/restore-into"),
-                          {{"name", restored->into}, {"indices", names(restored->indices)}});
-      }
-      return run_change(session, restored->change, "POST", snapshot_path(*restored, "/restore"),
-                        {{"indices", names(restored->indices)}});
-    };
-  });
+  add_restore_options(restore, restored, session, action);
 }
 
 void add_policy_options(CLI::App& command, PolicyOptions& policies) {

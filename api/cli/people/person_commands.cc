@@ -117,9 +117,10 @@ void add_person_commands(CLI::App& app, Session& session, Action& action) {
   for (auto* command : {create, set}) {
     command->add_option("--full-name", options->display_name, "Name shown in the console and the audit log");
     command
-        ->add_option("--role", options->roles,
-                     "ROLE:TENANT or 'ROLE:*', with viewer, operator, billing or admin; repeat it for each role. "
-                     "Replaces all roles")
+        ->add_option(
+            "--role", options->roles,
+            "ROLE:TENANT or 'ROLE:*', with viewer, searcher, operator, billing or admin; repeat it for each role. "
+            "Replaces all roles")
         ->allow_extra_args(false)
         ->required(command == create);
     command

@@ -33,7 +33,7 @@ const std::string& audit_actions() {
     const auto* kinds = model::Request::descriptor()->FindOneofByName("kind");
     for (int i = 0; i < kinds->field_count(); ++i) text += kinds->field(i)->name() + "|";
     return text +
-           "reinstate|set_retention|"
+           "reinstate|set_retention|read_documents|"
            "pause|continue|cancel|override|create_tenant|delete_tenant|set_quota|set_policies|issue_token|revoke_token|"
            "use_token|request|configure_sink|remove_sink|publish_price_list|close_invoice|set_budget|set_billing_terms|"
            "name_seller|silence_alert|end_silence|set_autoscaling|book|sign_digest|set_account|remove_account|set_"
@@ -45,7 +45,7 @@ const std::string& audit_actions() {
 
 /// All but sign-ins and the like, and refused requests.
 std::vector<std::string> changing_actions() {
-  const std::set<std::string> others{"use_token", "sign_in", "sign_out", "sign_digest", "request"};
+  const std::set<std::string> others{"use_token", "read_documents", "sign_in", "sign_out", "sign_digest", "request"};
   std::vector<std::string> actions;
   for (const auto part : std::views::split(audit_actions(), '|')) {
     std::string action(part.begin(), part.end());

@@ -30,7 +30,7 @@ struct ListedAlert {
 
 /// Alertmanager should not need a token that can delete clusters.
 Result<void> check_reporter(const Call& call) {
-  if (call.caller.role != model::TOKEN_ROLE_VIEWER) return {};
+  if (call.caller.role == model::TOKEN_ROLE_OPERATOR || call.caller.role == model::TOKEN_ROLE_ADMIN) return {};
   const auto head = call.foundation.front.head();
   const auto token = std::ranges::find(head->tokens(), call.caller.token_id, &state::Token::token_id);
   if (token != head->tokens().end() && token->service() == "alertmanager" && !token->has_person()) return {};

@@ -23,6 +23,7 @@ namespace json = boost::json;
 json::object session_json(const Call& call) {
   json::object object{
       {"user", call.caller.actor()}, {"tenant", call.caller.tenant}, {"role", auth::name_of(call.caller.role)}};
+  if (call.caller.is_searcher) object["is_searcher"] = true;
   const auto head = call.foundation.front.head();
   const state::Person* person = state::find_person(*head, call.caller.person);
   if (person != nullptr && call.caller.session != 0) {

@@ -54,7 +54,8 @@ Result<command::IssueToken> read_token(json::object& object, const Call& call) {
   ESAAS_TRY(const auto role_name, take_text(object, "role"));
   const auto role = auth::parse_role(role_name);
   if (!role) {
-    return fail(ErrorCode::kInvalidArgument, "role: must be viewer, operator, billing or admin", "role", "known_role");
+    return fail(ErrorCode::kInvalidArgument, "role: must be viewer, searcher, operator, billing or admin", "role",
+                "known_role");
   }
   issue.role = *role;
   ESAAS_TRY(issue.description, take_text(object, "description"));

@@ -86,6 +86,55 @@ std::string recording_part() {
       kQueriesFile);
 }
 
+/// Requests are counted by their credentials and not by the name in them, which a secured cluster's nodes check only
+/// later: nobody can use up another user's limit.
+std::string_view identity_part() {
+  return "    http-request set-var(txn.user) http_auth_user,bytes(0,64)\n"
+         "    http-request set-var-fmt(txn.user) %[src] unless { var(txn.user) -m len gt 0 }\n"
+         "    http-request set-var-fmt(txn.client) %[src]\n"
+         "    http-request set-var(txn.client) req.hdr(authorization),sha2(256),bytes(0,16),hex\n";
+}
+
+/// Only admitted requests count, so a client that keeps asking still gets its share.
+std::string limits_part() {
+  std::string text = "    stick-table type string len 48 size 100k expire 1m store gpc0,gpc0_rate(1s)\n";
+  for (const auto& [variable, door] : {std::pair("rate", kRateDoor), std::pair("concurrency", kConcurrencyDoor)}) {
+    text += fmt::format(
+        "    http-request set-var(txn.{0}) str({1}),map_str({2},0)\n"
+        "    http-request set-var(txn.{0}) str({1}),concat(,txn.user),map_str({2})\n",
+        variable, door, kDoorsFile);
+  }
+  const auto refuse = [](std::string_view what, std::string_view condition) {
+    return fmt::format(
+        R"(    http-request return status 429 hdr retry-after 1 content-type application/json string )"
+        R"('{{"error":{{"type":"esaas_limit_exception","reason":"This user has exceeded its limit of {}."}},"status":429}}' )"
+        "if {}\n",
+        what, condition);
+  };
+  return text + "    http-request track-sc0 var(txn.client)\n" +
+         refuse("concurrent requests",
+                "!{ var(txn.concurrency) -m str 0 } { sc0_trackers,sub(txn.concurrency) gt 0 }") +
+         refuse("requests a second", "!{ var(txn.rate) -m str 0 } { sc0_gpc0_rate,sub(txn.rate) ge 0 }") +
+         "    http-request sc-inc-gpc0(0)\n";
+}
+
+/// Each search takes the place of another by chance, so the maps hold a sample of the recent ones (runtime.h).
+std::string sampling_part() {
+  return fmt::format(
+      "    acl declares_the_samples str(-),map({recent}),map({slow}) -m found\n"
+      "    acl is_search path_end /_search /_count /_msearch /_search/template\n"
+      "    http-request set-var-fmt(txn.search) %[date]:%[var(txn.user),hex]:%[pathq,bytes(0,300),hex]:"
+      "%[req.body,bytes(0,2000),hex] if is_search\n"
+      "    http-request set-var(txn.began) date(0,ms) if is_search\n"
+      "    acl was_searched var(txn.began) -m found\n"
+      "    http-response set-var(txn.took) date(0,ms),sub(txn.began) if was_searched\n"
+      "    http-response set-map({recent}) %[rand(256)] %[var(txn.took)]:%[var(txn.search)] if was_searched "
+      "!{{ status 401 }}\n"
+      "    http-response set-map({slow}) %[rand(128)] %[var(txn.took)]:%[var(txn.search)] if was_searched "
+      "!{{ status 401 }} {{ var(txn.took) -m int ge {slow_ms} }}\n",
+      fmt::arg("recent", kRecentFile), fmt::arg("slow", kSlowFile), fmt::arg("slow_ms", kSlowMs));
+}
+
 std::string check_part(bool secure) {
   // OpenSearch is a member before it can check passwords, and says 503 here until then. Elasticsearch says 401.
   if (secure) return "    option httpchk GET /_plugins/_security/health\n    http-check expect rstatus ^[1-4]\n";
@@ -111,7 +160,8 @@ std::string clients_part(const LaunchInput& input) {
       "    use_backend {kibana} if {{ path_beg {path}/ }} || {{ path {path} }}\n"
       "    default_backend {elasticsearch}\n",
       fmt::arg("host", model::address_of(input.place)), fmt::arg("port", input.place.http_port()),
-      fmt::arg("doors", kDoorsFile), fmt::arg("networks", kNetworksFile), fmt::arg("passwords", passwords_part(input)),
+      fmt::arg("doors", kDoorsFile), fmt::arg("networks", kNetworksFile),
+      fmt::arg("passwords", std::string(identity_part()) + passwords_part(input)),
       fmt::arg("tls", input.secure ? fmt::format(" ssl crt {}", kCertificateFile) : ""), fmt::arg("kibana", kKibana),
       fmt::arg("path", kKibanaPath), fmt::arg("elasticsearch", kElasticsearch));
 }
@@ -125,6 +175,7 @@ std::string servers_part(bool secure) {
       "    balance leastconn\n"
       "{check}"
       "    retry-on conn-failure empty-response\n"
+      "{limits}"
       "    acl only_reads method GET HEAD OPTIONS\n"
       "    acl posts method POST\n"
       "    acl to_search path_end /_search /_msearch /_count /_mget\n"
@@ -141,7 +192,7 @@ std::string servers_part(bool secure) {
       "    server-template kibana {kibana_slots} 127.0.0.1:1 disabled\n",
       fmt::arg("elasticsearch", kElasticsearch), fmt::arg("es_slots", kElasticsearchSlots), fmt::arg("kibana", kKibana),
       fmt::arg("path", kKibanaPath), fmt::arg("kibana_slots", kKibanaSlots), fmt::arg("check", check_part(secure)),
-      fmt::arg("recording", recording_part()),
+      fmt::arg("limits", limits_part()), fmt::arg("recording", recording_part() + sampling_part()),
       fmt::arg("tls", secure ? fmt::format(" ssl ssl-min-ver TLSv1.3 crt ./unsent.pem verify required ca-file {}",
                                            kAuthorityFile)
                              : ""));
@@ -183,7 +234,7 @@ Result<model::LaunchSpec> render_launch(const LaunchInput& input, const Program&
       "-keyout control.key -out control.crt 2> openssl.log || { cat openssl.log >&2; exit 1; }\n"
       "cat control.crt control.key > control.pem\n"
       "rm control.key\n";
-  for (const std::string_view file : {kUsersFile, kNetworksFile, kDoorsFile, kQueriesFile}) {
+  for (const std::string_view file : {kUsersFile, kNetworksFile, kDoorsFile, kQueriesFile, kRecentFile, kSlowFile}) {
     command += fmt::format(": > {}\n", file);
   }
   if (input.secure) {

@@ -39,6 +39,13 @@ inline constexpr std::string_view kNetworksFile = "./networks.acl";    ///< wher
 inline constexpr std::string_view kDoorsFile = "./doors.map";          ///< "users" and "networks": "all" or "listed"
 inline constexpr std::string_view kClusterDoor = "cluster";            ///< there too: whose nodes the servers are
 inline constexpr std::string_view kQueriesFile = "./queries.map";      ///< recent searches, in memory only
+inline constexpr std::string_view kRecentFile = "./recent.map";  ///< a sample of all searches, with who and how long
+inline constexpr std::string_view kSlowFile = "./slow.map";      ///< the same of those that took kSlowMs or more
+inline constexpr std::uint32_t kSlowMs = 1000;
+/// How the doors begin that hold a limit. The user's name follows; without one it is that of all others.
+inline constexpr std::string_view kLimitDoors = "limit/";
+inline constexpr std::string_view kRateDoor = "limit/rate/";
+inline constexpr std::string_view kConcurrencyDoor = "limit/concurrency/";
 inline constexpr std::string_view kCertificateFile = "./clients.pem";  ///< what a secure proxy shows to clients
 inline constexpr std::string_view kAuthorityFile = "./nodes.crt";      ///< by which it knows the nodes
 inline constexpr std::uint32_t kElasticsearchSlots = 100;

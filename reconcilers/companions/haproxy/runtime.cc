@@ -36,6 +36,15 @@ std::optional<std::uint32_t> number(std::string_view text) {
   return value;
 }
 
+std::string decoded(std::string_view hex) {
+  std::string bytes;
+  for (std::uint8_t byte = 0; hex.size() >= 2; hex.remove_prefix(2)) {
+    std::from_chars(hex.data(), hex.data() + 2, byte, 16);
+    bytes += static_cast<char>(byte);
+  }
+  return bytes;
+}
+
 /// A table whose first line names its columns behind a hash.
 class Table {
  public:
@@ -165,12 +174,22 @@ void change_access(const Standing& standing, const Orders& orders, std::vector<s
   change_doors(false);
 }
 
+void change_limits(const Standing& standing, const Orders& orders, std::vector<std::string>& commands) {
+  for (const auto& [door, limit] : orders.limits) change_door(standing, door, limit, commands);
+  for (const auto& [door, limit] : standing.doors) {
+    if (door.starts_with(kLimitDoors) && !orders.limits.contains(door))
+      commands.push_back(fmt::format("del map {} {}", kDoorsFile, door));
+  }
+}
+
 }  // namespace
 
 std::string ask_users() { return fmt::format("show map {}", kUsersFile); }
 std::string ask_networks() { return fmt::format("show acl {}", kNetworksFile); }
 std::string ask_doors() { return fmt::format("show map {}", kDoorsFile); }
 std::string ask_queries() { return fmt::format("show map {}", kQueriesFile); }
+std::string ask_recent() { return fmt::format("show map {}", kRecentFile); }
+std::string ask_slow() { return fmt::format("show map {}", kSlowFile); }
 
 Result<std::vector<Slot>> parse_slots(std::string_view answer) {
   const Table table(answer, ' ');
@@ -231,14 +250,6 @@ Result<std::vector<std::pair<std::string, std::string>>> parse_entries(std::stri
 }
 
 std::set<std::pair<std::string, std::string>> parse_queries(std::string_view answer) {
-  const auto decoded = [](std::string_view hex) {
-    std::string bytes;
-    for (std::uint8_t byte = 0; hex.size() >= 2; hex.remove_prefix(2)) {
-      std::from_chars(hex.data(), hex.data() + 2, byte, 16);
-      bytes += static_cast<char>(byte);
-    }
-    return bytes;
-  };
   std::set<std::pair<std::string, std::string>> queries;
   const auto entries = parse_entries(answer);
   if (!entries) return queries;
@@ -247,6 +258,22 @@ std::set<std::pair<std::string, std::string>> parse_queries(std::string_view ans
     if (colon != std::string::npos) queries.emplace(decoded(value.substr(0, colon)), decoded(value.substr(colon + 1)));
   }
   return queries;
+}
+
+std::vector<Search> parse_searches(std::string_view answer) {
+  std::vector<Search> searches;
+  const auto entries = parse_entries(answer);
+  if (!entries) return searches;
+  for (const auto& [slot, value] : *entries) {
+    const std::vector<std::string_view> parts = split(value, ':');
+    if (parts.size() != 5) continue;
+    searches.push_back({.user = decoded(parts[2]),
+                        .path = decoded(parts[3]),
+                        .body = decoded(parts[4]),
+                        .took_ms = number(parts[0]).value_or(0),
+                        .at = Time(std::chrono::seconds{number(parts[1]).value_or(0)})});
+  }
+  return searches;
 }
 
 std::vector<std::string> certificate_commands(const Orders& orders) {
@@ -259,6 +286,7 @@ std::vector<std::string> certificate_commands(const Orders& orders) {
 
 Result<std::vector<std::string>> commands_for(const Standing& standing, const Orders& orders) {
   std::vector<std::string> commands;
+  change_limits(standing, orders, commands);
   change_access(standing, orders, commands);
   if (!orders.cluster.empty()) change_door(standing, kClusterDoor, orders.cluster, commands);
   Seats seats(standing);

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/base/result.h"
+#include "core/base/time.h"
 
 namespace esaas::haproxy {
 
@@ -33,6 +34,20 @@ struct Orders {
   std::set<std::string> networks = {};  ///< in CIDR notation, that clients may come from; none: from anywhere
   std::string certificate = {};         ///< of a secure proxy: PEM with its key, a secret
   std::string authority = {};           ///< of a secure proxy: PEM, by which it knows its servers
+  std::map<std::string, std::string, std::less<>> limits = {};  ///< by their doors (launch.h)
+};
+
+/// A search that went through a proxy. It holds the user's values, so it is never kept or shown as it is.
+struct Search {
+  std::string user = {};  ///< or the client's address
+  std::string path = {};  ///< its beginning, with the query
+  std::string body = {};  ///< its beginning
+  std::uint32_t took_ms = 0;
+  Time at = {};
+};
+struct Searches {
+  std::vector<Search> recent = {};
+  std::vector<Search> slow = {};
 };
 
 enum class SlotState : std::uint8_t { kOff, kReady, kDrained };
@@ -63,6 +78,8 @@ std::string ask_users();
 std::string ask_networks();
 std::string ask_doors();
 std::string ask_queries();
+std::string ask_recent();
+std::string ask_slow();
 
 // ---- Answers; kUnavailable when they are not what HAProxy says ----
 Result<std::vector<Slot>> parse_slots(std::string_view answer);
@@ -73,6 +90,9 @@ Result<std::vector<std::pair<std::string, std::string>>> parse_entries(std::stri
 
 /// Paths and bodies of the recorded searches. None from a proxy that records none.
 std::set<std::pair<std::string, std::string>> parse_queries(std::string_view answer);
+
+/// None from a proxy that was started before they were sampled.
+std::vector<Search> parse_searches(std::string_view answer);
 
 /// What puts the certificate and the authority of the orders in force; open connections stay.
 std::vector<std::string> certificate_commands(const Orders& orders);

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/model/address.h"
+#include "core/model/capabilities.h"
 #include "core/model/upgrade_path.h"
 #include "reconcilers/companions/launch.h"
 #include "reconcilers/engines/launch/shell_text.h"
@@ -19,9 +20,10 @@ constexpr std::uint32_t kHeapMibMin = 256;
 constexpr char kSettingsFile[] = R"(server.host: "{{host}}"
 server.port: {{port}}
 server.basePath: "{{base_path}}"
-elasticsearch.url: "{{url}}"
+{{#rewrites}}server.rewriteBasePath: false
+{{/rewrites}}{{^hosts}}elasticsearch.url: "{{url}}"{{/hosts}}{{#hosts}}{{engine}}.hosts: ["{{url}}"]{{/hosts}}
 path.data: "data"
-logging.quiet: true
+{{#quiet}}logging.quiet: true{{/quiet}}{{^quiet}}logging.root.level: warn{{/quiet}}
 )";
 
 }  // namespace
@@ -44,7 +46,11 @@ Result<model::LaunchSpec> render_launch(const LaunchInput& input, const Catalogu
     return fail(ErrorCode::kConflict,
                 "Kibana " + artifact->version + " does not work with Elasticsearch " + input.cluster_version + ".");
   }
-  const std::string home = artifact->directory.empty() ? "kibana-" + artifact->version : artifact->directory;
+  const std::string& version = artifact->version;
+  const std::string engine(model::engine_product(version));
+  const std::string program = engine == "opensearch" ? "opensearch-dashboards" : "kibana";
+  const std::string home =
+      artifact->directory.empty() ? program + "-" + std::string(model::engine_number(version)) : artifact->directory;
   model::CompanionKind kind{.source = {.uri = artifact->uri, .sha256 = artifact->sha256},
                             .files = {{"kibana.yml", kSettingsFile}},
                             .kill_grace_ms = kKillGraceMs};
@@ -55,18 +61,24 @@ Result<model::LaunchSpec> render_launch(const LaunchInput& input, const Catalogu
   const std::uint32_t heap = std::max(input.resources.mem_mib() * 3 / 4, kHeapMibMin);
   if (artifact->node.empty()) {
     command += fmt::format("NODE_OPTIONS=--max-old-space-size={}\nexport NODE_OPTIONS\n", heap) +
-               "exec \"$home\"/bin/kibana --config \"$PWD/kibana.yml\"\n";
+               "exec \"$home\"/bin/" + program + " --config \"$PWD/kibana.yml\"\n";
   } else {
     const bool is_within = !artifact->node.starts_with('/');
     const std::string node = is_within ? "\"$home\"/" + es::shell_word(artifact->node) : es::shell_word(artifact->node);
-    command += fmt::format(
-        "exec {} --max-old-space-size={} --no-warnings \"$home\"/src/cli --config \"$PWD/kibana.yml\"\n", node, heap);
+    // Later releases have their entry point in that folder as dist.js.
+    command += "cli=$home/src/cli\nif [ -f \"$cli\"/dist.js ]; then cli=$cli/dist.js; fi\n";
+    command += fmt::format("exec {} --max-old-space-size={} --no-warnings \"$cli\" --config \"$PWD/kibana.yml\"\n",
+                           node, heap);
   }
   companion::Values values;
   values["host"] = companion::Value::text(model::address_of(input.place));
   values["port"] = companion::Value::text(std::to_string(input.place.http_port()));
   values["base_path"] = companion::Value::text(input.base_path);
   values["url"] = companion::Value::text("http://" + input.elasticsearch_address);
+  values["engine"] = companion::Value::text(engine);
+  values["hosts"] = companion::Value::flag(can::kKibanaHosts.contains(version));
+  values["rewrites"] = companion::Value::flag(can::kKibanaRewritesBasePath.contains(version));
+  values["quiet"] = companion::Value::flag(can::kKibanaQuietLogging.contains(version));
   return companion::render_launch(kind, values);
 }
 

@@ -4,6 +4,7 @@
 
 #include "core/base/contains.h"
 #include "core/model/capabilities.h"
+#include "core/model/tiers.h"
 
 namespace esaas::copy {
 namespace {
@@ -218,13 +219,9 @@ Object Translation::settings(const Json& flat) const {
   }
   // Only onto nodes that are there: the index would never be assigned.
   const std::string tier = tier_of(flat);
-  if (contains(tiers, tier) && can::kTierAttribute.contains(to)) {
-    if (can::kDataTiers.contains(to) && !can::kSecurityPlugin.contains(to)) {
-      result[kPreferredTiers] =
-          "data_" + tier + (tier == "cold" ? ",data_warm" : "") + (tier == "hot" ? "" : ",data_hot");
-    } else {
-      result[kRequiredTier] = tier;
-    }
+  if (contains(tiers, tier)) {
+    const auto [filter, value] = model::filter_for_tier(tier, to);
+    result["routing.allocation." + std::string(filter)] = value;
   }
   return result;
 }

@@ -200,9 +200,11 @@ NodeSettings LaunchDialect::common_settings(const LaunchInput& input, const Arti
 
 std::string_view LaunchDialect::flag(bool value) { return value ? "true" : "false"; }
 
-NodeSettings LaunchDialect::awareness_settings(const LaunchInput& input) const {
-  if (input.place.zone().empty()) return {};
-  NodeSettings settings{{std::string(attribute_prefix()) + "zone", input.place.zone()}};
+NodeSettings LaunchDialect::attribute_settings(const LaunchInput& input) const {
+  NodeSettings settings;
+  if (!input.tier.empty()) settings.emplace_back(std::string(attribute_prefix()) + "tier", input.tier);
+  if (input.place.zone().empty()) return settings;
+  settings.emplace_back(std::string(attribute_prefix()) + "zone", input.place.zone());
   if (input.zone_aware) settings.emplace_back("cluster.routing.allocation.awareness.attributes", "zone");
   return settings;
 }

@@ -33,9 +33,9 @@ class LaunchDialect {
  protected:
   /// Names, addresses, paths and roles that no version writes differently.
   [[nodiscard]] static NodeSettings common_settings(const LaunchInput& input, const Artifact& artifact);
-  /// In which zone the node is, under the name that the version has for it, and that copies of a shard are kept in
-  /// different zones. Empty for a place without a zone.
-  [[nodiscard]] NodeSettings awareness_settings(const LaunchInput& input) const;
+  /// The node's tier and zone, under the names that the version has for them, and that copies of a shard are kept in
+  /// different zones.
+  [[nodiscard]] NodeSettings attribute_settings(const LaunchInput& input) const;
   [[nodiscard]] static std::string_view flag(bool value);
 
   /// Our own settings of the node. The last one never ends in "-d": start scripts before 7 would put the node into the

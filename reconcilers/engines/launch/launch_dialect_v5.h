@@ -59,7 +59,7 @@ class LaunchDialectV7 : public LaunchDialectV6 {
   std::string_view transport_port_key() const override { return "transport.port"; }
 };
 
-/// What both successors of 7.x share: roles as a list, data tiers, and options that the distribution needs.
+/// What both successors of 7.x share: roles as a list, and options that the distribution needs.
 class LaunchDialectAfter7 : public LaunchDialectV7 {
  protected:
   NodeSettings role_settings(const LaunchInput& input) const override;

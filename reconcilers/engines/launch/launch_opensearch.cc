@@ -30,12 +30,15 @@ constexpr std::array kSecurityFiles{
         http_authenticator: {type: basic, challenge: true}
         authentication_backend: {type: intern})"},
     SecurityFile{"roles", "roles", R"(esaas_reader:
-  cluster_permissions: [cluster_composite_ops_ro, cluster_monitor, "indices:data/read/scroll*"]
+  cluster_permissions: [cluster_composite_ops_ro, cluster_monitor, "indices:data/read/scroll*",
+                        "indices:data/read/search/template*", "indices:data/read/msearch/template"]
   index_permissions:
   - index_patterns: ["*"]
     allowed_actions: [read, indices_monitor, "indices:admin/get", "indices:admin/mappings/get", "indices:admin/aliases/get"]
 esaas_writer:
   cluster_permissions: [cluster_composite_ops, cluster_monitor, "indices:data/read/scroll*",
+                        "indices:data/read/search/template*", "indices:data/read/msearch/template",
+                        "cluster:admin/script/*", "cluster:admin/scripts/painless/execute",
                         cluster_manage_index_templates, cluster_manage_pipelines]
   index_permissions: [{index_patterns: ["*"], allowed_actions: [indices_all]}]
 esaas_admin:
@@ -117,6 +120,11 @@ class LaunchDialectOpenSearch final : public LaunchDialectAfter7 {
   }
   std::string_view exports() const override {
     return R"( OPENSEARCH_PATH_CONF="$PWD"/conf OPENSEARCH_TMPDIR="$PWD"/tmp)";
+  }
+  /// As the vendor's own start script does. Without its native libraries, building a vector index ends the process.
+  std::string_view before_start() const override {
+    return R"(if [ -d "$home"/plugins/opensearch-knn/lib ]; then )"
+           R"(export LD_LIBRARY_PATH="${LD_LIBRARY_PATH:+$LD_LIBRARY_PATH:}$home/plugins/opensearch-knn/lib"; fi && )";
   }
   std::string_view plugin_tool() const override { return R"("$home"/bin/opensearch-plugin install --batch)"; }
 };

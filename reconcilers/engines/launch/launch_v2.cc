@@ -12,8 +12,8 @@ class LaunchDialectV2 final : public LaunchDialect {
  protected:
   NodeSettings settings(const LaunchInput& input, const Artifact& artifact) const override {
     NodeSettings settings = common_settings(input, artifact);
-    const NodeSettings awareness = awareness_settings(input);
-    settings.insert(settings.end(), awareness.begin(), awareness.end());
+    const NodeSettings attributes = attribute_settings(input);
+    settings.insert(settings.end(), attributes.begin(), attributes.end());
     settings.insert(settings.end(),
                     {{"path.conf", std::string(kSandbox) + "/conf"},
                      // The unpacked program may be shared by many nodes and is never written to.

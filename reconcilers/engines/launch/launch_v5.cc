@@ -44,8 +44,8 @@ bool is_loopback(std::string_view host) { return host.starts_with("127.") || hos
 
 NodeSettings LaunchDialectV5::settings(const LaunchInput& input, const Artifact& artifact) const {
   NodeSettings settings = common_settings(input, artifact);
-  const NodeSettings awareness = awareness_settings(input);
-  settings.insert(settings.end(), awareness.begin(), awareness.end());
+  const NodeSettings attributes = attribute_settings(input);
+  settings.insert(settings.end(), attributes.begin(), attributes.end());
   const NodeSettings roles = role_settings(input);
   settings.insert(settings.end(), roles.begin(), roles.end());
   const NodeSettings configuration = configuration_settings();
@@ -136,11 +136,14 @@ std::string LaunchDialectV5::prepare(const LaunchInput& input, const Artifact& a
       fmt::format(R"(printf '%s\n' '{}' "-Djava.io.tmpdir=$PWD/tmp" "-Djna.tmpdir=$PWD/tmp" > conf/jvm.options && )",
                   fmt::join(options, "' '"));
   text += fmt::format("export{} && ", exports());
-  if (input.plugins.empty()) return text;
-  text += follows_links() ? R"(rm -rf program && mkdir program && for part in "$home"/*; do case "${part##*/}" in )"
-                            R"(bin|plugins) cp -R "$part" program/;; *) ln -s "$part" program/;; esac; done && )"
-                          : R"(rm -rf program && cp -R "$home" program && )";
-  return text + R"(mkdir -p program/plugins && chmod -R u+w program && home=$PWD/program && )";
+  std::string own_program =
+      follows_links() ? R"(rm -rf program && mkdir program && for part in "$home"/*; do case "${part##*/}" in )"
+                        R"(bin|plugins) cp -R "$part" program/;; *) ln -s "$part" program/;; esac; done && )"
+                      : R"(rm -rf program && cp -R "$home" program && )";
+  own_program += R"(mkdir -p program/plugins && chmod -R u+w program && home=$PWD/program)";
+  if (!input.plugins.empty()) return text + own_program + " && ";
+  // The engine would try to create the folder, and packages leave out what is empty.
+  return text + R"(if [ ! -d "$home"/plugins ]; then )" + own_program + "; fi && ";
 }
 
 NodeSettings LaunchDialectV5::environment(const LaunchInput&, const Artifact& artifact) const {

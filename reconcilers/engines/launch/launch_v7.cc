@@ -28,20 +28,20 @@ NodeSettings LaunchDialectAfter7::role_settings(const LaunchInput& input) const 
   // Nodes before had these two by default.
   std::vector<std::string> all{"ingest", "remote_cluster_client"};
   for (std::string& role : roles(input)) all.push_back(std::move(role));
-  NodeSettings settings{{"node.roles", fmt::format("{}", fmt::join(all, ","))}};
-  if (!input.tier.empty()) settings.emplace_back("node.attr.tier", input.tier);
-  return settings;
+  return {{"node.roles", fmt::format("{}", fmt::join(all, ","))}};
 }
 
 std::string LaunchDialectAfter7::prepare(const LaunchInput& input, const Artifact& artifact) const {
-  // Heap, collector and paths are ours; properties, modules and agents are the release's own, as are the files of
-  // bundled plugins. An image may name its home in the environment, which would hide a node's own plugins.
+  // Heap, collector and paths are ours. Properties, modules, agents and the files of bundled plugins are the release's
+  // own, as is the tuning of G1 that keeps the circuit breaker from tripping early. An image may name its home in the
+  // environment, which would hide a node's own plugins.
   const char* tools =
       artifact.profile == Profile::kSmall
           ? "export CLI_JAVA_OPTS=-XX:TieredStopAtLevel=1 OPENSEARCH_JAVA_OPTS=-XX:TieredStopAtLevel=1 && "
           : "";
   return LaunchDialectV7::prepare(input, artifact) + tools +
-         R"sh(unset OPENSEARCH_HOME && sed -E -n '/tmpdir/d; /^([0-9-]+:)?-(D|-add-|javaagent|XX:CompileCommand)/p' )sh"
+         R"sh(unset OPENSEARCH_HOME && sed -E -n '/tmpdir/d; /^([0-9-]+:)?-(D|-add-|javaagent|XX:CompileCommand|)sh"
+         R"sh(XX:G1ReservePercent|XX:InitiatingHeapOccupancyPercent)/p' )sh"
          R"sh("$home"/config/jvm.options >> conf/jvm.options && echo -XX:+ExitOnOutOfMemoryError >> conf/jvm.options && )sh"
          R"sh(for part in "$home"/config/*; do case "${part##*/}" in *.yml|jvm.options*|log4j2.properties|*.keystore) ;; )sh"
          R"sh(*) cp -R "$part" conf/ || :;; esac; done && chmod -R u+w conf && )sh";

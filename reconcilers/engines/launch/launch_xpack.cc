@@ -14,7 +14,7 @@ constexpr std::string_view kRolesFile = R"(esaas_reader:
   cluster: [monitor]
   indices: [{names: ["*"], privileges: [read, view_index_metadata, monitor]}]
 esaas_writer:
-  cluster: [monitor, manage_index_templates, manage_pipeline, manage_ilm]
+  cluster: [monitor, manage_index_templates, manage_pipeline, manage_ilm, "cluster:admin/script/*"]
   indices: [{names: ["*"], privileges: [all]}]
 esaas_admin:
   cluster: [all]

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "core/base/text.h"
+#include "reconcilers/engines/rest/json_log.h"
 
 namespace esaas::es {
 namespace {
@@ -367,6 +368,8 @@ std::string printable(std::string_view line) {
 }
 
 ErrorLines error_lines(std::string_view text) {
+  const std::string plain = in_plain_layout(text);
+  text = plain;
   Errors errors;
   while (!text.empty()) {
     const std::size_t end = std::min(text.find('\n'), text.size());

@@ -173,6 +173,7 @@ Result<IndexInfo> parse_index(std::string_view name, const json::object& object)
   index.auto_expand_replicas = string_at(*settings, {"auto_expand_replicas"});
   index.refresh_interval = string_at(*settings, {"refresh_interval"});
   index.created_at_us = creation_of(*settings);
+  index.has_engines_lifecycle = !string_at(*settings, {"lifecycle", "name"}).empty();
   if (const json::object* recovery = json_at(*settings, {"recovery"}).if_object()) {
     index.initial_shards = string_at(*recovery, {"initial_shards"});
   }
@@ -206,7 +207,11 @@ Result<void> add_data_streams(const json::object& metadata, std::vector<IndexInf
     for (const json::value& one : *behind) {
       const std::string index(one.is_object() ? string_at(one.get_object(), {"index_name"}) : std::string_view{});
       const auto found = std::ranges::lower_bound(indices, index, {}, &IndexInfo::name);
-      if (found != indices.end() && found->name == index) found->aliases.emplace_back(name.data(), name.size());
+      if (found == indices.end() || found->name != index) continue;
+      found->aliases.emplace_back(name.data(), name.size());
+      found->data_stream = name;
+      found->is_newest_in_stream = &one == &behind->back();
+      found->has_engines_lifecycle |= is_true(stream, {"lifecycle", "enabled"});
     }
   }
   return {};

@@ -8,6 +8,7 @@
 
 #include "core/base/json_reading.h"
 #include "core/state/companions.h"
+#include "core/state/contents.h"
 #include "reconcilers/engines/rest/observation_parser.h"
 #include "reconcilers/engines/rest/security.h"
 
@@ -114,7 +115,8 @@ std::string failed_copies(const json::object& answer) {
 }  // namespace
 
 std::optional<Verdict> judge(const RequestAnswer& answer, const state::ElasticsearchRequest& request) {
-  const bool removes = request.purpose() == kRemoveUser || request.purpose() == state::kRevokeCompanion;
+  const bool removes = request.purpose() == kRemoveUser || request.purpose() == state::kRevokeCompanion ||
+                       request.purpose() == state::kLifecycleDelete || request.purpose() == state::kRemoveContent;
   if (answer.status == 404 && removes) return Verdict{true, {}};
   if (is_refused(answer)) return Verdict{false, shortened(words_of(answer.body))};
   if (answer.status < 200 || answer.status >= 300) return std::nullopt;

@@ -16,6 +16,7 @@
 #include "core/model/capabilities.h"
 #include "core/model/engine.h"
 #include "core/model/health.h"
+#include "core/state/contents.h"
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/security.h"
@@ -44,6 +45,10 @@ constexpr Duration kIdlePace = std::chrono::milliseconds{1};
 constexpr std::int64_t kAskedAtOnce = 128;
 /// To an answer that changed something: what is asked after it shows that, and a step waits to see it.
 constexpr Duration kMoment = std::chrono::milliseconds{1};
+/// Between two questions of reconcile::ask_for_upkeep.
+constexpr Duration kUpkeepAtRest = std::chrono::seconds{30};
+constexpr Duration kUpkeepDuringRun = std::chrono::seconds{5};
+constexpr Duration kUpkeepAfterChange = std::chrono::seconds{1};
 /// A check of a scale-in reads all shards, and a refusal fills no queue. This is more than a cluster's queue takes.
 constexpr std::uint32_t kChecksAtOnceMax = 40;
 
@@ -132,9 +137,24 @@ void ClusterPolls::plan(const std::string& name, Time now) {
     due_.clear(name);
     return;
   }
-  const Time wanted = now + interval_of(*cluster);
+  Time wanted = now + interval_of(*cluster);
+  if (const auto due = upkeep_due(*cluster); due && model::is_known(cluster->health()))
+    wanted = std::min(wanted, std::max(*due, now + options_.poll_fast));
   const auto planned = due_.of(name);
   if (!planned || wanted < *planned) due_.set(name, wanted);
+}
+
+std::optional<Time> ClusterPolls::upkeep_due(const state::Cluster& cluster) const {
+  if (!reconcile::needs_upkeep(cluster)) return std::nullopt;
+  const auto last = upkeep_.find(cluster.name());
+  if (last == upkeep_.end()) return Time{};
+  const auto answered = answered_at_.find(cluster.name());
+  const bool has_changed = last->second.revision != cluster.revision() ||
+                           (answered != answered_at_.end() && answered->second >= last->second.asked_at);
+  const bool has_run = std::ranges::any_of(cluster.policy_runs(), [](const state::PolicyRun& run) {
+    return !run.finished() && (run.policy() == state::kLifecycleMerge || run.policy() == state::kLifecycleSnapshot);
+  });
+  return last->second.asked_at + (has_changed ? kUpkeepAfterChange : has_run ? kUpkeepDuringRun : kUpkeepAtRest);
 }
 
 bool ClusterPolls::is_overtaken(const std::string& cluster, const reconcile::Observation& observation) const {
@@ -175,7 +195,12 @@ void ClusterPolls::ask_due(Time now) {
     if (const auto* active = journal_.state().find_operation(cluster->active_operation())) operations.push_back(active);
     const auto known = observations_.find(name);
     const auto repositories = known == observations_.end() ? std::vector<std::string>{} : known->second.repositories;
-    ports_.elasticsearch_observe(std::move(address), reconcile::questions_for(*cluster, operations, now, repositories));
+    reconcile::Questions questions = reconcile::questions_for(*cluster, operations, now, repositories);
+    if (const auto due = upkeep_due(*cluster); due && *due <= now) {
+      reconcile::ask_for_upkeep(*cluster, questions);
+      upkeep_.insert_or_assign(name, Upkeep{now, cluster->revision()});
+    }
+    ports_.elasticsearch_observe(std::move(address), std::move(questions));
   }
 }
 
@@ -263,6 +288,7 @@ void ClusterPolls::forget(const std::string& cluster) {
   answered_at_.erase(cluster);
   due_.clear(cluster);
   took_.erase(cluster);
+  upkeep_.erase(cluster);
   silent_.erase(cluster);
   unchanged_.erase(cluster);
 }

@@ -54,6 +54,7 @@ class ClusterPolls {
   std::pair<std::vector<event::Event>, bool> read(const state::Cluster& cluster, reconcile::Observation& observation,
                                                   Time now);
   [[nodiscard]] bool is_overtaken(const std::string& cluster, const reconcile::Observation& observation) const;
+  [[nodiscard]] std::optional<Time> upkeep_due(const state::Cluster& cluster) const;
   [[nodiscard]] Duration idle_interval() const;
   [[nodiscard]] Duration interval_of(const state::Cluster& cluster) const;
 
@@ -63,6 +64,11 @@ class ClusterPolls {
   Ports& ports_;
   std::map<std::string, reconcile::Observation, std::less<>> observations_;
   std::map<std::string, Time, std::less<>> answered_at_;  // the last request that changed something
+  struct Upkeep {
+    Time asked_at;
+    std::uint64_t revision = 0;
+  };
+  std::map<std::string, Upkeep, std::less<>> upkeep_;
   Alarms due_;
   std::map<std::string, Time> under_way_;           // and when they were asked
   std::map<std::string, Duration> took_;            // the last one; a slow cluster is left alone for as long

@@ -6,6 +6,7 @@
 #include "core/events/event.pb.h"
 #include "core/model/address.h"
 #include "core/state/following.h"
+#include "core/state/node_facts.h"
 #include "core/state/security.h"
 #include "reconcilers/proxies/companions.h"
 
@@ -38,6 +39,20 @@ CompanionAddress control_address(const state::FleetState& fleet, const state::Cl
   address.may_make_keys = !state::has_used_keys(cluster);
   address.servers_keys = state::keys_of(source == nullptr ? cluster : *source);
   return address;
+}
+
+std::vector<CompanionAddress> proxies_before(const state::FleetState& fleet, const state::Cluster& source) {
+  std::vector<CompanionAddress> proxies;
+  auto fronts = state::followers_of(fleet, source);
+  fronts.push_back(&source);
+  for (const state::Cluster* front : fronts) {
+    for (const state::Node& node : front->nodes()) {
+      const model::NodeGroup* group = state::find_group(front->spec(), node.group());
+      if (group != nullptr && state::is_proxy(*group) && state::is_joined(node))
+        proxies.push_back(control_address(fleet, *front, node));
+    }
+  }
+  return proxies;
 }
 
 void Companions::tell(const state::Cluster& cluster, const event::Event& intent) {

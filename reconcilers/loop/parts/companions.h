@@ -26,6 +26,9 @@ struct ProxyAnswer {
 CompanionAddress control_address(const state::FleetState& fleet, const state::Cluster& cluster,
                                  const state::Node& proxy);
 
+/// The proxies that lead to the cluster: its own, and those of its followers.
+std::vector<CompanionAddress> proxies_before(const state::FleetState& fleet, const state::Cluster& source);
+
 class Companions {
  public:
   Companions(const reconcile::Settings& settings, Journal& journal, ClusterSchedule& schedule, Ports& ports)

@@ -14,20 +14,6 @@ namespace {
 
 using reconcile::CopyTask;
 
-std::vector<CompanionAddress> proxies_before(const state::FleetState& fleet, const state::Cluster& source) {
-  std::vector<CompanionAddress> proxies;
-  auto fronts = state::followers_of(fleet, source);
-  fronts.push_back(&source);
-  for (const state::Cluster* front : fronts) {
-    for (const state::Node& node : front->nodes()) {
-      const model::NodeGroup* group = state::find_group(front->spec(), node.group());
-      if (group != nullptr && state::is_proxy(*group) && state::is_joined(node))
-        proxies.push_back(control_address(fleet, *front, node));
-    }
-  }
-  return proxies;
-}
-
 }  // namespace
 
 void Copies::order(const std::string& follower, reconcile::CopyOrder order, Time now) {

@@ -5,6 +5,7 @@
 
 #include "core/base/text.h"
 #include "core/events/event.pb.h"
+#include "core/state/contents.h"
 #include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/facts/allocation_setting.h"
 #include "reconcilers/rollout/write_stop.h"
@@ -119,7 +120,10 @@ void ElasticsearchRequests::answered(const std::string& cluster_name, std::uint6
   if (cluster == nullptr) return;
   const auto request = std::ranges::find(cluster->requests(), seq, &state::ElasticsearchRequest::seq);
   if (request == cluster->requests().end() || request->answered()) return;
-  const auto verdict = answer ? es::judge(*answer, *request) : std::nullopt;
+  auto verdict = answer ? es::judge(*answer, *request) : std::nullopt;
+  // A force merge answers at its end, which may be hours away, and goes on without its client.
+  if (!answer && answer.error().code == ErrorCode::kDeadlineExceeded && request->purpose() == state::kLifecycleMerge)
+    verdict = es::Verdict{true, "The merge goes on."};
   if (!verdict || reconcile::is_refused_by_write_stop(*cluster, verdict->why)) {
     ports_.note("elasticsearch_request_unanswered",
                 {{"cluster", cluster_name},
@@ -135,7 +139,7 @@ void ElasticsearchRequests::answered(const std::string& cluster_name, std::uint6
   auto& payload = *event.mutable_elasticsearch_request_answered();
   payload.set_request_seq(seq);
   payload.set_purpose(request->purpose());
-  payload.set_status(answer->status);
+  payload.set_status(answer ? answer->status : 0);
   payload.set_accepted(verdict->accepted);
   payload.set_why(to_valid_utf8(verdict->why));
   journal_.append(cluster_name, {std::move(event)}, event::ACTOR_KIND_ELASTICSEARCH, seq, now);

@@ -14,6 +14,8 @@
 #include <utility>
 
 #include "core/base/assert.h"
+#include "core/base/text.h"
+#include "reconcilers/engines/rest/index_uses.h"
 #include "reconcilers/engines/rest/observation_parser.h"
 #include "reconcilers/engines/rest/questions_parser.h"
 #include "reconcilers/runtime/http/connection.h"
@@ -25,8 +27,6 @@ namespace asio = boost::asio;
 using reconcile::Observation;
 using Deadline = std::chrono::steady_clock::time_point;
 
-constexpr std::uint64_t kBodyBytesMax = std::uint64_t{64} << 20;
-
 /// One connection to one node and the requests on it, one after another, all within one deadline. Errors:
 /// kUnavailable, kDeadlineExceeded.
 class Node {
@@ -34,6 +34,7 @@ class Node {
   Node(asio::io_context& context, const Target& target, const Endpoint& endpoint, Deadline deadline)
       : peer_{endpoint.host, static_cast<std::uint16_t>(endpoint.port)},
         authorization_(target.authorization),
+        body_bytes_max_(target.body_bytes_max),
         connection_(context, target.tls.get()) {
     connection_.set_deadline(deadline);
   }
@@ -49,7 +50,7 @@ class Node {
     http_client::Request request{std::move(method), std::string(target), {}, std::move(body)};
     if (!request.body.empty()) request.headers.emplace_back("Content-Type", "application/json");
     if (!authorization_.empty()) request.headers.emplace_back("Authorization", authorization_);
-    auto answer = co_await connection_.exchange(std::move(request), kBodyBytesMax);
+    auto answer = co_await connection_.exchange(std::move(request), body_bytes_max_);
     if (!answer) co_return failed(answer.error());
     co_return std::move(*answer);
   }
@@ -73,6 +74,7 @@ class Node {
 
   http_client::Peer peer_;
   std::string authorization_;
+  std::uint64_t body_bytes_max_;
   http_client::Connection connection_;
 };
 
@@ -167,6 +169,34 @@ asio::awaitable<void> ask_about_snapshots(Node& node, std::pair<std::string, std
   observation.asked.snapshots.push_back(std::move(asked));
 }
 
+asio::awaitable<Result<void>> ask_about_uses(Node& node, const std::string& version, Observation& observation) {
+  const std::string stats_path = index_stats_path(version);
+  ESAAS_CO_TRY(const std::string stats, co_await get(node, stats_path));
+  ESAAS_CO_TRY(IndexUses uses, parse_index_stats(stats));
+  ESAAS_CO_TRY(const std::string aliases, co_await get(node, kWriteAliasesPath));
+  ESAAS_CO_CHECK(add_write_aliases(aliases, uses));
+  if (std::ranges::count(observation.indices, kStateManagementIndex, &reconcile::IndexInfo::name) != 0) {
+    const std::string path = managed_indices_path(version);
+    ESAAS_CO_TRY(const auto managed, co_await node.request("GET", path, {}));
+    // The index outlives the plugin.
+    if (!managed.body.contains("no handler found")) ESAAS_CO_CHECK(add_managed_indices(managed.body, uses));
+  }
+  ESAAS_CO_TRY(const std::string time, co_await get(node, kEngineTimePath));
+  ESAAS_CO_TRY(observation.engine_time, parse_engine_time(time));
+  observation.uses = std::move(uses);
+  observation.asked.uses_in = version;
+  co_return Result<void>{};
+}
+
+asio::awaitable<void> ask_about_definition(Node& node, const std::string& path, Observation& observation) {
+  constexpr std::size_t kDefinitionBytesMax = std::size_t{1} << 20;
+  auto answer = co_await node.request("GET", path, {});
+  if (!answer || (answer->head.status != 200 && answer->head.status != 404)) co_return;
+  if (answer->body.size() > kDefinitionBytesMax) co_return;
+  observation.definitions[path] = answer->head.status == 200 ? std::move(answer->body) : std::string();
+  observation.asked.definitions.push_back(path);
+}
+
 /// What somebody waits for. That it stays unanswered does not make the rest unknown.
 asio::awaitable<void> ask_besides(Node& node, const std::string& cluster, const reconcile::Questions& questions,
                                   Observation& observation) {
@@ -174,6 +204,11 @@ asio::awaitable<void> ask_besides(Node& node, const std::string& cluster, const 
   if (questions.stores) co_await ask_about_stores(node, cluster, observation);
   if (questions.files) co_await ask_about_files(node, cluster, observation);
   for (const auto& asked : questions.snapshots) co_await ask_about_snapshots(node, asked, observation);
+  if (!questions.uses_in.empty()) {
+    const auto told = co_await ask_about_uses(node, questions.uses_in, observation);
+    if (!told) observation.why_no_uses = abridged(to_valid_utf8(told.error().detail), 300);
+  }
+  for (const std::string& path : questions.definitions) co_await ask_about_definition(node, path, observation);
   if (!questions.explain) co_return;
   auto answer = co_await node.request("GET", kExplainPath, {});
   if (!answer || answer->head.status != 200) co_return;

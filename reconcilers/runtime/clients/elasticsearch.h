@@ -42,6 +42,7 @@ struct Target {
   std::string authorization = {};                       ///< the header's value; a secret
   /// The node behind each endpoint, if only the elected master's own observation counts. Empty: nodes ask it.
   std::vector<std::string> names = {};
+  std::uint64_t body_bytes_max = std::uint64_t{64} << 20;  ///< of each answer
 };
 
 class Client {

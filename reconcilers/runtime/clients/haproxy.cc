@@ -178,6 +178,13 @@ asio::awaitable<Result<Answer>> converse(Conversation& proxy, Question question)
     answer.queries = parse_queries(*recorded);
     co_return answer;
   }
+  if (question.asks_for_searches) {
+    Answer answer;
+    ESAAS_CO_TRY(const std::string recent, co_await proxy.ask(ask_recent()));
+    ESAAS_CO_TRY(const std::string slow, co_await proxy.ask(ask_slow()));
+    answer.searches = {parse_searches(recent), parse_searches(slow)};
+    co_return answer;
+  }
   for (const std::string& command : certificate_commands(question.orders)) {
     const auto answer = co_await proxy.ask(command);
     if (!answer) co_return std::unexpected(answer.error());

@@ -35,6 +35,7 @@ struct Answer {
   Sessions sessions = {};
   std::set<std::string, std::less<>> up = {};                  ///< nodes that it found well (nodes_that_are_up)
   std::set<std::pair<std::string, std::string>> queries = {};  ///< paths and bodies
+  Searches searches = {};
 };
 
 /// One conversation.
@@ -48,6 +49,7 @@ struct Question {
   /// anything. Without it nobody is.
   std::function<Result<void>(const std::string& fingerprint)> admit = {};
   bool asks_for_queries = false;  ///< and for nothing else
+  bool asks_for_searches = false;  ///< the same
 };
 
 class Client {

@@ -25,6 +25,14 @@ constexpr unsigned kLowestCost = 4;
 /// What Elasticsearch expects of a hash in its API.
 constexpr unsigned kUserCost = 10;
 
+Result<void> trust(boost::asio::ssl::context& tls, const std::string& authorities) {
+  boost::system::error_code error;
+  tls.add_certificate_authority(boost::asio::buffer(authorities), error);
+  if (!error) tls.set_verify_mode(boost::asio::ssl::verify_peer, error);
+  if (!error) return {};
+  return fail(ErrorCode::kDataLoss, "The cluster's certificate authority cannot be used: " + error.message());
+}
+
 /// Elasticsearch knows the controller by its password, OpenSearch by its certificate.
 Result<es::Target> access_by(const tls::KeyPair& authority, const std::string& trusted, const std::string& password) {
   ESAAS_TRY(
@@ -32,11 +40,7 @@ Result<es::Target> access_by(const tls::KeyPair& authority, const std::string& t
       tls::issue(authority, {.name = es::kControllerName, .use = tls::Use::kClient, .lifetime = kAuthorityLifetime}));
   es::Target access;
   ESAAS_TRY(access.tls, haproxy::client_context({own.certificate, own.key}));
-  boost::system::error_code error;
-  access.tls->add_certificate_authority(boost::asio::buffer(trusted), error);
-  if (!error) access.tls->set_verify_mode(boost::asio::ssl::verify_peer, error);
-  if (error)
-    return fail(ErrorCode::kDataLoss, "The cluster's certificate authority cannot be used: " + error.message());
+  ESAAS_CHECK(trust(*access.tls, trusted));
   access.authorization = basic_authorization(es::kControllerName, password);
   return access;
 }
@@ -55,6 +59,8 @@ Result<const ClusterKeys::Keys*> ClusterKeys::find(const std::string& id) {
   keys.password = secret.password;
   ESAAS_TRY(keys.password_hash, tls::bcrypt(secret.password, kLowestCost));
   ESAAS_TRY(keys.access, access_by(keys.authority, keys.trusted, secret.password));
+  keys.anonymous = std::make_shared<boost::asio::ssl::context>(boost::asio::ssl::context::tls_client);
+  ESAAS_CHECK(trust(*keys.anonymous, keys.trusted));
   return &known_.emplace(id, std::move(keys)).first->second;
 }
 
@@ -108,6 +114,17 @@ es::Target ClusterKeys::target_of(ClusterAddress address) {
   target.cluster = std::move(address.cluster);
   target.names = std::move(address.names);
   for (auto& [host, port] : address.nodes) target.endpoints.push_back({std::move(host), port});
+  return target;
+}
+
+Result<es::Target> ClusterKeys::target_as(ClusterAddress address, const std::string& user) {
+  const std::string id = address.keys;
+  es::Target target = target_of(std::move(address));
+  if (id.empty()) return target;
+  ESAAS_TRY(const Keys* keys, find(id));
+  ESAAS_TRY(const std::string password, companion_password(id, user));
+  target.tls = keys->anonymous;
+  target.authorization = basic_authorization(user, password);
   return target;
 }
 

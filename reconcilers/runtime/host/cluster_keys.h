@@ -28,6 +28,8 @@ class ClusterKeys {
   bool has(const std::string& id);
   /// Without the cluster's keys the target has no node: nothing is sent in plain text.
   es::Target target_of(ClusterAddress address);
+  /// The same for a user whose password is its companion_password. It shows no certificate, which would outrank that.
+  Result<es::Target> target_as(ClusterAddress address, const std::string& user);
   Result<void> add_credentials(const std::string& id, const model::Place& place, model::LaunchSpec& launch);
   Result<void> add_certificate(const CompanionAddress& proxy, haproxy::Orders& orders);
   /// The password hash that `subject` names (es::secret_subject). Any thread.
@@ -52,6 +54,7 @@ class ClusterKeys {
     std::string password;
     std::string password_hash;
     es::Target access;
+    std::shared_ptr<boost::asio::ssl::context> anonymous;  ///< trusts the nodes, and has no certificate
   };
   Result<const Keys*> find(const std::string& id);
   /// Makes only an authority that is being added: nobody can have a certificate of it yet.

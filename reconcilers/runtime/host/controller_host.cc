@@ -294,6 +294,18 @@ class ControllerHost::Impl final : public Ports {
     });
   }
 
+  void read_documents(std::string cluster, EngineRead read, std::function<void(Result<es::RequestAnswer>)> answer) {
+    asio::post(io_, [this, cluster = std::move(cluster), read = std::move(read), answer = std::move(answer)]() mutable {
+      live_reads_.read_documents(cluster, std::move(read), std::move(answer));
+    });
+  }
+
+  void read_searches(std::string cluster, std::function<void(Result<haproxy::Searches>)> answer) {
+    asio::post(io_, [this, cluster = std::move(cluster), answer = std::move(answer)]() mutable {
+      live_reads_.read_searches(controller_.state(), cluster, std::move(answer));
+    });
+  }
+
   void refresh_survey(std::function<void()> done) {
     asio::post(io_, [this, done = std::move(done)]() mutable { mesos_.refresh_survey(std::move(done)); });
   }
@@ -451,7 +463,7 @@ class ControllerHost::Impl final : public Ports {
                             .turn_soon = [this] { turn_soon(); },
                             .note = std::bind_front(&Impl::write_note, this),
                             .publish_survey = std::bind_front(&Impl::publish_survey, this)}};
-  LiveReads live_reads_{config_, published_, keys_, elasticsearch_, mesos_};
+  LiveReads live_reads_{config_, published_, keys_, elasticsearch_, mesos_, proxies_};
   Controller controller_;
   bool turn_planned_ = false;
   bool stopping_ = false;
@@ -486,6 +498,14 @@ void ControllerHost::observe(std::string cluster, reconcile::Questions questions
 }
 void ControllerHost::read_log(TaskOnAgent task, std::function<void(Result<TaskLog>)> answer) {
   if (auto owed = impl_->owe(std::move(answer))) impl_->read_log(std::move(task), std::move(owed));
+}
+void ControllerHost::read_documents(std::string cluster, EngineRead read,
+                                    std::function<void(Result<es::RequestAnswer>)> answer) {
+  if (auto owed = impl_->owe(std::move(answer)))
+    impl_->read_documents(std::move(cluster), std::move(read), std::move(owed));
+}
+void ControllerHost::read_searches(std::string cluster, std::function<void(Result<haproxy::Searches>)> answer) {
+  if (auto owed = impl_->owe(std::move(answer))) impl_->read_searches(std::move(cluster), std::move(owed));
 }
 void ControllerHost::refresh_survey(std::function<void()> done) { impl_->refresh_survey(std::move(done)); }
 void ControllerHost::sign_digest(command::Caller caller, std::function<void(Result<std::uint64_t>)> answer) {

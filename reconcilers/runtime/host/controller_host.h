@@ -87,6 +87,9 @@ class ControllerHost final : public PublishedFront {
   void observe(std::string cluster, reconcile::Questions questions,
                std::function<void(Result<reconcile::Observation>)> answer) override;
   void read_log(TaskOnAgent task, std::function<void(Result<TaskLog>)> answer) override;
+  void read_documents(std::string cluster, EngineRead read,
+                      std::function<void(Result<es::RequestAnswer>)> answer) override;
+  void read_searches(std::string cluster, std::function<void(Result<haproxy::Searches>)> answer) override;
   void refresh_survey(std::function<void()> done) override;
   void sign_digest(command::Caller caller, std::function<void(Result<std::uint64_t>)> answer) override;
   [[nodiscard]] ControllerStatus status() const override;

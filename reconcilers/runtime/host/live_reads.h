@@ -1,6 +1,7 @@
 #pragma once
 // LiveReads: what users ask of a running cluster through the controller, and of which nothing is kept: an observation
-// of its Elasticsearch, or the log of a node. Only so many are under way at once. On the host's thread.
+// of its Elasticsearch, documents, the searches of its clients, or the log of a node. Only so many are under way at
+// once. On the host's thread.
 
 #include <functional>
 #include <string>
@@ -10,6 +11,7 @@
 #include "reconcilers/runtime/clients/elasticsearch.h"
 #include "reconcilers/runtime/host/cluster_keys.h"
 #include "reconcilers/runtime/host/controller_host.h"
+#include "reconcilers/runtime/host/proxy_calls.h"
 
 namespace esaas::loop {
 
@@ -17,25 +19,41 @@ class LiveReads {
  public:
   /// The references outlive it.
   LiveReads(const HostConfig& config, const PublishedState& published, ClusterKeys& keys, es::Client& elasticsearch,
-            mesos::Connection& mesos)
-      : config_(config), published_(published), keys_(keys), elasticsearch_(elasticsearch), mesos_(mesos) {}
+            mesos::Connection& mesos, ProxyCalls& proxies)
+      : config_(config),
+        published_(published),
+        keys_(keys),
+        elasticsearch_(elasticsearch),
+        mesos_(mesos),
+        proxies_(proxies) {}
 
   /// As in Front.
   void observe(const std::string& name, reconcile::Questions questions,
                std::function<void(Result<reconcile::Observation>)> answer);
   void read_log(const TaskOnAgent& task, std::function<void(Result<TaskLog>)> answer);
-  /// The same without a limit, for failed tasks.
+  void read_documents(const std::string& name, EngineRead read, std::function<void(Result<es::RequestAnswer>)> answer);
+  void read_searches(const state::FleetState& fleet, const std::string& name,
+                     std::function<void(Result<haproxy::Searches>)> answer);
+  /// As read_log, without a limit, for failed tasks.
   void read_masked_log(const TaskOnAgent& task, std::function<void(Result<TaskLog>)> answer);
 
  private:
+  Result<es::Target> searchers_target(const state::Cluster& cluster);
+  void ask_in_turn(es::Target nodes, es::SettingRequest request, std::function<void(Result<es::RequestAnswer>)> answer);
+
   const HostConfig& config_;
   const PublishedState& published_;
   ClusterKeys& keys_;
   es::Client& elasticsearch_;
   mesos::Connection& mesos_;
+  ProxyCalls& proxies_;
+  std::size_t turn_ = 0;
   std::size_t observations_under_way_ = 0;
   std::size_t logs_under_way_ = 0;
   ClusterShares observations_of_each_{16, "observations_max"};
+  ClusterShares document_reads_of_each_{8, "searches_max"};
+  /// The controller waits in the same queue to talk to a proxy.
+  ClusterShares sample_reads_of_each_{2, "searches_max"};
 };
 
 }  // namespace esaas::loop

@@ -40,6 +40,21 @@ void ProxyCalls::collect_queries(CopyJob job, std::function<void(CopyJob)> then)
       });
 }
 
+void ProxyCalls::collect_searches(std::vector<CompanionAddress> proxies, haproxy::Searches all,
+                                  std::function<void(Result<haproxy::Searches>)> then) {
+  if (proxies.empty()) return then(std::move(all));
+  const CompanionAddress address = std::move(proxies.back());
+  proxies.pop_back();
+  ask(address, {.asks_for_searches = true},
+      [this, proxies = std::move(proxies), all = std::move(all),
+       then = std::move(then)](Result<haproxy::Answer> answer) mutable {
+        if (!answer) return then(std::unexpected(answer.error()));
+        std::ranges::move(answer->searches.recent, std::back_inserter(all.recent));
+        std::ranges::move(answer->searches.slow, std::back_inserter(all.slow));
+        collect_searches(std::move(proxies), std::move(all), std::move(then));
+      });
+}
+
 void ProxyCalls::ask(const CompanionAddress& address, haproxy::Question question, Answered answered) {
   if (!client_)
     return refuse(fail(ErrorCode::kUnavailable, "The controller has no key to talk to proxies with.").error(),

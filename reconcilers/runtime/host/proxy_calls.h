@@ -22,6 +22,9 @@ class ProxyCalls {
               Answered answered);
   /// Adds to the job's queries what its proxies have recorded. A proxy that does not answer adds none.
   void collect_queries(CopyJob job, std::function<void(CopyJob)> then);
+  /// Adds to `all` what the proxies have sampled. It fails if one of them does not answer.
+  void collect_searches(std::vector<CompanionAddress> proxies, haproxy::Searches all,
+                        std::function<void(Result<haproxy::Searches>)> then);
 
  private:
   void ask(const CompanionAddress& address, haproxy::Question question, Answered answered);

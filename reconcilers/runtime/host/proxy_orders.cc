@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/events/event.pb.h"
+#include "reconcilers/companions/haproxy/launch.h"
 
 namespace esaas::loop {
 namespace {
@@ -41,6 +42,10 @@ haproxy::Orders orders_for(const std::string& cluster, const model::ProxyAccess&
     }
   }
   orders.networks.insert(access.allowed().begin(), access.allowed().end());
+  for (const model::UserLimit& limit : access.limits().users()) {
+    orders.limits[std::string(haproxy::kRateDoor) + limit.user()] = std::to_string(limit.requests_per_s());
+    orders.limits[std::string(haproxy::kConcurrencyDoor) + limit.user()] = std::to_string(limit.concurrent());
+  }
   return orders;
 }
 

@@ -46,7 +46,7 @@ Result<Properties> impatient_properties_of(const model::KafkaCluster& kafka, con
 }
 
 Result<Handle> open_handle(rd_kafka_type_t type, const Properties& properties, std::string& last_error,
-                           void (*prepare)(rd_kafka_conf_t*)) {
+                           const std::function<void(rd_kafka_conf_t*)>& prepare) {
   Owned<rd_kafka_conf_t, rd_kafka_conf_destroy> conf(rd_kafka_conf_new());
   std::array<char, 512> why{};
   for (const auto& [name, value] : properties) {

@@ -3,6 +3,7 @@
 
 #include <librdkafka/rdkafka.h>
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <string>
@@ -34,6 +35,6 @@ Result<Properties> impatient_properties_of(const model::KafkaCluster& kafka, con
 
 /// `last_error` is set while the handle is polled, and outlives it. `prepare` may set callbacks.
 Result<Handle> open_handle(rd_kafka_type_t type, const Properties& properties, std::string& last_error,
-                           void (*prepare)(rd_kafka_conf_t*) = nullptr);
+                           const std::function<void(rd_kafka_conf_t*)>& prepare = nullptr);
 
 }  // namespace esaas::kafka

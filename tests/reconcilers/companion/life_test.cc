@@ -123,7 +123,7 @@ TEST_F(CompanionLife, TheQuotaCountsInstancesAndTheSecondOneOfAnUpdate) {
 }
 
 TEST_F(CompanionLife, AnUpgradeChecksCompanionsThatAreStillQueued) {
-  catalogue_->kinds.front().engines = {"elasticsearch 2.3"};
+  std::ranges::find(catalogue_->kinds, "rsyslog", &model::CompanionKind::name)->engines = {"elasticsearch 2.3"};
   world_.restart();
   world_.submit(indexer(""));
   model::Request upgrade;

@@ -286,6 +286,7 @@ class Sandbox {
  public:
   Sandbox() {
     write("elasticsearch-6.8.23/config/log4j2.properties", "pattern = %marker%m%n\n");
+    write("elasticsearch-6.8.23/plugins/.keep", "");
     write_program("elasticsearch-6.8.23/bin/elasticsearch", "echo started > started");
     for (const std::string tool : {"rm", "mv", "rmdir"}) {
       write_program("tools/" + tool,

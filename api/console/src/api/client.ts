@@ -90,6 +90,11 @@ export async function send<R extends Route>(route: R, params: Params<R>, body?: 
   }
 }
 
+/** A read whose question is too long for an address. */
+export function ask<R extends Route>(route: R, params: Params<R>, body: Body<R>, signal?: AbortSignal) {
+  return request<Answer<R>>(urlOf(route, params), { ...writing(route, body), signal });
+}
+
 export function dryRun<R extends Route>(route: R, params: Params<R>, body: Body<R>, signal: AbortSignal) {
   return request<Preview>(urlOf(route, { ...params, dry_run: true }), { ...writing(route, body), signal });
 }

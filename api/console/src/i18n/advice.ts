@@ -46,6 +46,8 @@ const ADVICE: Record<string, string> = {
   planning_hung: "Until an administrator reinstates this cluster, nothing heals it.",
   policy_replicas_min: "Raise the number of replicas, or let the policy correct it.",
   policy_shards_per_node_max: "Let the policy correct it, add nodes, or delete indices.",
+  policy_lifecycle: "Look at the cluster's lifecycle rules, and at the repository that they name.",
+  policy_content_drift: "Put the declared content back, or declare what the engine has now.",
   policy_snapshots: "Check that the repository is registered and writable.",
   policy_repository_has_another_writer: "Register a location of this cluster's own.",
 };

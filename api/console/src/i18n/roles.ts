@@ -3,6 +3,7 @@ import type { Schema } from "../api/types";
 
 export const ROLES: Record<Schema<"role">, Label> = {
   viewer: "Viewer",
+  searcher: "Searcher",
   operator: "Operator",
   billing: "Billing",
   admin: "Administrator",

@@ -23,9 +23,10 @@ type Role = Schema<"role">;
 /** The roles that a role can give to a token, the least first. */
 const GIVES: Record<Role, [Role, ...Role[]]> = {
   viewer: ["viewer"],
+  searcher: ["viewer", "searcher"],
   operator: ["viewer", "operator"],
   billing: ["billing"],
-  admin: ["viewer", "operator", "billing", "admin"],
+  admin: ["viewer", "searcher", "operator", "billing", "admin"],
 };
 
 function TokenForm({ personal }: { personal?: boolean }) {

@@ -1,4 +1,4 @@
-import { engineOptions, hasTiers } from "../../api/engines";
+import { engineOptions } from "../../api/engines";
 import { useList } from "../../api/query";
 import type { Resources, Schema } from "../../api/types";
 import { t, type Label } from "../../i18n";
@@ -71,7 +71,7 @@ function CreateForm({ tenants }: { tenants: string[] }) {
   const { name, tenant, version, disk_type, masters } = values;
   const securable = findEngine(catalogue.data, version)?.has_security ?? false;
   const security = securable && values.security;
-  const tiers = TIERS.filter(({ role }) => hasTiers(version) && Number(values[role]) > 0);
+  const tiers = TIERS.filter(({ role }) => Number(values[role]) > 0);
   const dataRole = tiers.length > 0 ? "hot" : "data";
   const data: Schema<"asked.NodeGroup"> = {
     name: "data",
@@ -122,17 +122,15 @@ function CreateForm({ tenants }: { tenants: string[] }) {
         {...bind("disk_type")}
       />
       <Checkbox label={t("Add three dedicated masters")} {...bind("masters")} />
-      {hasTiers(version) && (
-        <fieldset>
-          <legend>{t("Data tiers (optional)")}</legend>
-          <p class="quiet">{t("For older indices. The nodes above become the hot tier.")}</p>
-          <div class="field-row">
-            {TIERS.map(({ role, count }) => (
-              <NumberInput label={t(count)} {...bind(role)} name={fieldOf(role, "count")} />
-            ))}
-          </div>
-        </fieldset>
-      )}
+      <fieldset>
+        <legend>{t("Data tiers (optional)")}</legend>
+        <p class="quiet">{t("For older indices. The nodes above become the hot tier.")}</p>
+        <div class="field-row">
+          {TIERS.map(({ role, count }) => (
+            <NumberInput label={t(count)} {...bind(role)} name={fieldOf(role, "count")} />
+          ))}
+        </div>
+      </fieldset>
       {tiers.map(({ role, size }) => (
         <SizeInputs key={role} label={t(size)} {...bindTierSize(role)} name={fieldOf(role, "resources")} />
       ))}

@@ -26,7 +26,7 @@ function ScaleGroup({ cluster, group }: ClusterProps & { group: NodeGroup }) {
 
       <NumberInput
         label={t("Number of nodes")}
-        min={1}
+        min={group.roles.some((role) => role === "warm" || role === "cold") ? 0 : 1}
         required
         hint={t("Currently {count}.", { count: group.count })}
         {...bind("count")}

@@ -44,7 +44,15 @@ const TABS: (Tab & { needs: Route; View: FunctionComponent<ClusterProps & { part
     needs: "get_advice",
     View: lazy(() => import("../monitoring/advice")),
   },
+  {
+    id: "queries",
+    label: "Queries",
+    group: "Watch",
+    needs: "list_queries",
+    View: lazy(() => import("../monitoring/queries")),
+  },
   { id: "nodes", label: "Node logs", group: "Watch", needs: "node_log", View: NodeLogs },
+  { id: "search", label: "Search", group: "Contents", needs: "list_shards", View: lazy(() => import("../search")) },
   {
     id: "indices",
     label: "Indices",
@@ -53,6 +61,20 @@ const TABS: (Tab & { needs: Route; View: FunctionComponent<ClusterProps & { part
     View: lazy(() => import("../data/indices")),
   },
   { id: "shards", label: "Shards", group: "Contents", needs: "list_shards", View: Shards },
+  {
+    id: "lifecycle",
+    label: "Lifecycle",
+    group: "Contents",
+    needs: "get_lifecycle",
+    View: lazy(() => import("../data/lifecycle")),
+  },
+  {
+    id: "templates",
+    label: "Templates",
+    group: "Contents",
+    needs: "get_content",
+    View: lazy(() => import("../data/content")),
+  },
   {
     id: "snapshots",
     label: "Snapshots",
@@ -90,7 +112,18 @@ export default function ClusterPage({ name, tab, part }: { name: string; tab?: s
   const { data: cluster, today } = query;
   const hidden =
     cluster && (isReleased(cluster) || cluster.deleted)
-      ? ["advice", "indices", "shards", "snapshots", "security", "autoscaling"]
+      ? [
+          "advice",
+          "queries",
+          "search",
+          "indices",
+          "shards",
+          "lifecycle",
+          "templates",
+          "snapshots",
+          "security",
+          "autoscaling",
+        ]
       : [];
   const tabs = TABS.filter(({ id, needs }) => may(needs) && !hidden.includes(id));
   // Whoever may not change the cluster, or has just gone to the past, sees its overview.

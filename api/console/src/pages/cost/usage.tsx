@@ -14,7 +14,7 @@ import { Facts, Table } from "../../ui/table";
 import { Exports } from "./exports";
 import { addDays, chosenDays } from "./period";
 
-const DayChart = lazy(() => import("./day_chart"));
+const BarChart = lazy(() => import("../../ui/bar_chart"));
 
 type Costs = Schema<"costs">;
 type Line = Schema<"cost_line">;
@@ -74,7 +74,13 @@ function ByDay({ costs, measure }: ChartProps) {
   return (
     <>
       <div class="chart panel padded">
-        <DayChart label={measure.label} days={days} format={measure.format} />
+        <BarChart
+          label={measure.label}
+          by={t("Day")}
+          bars={days.map(([day, value]) => [utcDay(day), value])}
+          format={measure.format}
+          height={240}
+        />
       </div>
       <details>
         <summary>{t("Show as a table")}</summary>

@@ -35,6 +35,8 @@ const REVERSIBLE = new Set<Action | undefined>([
   "settings",
   "replicas",
   "policies",
+  "lifecycle",
+  "content",
   "proxies",
   "set_companion",
   "remove_companion",

@@ -1,0 +1,105 @@
+// A cluster's lifecycle rules and declared content, beside what its engine has now.
+
+#include "api/routes/body.h"
+#include "api/routes/clusters/cluster_routes.h"
+#include "api/routes/clusters/look.h"
+#include "api/routes/handlers.h"
+#include "api/routes/name_match.h"
+#include "api/routes/page.h"
+#include "api/routes/query.h"
+#include "api/routes/submit.h"
+#include "core/base/proto_json.h"
+#include "reconcilers/preview/contents_outlook.h"
+
+namespace esaas::api {
+namespace {
+
+namespace json = boost::json;
+
+std::string_view status_of(const reconcile::IndexStage& stage) {
+  if (!stage.left_alone.empty()) return "left_alone";
+  if (!stage.deleted_because.empty()) return "due";
+  return stage.finished_at ? "finished" : "current";
+}
+
+json::object stage_json(const reconcile::IndexStage& stage) {
+  json::object object{{"index", stage.index->name},       {"rule", stage.rule->indices()},
+                      {"status", status_of(stage)},       {"primary_bytes", stage.use.bytes},
+                      {"documents", stage.use.documents}, {"segments", stage.use.segments}};
+  if (!stage.tier.empty()) object["tier"] = stage.tier;
+  if (stage.finished_at) object["finished_at"] = to_rfc3339(*stage.finished_at);
+  if (stage.deletes_at) object["deletes_at"] = to_rfc3339(*stage.deletes_at);
+  if (!stage.left_alone.empty()) object["why"] = stage.left_alone;
+  if (!stage.deleted_because.empty()) object["why"] = stage.deleted_because;
+  return object;
+}
+
+}  // namespace
+
+Answer get_lifecycle(Call& call) {
+  Query query(call.target);
+  const NameMatch match(query.text("text"));
+  const Page page = read_page(query);
+  ESAAS_CO_CHECK(query.done());
+  ESAAS_CO_TRY(const auto cluster, find_cluster(call, call.parameters[0]));
+  PageBuilder builder(page);
+  std::string note = reconcile::why_lifecycle_rests(*cluster);
+  if (cluster->spec().has_lifecycle()) {
+    reconcile::Questions questions;
+    questions.uses_in = cluster->spec().version();
+    auto seen = co_await look_at(call, cluster->name(), std::move(questions));
+    if (seen && seen->asked.uses_in.empty()) seen = fail(ErrorCode::kUnavailable, seen->why_no_uses);
+    const auto stages =
+        seen ? reconcile::lifecycle_stages(*cluster, *seen, call.foundation.now()) : std::unexpected(seen.error());
+    if (!stages) note = "The indices cannot be listed: " + stages.error().detail;
+    for (const reconcile::IndexStage& stage : stages.value_or(std::vector<reconcile::IndexStage>())) {
+      const std::string& name = stage.index->name;
+      if (match.finds(name) && builder.is_after_cursor(name) && !builder.add(name, stage_json(stage))) break;
+    }
+  }
+  json::object object = builder.finish();
+  object["rules"] = esaas::to_json(cluster->spec().lifecycle()).at("rules");
+  if (!note.empty()) object["note"] = note;
+  co_return http::json_response(object);
+}
+
+Answer get_content(Call& call) {
+  ESAAS_CO_CHECK(Query(call.target).done());
+  ESAAS_CO_TRY(const auto cluster, find_cluster(call, call.parameters[0]));
+  const model::ContentItems& declared = cluster->spec().content().items();
+  Result<reconcile::Observation> seen = reconcile::Observation();
+  if (!declared.empty()) {
+    model::Request as_declared;
+    *as_declared.mutable_content()->mutable_items() = declared;
+    reconcile::Questions questions = reconcile::questions_about(*cluster, as_declared);
+    seen = co_await look_at(call, cluster->name(), std::move(questions));
+  }
+  json::array items;
+  for (const model::ContentItem& item : declared) {
+    const std::optional<std::string> drift = seen ? reconcile::content_drift(item, *seen) : std::nullopt;
+    json::object one = esaas::to_json(item);
+    one["body"] = model::body_of(item);
+    one["status"] = !drift ? "unknown" : drift->empty() ? "applied" : "drifted";
+    if (drift && !drift->empty()) one["drift"] = *drift;
+    items.push_back(std::move(one));
+  }
+  co_return http::json_response(json::object{{"items", std::move(items)}});
+}
+
+/// Without its list a request would take everything away.
+Answer set_contents(Call& call) {
+  ESAAS_CO_TRY(auto options, read_change_options(call));
+  ESAAS_CO_TRY(auto object, read_object(call.request()));
+  command::SubmitOperation operation;
+  operation.cluster = call.parameters[0];
+  ESAAS_CO_TRY(operation.reason, take_reason(call.request(), object));
+  google::protobuf::Message& change = declared_change(call, operation.request);
+  const std::string list = operation.request.has_content() ? "items" : "rules";
+  if (auto* items = object.if_contains("items")) model::bodies_to_text(*items);
+  ESAAS_CO_CHECK(from_json(object, change));
+  if (!object.contains(list) || !object.at(list).is_array())
+    co_return fail(ErrorCode::kInvalidArgument, list + ": is required; an empty list removes all", list, "required");
+  co_return co_await submit_operation(call, std::move(options), std::move(operation));
+}
+
+}  // namespace esaas::api

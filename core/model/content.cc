@@ -1,0 +1,53 @@
+#include "core/model/content.h"
+
+#include <boost/json/serialize.hpp>
+
+#include <algorithm>
+
+#include "core/base/proto_json.h"
+#include "core/base/text.h"
+
+namespace esaas::model {
+namespace {
+
+template <typename Function>
+void for_each_body(boost::json::value& items, Function function) {
+  if (!items.is_array()) return;
+  for (boost::json::value& item : items.get_array()) {
+    if (auto* body = item.is_object() ? item.get_object().if_contains("body") : nullptr) function(*body);
+  }
+}
+
+auto order_of(const ContentItem& item) { return std::pair(item.kind(), std::string_view(item.name())); }
+
+}  // namespace
+
+std::string name_of(ContentKind kind) {
+  return lower_case(ContentKind_Name(kind)).substr(std::string_view("content_kind_").size());
+}
+
+std::string title_of(const ContentItem& item) { return name_of(item.kind()) + " " + item.name(); }
+
+const ContentItem* find_item(const ContentItems& items, const ContentItem& like) {
+  const auto found = std::ranges::find(items, order_of(like), order_of);
+  return found == items.end() ? nullptr : &*found;
+}
+
+void sort_items(ContentItems& items) { std::ranges::sort(items, {}, order_of); }
+
+void bodies_to_text(boost::json::value& items) {
+  for_each_body(items, [](boost::json::value& body) {
+    if (body.is_object()) body = boost::json::serialize(body);
+  });
+}
+
+void bodies_to_objects(boost::json::value& items) {
+  for_each_body(items, [](boost::json::value& body) {
+    if (auto parsed = body.is_string() ? parse_json(body.get_string()) : Result<boost::json::value>(body))
+      body = *parsed;
+  });
+}
+
+boost::json::value body_of(const ContentItem& item) { return parse_json(item.body()).value_or(nullptr); }
+
+}  // namespace esaas::model

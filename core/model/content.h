@@ -1,0 +1,29 @@
+#pragma once
+// Declared content as people write it, with each body as an object instead of as text. Pure.
+
+#include <boost/json/value.hpp>
+
+#include <string>
+
+#include "core/model/model.pb.h"
+
+namespace esaas::model {
+
+using ContentItems = google::protobuf::RepeatedPtrField<ContentItem>;
+
+/// "index_template".
+std::string name_of(ContentKind kind);
+/// "index_template logs".
+std::string title_of(const ContentItem& item);
+/// Null when there is none of that kind and name.
+const ContentItem* find_item(const ContentItems& items, const ContentItem& like);
+void sort_items(ContentItems& items);
+
+/// Makes a list of items fit for from_json. What is no such list stays, to be refused there.
+void bodies_to_text(boost::json::value& items);
+/// The reverse.
+void bodies_to_objects(boost::json::value& items);
+/// The item's body; null if it is no JSON.
+boost::json::value body_of(const ContentItem& item);
+
+}  // namespace esaas::model

@@ -1,0 +1,61 @@
+// A person on call finds one error among the log lines. log_platform_test.py starts this story.
+import assert from "node:assert/strict";
+import { Person } from "../person.mjs";
+
+let person;
+
+export default {
+  async "find the one error line"() {
+    person = await Person.signedIn("on-call");
+    await person.open("Clusters", "search", "Search");
+    await person.fill({ Indices: "logs" });
+    await person.area.getByRole("search").getByRole("button").click();
+    const fields = person.find("region", "Fields");
+    await fields.getByText("host", { exact: true }).click();
+    await person.look("search");
+    await person.follow("web-3", fields);
+    assert.equal(await person.input("Query").inputValue(), 'host:"web-3"');
+    await person.fill({ Query: 'host:"web-3" AND level:error' });
+    await person.page.keyboard.press("Enter");
+    await person.sees(/^1 document in/);
+    await person.area.getByText("refused the connection <b>twice</b>").first().click();
+    await person.sees(/^app-\d-\d+-/);
+    await person.look("search-found");
+  },
+
+  async "a wrong query is explained"() {
+    await person.fill({ Query: "level:(" });
+    await person.page.keyboard.press("Enter");
+    await person.sees(/query: .*parse/i);
+  },
+
+  async "send a request that reads, and no other"() {
+    await person.press("Request editor");
+    await person.fill({ Path: "/rejected-logs/_search" });
+    await person.press("Send");
+    await person.sees(/mapper_parsing_exception|document_parsing_exception/);
+    await person.look("request-editor");
+    await person.fill({ Path: "/logs/_delete_by_query" });
+    await person.press("Send");
+    await person.sees(/must be a request that reads/);
+  },
+
+  async "see what a lifecycle rule would delete"() {
+    await person.follow("Lifecycle");
+    await person.sees("Takes writes");
+    await person.look("lifecycle");
+    await person.press("Edit");
+    await person.fill({ "Roll over at (GiB)": "", "Delete the oldest beyond (GiB)": "0.001" });
+    await person.sees(/\.ds-logs-.*000001/);
+    await person.look("lifecycle-rule");
+    await person.page.keyboard.press("Escape");
+  },
+
+  async "the template is as declared, and the reads are audited"() {
+    await person.follow("Templates");
+    await person.sees("As declared");
+    await person.look("templates");
+    await person.follow("Audit");
+    await person.sees(/read documents/i);
+  },
+};

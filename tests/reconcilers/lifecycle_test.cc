@@ -1,0 +1,195 @@
+// Lifecycle rules: what each index is due for, and the requests that follow.
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "reconcilers/policies/index_series.h"
+#include "reconcilers/policies/lifecycle_stages.h"
+#include "reconcilers/policies/policy_lifecycle.h"
+#include "tests/reconcilers/side_scene.h"
+
+namespace esaas::test {
+namespace {
+
+using std::chrono::days;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+using testing::SizeIs;
+using testing::StartsWith;
+
+TEST(IndexSeries, ReadsDatesAndNumbersFromNames) {
+  for (const auto& [index, expected] : std::map<std::string, std::string>{{"logs-2026.01.15", "logs 2026-01-16"},
+                                                                          {"logs-2026-01-31", "logs 2026-02-01"},
+                                                                          {"a-b-20260115", "a-b 2026-01-16"},
+                                                                          {"logs-2026.12", "logs 2027-01-01"},
+                                                                          {"logs-2026.01.15-000003", "logs 2026-01-16 3"},
+                                                                          {"logs-000012", "logs 12"},
+                                                                          {"logs", "logs"}}) {
+    const reconcile::SeriesName name = reconcile::series_name_of(index);
+    EXPECT_EQ(std::string(name.stem) + (name.period_end ? " " + to_rfc3339(*name.period_end).substr(0, 10) : "") +
+                  (name.number ? " " + std::to_string(*name.number) : ""),
+              expected);
+  }
+  EXPECT_FALSE(reconcile::series_name_of("logs-2026.02.30").period_end);
+}
+
+class LifecycleRules : public testing::Test {
+ protected:
+  explicit LifecycleRules(const std::string& version = "7.17.28") : side_(3, version) {
+    seen().asked.uses_in = version;
+    seen().repositories = {"archive"};
+    rule().set_indices("logs");
+  }
+
+  reconcile::Observation& seen() { return side_.scene.observation; }
+  model::LifecycleRule& rule() {
+    auto& rules = *side_.scene.cluster.mutable_spec()->mutable_lifecycle()->mutable_rules();
+    return rules.empty() ? *rules.Add() : rules[0];
+  }
+  std::string dated(int days_ago) { return "logs-" + to_rfc3339(side_.scene.now - days{days_ago}).substr(0, 10); }
+  reconcile::IndexInfo& index(const std::string& name, int days_old = 100, std::uint64_t mib = 1) {
+    seen().uses[name] = {.bytes = mib << 20, .documents = 10, .segments = 5, .writes = 10};
+    reconcile::IndexInfo& info = side_.index(name, 1);
+    info.created_at_us = to_us(side_.scene.now - days{days_old});
+    return info;
+  }
+  void keep_days(std::uint32_t count) { rule().set_delete_after_s(count * 86'400); }
+  std::vector<std::string> requests(Duration engine_behind = {}) {
+    side_.look();
+    seen().engine_time = side_.scene.now - engine_behind;
+    side_.reconcile();
+    return side_.lines();
+  }
+  void snapshot_ends(const std::string& state, std::vector<std::string> indices) {
+    side_.answer(true);
+    const std::string& subject = side_.scene.cluster.policy_runs(0).subject();
+    seen().snapshots = {{"archive", subject.substr(subject.find('/') + 1), state, "", 0}};
+    seen().snapshots[0].indices = std::move(indices);
+  }
+
+  SideScene side_;
+};
+
+TEST_F(LifecycleRules, DeleteADatedIndexByItsNameWithAWarrant) {
+  keep_days(30);
+  const std::string old = index(dated(32), 0).name;
+  index(dated(30));
+  index("other-2001.01.01");
+  index("logs-keys");
+  ASSERT_THAT(requests(), ElementsAre("DELETE /" + old));
+  EXPECT_THAT(side_.intended().front().DebugString(), HasSubstr("keeps indices for 30"));
+}
+
+TEST_F(LifecycleRules, GoByTheEarlierOfTwoClocks) {
+  keep_days(30);
+  index(dated(40));
+  EXPECT_THAT(requests(days{20}), IsEmpty());
+}
+
+TEST_F(LifecycleRules, LeaveAloneWhatIsManagedClosedOrWrittenThroughAnAlias) {
+  keep_days(1);
+  rule().set_indices("*");
+  index(dated(10)).has_engines_lifecycle = true;
+  seen().uses[index(dated(11)).name].is_managed = true;
+  index(dated(12)).open = false;
+  index(dated(13)).aliases = {"current"};
+  index(".monitoring-2001.01.01");
+  index("shop-1");
+  index("shop-2");
+  EXPECT_THAT(requests(), IsEmpty());
+}
+
+TEST_F(LifecycleRules, RestInAFollowerAndWithoutStatistics) {
+  keep_days(1);
+  index(dated(10));
+  seen().why_no_uses = "timed out";
+  EXPECT_THAT(requests(), IsEmpty());
+  EXPECT_THAT(side_.why(reconcile::kPolicyLifecycle), HasSubstr("timed out"));
+  side_.scene.cluster.mutable_following()->set_source("old");
+  EXPECT_THAT(reconcile::why_lifecycle_rests(side_.scene.cluster), HasSubstr("follows old"));
+}
+
+TEST_F(LifecycleRules, CountAgeFromTheRolloverAndNeverDeleteTheIndexThatTakesWrites) {
+  keep_days(30);
+  index("logs-000001", 200);
+  index("logs-000002", 100);
+  index("logs-000003", 29).aliases = {"logs"};
+  EXPECT_THAT(requests(), ElementsAre("DELETE /logs-000001"));
+}
+
+TEST_F(LifecycleRules, KeepATotalByDeletingTheOldestFirst) {
+  rule().set_total_mib(250);
+  const std::string oldest = index(dated(5), 5, 100).name;
+  index(dated(4), 4, 100);
+  index(dated(0), 0, 100);
+  seen().uses[dated(4)].is_merging = true;
+  EXPECT_THAT(requests(), IsEmpty()) << "a merge inflates the sizes";
+  seen().uses[dated(4)].is_merging = false;
+  EXPECT_THAT(requests(), ElementsAre("DELETE /" + oldest));
+}
+
+TEST_F(LifecycleRules, RollADataStreamOverByARequestThatMayBeRepeated) {
+  rule().set_rollover_mib(50);
+  reconcile::IndexInfo& newest = index(".ds-logs-000001", 1, 50);
+  newest.data_stream = "logs";
+  newest.aliases = {"logs"};
+  newest.is_newest_in_stream = true;
+  EXPECT_THAT(requests(), ElementsAre(R"(POST /logs/_rollover {"conditions":{"max_docs":10}})"));
+}
+
+TEST_F(LifecycleRules, MergeOneFinishedIndexAtATime) {
+  rule().set_merge_after_s(1);
+  for (const int days_ago : {3, 2, 0}) index(dated(days_ago));
+  EXPECT_THAT(requests(), ElementsAre("POST /" + dated(3) + "/_forcemerge?max_num_segments=1"));
+}
+
+class LifecycleSnapshots : public LifecycleRules {
+ protected:
+  void SetUp() override {
+    keep_days(1);
+    rule().set_repository("archive");
+    index(old_);
+    ASSERT_THAT(requests(), ElementsAre(StartsWith("PUT /_snapshot/archive/esaas-index_logs-")));
+  }
+  const std::string old_ = dated(10);
+};
+
+TEST_F(LifecycleSnapshots, ComeBeforeTheDeletion) {
+  snapshot_ends("IN_PROGRESS", {old_});
+  EXPECT_THAT(requests(), SizeIs(1));
+  seen().snapshots[0].state = "SUCCESS";
+  EXPECT_EQ(requests().back(), "DELETE /" + old_);
+}
+
+TEST_F(LifecycleSnapshots, ThatArePartialDeleteNothing) {
+  snapshot_ends("PARTIAL", {old_});
+  EXPECT_THAT(requests(), SizeIs(1));
+  EXPECT_THAT(side_.why(reconcile::kPolicyLifecycle), HasSubstr("is not deleted yet"));
+}
+
+TEST_F(LifecycleSnapshots, ThatLackALaterWriteAreTakenAgain) {
+  snapshot_ends("SUCCESS", {old_});
+  ++seen().uses[old_].writes;
+  EXPECT_THAT(requests(), SizeIs(1));
+  side_.wait(std::chrono::minutes{2});
+  EXPECT_THAT(requests(), ElementsAre(StartsWith("PUT /_snapshot"), StartsWith("PUT /_snapshot")));
+}
+
+class LifecycleOn23 : public LifecycleRules {
+ protected:
+  LifecycleOn23() : LifecycleRules("2.3.3") {}
+};
+
+TEST_F(LifecycleOn23, RollsOverByMovingTheAliasAndDeletesNothingInBetween) {
+  rule().set_rollover_after_s(3600);
+  keep_days(1);
+  index("logs-000009").aliases = {"logs"};
+  EXPECT_THAT(requests(), ElementsAre("PUT /logs-000010"));
+  side_.answer(true);
+  index("logs-000010", 5);
+  EXPECT_THAT(requests(), ElementsAre(testing::_, StartsWith(R"(POST /_aliases {"actions":[{"remove":{"index":"logs-000009")")));
+}
+
+}  // namespace
+}  // namespace esaas::test
