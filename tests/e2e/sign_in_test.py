@@ -62,9 +62,13 @@ class Browser:
         return self.open(self.callback_for(subject, page)).headers["Location"]
 
 
-def configure(esaas, port):
+def make_certificate(esaas):
     subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-keyout", "provider.key", "-out", "provider.pem",
                     "-subj", "/CN=provider", "-addext", "subjectAltName=IP:127.0.0.1"], cwd=esaas.root, check=True, capture_output=True)
+
+
+def configure(esaas, port):
+    make_certificate(esaas)
     (esaas.root / "client.secret").write_text(CLIENT_SECRET + "\r\n")
     groups = [("shop-team", "shop", "operator"), ("finance", "*", "billing"), ("shop-team", "not-yet", "admin")]
     with open(esaas.root / "esaas.toml", "a") as config:
