@@ -102,6 +102,7 @@ void ElasticsearchLink::ask(const loop::ClusterAddress& address, const reconcile
         observation.snapshots.push_back(std::move(one));
       }
     }
+    elasticsearch_.complete(address.cluster, observation);
   }
   observation.observed_at = asked_at;
   const bool unanswered = observation.health.status() == model::HEALTH_STATUS_UNKNOWN;

@@ -118,6 +118,10 @@ class ModelElasticsearch {
   /// Routes that another model has. Each is asked first, and answers nothing to a request that is not its own.
   using Routes = std::function<std::optional<HttpAnswer>(ElectedCluster&, const HttpRequest&)>;
   void add_routes(Routes routes) { routes_.push_back(std::move(routes)); }
+  /// Adds what another model knows to an observation, whose `asked` is set.
+  using Observer = std::function<void(const ElectedCluster&, reconcile::Observation&)>;
+  void add_observer(Observer observer) { observers_.push_back(std::move(observer)); }
+  void complete(const std::string& cluster, reconcile::Observation& observation) const;
   /// What the real client makes of the node's answers, without the detour over JSON. Nothing: no answer, or no master.
   std::optional<reconcile::Observation> observe(const std::string& host, std::uint32_t port,
                                                 const std::string& cluster);
@@ -200,6 +204,7 @@ class ModelElasticsearch {
   std::set<std::string> silent_;
   std::set<std::string> forming_;
   std::vector<Routes> routes_;
+  std::vector<Observer> observers_;
   std::map<std::pair<std::string, ShardKey>, std::uint64_t> acknowledged_;
   struct Snapshot {
     Time done_at;

@@ -301,6 +301,14 @@ HttpAnswer ModelElasticsearch::reroute(ElectedCluster& cluster, std::string_view
   return acknowledged(true);
 }
 
+void ModelElasticsearch::complete(const std::string& cluster, reconcile::Observation& observation) const {
+  const ElectedCluster* led = led_cluster(cluster);
+  if (led == nullptr) observation.asked.uses_in.clear();
+  for (const Observer& observer : observers_) {
+    if (led != nullptr) observer(*led, observation);
+  }
+}
+
 std::optional<reconcile::Observation> ModelElasticsearch::observe(const std::string& host, std::uint32_t port,
                                                                   const std::string& name) {
   const ElasticsearchProcess* process = listening_on(host, port);

@@ -43,6 +43,7 @@ TEST(FewSeeds, Isolation) {
   expect_feature_holds(1, 4, {.has_isolation = true},
                        {"firewall_on", "confined_launch", "restarted_into_confinement", "name_reused"});
 }
+TEST(FewSeeds, Lifecycle) { expect_feature_holds(1, 2, {.has_lifecycle = true}, {"rolled_over", "index_expired"}); }
 TEST(FewSeeds, SecondChance) { expect_invariants_hold(2, {.has_second_chance = true}); }
 
 TEST(Seeds, RareCoincidencesHold) {

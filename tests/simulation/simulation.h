@@ -67,6 +67,7 @@ struct SimulationOptions {
   bool has_companions = false;
   bool has_second_chance = false;
   bool has_isolation = false;
+  bool has_lifecycle = false;
   bool verbose = false;
   bool is_replicated = false;  ///< two controllers on a model of Kafka
   Flaw flaw = Flaw::kNone;     ///< of those

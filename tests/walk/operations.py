@@ -1,5 +1,7 @@
 """Steps that a person takes with the command line. Each gets the world, one of its services, and dice."""
 
+import json
+
 from cluster_story import USER
 from killing import Killing
 from service import DOUBLE, SINGLE
@@ -127,6 +129,27 @@ def open_indices(world, service, dice):
 def policies(world, service, dice):
     world.change("policies", some_cluster(world, service, dice), *dice.choice([
         ("--none",), ("--snapshots-to", REPOSITORY, "--every", 60, "--keep", 2), ("--shards-per-node-max", 5), ("--replicas-min", 1)]))
+
+
+def lifecycle(world, service, dice):
+    """The owner's indices have no date and do not roll over, so the harshest rule must leave every document."""
+    cluster = some_cluster(world, service, dice)
+    if dice.random() < 0.25:
+        world.change("lifecycle remove", cluster, "*")
+    else:
+        world.change("lifecycle set", cluster, "*", "--total-size", "1MiB", "--merge-after", "1s", "--delete-after", "1h",
+                     "--confirm", cluster["name"])
+
+
+def content(world, service, dice):
+    file = world.esaas.root / "content.json"
+    aliases = dice.sample([SINGLE, DOUBLE], dice.randrange(3))
+    file.write_text(json.dumps({"items": [{"kind": "alias", "name": f"{index}-view", "body": {"indices": [index]}} for index in aliases]}))
+    world.change("content set", some_cluster(world, service, dice), "--file", file)
+
+
+def limit(world, service, dice):
+    world.change("limit", some_cluster(world, service, dice), *dice.choice([("--remove",), ("--rate", 5000, "--concurrent", 100)]))
 
 
 # --- snapshots ---

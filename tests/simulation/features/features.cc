@@ -4,6 +4,7 @@
 #include "tests/simulation/features/companions.h"
 #include "tests/simulation/features/drains.h"
 #include "tests/simulation/features/isolation.h"
+#include "tests/simulation/features/lifecycle.h"
 #include "tests/simulation/features/second_chance.h"
 #include "tests/simulation/features/security.h"
 
@@ -19,13 +20,14 @@ std::vector<std::unique_ptr<Feature>> make_features(const SimulationOptions& opt
   if (options.has_companions) features.push_back(std::make_unique<Companions>(installation, prng(4)));
   if (options.has_second_chance) features.push_back(std::make_unique<SecondChance>(installation, prng(5)));
   if (options.has_isolation) features.push_back(std::make_unique<Isolation>(installation, prng(6)));
+  if (options.has_lifecycle) features.push_back(std::make_unique<Lifecycle>(installation, prng(7)));
   return features;
 }
 
 std::string feature_flags(const SimulationOptions& options) {
   return std::string(options.has_drains ? " --drains" : "") + (options.has_copies ? " --copies" : "") +
          (options.has_security ? " --security" : "") + (options.has_companions ? " --companions" : "") +
-         (options.has_second_chance ? " --second-chance" : "") + (options.has_isolation ? " --isolation" : "");
+         (options.has_second_chance ? " --second-chance" : "") + (options.has_isolation ? " --isolation" : "") + (options.has_lifecycle ? " --lifecycle" : "");
 }
 
 }  // namespace esaas::simulation
