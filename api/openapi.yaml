@@ -40,7 +40,7 @@ components:
     IfMatch: {name: If-Match, in: header, description: 'ETag from a previous response; 412 if the cluster has changed since', schema: {type: string}}
     Reason: {name: X-Reason, in: header, description: 'Reason for the change, kept in the audit log; can also be sent as "reason" in the body', schema: {type: string, maxLength: 500}}
     LastEventId: {name: Last-Event-ID, in: header, description: 'Number of the last event received', schema: {type: integer}}
-    action: {name: action, in: query, schema: {type: string, enum: [create, scale, resize, delete, suspend, resume, label, restart, upgrade, configure, settings, replicas, open_indices, close_indices, index_settings, install_plugin, remove_plugin, register_repository, take_snapshot, delete_snapshot, restore_snapshot, policies, lifecycle, content, read_documents, proxies, install_kibana, remove_kibana, set_companion, remove_companion, security, set_user, remove_user, copy, switch_over, release, undelete, protect, restore_kept, purge_kept, reinstate, set_retention, pause, continue, cancel, override, create_tenant, delete_tenant, set_quota, set_policies, issue_token, revoke_token, use_token, request, configure_sink, remove_sink, publish_price_list, close_invoice, set_budget, set_billing_terms, name_seller, silence_alert, end_silence, set_autoscaling, book, sign_digest, set_account, remove_account, set_password, sign_in, sign_out, take_backup, take_over_installation, evacuate_agent, return_agent, declare_lost]}}
+    action: {name: action, in: query, schema: {type: string, enum: [create, scale, resize, delete, suspend, resume, label, restart, upgrade, configure, settings, replicas, open_indices, close_indices, index_settings, install_plugin, remove_plugin, register_repository, take_snapshot, delete_snapshot, restore_snapshot, policies, lifecycle, content, keystore, read_documents, proxies, install_kibana, remove_kibana, set_companion, remove_companion, security, set_user, remove_user, copy, switch_over, release, undelete, protect, restore_kept, purge_kept, reinstate, set_retention, pause, continue, cancel, override, create_tenant, delete_tenant, set_quota, set_policies, issue_token, revoke_token, use_token, request, configure_sink, remove_sink, publish_price_list, close_invoice, set_budget, set_billing_terms, name_seller, silence_alert, end_silence, set_autoscaling, book, sign_digest, set_account, remove_account, set_password, sign_in, sign_out, take_backup, take_over_installation, evacuate_agent, return_agent, declare_lost]}}
     in_force: {name: in_force, in: query, description: The agent has loaded its rules; only then does it count as having a firewall, schema: {type: boolean}}
     agent_address: {name: address, in: query, description: Only clusters with a node on the agent of this address, schema: {type: string}}
     at: {name: at, in: query, description: 'Point in time: an event number or an RFC 3339 time between the first and the newest event. The response header ESaaS-Seq has the number of the last event before it', schema: {type: string}}
@@ -1239,7 +1239,9 @@ components:
       required: [repository]
       properties:
         repository: {type: string}
-        location: {type: string, description: "An absolute path on the agents, below repository_root/TENANT. Without it: repository_root/TENANT/CLUSTER/REPOSITORY, which no other cluster writes to"}
+        location: {type: string, description: "An absolute path on the agents, below repository_root/TENANT. Without it: repository_root/TENANT/CLUSTER/REPOSITORY, which no other cluster writes to. In a bucket: BUCKET or BUCKET/PATH"}
+        type: {type: string, enum: [fs, s3, gcs, azure], default: fs}
+        client: {type: string, description: "Of a bucket: whose credentials in the keystore are used; default: default"}
         read_only: {type: boolean, default: false, description: "Only restore from it. A location that another cluster writes to is registered read-only in any case; the operation's detail names the writer"}
         reason: {type: string, maxLength: 500}
     take_snapshot:
@@ -1308,7 +1310,7 @@ components:
               finished_at: {type: string, format: date-time}
               deletes_at: {type: string, format: date-time}
               why: {type: string, description: 'It is due for deletion, or left alone'}
-    content_kind: {type: string, enum: [pipeline, component_template, index_template, template, alias]}
+    content_kind: {type: string, enum: [pipeline, component_template, index_template, template, alias, file]}
     set_content:
       type: object
       additionalProperties: false
@@ -1324,7 +1326,7 @@ components:
             properties:
               kind: {$ref: '#/components/schemas/content_kind'}
               name: {type: string}
-              body: {type: object, description: 'As the engine takes it. Of an alias: indices with its properties, or rollover'}
+              body: {type: object, additionalProperties: true, description: 'As the engine takes it. Of an alias: indices with its properties, or rollover. Of a file: text'}
         reason: {type: string, maxLength: 500}
     content:
       type: object
@@ -1341,6 +1343,13 @@ components:
               body: {type: object, additionalProperties: true}
               status: {type: string, enum: [applied, drifted, unknown]}
               drift: {type: string}
+    keystore_change:
+      type: object
+      additionalProperties: false
+      required: [values]
+      properties:
+        values: {type: object, additionalProperties: {type: [string, 'null']}, description: 'By key; null removes one. Others stay'}
+        reason: {type: string, maxLength: 500}
     document_search:
       type: object
       additionalProperties: false
@@ -1532,6 +1541,7 @@ components:
         policies: {$ref: '#/components/schemas/set_policies'}
         lifecycle: {$ref: '#/components/schemas/set_lifecycle'}
         content: {$ref: '#/components/schemas/asked.SetContent'}
+        keystore: {$ref: '#/components/schemas/asked.SetKeystore'}
         proxies:
           description: 'Without passwords; set them with PUT /v1/clusters/CLUSTER/proxies'
           allOf: [{$ref: '#/components/schemas/asked.SetProxies'}]

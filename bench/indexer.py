@@ -45,7 +45,7 @@ def measure(story: LogStory, kind: str, stream: str, lines: int) -> tuple[float,
     return (lines - before) / (ended - began), int(re.findall(r"VmHWM:\s+(\d+)", status)[0]) // 1024
 
 
-def main(binary: str, lines: int = 500_000, rounds: int = 3) -> None:
+def main(binary: str, lines: int = 200_000, rounds: int = 3) -> None:
     results: dict[str, list[tuple[float, int]]] = {kind: [] for kind in PROGRAMS}
     with contextlib.ExitStack() as stack:
         kafka = stack.enter_context(running_kafka())

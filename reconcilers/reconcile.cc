@@ -4,7 +4,9 @@
 #include <array>
 
 #include "core/events/event.pb.h"
+#include "core/state/contents.h"
 #include "core/state/following.h"
+#include "core/state/node_files.h"
 #include "reconcilers/facts/health.h"
 #include "reconcilers/following/following.h"
 #include "reconcilers/following/released.h"
@@ -28,6 +30,7 @@
 #include "reconcilers/placement/placement.h"
 #include "reconcilers/placement/zone_spread.h"
 #include "reconcilers/policies/policies.h"
+#include "reconcilers/policies/policy_node_files.h"
 #include "reconcilers/proxies/companions.h"
 #include "reconcilers/proxies/grants.h"
 #include "reconcilers/proxies/servers.h"
@@ -102,6 +105,7 @@ void reconcile_running(const View& view, Draft& draft) {
   if (!ends_operation(draft)) reconcile_outcome(view, draft);
   reconcile_side_operations(view, draft);
   reconcile_policies(view, draft);
+  keep_node_files(view, draft);
   reconcile_renewal(view, draft);
   reconcile_following(view, draft);
   reconcile_write_blocks(view, draft);
@@ -241,8 +245,9 @@ bool wants_observation(const state::Cluster& cluster) {
   const auto is_open = [](const state::ElasticsearchRequest& request) { return !request.answered(); };
   if (std::ranges::any_of(cluster.requests(), is_open)) return true;
   const auto takes_snapshot = [](const state::PolicyRun& run) {
-    return !run.finished() && run.policy() == kPolicySnapshots;
+    return !run.finished() && (run.policy() == kPolicySnapshots || run.policy() == state::kLifecycleSnapshot);
   };
+  if (!state::outcome_of_reload(cluster)) return true;
   if (std::ranges::any_of(cluster.policy_runs(), takes_snapshot)) return true;
   if (cluster.has_full_restart() || !cluster.allocation_intended().empty()) return true;
   if (!cluster.allocation_applied().empty()) return true;

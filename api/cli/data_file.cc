@@ -38,9 +38,13 @@ Result<std::string> read_bytes(const std::string& path, std::string_view field) 
 
 }  // namespace
 
-Result<DataFile> open_data_file(const std::string& path, std::string_view field) {
+Result<std::string> read_text_file(const std::string& path, std::string_view field) {
   ESAAS_TRY(const std::string bytes, read_bytes(path, field));
-  std::string text = saved_text(bytes);
+  return saved_text(bytes);
+}
+
+Result<DataFile> open_data_file(const std::string& path, std::string_view field) {
+  ESAAS_TRY(std::string text, read_text_file(path, field));
   if (text.find_first_not_of(" \t\r\n") == std::string::npos) {
     return fail(ErrorCode::kInvalidArgument, path + " is empty", std::string(field), "json");
   }

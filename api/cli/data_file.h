@@ -17,6 +17,9 @@ struct DataFile {
   boost::json::value value;
 };
 
+/// As UTF-8, however an editor has saved it.
+Result<std::string> read_text_file(const std::string& path, std::string_view field);
+
 /// A file is JSON when it begins with { or [, else YAML. kInvalidArgument, naming `field`: it cannot be read, is too
 /// large, or is neither.
 Result<DataFile> open_data_file(const std::string& path, std::string_view field = "file");

@@ -26,7 +26,7 @@ struct Session {
   std::string ca_file;
   bool json = false;
   std::string output;  ///< csv, yaml, or wide: every member; empty: a table
-  std::string at;  ///< a seq or a time: what is read is as it was then; empty: as it is
+  std::string at;      ///< a seq or a time: what is read is as it was then; empty: as it is
 
   /// A client with the token of the file. kInvalidArgument: a bad URL, or a file that cannot be read.
   [[nodiscard]] Result<std::unique_ptr<Client>> connect() const;

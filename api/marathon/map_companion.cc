@@ -50,8 +50,6 @@ void map_proxy(const Mapping& mapping) {
 
 void map_kibana(Mapping& mapping) {
   if (has_companion(mapping, command::kKibanaGroup)) return mapping.drops("app", "a cluster has one Kibana");
-  if (can::kSecurityByDefault.contains(mapping.proposal.create.spec().version()))
-    return mapping.drops("app", "this engine has TLS and users by default, and a secured cluster takes no Kibana");
   if (!mapping.program.app.constraints.empty()) mapping.drops("constraints", "Kibana takes none");
   mapping.program.app.constraints.clear();
   add_request(mapping, "kibana", 1);

@@ -9,6 +9,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <thread>
 
 #include "api/config/config.h"
 #include "api/routes/fleet/secret_files.h"
@@ -87,6 +88,7 @@ class ControllerLife {
   std::optional<loop::ControllerHost> host_;
   std::optional<jobs::BackupKeeper> backups_;
   std::optional<jobs::BudgetWatch> budgets_;
+  std::jthread drills_;
   std::optional<sinks::Runner> sinks_;
   std::unique_ptr<monitor::Monitor> monitor_;
   std::optional<HttpSide> http_;

@@ -37,12 +37,14 @@ Result<HostPort> parse_host_port(std::string_view text) {
   return where;
 }
 
+std::string to_base64(std::string_view bytes) {
+  std::string text(sodium_base64_encoded_len(bytes.size(), sodium_base64_VARIANT_ORIGINAL), '\0');
+  return sodium_bin2base64(text.data(), text.size(), reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size(),
+                           sodium_base64_VARIANT_ORIGINAL);
+}
+
 std::string basic_authorization(std::string_view user, std::string_view password) {
-  const std::string plain = std::string(user).append(":").append(password);
-  std::string text(sodium_base64_encoded_len(plain.size(), sodium_base64_VARIANT_ORIGINAL), '\0');
-  return std::string("Basic ") + sodium_bin2base64(text.data(), text.size(),
-                                                   reinterpret_cast<const unsigned char*>(plain.data()), plain.size(),
-                                                   sodium_base64_VARIANT_ORIGINAL);
+  return "Basic " + to_base64(std::string(user).append(":").append(password));
 }
 
 std::string percent_encode(std::string_view text, const char* plain) {

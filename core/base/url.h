@@ -24,6 +24,8 @@ struct HostPort {
 /// the caller gives a subject: "has no host".
 Result<HostPort> parse_host_port(std::string_view text);
 
+/// With padding, on one line.
+std::string to_base64(std::string_view bytes);
 /// The value of the header Authorization (RFC 7617).
 std::string basic_authorization(std::string_view user, std::string_view password);
 

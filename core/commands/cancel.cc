@@ -8,6 +8,7 @@
 #include "core/commands/companions.h"
 #include "core/commands/contents.h"
 #include "core/commands/corrections.h"
+#include "core/commands/keystore.h"
 #include "core/commands/operation_holds.h"
 #include "core/commands/second_chance.h"
 #include "core/events/event.pb.h"
@@ -196,6 +197,8 @@ Events specification_back(const state::Cluster& cluster, const model::ClusterSpe
     *payload.mutable_before() = now.plugins();
     *payload.mutable_after() = before.plugins();
   }
+  if (now.keystore().SerializeAsString() != before.keystore().SerializeAsString())
+    events.push_back(keystore_changed(cluster, before.keystore()));
   if (now.security() != before.security())
     events.emplace_back().mutable_security_changed()->set_enabled(before.security());
   if (now.access().SerializeAsString() != before.access().SerializeAsString()) {
@@ -237,6 +240,7 @@ std::string told(const event::Event& event) {
       return "The " + model::definition_of(event.companion_changed().group()) + " is as it was before.";
     case event::Event::kPluginsChanged: return "The plugins are as they were before.";
     case event::Event::kProxyAccessChanged: return "Access through the proxies is as it was before.";
+    case event::Event::kKeystoreChanged: return "The keystore is as it was before.";
     case event::Event::kSecurityChanged: return "Security is as it was before.";
     case event::Event::kLifecycleChanged:
     case event::Event::kPoliciesChanged: return "The policies are as they were before.";

@@ -16,7 +16,6 @@ constexpr int kClusterUsersMax = 200;
 constexpr const char* kFitsSecurity = "fits_security";
 constexpr const char* kNoProxyUsers =
     "the nodes of a secured cluster check passwords themselves: use `esaas cluster user` in place of proxy users";
-constexpr const char* kNoKibana = "Kibana is not supported on a secured cluster";
 
 Result<void> validate_user_name(const std::string& name) {
   ESAAS_CHECK(validate_word(name, "name", "._@-", 64));
@@ -70,9 +69,6 @@ Result<void> validate(const model::RemoveUser& request) { return validate_user_n
 
 Result<void> check_fits_security(const model::ClusterSpec& spec) {
   if (!spec.access().users().empty()) return fail(ErrorCode::kConflict, kNoProxyUsers, "", kFitsSecurity);
-  const auto runs_kibana = [](const model::NodeGroup& group) { return state::is_kibana(group) && group.count() > 0; };
-  if (std::ranges::any_of(spec.node_groups(), runs_kibana))
-    return fail(ErrorCode::kConflict, kNoKibana, "", kFitsSecurity);
   return {};
 }
 
@@ -86,7 +82,6 @@ Result<void> check_security(const state::Cluster& cluster, const model::Request&
                 "", kFitsSecurity);
   }
   if (!request.proxies().access().users().empty()) return refuse("access.users", kNoProxyUsers, kFitsSecurity);
-  if (request.has_install_kibana()) return fail(ErrorCode::kConflict, kNoKibana, "", kFitsSecurity);
   if (request.has_set_user()) return check_user(cluster, request.set_user());
   if (request.has_remove_user() && state::find_user(cluster, request.remove_user().name()) == nullptr) {
     return fail(ErrorCode::kNotFound, "cluster " + cluster.name() + " has no user " + request.remove_user().name());

@@ -89,13 +89,15 @@ Result<void> validate_alias(const boost::json::object& body, const std::string& 
 
 Result<void> validate_item(const model::ContentItem& item, const std::string& field) {
   if (item.kind() == model::CONTENT_KIND_UNSPECIFIED)
-    return refuse(field + ".kind", "must be pipeline, component_template, index_template, template or alias",
+    return refuse(field + ".kind", "must be pipeline, component_template, index_template, template, alias or file",
                   "required");
   ESAAS_CHECK(validate_word(item.name(), field + ".name", "._@-", 200));
   if (item.name().starts_with('.') || item.name().starts_with('_') || item.name().starts_with("esaas-"))
     return refuse(field + ".name", "must not begin with a dot, an underscore or esaas-", "content_name");
   const auto body = parse_json(item.body());
   if (!body || !body->is_object()) return refuse(field + ".body", "must be an object", "type");
+  if (model::is_file(item) && (body->get_object().size() != 1 || !json_at(*body, {"text"}).is_string()))
+    return refuse(field + ".body", "a file has only its text", "file_body");
   return item.kind() == model::CONTENT_KIND_ALIAS ? validate_alias(body->get_object(), field + ".body")
                                                   : Result<void>();
 }

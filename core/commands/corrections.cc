@@ -62,7 +62,8 @@ bool is_elasticsearch_done(const state::Cluster& cluster) {
 /// came first would keep that configuration, and stop other nodes for it.
 std::uint32_t failures_until_stuck(const model::Request& request) {
   const bool may_be_taken_back = request.has_configure() || request.has_install_plugin() ||
-                                 request.has_remove_plugin() || request.has_upgrade() || request.has_security();
+                                 request.has_remove_plugin() || request.has_upgrade() || request.has_security() ||
+                                 request.has_keystore();
   return may_be_taken_back ? kFailedStartsMin + 1 : kFailedStartsMin;
 }
 

@@ -13,6 +13,7 @@
 #include "core/commands/checks.h"
 #include "core/commands/contents.h"
 #include "core/commands/decide_operation.h"
+#include "core/commands/drills.h"
 #include "core/commands/second_chance.h"
 #include "core/commands/set_aside.h"
 #include "core/commands/set_policies.h"

@@ -311,13 +311,26 @@ struct NoteDocumentsRead {
   std::string endpoint;
 };
 
+struct BeginDrill {
+  std::string cluster;
+  std::string repository;
+  std::string snapshot;
+};
+struct EndDrill {
+  std::string cluster;  ///< the original or its twin
+  Time at;
+  std::string failure = {};
+  std::uint32_t indices = 0;
+  std::uint64_t documents = 0;
+};
+
 using Command =
     std::variant<SubmitOperation, ControlOperation, CreateTenant, SetTenantQuota, SetTenantPolicies, PublishPriceList,
                  CloseInvoice, SetBudget, IssueToken, RevokeToken, NoteTokenUse, NoteRefusal, BeginBackup, NoteBackup,
                  AlertBudget, ConfigureSink, RemoveSink, ReportSink, TakeOverInstallation, DeleteTenant, EvacuateAgent,
                  ReturnAgent, DeclareLost, SetBillingTerms, NameSeller, MakeBooking, CreateAccount, ChangeAccount,
                  RemoveAccount, SignIn, SignOut, ReportAlert, SilenceAlert, SetAutoscaling, DecideScaling,
-                 NotePlanDifference, SetTenantRetention, ReinstateCluster, NoteDocumentsRead>;
+                 NotePlanDifference, SetTenantRetention, ReinstateCluster, NoteDocumentsRead, BeginDrill, EndDrill>;
 
 /// By version of Kibana: the version of Elasticsearch that it is the default for, empty for none.
 using Kibanas = std::map<std::string, std::string, std::less<>>;
@@ -339,7 +352,7 @@ struct Context {
   const std::set<std::string>* versions = nullptr;  ///< of the artifact catalogue; null: any version is accepted
   /// Versions with the plugins that the catalogue has for them; null: any plugin is accepted.
   const std::set<std::pair<std::string, std::string>>* plugins = nullptr;
-  const Kibanas* kibanas = nullptr;  ///< of the configuration; null: any version is accepted
+  const Kibanas* kibanas = nullptr;                   ///< of the configuration; null: any version is accepted
   const RepositoryRoots* repository_roots = nullptr;  ///< of the configuration; null: any location is accepted
   bool private_cluster_names = false;                 ///< names of new clusters begin with their tenant's
   /// Versions whose build has security; null: all whose engine can have it.

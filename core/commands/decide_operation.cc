@@ -8,6 +8,7 @@
 #include "core/commands/copies.h"
 #include "core/commands/engines.h"
 #include "core/commands/fulfil.h"
+#include "core/commands/keystore.h"
 #include "core/commands/kibana_versions.h"
 #include "core/commands/kinds.h"
 #include "core/commands/operation_queue.h"
@@ -152,6 +153,7 @@ Result<Events> decide_settled(const state::FleetState& state, const SubmitOperat
     ESAAS_CHECK(check_repository(state, *cluster, command.request, context));
   }
   ESAAS_CHECK(check_engine(cluster, command.request, context));
+  ESAAS_CHECK(check_keystore(state, cluster, command.request));
   ESAAS_CHECK(check_supplies(state, cluster, command.request, context));
   ESAAS_CHECK(check_plugins(cluster, command.request, context));
   const std::string id = model::operation_id(context.next_seq);

@@ -12,6 +12,7 @@
 #include "core/commands/companions.h"
 #include "core/commands/contents.h"
 #include "core/commands/copies.h"
+#include "core/commands/keystore.h"
 #include "core/commands/second_chance.h"
 #include "core/commands/validate.h"
 #include "core/events/event.pb.h"
@@ -140,6 +141,8 @@ std::optional<Kind> find_kind(const Request& request) {
     case Request::kPolicies: return Kind{valid<&Request::policies>, begun<&Request::policies>};
     case Request::kLifecycle: return Kind{valid<&Request::lifecycle>, begun<&Request::lifecycle>};
     case Request::kContent: return Kind{valid<&Request::content>, begun<&Request::content>};
+    case Request::kKeystore:
+      return Kind{valid<&Request::keystore>, begun<&Request::keystore>, "set the earlier values again instead"};
     case Request::kSettings: return Kind{valid<&Request::settings>, asking};
     case Request::kReplicas: return Kind{valid<&Request::replicas>, begun<&Request::replicas>};
     case Request::kIndexSettings: return Kind{valid_index_settings, asking, {}, index_settings};

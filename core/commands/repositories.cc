@@ -38,6 +38,7 @@ struct Site {
 
 Site site_of(const state::Cluster& cluster, std::string type, const std::string& location,
              const RepositoryRoots& roots) {
+  if (is_bucket_type(type)) return {std::move(type), normal_path("/", location), {}};
   if (type != kFileSystem) return {std::move(type), location, {}};
   const std::string folder = repositories_folder(cluster, roots);
   // Elasticsearch takes a relative location for one below path.repo.
@@ -88,6 +89,7 @@ const state::Cluster* first_writer(const Clusters& clusters, const state::Cluste
 
 Result<void> check_location(const state::Cluster& cluster, const model::RegisterRepository& request,
                             const RepositoryRoots& roots) {
+  if (is_bucket_type(request.type())) return {};
   const std::string folder = repositories_folder(cluster, roots);
   if (folder.empty()) {
     return refuse("location",
@@ -118,6 +120,8 @@ Result<void> check_writer(const state::FleetState& state, const state::Cluster& 
 
 }  // namespace
 
+bool is_bucket_type(std::string_view type) { return type == "s3" || type == "gcs" || type == "azure"; }
+
 Clusters clusters_of(const state::FleetState& state) {
   Clusters clusters;
   clusters.reserve(state.clusters.size());
@@ -137,6 +141,7 @@ std::string repositories_folder(const state::Cluster& cluster, const RepositoryR
 
 std::string wanted_location(const state::Cluster& cluster, const model::RegisterRepository& request,
                             const RepositoryRoots& roots) {
+  if (is_bucket_type(request.type())) return normal_path("/", request.location()).substr(1);
   if (!request.location().empty()) return normal_path({}, request.location());
   return folder_of(cluster, roots) + "/" + request.repository();
 }
@@ -152,7 +157,8 @@ const state::Cluster* other_writer(const Clusters& clusters, const state::Cluste
 const state::Cluster* other_writer(const state::FleetState& state, const state::Cluster& cluster,
                                    const state::Operation& registration, const RepositoryRoots& roots) {
   const auto site_wanted = [&roots](const state::Cluster& of, const state::Operation& operation) {
-    return site_of(of, std::string(kFileSystem), wanted_location(of, operation.request().register_repository(), roots),
+    const model::RegisterRepository& wanted = operation.request().register_repository();
+    return site_of(of, wanted.has_type() ? wanted.type() : std::string(kFileSystem), wanted_location(of, wanted, roots),
                    roots);
   };
   const Site site = site_wanted(cluster, registration);

@@ -48,4 +48,7 @@ std::string name_of_writer(const state::Cluster& writer, const state::Cluster& c
 Result<void> check_repository(const state::FleetState& state, const state::Cluster& cluster,
                               const model::Request& request, const Context& context);
 
+/// Of a repository: "s3", "gcs" or "azure".
+bool is_bucket_type(std::string_view type);
+
 }  // namespace esaas::command

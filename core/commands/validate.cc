@@ -8,6 +8,7 @@
 #include "core/commands/contents.h"
 #include "core/commands/validate_group.h"
 #include "core/commands/validate_settings.h"
+#include "core/model/content.h"
 #include "core/state/fleet_state.h"
 
 namespace esaas::command {
@@ -62,7 +63,10 @@ Result<void> validate(const model::CreateCluster& request) {
   ESAAS_CHECK(validate_access(spec.access(), "spec.access"));
   ESAAS_CHECK(validate_policies(spec.policies(), "spec.policies"));
   ESAAS_CHECK(validate_rules(spec.lifecycle().rules(), "spec.lifecycle.rules"));
-  if (spec.has_content())
+  model::SetContent files;
+  *files.mutable_items() = model::files_in(spec.content().items());
+  ESAAS_CHECK(validate(files));
+  if (files.items_size() != spec.content().items_size())
     return refuse("spec.content", "is declared by a request of its own, once the cluster exists", "declared_later");
   ESAAS_CHECK(validate_labels(request.labels()));
   return validate_shape(spec, "spec.node_groups");

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/commands/checks.h"
+#include "core/commands/repositories.h"
 #include "core/commands/validate.h"
 
 namespace esaas::command {
@@ -42,6 +43,9 @@ Result<void> validate_snapshot_name(const std::string& name, const std::string& 
 }
 
 /// Without one the repository is in a folder of the cluster's own.
+constexpr std::uint32_t kDrillEverySMin = 3600;
+constexpr std::uint32_t kDrillEverySMax = 366 * 86'400;
+
 Result<void> validate_location(const std::string& location) {
   if (location.empty()) return {};
   if (location.size() > kLocationLengthMax) return refuse("location", "is too long", "length");
@@ -96,7 +100,15 @@ Result<void> validate(const model::CloseIndices& request) {
 
 Result<void> validate(const model::RegisterRepository& request) {
   ESAAS_CHECK(validate_repository_name(request.repository(), "repository"));
-  return validate_location(request.location());
+  if (!request.has_type() || request.type() == "fs") {
+    if (request.has_client()) return refuse("client", "is only for a repository in a bucket", "repository_type");
+    return validate_location(request.location());
+  }
+  if (!is_bucket_type(request.type())) return refuse("type", "must be fs, s3, gcs or azure", "repository_type");
+  if (request.has_client()) ESAAS_CHECK(validate_word(request.client(), "client", "_-"));
+  if (request.location().empty() || request.location().starts_with('/') || request.location().contains("://"))
+    return refuse("location", "must be BUCKET or BUCKET/PATH", "bucket");
+  return validate_location("/" + request.location());
 }
 
 Result<void> validate(const model::TakeSnapshot& request) {
@@ -133,6 +145,8 @@ Result<void> validate_policies(const model::Policies& policies, const std::strin
   const std::string in = field + ".snapshots";
   ESAAS_CHECK(validate_repository_name(schedule.repository(), in + ".repository"));
   ESAAS_CHECK(in_range(schedule.every_s(), kSnapshotEverySMin, kSnapshotEverySMax, in + ".every_s"));
+  if (schedule.has_drill_every_s())
+    ESAAS_CHECK(in_range(schedule.drill_every_s(), kDrillEverySMin, kDrillEverySMax, in + ".drill_every_s"));
   return in_range(schedule.keep(), 1, kSnapshotsKeptMax, in + ".keep");
 }
 

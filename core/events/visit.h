@@ -167,6 +167,8 @@ void visit(const Event& event, Visitor&& visitor) {
     case Event::kIndicesSpared: return std::forward<Visitor>(visitor)(event.indices_spared());
     case Event::kContentChanged: return std::forward<Visitor>(visitor)(event.content_changed());
     case Event::kDocumentsRead: return std::forward<Visitor>(visitor)(event.documents_read());
+    case Event::kKeystoreChanged: return std::forward<Visitor>(visitor)(event.keystore_changed());
+    case Event::kDrillChanged: return std::forward<Visitor>(visitor)(event.drill_changed());
     case Event::PAYLOAD_NOT_SET: return;
   }
 }

@@ -62,6 +62,10 @@ Volume volume_of(const Event& event) {
 
 bool shows_request(const state::FleetState& state, const state::Cluster* cluster, const Event& event) {
   if (event.actor().kind() == event::ACTOR_KIND_USER) return true;
+  // Whoever asks for drills asks for the end of their twins.
+  if (event.has_cluster_deletion_began() && cluster != nullptr && state::is_drill_twin(*cluster) &&
+      cluster->drill().finished_at_us() != 0)
+    return true;
   // A delete that was queued is begun by the controller. An undelete never waits.
   if (event.has_cluster_deletion_began() || event.has_following_changed()) {
     const state::Operation* operation = state.find_operation(event.operation_id());

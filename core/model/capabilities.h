@@ -40,6 +40,10 @@ inline constexpr Engines kWriteToMajority{before({5})};
 inline constexpr Engines kAbandonNewShards{before({5})};
 /// It needs no security manager, which Java 24 has dropped.
 inline constexpr Engines kRunWithoutSecurityManager{since({8, 18}), since({3})};
+/// The keystore takes any value as a file, and nodes can reload it.
+inline constexpr Engines kReloadKeystore{since({6, 8}), kAllVersions};
+/// With a module that not every build has.
+inline constexpr Engines kReloadAnalyzers{since({7, 3}), kAllVersions};
 inline constexpr Engines kRunAsRoot{before({5})};
 /// Tiers are roles of nodes, and indices prefer them. Otherwise they are the attribute `tier`, which indices require.
 inline constexpr Engines kTierRoles{since({8})};

@@ -39,7 +39,7 @@ struct TemplateFile {
 /// What a companion's user may do in a secured cluster. All from kRead on include monitoring. kIndex is kWrite, and
 /// also searching for what it has written; kSearch is kRead, and all that shows how indices are defined. The numbers
 /// are part of the users' names.
-enum class CompanionAccess : std::uint8_t { kNone, kMonitor, kRead, kWrite, kIndex, kSearch };
+enum class CompanionAccess : std::uint8_t { kNone, kMonitor, kRead, kWrite, kIndex, kSearch, kKibana, kFiles };
 
 struct CompanionKind {
   std::string name = {};

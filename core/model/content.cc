@@ -3,6 +3,7 @@
 #include <boost/json/serialize.hpp>
 
 #include <algorithm>
+#include <tuple>
 
 #include "core/base/proto_json.h"
 #include "core/base/text.h"
@@ -18,7 +19,9 @@ void for_each_body(boost::json::value& items, Function function) {
   }
 }
 
-auto order_of(const ContentItem& item) { return std::pair(item.kind(), std::string_view(item.name())); }
+auto order_of(const ContentItem& item) {
+  return std::tuple(!is_file(item), item.kind(), std::string_view(item.name()));
+}
 
 }  // namespace
 
@@ -31,6 +34,29 @@ std::string title_of(const ContentItem& item) { return name_of(item.kind()) + " 
 const ContentItem* find_item(const ContentItems& items, const ContentItem& like) {
   const auto found = std::ranges::find(items, order_of(like), order_of);
   return found == items.end() ? nullptr : &*found;
+}
+
+ContentItems files_in(const ContentItems& items) {
+  ContentItems files;
+  for (const ContentItem& item : items) {
+    if (is_file(item)) *files.Add() = item;
+  }
+  return files;
+}
+
+ContentItems with_files_of(ContentItems items, const ContentItems& others) {
+  for (const ContentItem& file : files_in(others)) {
+    const auto known = std::ranges::find(items, order_of(file), order_of);
+    *(known == items.end() ? items.Add() : &*known) = file;
+  }
+  sort_items(items);
+  return items;
+}
+
+bool are_equal(const ContentItems& some, const ContentItems& others) {
+  return std::ranges::equal(some, others, [](const ContentItem& a, const ContentItem& b) {
+    return order_of(a) == order_of(b) && a.body() == b.body();
+  });
 }
 
 void sort_items(ContentItems& items) { std::ranges::sort(items, {}, order_of); }

@@ -26,4 +26,10 @@ void bodies_to_objects(boost::json::value& items);
 /// The item's body; null if it is no JSON.
 boost::json::value body_of(const ContentItem& item);
 
+inline bool is_file(const ContentItem& item) { return item.kind() == CONTENT_KIND_FILE; }
+ContentItems files_in(const ContentItems& items);
+/// The files among `others` are added, or replace those of their names.
+ContentItems with_files_of(ContentItems items, const ContentItems& others);
+bool are_equal(const ContentItems& some, const ContentItems& others);
+
 }  // namespace esaas::model

@@ -57,6 +57,7 @@ std::optional<ActiveKind> active_kind_of(const Request& request) {
     case Request::kSetCompanion: return ActiveKind::kSetCompanion;
     case Request::kRemoveCompanion: return ActiveKind::kRemoveCompanion;
     case Request::kUndelete: return ActiveKind::kUndelete;
+    case Request::kKeystore: return ActiveKind::kKeystore;
     case Request::kRestoreKept:
       return request.restore_kept().index() ? std::nullopt : std::optional(ActiveKind::kRestoreVolume);
     case Request::kProtect:
@@ -126,6 +127,7 @@ std::vector<std::string> things_of(const Request& request) {
     case Request::kPolicies: return {"policies"};
     case Request::kLifecycle: return {"lifecycle"};
     case Request::kContent: return {"content"};
+    case Request::kKeystore: return {"keystore"};
     case Request::kProxies:
       things.push_back(count_of("proxy"));
       if (request.proxies().has_resources()) things.push_back(size_of("proxy"));

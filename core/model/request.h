@@ -45,6 +45,7 @@ enum class ActiveKind : std::uint8_t {
   kRemoveCompanion,
   kUndelete,
   kRestoreVolume,
+  kKeystore,
 };
 /// Nothing: it runs beside those.
 std::optional<ActiveKind> active_kind_of(const Request& request);

@@ -4,6 +4,8 @@
 #include <map>
 
 #include "core/events/event.pb.h"
+#include "core/model/content.h"
+#include "core/state/launch_inputs.h"
 
 namespace esaas::state {
 namespace {
@@ -54,9 +56,19 @@ void apply(Cluster& cluster, const event::IndicesSpared& payload, const event::E
 }
 
 void apply(Cluster& cluster, const event::ContentChanged& payload, const event::Event& event) {
+  if (!model::are_equal(model::files_in(cluster.spec().content().items()), model::files_in(payload.after().items()))) {
+    settle_inputs(cluster);
+    cluster.set_files_seq(event.seq());
+  }
   cluster.mutable_spec()->clear_content();
   if (!payload.after().items().empty()) *cluster.mutable_spec()->mutable_content() = payload.after();
   cluster.set_revision(event.seq());
+}
+
+bool is_drill_twin(const Cluster& cluster) { return cluster.has_drill() && cluster.drill().twin() == cluster.name(); }
+
+void apply(Cluster& cluster, const event::DrillChanged& payload, const event::Event&) {
+  *cluster.mutable_drill() = payload.drill();
 }
 
 void apply(Cluster& cluster, const event::DocumentsRead&, const event::Event&) { cluster.set_is_searched(true); }

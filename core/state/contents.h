@@ -1,5 +1,5 @@
 #pragma once
-// What the state knows of a cluster's contents: lifecycle rules, declared definitions, and reads of documents. Pure.
+// What the state knows of a cluster's contents: lifecycle rules, declared definitions, drills, and reads. Pure.
 
 #include <optional>
 #include <string_view>
@@ -11,6 +11,7 @@
 namespace esaas::event {
 class ContentChanged;
 class DocumentsRead;
+class DrillChanged;
 class IndicesSpared;
 class LifecycleChanged;
 }  // namespace esaas::event
@@ -31,7 +32,10 @@ bool deletes(const model::LifecycleRule& rule);
 std::optional<Time> spared_until(const Cluster& cluster, std::string_view index);
 /// An index that takes late writes would otherwise be merged again after each.
 void note_merged(Cluster& cluster, const std::string& index);
+/// It is the temporary cluster of a drill.
+bool is_drill_twin(const Cluster& cluster);
 
+void apply(Cluster& cluster, const event::DrillChanged& payload, const event::Event& event);
 void apply(Cluster& cluster, const event::LifecycleChanged& payload, const event::Event& event);
 void apply(Cluster& cluster, const event::IndicesSpared& payload, const event::Event& event);
 void apply(Cluster& cluster, const event::ContentChanged& payload, const event::Event& event);

@@ -20,6 +20,7 @@
 #include "core/state/kept.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/monitoring.h"
+#include "core/state/node_files.h"
 #include "core/state/outage.h"
 #include "core/state/people.h"
 #include "core/state/security.h"

@@ -40,7 +40,7 @@ bool is_withdrawn_restart(const Operation* operation, const event::OperationFini
 /// A create makes it, and has nothing to go back to.
 bool may_change_spec(const model::Request& request) {
   if (model::is_rehearsal_only(request) || request.has_create()) return false;
-  return !model::runs_alongside(request) || request.has_policies() || request.has_lifecycle();
+  return !model::runs_alongside(request) || request.has_policies() || request.has_lifecycle() || request.has_content();
 }
 
 /// What is wanted may start where nothing did before: it is tried at once, and its failures are its own.

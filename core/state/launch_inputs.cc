@@ -5,6 +5,7 @@
 #include "core/model/upgrade_path.h"
 #include "core/state/companions.h"
 #include "core/state/fleet_state.h"
+#include "core/state/node_files.h"
 #include "core/state/security.h"
 
 namespace esaas::state {
@@ -40,6 +41,11 @@ bool equal(const model::Plugin& a, const model::Plugin& b) {
   return a.name() == b.name() && a.uri() == b.uri() && a.sha256() == b.sha256();
 }
 
+bool needs_newer_proxy(const model::ClusterSpec& spec) {
+  const auto runs_kibana = [](const model::NodeGroup& group) { return is_kibana(group) && group.count() > 0; };
+  return spec.access().has_limits() || (spec.security() && std::ranges::any_of(spec.node_groups(), runs_kibana));
+}
+
 constexpr auto kEqual = [](const auto& a, const auto& b) { return equal(a, b); };
 
 }  // namespace
@@ -53,7 +59,11 @@ model::LaunchInputs wanted_inputs(const Cluster& cluster, const Node& node) {
   inputs.set_restart_seq(wanted.restart_seq);
   if (cluster.spec().security()) inputs.set_secure(true);
   if (cluster.has_authority_steps()) inputs.set_authority_steps(cluster.authority_steps());
-  if (cluster.spec().access().has_limits() && is_proxy(wanted.group)) inputs.set_can_limit(true);
+  if (is_proxy(wanted.group) && needs_newer_proxy(cluster.spec())) inputs.set_can_limit(true);
+  if (!is_companion(wanted.group) && has_node_files(cluster.spec())) {
+    inputs.set_files_seq(cluster.files_seq());
+    if (cluster.spec().has_keystore()) *inputs.mutable_keystore() = cluster.spec().keystore();
+  }
   if (wanted.group.has_companion()) *inputs.mutable_definition() = companion_definition(wanted.group);
   return inputs;
 }
@@ -63,7 +73,8 @@ bool runs_as_wanted(const Cluster& cluster, const Node& node) {
   const Wanted wanted = wanted_of(cluster, node);
   const model::LaunchInputs& inputs = node.task().inputs();
   if (wanted.group.has_companion() && !is_same_definition(inputs.definition(), wanted.group)) return false;
-  if (cluster.spec().access().has_limits() && is_proxy(wanted.group) && !inputs.can_limit()) return false;
+  if (is_proxy(wanted.group) && needs_newer_proxy(cluster.spec()) && !inputs.can_limit()) return false;
+  if (!is_companion(wanted.group) && !can_fetch_files(cluster.spec(), inputs)) return false;
   return inputs.version() == wanted.version && inputs.restart_seq() == wanted.restart_seq &&
          inputs.secure() == cluster.spec().security() &&
          std::ranges::equal(inputs.settings(), wanted.settings, kEqual) &&

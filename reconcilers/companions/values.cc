@@ -8,10 +8,6 @@
 namespace esaas::companion {
 namespace {
 
-Value secret_if(bool applies, const char* variable) {
-  return applies ? Value{.items = {variable}, .is_secret = true} : Value{};
-}
-
 template <typename Items>
 Value list_of(const Items& items, const std::string& prefix = {}) {
   Value list{.is_list = true};
@@ -51,6 +47,10 @@ void add_kafka(const model::KafkaInput& input, const model::KafkaCluster& kafka,
 }
 
 }  // namespace
+
+Value secret_if(bool applies, const char* variable) {
+  return applies ? Value{.items = {variable}, .is_secret = true} : Value{};
+}
 
 std::string parameter_value(const model::CompanionKind& kind, const model::Companion& companion,
                             std::string_view name) {

@@ -13,6 +13,11 @@ namespace esaas::companion {
 inline constexpr char kPasswordVariable[] = "ESAAS_PASSWORD";
 inline constexpr char kCaVariable[] = "ESAAS_CA";
 inline constexpr char kKafkaPasswordVariable[] = "ESAAS_KAFKA_PASSWORD";
+/// A server certificate and its key.
+inline constexpr char kServerPemVariable[] = "ESAAS_SERVER_PEM";
+
+/// Unset unless it applies.
+Value secret_if(bool applies, const char* variable);
 inline constexpr char kKafkaCaVariable[] = "ESAAS_KAFKA_CA";
 
 struct Instance {

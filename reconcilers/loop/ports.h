@@ -93,6 +93,9 @@ class Ports {
   virtual void add_companion_secrets(const model::LaunchInputs& inputs, model::LaunchSpec& launch) = 0;
 
   // ---- Security and copies ----
+  /// Adds the keystore that `inputs` names, and the password by which the node fetches files. Before add_credentials.
+  virtual void add_file_secrets(const std::string& /*keys*/, const model::LaunchInputs& /*inputs*/,
+                                model::LaunchSpec& /*launch*/) {}
   /// Adds a new certificate for the place to a launch that is about to be sent. Without one the task fails and says so.
   virtual void add_credentials(const std::string& keys, const model::Place& place, model::LaunchSpec& launch) = 0;
   /// False only when the secret store is known to lack them.

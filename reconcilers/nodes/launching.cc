@@ -61,6 +61,9 @@ es::LaunchInput launch_input(const View& view, const Node& node, const model::La
   input.master_eligible = view.is_master_eligible(node);
   input.holds_data = view.holds_data(node);
   input.secure = inputs.secure();
+  if (inputs.has_files_seq()) input.files_seq = inputs.files_seq();
+  input.created_seq = view.cluster().created_seq();
+  input.has_keystore = inputs.has_keystore();
   input.is_confined = confines(view);
   if (const auto* group = state::find_group(view.cluster().spec(), node.group())) input.tier = state::tier_of(*group);
   input.resources = node.resources();

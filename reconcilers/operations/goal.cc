@@ -8,6 +8,7 @@
 #include "core/state/fleet_state.h"
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/node_files.h"
 #include "reconcilers/facts/master_count.h"
 #include "reconcilers/facts/votes.h"
 #include "reconcilers/plan/held.h"
@@ -130,6 +131,13 @@ std::optional<Outcome> outcome_of_restore(const View& view, const std::string& v
   return Outcome{model::OPERATION_STATUS_FAILED, "The volume is no longer kept."};
 }
 
+std::optional<Outcome> outcome_of_keystore(const View& view) {
+  const auto failure = state::outcome_of_reload(view.cluster());
+  if (!failure || !is_converged(view)) return failure_of(view);
+  if (failure->empty()) return succeeded("Every node has loaded the keystore.");
+  return Outcome{model::OPERATION_STATUS_FAILED, "The nodes have the new values, but cannot use them: " + *failure};
+}
+
 }  // namespace
 
 bool is_converged(const View& view) {
@@ -182,6 +190,7 @@ std::optional<Outcome> outcome_of(const View& view, const state::Operation& oper
         return succeeded("Every node was restarted with these plugins.");
       }
       break;
+    case Kind::kKeystore: return outcome_of_keystore(view);
     case Kind::kProxies:
       // Who may come in, they are told together with the servers.
       if (companions_are_there(view, state::is_proxy) && servers_are_followed(view)) {

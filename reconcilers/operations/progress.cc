@@ -200,6 +200,7 @@ void reconcile_steps(const View& view, Draft& draft) {
     case Kind::kUpgrade: count_upgrade(view, request.upgrade(), steps); break;
     case Kind::kConfigure: count_restarts(view, request.configure().group(), false, steps); break;
     case Kind::kSecurity:
+    case Kind::kKeystore:
     case Kind::kInstallPlugin:
     case Kind::kRemovePlugin: count_restarts(view, "", false, steps); break;
     case Kind::kProxies: count_companions(view, state::is_proxy, steps); break;

@@ -9,7 +9,9 @@
 #include "core/commands/contents.h"
 #include "core/events/event.pb.h"
 #include "core/state/contents.h"
+#include "core/state/node_files.h"
 #include "reconcilers/engines/rest/content.h"
+#include "reconcilers/engines/rest/parcels.h"
 #include "reconcilers/operations/side_operation.h"
 
 namespace esaas::reconcile {
@@ -30,15 +32,21 @@ class ContentRun {
   }
 
   void run() {
-    if (!is_known(wanted_) || !is_known(declared_) || !adopt()) return;
-    for (const model::ContentItem& item : wanted_) {
-      if (!put(item)) return;
+    if (!is_known(wanted_) || !is_known(declared_) || !keeps_used_files() || !adopt() || !deliver_files()) return;
+    // An alias that rolls over brings an index, which other aliases may name.
+    for (const bool is_plain_alias : {false, true}) {
+      for (const model::ContentItem& item : wanted_) {
+        if (is_plain_alias == (item.kind() == model::CONTENT_KIND_ALIAS && !es::rolls_over(item)) && !put(item)) return;
+      }
     }
     for (const model::ContentItem& item : declared_ | std::views::reverse) {
       if (model::find_item(wanted_, item) == nullptr && !remove(item)) return;
     }
     declare(applied_, false);
-    operation_.succeed("The engine has the content as it is declared.");
+    const bool has_new_files = cluster_.files_seq() > operation_.record().started_seq();
+    operation_.succeed(
+        std::string("The engine has the content as it is declared.") +
+        (has_new_files ? " Analyzers that it cannot reload read the files when their index is next opened." : ""));
   }
 
  private:
@@ -57,7 +65,8 @@ class ContentRun {
     model::ContentItems with_found = declared_;
     for (const model::ContentItem& item : wanted_) {
       const es::Found found = es::find_definition(seen_, item);
-      if (!found.body || es::rolls_over(item) || model::find_item(declared_, item) != nullptr || is_asked(item))
+      if (!found.body || es::rolls_over(item) || model::is_file(item) || model::find_item(declared_, item) != nullptr ||
+          is_asked(item))
         continue;
       if (!found.is_uniform) {
         operation_.fail("The indices of " + model::title_of(item) +
@@ -79,16 +88,55 @@ class ContentRun {
     return false;
   }
 
+  /// Without its file an index could not start again.
+  bool keeps_used_files() {
+    const auto in_use = seen_.definitions.find(es::kFilesInUsePath);
+    for (const model::ContentItem& file : model::files_in(declared_)) {
+      if (model::find_item(wanted_, file) != nullptr) continue;
+      if (in_use == seen_.definitions.end()) {
+        operation_.hold(kSideOperationWaitsForHealth,
+                        "The engine has not told which indices use " + model::title_of(file) + ".");
+        return false;
+      }
+      const std::string index = es::index_using(file, in_use->second);
+      if (index.empty()) continue;
+      operation_.fail("Index " + index + " uses " + model::title_of(file) +
+                      ", so it has to stay. Nothing was changed.");
+      return false;
+    }
+    return true;
+  }
+
+  /// A file that the engine cannot load would keep its shards from starting, so it is taken back. False: not done.
+  bool deliver_files() {
+    if (const auto next = model::with_files_of(declared_, wanted_); !model::are_equal(next, declared_)) {
+      declare(next, false);
+      operation_.check_at(operation_.view().now());
+      return false;
+    }
+    const std::optional<std::string> failure = state::outcome_of_reload(cluster_);
+    if (!failure) {
+      operation_.hold(kSideOperationWaitsForAnother, "The nodes have not loaded the files yet.");
+      return false;
+    }
+    if (failure->empty() || cluster_.files_seq() < operation_.record().started_seq()) return true;
+    declare(model::with_files_of(declared_, operation_.record().spec_before().content().items()), false);
+    operation_.fail("The engine cannot load the files, so the nodes get the earlier ones again: " + *failure);
+    return false;
+  }
+
   [[nodiscard]] bool is_asked(const model::ContentItem& item) const {
     return operation_.find(kPutContent, model::title_of(item)) != nullptr;
   }
 
   bool put(const model::ContentItem& item) {
+    if (model::is_file(item)) return true;
     const es::Found found = es::find_definition(seen_, item);
     const model::ContentItem* before = model::find_item(declared_, item);
     const bool is_there =
         before != nullptr && before->body() == item.body() && es::drift_of(item, found, seen_).empty();
-    if (!send(kPutContent, item, is_there ? std::nullopt : es::put_request(item, found, cluster_.spec().version())))
+    if (!send(kPutContent, item,
+              is_there ? std::nullopt : es::put_request(item, found, seen_, cluster_.spec().version())))
       return false;
     forget(item);
     *applied_.Add() = item;
@@ -96,7 +144,9 @@ class ContentRun {
   }
 
   bool remove(const model::ContentItem& item) {
-    if (!send(state::kRemoveContent, item, es::removal_request(item, es::find_definition(seen_, item)))) return false;
+    if (!model::is_file(item) &&
+        !send(state::kRemoveContent, item, es::removal_request(item, es::find_definition(seen_, item))))
+      return false;
     forget(item);
     return true;
   }

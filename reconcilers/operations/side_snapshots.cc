@@ -101,14 +101,16 @@ bool may_write(SideOperation& operation, const std::string& repository) {
 }  // namespace
 
 void reconcile_repository(SideOperation& operation) {
-  const std::string& name = operation.request().register_repository().repository();
+  const model::RegisterRepository& wanted = operation.request().register_repository();
+  const std::string& name = wanted.repository();
   const Registration registration = registration_of(operation.view(), operation.record());
   const auto put = [&](std::string_view purpose, bool read_only) {
-    return operation.ask({.purpose = std::string(purpose),
-                          .subject = name,
-                          .method = "PUT",
-                          .path = "/_snapshot/" + path_escaped(name) + "?master_timeout=10s&timeout=20s",
-                          .body = es::repository_body(registration.location, read_only)});
+    return operation.ask(
+        {.purpose = std::string(purpose),
+         .subject = name,
+         .method = "PUT",
+         .path = "/_snapshot/" + path_escaped(name) + "?master_timeout=10s&timeout=20s",
+         .body = es::repository_body(registration.location, read_only, wanted.type(), wanted.client())});
   };
   RequestAnswered answer = put("register_repository", registration.read_only);
   // From 7.x on one that somebody else wrote to is out of use until its settings have changed.

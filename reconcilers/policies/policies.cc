@@ -11,6 +11,7 @@
 #include "reconcilers/policies/policy_shards.h"
 #include "reconcilers/policies/policy_snapshots.h"
 #include "reconcilers/requests/index_replicas.h"
+#include "reconcilers/requests/policy_requests.h"
 #include "reconcilers/requests/questions.h"
 #include "reconcilers/requests/request_series.h"
 
@@ -107,6 +108,9 @@ void reconcile_policies(const View& view, Draft& draft) {
   keep_snapshots(view, draft, policies != nullptr && policies->has_snapshots() ? &policies->snapshots() : nullptr);
   keep_lifecycle(view, draft);
   report_drift(view, draft);
+  const model::Drill& drill = view.cluster().drill();
+  if (policies != nullptr && policies->snapshots().has_drill_every_s() && !drill.failure().empty())
+    draft.hold(kPolicyDrill, "", {"The drill of snapshot " + drill.snapshot() + " failed: " + drill.failure(), {}});
 }
 
 }  // namespace esaas::reconcile

@@ -109,7 +109,8 @@ void merge(const View& view, Draft& draft, const std::vector<IndexStage>& stages
   const state::PolicyRun* run = last_run(view.cluster(), state::kLifecycleMerge);
   if (run != nullptr && !run->finished()) return end_merge(view, draft, *run);
   const model::Health& health = view.fresh()->health;
-  if (health.status() == model::HEALTH_STATUS_RED || health.relocating_shards() + health.initializing_shards() != 0) return;
+  if (health.status() == model::HEALTH_STATUS_RED || health.relocating_shards() + health.initializing_shards() != 0)
+    return;
   if (view.input().operation != nullptr || draft.has_action("ask_elasticsearch")) return;
   if (std::ranges::any_of(stages, [](const IndexStage& stage) { return !stage.deleted_because.empty(); }) &&
       (has_lifecycle_work(view.cluster()) || draft.has_action("begin_policy_run")))

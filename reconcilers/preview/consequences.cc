@@ -16,6 +16,7 @@
 #include "core/state/following.h"
 #include "core/state/kept.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/node_files.h"
 #include "reconcilers/preview/fit_trial.h"
 #include "reconcilers/requests/index_replicas.h"
 #include "reconcilers/rollout/upgrade_obstacles.h"
@@ -417,6 +418,9 @@ Sentences of_active(model::ActiveKind kind, const state::Cluster& cluster, const
     case Kind::kConfigure: return rolling(cluster, request.configure().group());
     case Kind::kInstallPlugin:
     case Kind::kRemovePlugin: return rolling(cluster);
+    case Kind::kKeystore:
+      if (!state::has_same_keys(cluster.spec().keystore(), request.keystore().keystore())) return rolling(cluster);
+      return told("The nodes reload their keystores; none restarts.");
     case Kind::kProxies: return of(cluster, request.proxies());
     case Kind::kInstallKibana: return told("1 node of Kibana starts; no Elasticsearch node restarts.");
     case Kind::kSecurity: return of(cluster, request.security());

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/state/node_files.h"
 #include "reconcilers/engines/rest/content.h"
 #include "reconcilers/requests/index_replicas.h"
 
@@ -61,7 +62,9 @@ Sentences of_rules(state::Cluster cluster, const model::SetLifecycle& request, c
 Sentences of_content(const state::Cluster& cluster, const model::ContentItems& wanted, const Observation& seen) {
   Sentences told;
   for (const model::ContentItem& item : wanted) {
-    const std::string drift = content_drift(item, seen).value_or("cannot be read");
+    std::string drift = content_drift(item, seen).value_or("cannot be read");
+    if (const auto* before = model::find_item(cluster.spec().content().items(), item); model::is_file(item))
+      drift = before == nullptr ? "is missing" : before->body() == item.body() ? "" : "has another text";
     if (drift == "is missing") {
       told.push_back("Created: " + model::title_of(item) + ".");
     } else if (!drift.empty()) {
@@ -73,6 +76,8 @@ Sentences of_content(const state::Cluster& cluster, const model::ContentItems& w
     told.push_back((es::rolls_over(item) ? "No longer declared, but kept: " : "Deleted: ") + model::title_of(item) +
                    ".");
   }
+  if (!state::has_node_files(cluster.spec()) && std::ranges::any_of(wanted, model::is_file))
+    told.emplace_back("For the cluster's first files, its nodes restart one at a time.");
   told.emplace_back(told.empty() ? "The engine has all of it already."
                                  : "Templates shape only indices that are created later.");
   return told;

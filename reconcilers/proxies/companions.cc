@@ -6,6 +6,7 @@
 #include "core/model/address.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/security.h"
 #include "reconcilers/companions/haproxy/launch.h"
 #include "reconcilers/companions/kibana/launch.h"
 #include "reconcilers/companions/kibana/status.h"
@@ -13,6 +14,7 @@
 #include "reconcilers/companions/values.h"
 #include "reconcilers/plan/held.h"
 #include "reconcilers/plan/kill_intent.h"
+#include "reconcilers/proxies/grants.h"
 #include "reconcilers/proxies/servers.h"
 #include "reconcilers/proxies/upstream.h"
 
@@ -62,7 +64,7 @@ Result<model::LaunchSpec> render_proxy(const View& view, const Node& node, const
   return haproxy::render_launch(input, view.settings().haproxy);
 }
 
-Result<model::LaunchSpec> render_kibana(const View& view, const Node& node, const model::LaunchInputs& inputs,
+Result<model::LaunchSpec> render_kibana(const View& view, const Node& node, model::LaunchInputs& inputs,
                                         const model::Place& place) {
   const Node* server = find_server(view);
   if (server == nullptr) return fail(ErrorCode::kUnavailable, "Kibana is waiting for a reachable Elasticsearch node.");
@@ -73,6 +75,14 @@ Result<model::LaunchSpec> render_kibana(const View& view, const Node& node, cons
   input.base_path = std::string(haproxy::kKibanaPath);
   input.resources = node.resources();
   input.place = place;
+  if (const state::Cluster& cluster = view.cluster(); cluster.spec().security()) {
+    ESAAS_TRY(input.user, granted_user(view, *state::find_group(cluster.spec(), node.group()), cluster));
+    model::Upstream& upstream = *inputs.mutable_upstream();
+    upstream.set_cluster(cluster.name());
+    upstream.set_keys(state::keys_of(cluster));
+    upstream.set_user(input.user);
+    upstream.add_served_as(model::address_of(place));
+  }
   return kibana::render_launch(input, view.settings().kibana);
 }
 
@@ -208,6 +218,8 @@ bool may_place_companion(const View& view, Draft& draft, const Node& node) {
 
 model::HealthCheck health_check_of(const Settings& settings, const Node& node, const model::NodeGroup& group) {
   if (state::is_kibana(group)) {
+    // The proxies ask it for its status, over TLS.
+    if (node.task().inputs().secure()) return {.type = model::HealthCheck::Type::kTcp};
     return {.type = model::HealthCheck::Type::kHttp, .path = "/api/status", .judge_body = kibana::parse_status};
   }
   const model::NodeGroup& running = node.task().has_inputs() ? node.task().inputs().definition() : group;

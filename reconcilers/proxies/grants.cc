@@ -11,6 +11,7 @@
 #include "core/model/capabilities.h"
 #include "core/state/companions.h"
 #include "core/state/contents.h"
+#include "core/state/node_files.h"
 #include "core/state/security.h"
 #include "reconcilers/companions/built_in.h"
 #include "reconcilers/companions/values.h"
@@ -28,6 +29,8 @@ struct Grant {
 };
 
 std::optional<Grant> grant_of(const View& view, const state::Cluster& owner, const model::NodeGroup& group) {
+  if (state::is_kibana(group) && group.count() > 0)
+    return Grant{"esaas-companion-kibana", model::CompanionAccess::kKibana, ".kibana*"};
   const auto* kind = model::find_companion_kind(view.settings().companions.get(), group.companion().kind());
   if (kind == nullptr || kind->access == model::CompanionAccess::kNone || group.count() == 0) return std::nullopt;
   std::string indices = companion::parameter_value(*kind, group.companion(), kind->index_parameter) + "*";
@@ -60,6 +63,9 @@ Privileges privileges_of(model::CompanionAccess access) {
               R"("read","indices:admin/get","indices:admin/mappings/*get*","indices:admin/aliases/get",)"
               R"("indices:admin/analyze*","indices:admin/validate/query*")",
               R"(,"cluster_composite_ops_ro")"};
+    case model::CompanionAccess::kFiles:
+      return {R"("view_index_metadata")", R"("indices:admin/aliases/get")", R"(,"cluster_manage_index_templates")"};
+    case model::CompanionAccess::kKibana:
     case model::CompanionAccess::kNone:
     case model::CompanionAccess::kMonitor: break;
   }
@@ -72,17 +78,26 @@ std::string role_body(const Grant& grant, bool is_plugin) {
   if (grant.access == model::CompanionAccess::kIndex) names.emplace_back(companion::kRejectedPrefix + grant.indices);
   const Privileges privileges = privileges_of(grant.access);
   if (!is_plugin) {
-    return fmt::format(R"({{"cluster":["monitor"],"indices":[{{"names":{},"privileges":["monitor",{}]}}]}})",
+    return fmt::format(R"({{"cluster":["monitor"{}],"indices":[{{"names":{},"privileges":["monitor",{}]}}]}})",
+                       grant.access == model::CompanionAccess::kFiles ? R"(,"manage_index_templates")" : "",
                        serialize(names), privileges.of_x_pack);
   }
-  return fmt::format(R"({{"cluster_permissions":["cluster_monitor"{}],)"
+  const char* tenants =
+      grant.access != model::CompanionAccess::kKibana
+          ? ""
+          : R"("tenant_permissions":[{"tenant_patterns":["global_tenant"],"allowed_actions":["kibana_all_write"]}],)";
+  return fmt::format(R"({{{}"cluster_permissions":["cluster_monitor"{}],)"
                      R"("index_permissions":[{{"index_patterns":{},"allowed_actions":["indices_monitor",{}]}}]}})",
-                     privileges.of_plugin_in_cluster, serialize(names), privileges.of_plugin);
+                     tenants, privileges.of_plugin_in_cluster, serialize(names), privileges.of_plugin);
 }
 
 std::string user_body(const Grant& grant, bool is_plugin) {
-  return fmt::format(R"({{"{}":"{}","{}":["{}"]}})", is_plugin ? "hash" : "password_hash", es::kHashPlaceholder,
-                     is_plugin ? "opendistro_security_roles" : "roles", grant.name);
+  // What Kibana itself needs changes with each version, and the engines have a role for it.
+  const char* built_in = grant.access != model::CompanionAccess::kKibana ? ""
+                         : is_plugin                                     ? R"(,"kibana_server")"
+                                                                         : R"(,"kibana_system")";
+  return fmt::format(R"({{"{}":"{}","{}":["{}"{}]}})", is_plugin ? "hash" : "password_hash", es::kHashPlaceholder,
+                     is_plugin ? "opendistro_security_roles" : "roles", grant.name, built_in);
 }
 
 bool is_granted(const state::Cluster& cluster, const std::string& subject) {
@@ -135,6 +150,7 @@ std::vector<std::pair<std::string, std::string>> grant_changes(const View& view)
     }
   }
   if (cluster.is_searched()) want({state::kSearchUser, model::CompanionAccess::kSearch, "*"});
+  if (state::has_node_files(cluster.spec())) want({state::kFilesUser, model::CompanionAccess::kFiles, "esaas-files*"});
   for (const std::string& subject : cluster.companion_grants().subjects() | std::views::reverse) {
     if (!used.contains(name_in_subject(subject))) changes.emplace_back(subject, "");
   }

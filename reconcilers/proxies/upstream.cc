@@ -37,6 +37,14 @@ bool is_still_there(const View& view, const state::Cluster& cluster, const std::
   });
 }
 
+/// Of Kibana, which has a certificate of its own cluster.
+std::string why_keys_are_stale(const View& view, const state::Node& node) {
+  if (node.task().inputs().upstream().keys() != state::keys_of(view.cluster()))
+    return "The security of cluster " + view.cluster().name() + " has changed.";
+  const Time due = from_us(node.task().launched_at_us()) + view.settings().certificate_lifetime / 3 * 2;
+  return view.now() < due ? "" : "Its certificate is due for renewal.";
+}
+
 bool consumes_kafka(const state::Cluster& cluster, const state::Node& node) {
   const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
   return group != nullptr && group->companion().has_kafka();
@@ -81,7 +89,8 @@ Result<model::Upstream> wanted_upstream(const View& view, const state::Node& nod
 
 std::string why_upstream_is_stale(const View& view, const state::Node& node) {
   const model::LaunchInputs& inputs = node.task().inputs();
-  if (!inputs.has_upstream() || !view.has_kind(node)) return {};
+  if (!inputs.has_upstream()) return {};
+  if (!view.has_kind(node)) return why_keys_are_stale(view, node);
   // Without its kind it could not start again.
   if (model::find_companion_kind(view.settings().companions.get(), inputs.definition().companion().kind()) == nullptr)
     return {};

@@ -90,7 +90,7 @@ void add_worrying_holds(const state::Cluster& cluster, std::vector<Finding>& fin
   for (const state::Hold& hold : cluster.holds()) {
     const bool is_of_keys =
         hold.rule() == reconcile::kCertificatesHaveExpired || hold.rule() == reconcile::kKeysAreMissing;
-    if (!is_of_keys && hold.rule() != reconcile::kPolicySnapshots) continue;
+    if (!is_of_keys && hold.rule() != reconcile::kPolicySnapshots && hold.rule() != reconcile::kPolicyDrill) continue;
     findings.push_back({is_of_keys ? "certificates" : "repositories", cluster.name(), hold.why(),
                         "esaas why cluster " + cluster.name()});
   }

@@ -9,6 +9,7 @@ namespace esaas::reconcile {
 
 /// The rule of its holds, and the name of its runs (state::PolicyRun).
 inline constexpr std::string_view kPolicySnapshots = "policy_snapshots";
+inline constexpr std::string_view kPolicyDrill = "policy_drill";
 
 /// Sends what puts a breach right, unless it was refused a while ago. A refusal is told by the hold: its words are
 /// added to `why`.

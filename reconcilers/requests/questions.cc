@@ -7,7 +7,9 @@
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/node_facts.h"
+#include "core/state/node_files.h"
 #include "reconcilers/engines/rest/content.h"
+#include "reconcilers/engines/rest/parcels.h"
 #include "reconcilers/requests/policy_requests.h"
 #include "reconcilers/requests/requests.h"
 
@@ -58,6 +60,7 @@ void add_question(Questions& questions, const std::string& subject) {
 
 void add_definitions(const model::ContentItems& items, Questions& questions) {
   for (const model::ContentItem& item : items) {
+    if (model::is_file(item)) continue;
     std::string path = es::path_of(item);
     if (std::ranges::count(questions.definitions, path) == 0) questions.definitions.push_back(std::move(path));
   }
@@ -83,9 +86,11 @@ Questions questions_for(const state::Cluster& cluster, std::span<const state::Op
   questions.nodes = asks_about_nodes(cluster, operations);
   questions.explain = has_been_unassigned(cluster, now);
   questions.files = questions.explain && cluster.has_outage();
+  if (!state::outcome_of_reload(cluster)) questions.definitions.push_back(es::parcels_path(cluster));
   for (const state::Operation* operation : operations) {
     const model::Request& request = operation->request();
     if (request.has_content()) {
+      if (state::has_node_files(cluster.spec())) questions.definitions.emplace_back(es::kFilesInUsePath);
       add_definitions(request.content().items(), questions);
       add_definitions(cluster.spec().content().items(), questions);
     }

@@ -19,7 +19,7 @@ std::optional<event::Event> repositories_found(const state::Cluster& cluster, co
   if (!model::is_known(observation.health)) return std::nullopt;
   const auto is_known = [](const model::Repository& known, const model::Repository& seen) {
     return known.name() == seen.name() && known.type() == seen.type() && known.location() == seen.location() &&
-           known.read_only() == seen.read_only();
+           known.read_only() == seen.read_only() && known.client() == seen.client();
   };
   if (std::ranges::equal(cluster.repositories(), observation.repository_infos, is_known)) return std::nullopt;
   event::Event event;

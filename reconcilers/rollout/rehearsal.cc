@@ -13,6 +13,7 @@
 #include "core/state/fleet_state.h"
 #include "core/state/isolation.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/node_files.h"
 #include "reconcilers/confinement/confinement.h"
 #include "reconcilers/engines/launch/launch.h"
 #include "reconcilers/offers/disks.h"
@@ -45,7 +46,7 @@ bool has_same_program(const model::LaunchInputs& a, const model::LaunchInputs& b
 /// A restart that was asked for is no part of a configuration.
 bool is_same_configuration(const model::LaunchInputs& a, const model::LaunchInputs& b) {
   constexpr auto kBytes = [](const auto& item) { return item.SerializeAsString(); };
-  return a.version() == b.version() && a.secure() == b.secure() &&
+  return a.version() == b.version() && a.secure() == b.secure() && state::has_same_keys(a.keystore(), b.keystore()) &&
          std::ranges::equal(a.settings(), b.settings(), {}, kBytes, kBytes) &&
          std::ranges::equal(a.plugins(), b.plugins(), {}, kBytes, kBytes);
 }
@@ -60,6 +61,7 @@ model::LaunchInputs inputs_of(const View& view, const model::ClusterSpec& spec, 
   *inputs.mutable_settings() = group.settings();
   *inputs.mutable_plugins() = spec.plugins();
   if (spec.security()) inputs.set_secure(true);
+  if (spec.has_keystore()) *inputs.mutable_keystore() = spec.keystore();
   inputs.set_program(es::program_of(view.settings().catalogue, spec.version()));
   return inputs;
 }
@@ -157,6 +159,7 @@ es::LaunchInput launch_input(const View& view, const Trial& trial, const std::st
   input.settings.assign(trial.inputs.settings().begin(), trial.inputs.settings().end());
   input.plugins.assign(trial.inputs.plugins().begin(), trial.inputs.plugins().end());
   input.secure = trial.inputs.secure();
+  input.has_keystore = trial.inputs.has_keystore();
   input.is_rehearsal = true;
   input.is_confined = confines(view);
   return input;

@@ -8,6 +8,7 @@
 #include "core/state/evolve_elasticsearch.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/node_files.h"
 #include "core/state/security.h"
 #include "reconcilers/facts/allocation_setting.h"
 #include "reconcilers/facts/growing.h"
@@ -61,7 +62,10 @@ std::string why_outdated(const View& view, const Node& node) {
   if (runs.secure() != wanted.secure()) return wanted.secure() ? "Security is turned on." : "Security is turned off.";
   if (runs.restart_seq() != wanted.restart_seq()) return "Its restart was requested.";
   if (!state::is_same_definition(runs.definition(), wanted.definition())) return "Its definition has changed.";
-  if (wanted.can_limit() && !runs.can_limit()) return "It was started before proxies could limit users.";
+  if (wanted.can_limit() && !runs.can_limit())
+    return "It was started before proxies could limit users or reach a secured Kibana.";
+  if (!state::has_same_keys(runs.keystore(), wanted.keystore())) return "The keys of its keystore have changed.";
+  if (wanted.has_files_seq() && !runs.has_files_seq()) return "It was started before the cluster had files.";
   if (runs.has_upstream()) return why_upstream_is_stale(view, node);
   model::LaunchInputs settings = runs;
   *settings.mutable_settings() = wanted.settings();

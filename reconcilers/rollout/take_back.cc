@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/commands/begin.h"
+#include "core/commands/keystore.h"
 #include "core/events/event.pb.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
@@ -36,6 +37,8 @@ std::vector<event::Event> changes_back(const View& view, const model::ClusterSpe
     *payload.mutable_after() = before.plugins();
     payload.set_why(why);
   }
+  if (kBytes(before.keystore()) != kBytes(now.keystore()))
+    events.push_back(command::keystore_changed(view.cluster(), before.keystore()));
   if (before.security() != now.security())
     events.emplace_back().mutable_security_changed()->set_enabled(before.security());
   if (before.version() != now.version()) {

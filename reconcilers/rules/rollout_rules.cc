@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/model/upgrade_path.h"
+#include "core/state/contents.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/engines/launch/launch.h"
@@ -84,7 +85,8 @@ std::optional<Refusal> no_snapshot(const View& view, const Node& node) {
   }
   // Of a policy that takes one: it began before anybody could see it.
   for (const state::PolicyRun& run : view.cluster().policy_runs()) {
-    if (!run.finished() && run.policy() == kPolicySnapshots) return refusal(run.subject());
+    if (!run.finished() && (run.policy() == kPolicySnapshots || run.policy() == state::kLifecycleSnapshot))
+      return refusal(run.subject());
   }
   return std::nullopt;
 }

@@ -9,6 +9,10 @@ void add(const model::ProxyAccess& access, SecretReferences& references) {
   for (const model::ProxyUser& user : access.users()) references.emplace(user.secret_id(), user.secret_version());
 }
 
+void add(const model::Keystore& keystore, SecretReferences& references) {
+  if (!keystore.secret_id().empty()) references.emplace(keystore.secret_id(), keystore.secret_version());
+}
+
 void add_certificates(const state::Cluster& cluster, SecretReferences& references) {
   for (const state::Node& node : cluster.nodes()) {
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
@@ -25,6 +29,7 @@ std::string proxy_certificate_id(std::string_view task_id) { return "proxy-certi
 
 void add_secrets_of(const state::Cluster& cluster, SecretReferences& references) {
   add(cluster.spec().access(), references);
+  add(cluster.spec().keystore(), references);
   add_certificates(cluster, references);
   if (cluster.spec().has_security()) {
     const auto [signing, also_trusted] = state::authorities_of(state::keys_of(cluster));
@@ -39,6 +44,8 @@ void add_secrets_of(const state::Operation& operation, SecretReferences& referen
   add(operation.request().proxies().access(), references);
   add(operation.request().create().spec().access(), references);
   add(operation.spec_before().access(), references);  // a cancel gives them back
+  add(operation.spec_before().keystore(), references);
+  add(operation.request().keystore().keystore(), references);
   const model::ClusterUser& user = operation.request().set_user();
   if (operation.request().has_set_user()) references.emplace(user.secret_id(), user.secret_version());
 }

@@ -29,6 +29,7 @@ bool changes_what_is_wanted(const event::Event& event) {
     case event::Event::kPluginsChanged:
     case event::Event::kPoliciesChanged:
     case event::Event::kLifecycleChanged:
+    case event::Event::kKeystoreChanged:
     case event::Event::kSecurityChanged:
     case event::Event::kProxyAccessChanged:
     case event::Event::kElasticsearchRequestIntended: return true;

@@ -1,5 +1,7 @@
 #include "store/views/sentence.h"
 
+#include <fmt/format.h>
+
 #include "core/billing/money.h"
 #include "core/events/visit.h"
 #include "core/model/engine.h"
@@ -427,6 +429,17 @@ std::string say(const event::IndicesSpared& e) {
 std::string say(const event::ContentChanged& e) {
   return e.adopts() ? "Definitions that are about to be replaced were saved for an undo."
                     : "The declared content of the cluster was changed.";
+}
+std::string say(const event::KeystoreChanged& e) {
+  return "The keystore was changed, and has " + std::to_string(e.after().keys_size()) + " keys.";
+}
+std::string say(const event::DrillChanged& e) {
+  const model::Drill& drill = e.drill();
+  if (!drill.failure().empty()) return "The drill of snapshot " + drill.snapshot() + " failed: " + drill.failure();
+  if (drill.finished_at_us() == 0)
+    return "A drill restores snapshot " + drill.snapshot() + " into " + drill.twin() + ".";
+  return fmt::format("The drill restored {} documents of snapshot {} in {} s.", drill.documents(), drill.snapshot(),
+                     (drill.finished_at_us() - drill.began_at_us()) / 1'000'000);
 }
 std::string say(const event::DocumentsRead& e) {
   return "Documents of " + e.indices() + " were read (" + e.endpoint() + ").";

@@ -457,6 +457,7 @@ Result<std::vector<Request>> inverse_of(const state::Operation& operation, const
     case Kind::kUndelete:
     case Kind::kRestoreVolume:
     case Kind::kSecurity:
+    case Kind::kKeystore:
     case Kind::kRestart: break;
   }
   return refuse("there is no inverse", "has_an_inverse");

@@ -127,7 +127,8 @@ TEST(Access, NoRouteIsGoneOrThereTwice) {
 
 TEST(Access, EveryRouteAsEveryRole) {
   Fixture fixture;
-  for (const auto role : {TOKEN_ROLE_VIEWER, TOKEN_ROLE_SEARCHER, TOKEN_ROLE_OPERATOR, TOKEN_ROLE_BILLING, TOKEN_ROLE_ADMIN}) {
+  for (const auto role :
+       {TOKEN_ROLE_VIEWER, TOKEN_ROLE_SEARCHER, TOKEN_ROLE_OPERATOR, TOKEN_ROLE_BILLING, TOKEN_ROLE_ADMIN}) {
     for (const bool all_tenants : {true, false}) {
       const auto token = fixture.api.make_token(role, all_tenants ? "" : "shop");
       for (const auto& route : all_routes()) {
@@ -145,7 +146,8 @@ TEST(Access, EveryRouteAsEveryRole) {
 
 TEST(Access, EveryRouteInASessionOfEveryRole) {
   Fixture fixture;
-  for (const auto role : {TOKEN_ROLE_VIEWER, TOKEN_ROLE_SEARCHER, TOKEN_ROLE_OPERATOR, TOKEN_ROLE_BILLING, TOKEN_ROLE_ADMIN}) {
+  for (const auto role :
+       {TOKEN_ROLE_VIEWER, TOKEN_ROLE_SEARCHER, TOKEN_ROLE_OPERATOR, TOKEN_ROLE_BILLING, TOKEN_ROLE_ADMIN}) {
     for (const bool all_tenants : {true, false}) {
       for (const auto& route : all_routes()) {
         // A new session each time: one route signs out.
@@ -223,6 +225,7 @@ std::string good_body(const Route& route) {
       {"/companions/{name}", R"({"reason":"x"})"},
       {"/lifecycle", R"({"rules":[]})"},
       {"/content", R"({"items":[]})"},
+      {"/keystore", R"({"values":{"a.b":"c"}})"},
       {"/force", R"({"why":"x"})"},
   };
   if (route.verb == http::Verb::kGet) return {};

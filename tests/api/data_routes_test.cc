@@ -20,7 +20,9 @@ class DataRoutes : public testing::Test {
   TestResponse put(const std::string& what, const std::string& body) {
     return admin_->request("PUT", "/v1/clusters/search/" + what, body);
   }
-  TestResponse search(const std::string& body) { return searcher_->request("POST", "/v1/clusters/search/search", body); }
+  TestResponse search(const std::string& body) {
+    return searcher_->request("POST", "/v1/clusters/search/search", body);
+  }
   TestResponse send(const std::string& method, const std::string& path) {
     return searcher_->request("POST", "/v1/clusters/search/requests",
                               R"({"method":")" + method + R"(","path":")" + path + "\"}");
@@ -32,17 +34,21 @@ class DataRoutes : public testing::Test {
 };
 
 TEST_F(DataRoutes, RulesThatCannotWorkAreRefusedByTheirField) {
-  for (const auto& [rule, field] : std::map<std::string, std::string>{
-           {R"("delete_after_s":86400)", "confirm"},
-           {R"("delete_after_s":30)", "rules[0].delete_after_s"},
-           {R"("warm_after_s":60)", "rules[0].warm_after_s"},
-           {R"("merge_after_s":7200,"delete_after_s":3600)", "rules[0].delete_after_s"},
-           {R"("rollover_mib":10,"total_mib":10)", "rules[0].total_mib"},
-           {R"("rollover_mib":10,"repository":"archive")", "rules[0].repository"}})
+  for (const auto& [rule, field] :
+       std::map<std::string, std::string>{{R"("delete_after_s":86400)", "confirm"},
+                                          {R"("delete_after_s":30)", "rules[0].delete_after_s"},
+                                          {R"("warm_after_s":60)", "rules[0].warm_after_s"},
+                                          {R"("merge_after_s":7200,"delete_after_s":3600)", "rules[0].delete_after_s"},
+                                          {R"("rollover_mib":10,"total_mib":10)", "rules[0].total_mib"},
+                                          {R"("rollover_mib":10,"repository":"archive")", "rules[0].repository"}})
     EXPECT_EQ(put("lifecycle", R"({"rules":[{"indices":"logs",)" + rule + "}]}").problem_field(), field) << rule;
   EXPECT_EQ(put("lifecycle", "{}").problem_rule(), "required") << "it would remove all rules";
   EXPECT_EQ(put("lifecycle", R"({"rules":[{"indices":"logs","rollover_mib":10}]})").status, 202U);
-  EXPECT_EQ(admin_->request("GET", "/v1/clusters/search/lifecycle").status, 200U);
+  EXPECT_THAT(admin_->request("GET", "/v1/clusters/search/lifecycle").body, HasSubstr("cannot be listed"));
+  reconcile::Observation& seen = api_.front.observation.emplace();
+  seen.engine_time = kTestNow;
+  seen.indices.emplace_back().name = "logs-2016.01.15";
+  EXPECT_THAT(admin_->request("GET", "/v1/clusters/search/lifecycle").body, HasSubstr(R"("status":"finished")"));
 }
 
 TEST_F(DataRoutes, ContentThatIsNotTheTenantsOrNotTheEnginesIsRefused) {
@@ -53,7 +59,44 @@ TEST_F(DataRoutes, ContentThatIsNotTheTenantsOrNotTheEnginesIsRefused) {
            {R"("kind":"alias","name":"a","body":{})", "items[0].body"}})
     EXPECT_EQ(put("content", R"({"items":[{)" + item + "}]}").problem_field(), field) << item;
   EXPECT_EQ(put("content", R"({"items":[{"kind":"alias","name":"logs","body":{"rollover":true}}]})").status, 202U);
-  EXPECT_EQ(admin_->request("GET", "/v1/clusters/search/content").status, 200U);
+}
+
+TEST_F(DataRoutes, ContentIsUnknownUntilTheEngineAnswers) {
+  event::Event declared;
+  declared.set_cluster("search");
+  model::ContentItem& item = *declared.mutable_content_changed()->mutable_after()->add_items();
+  item.set_kind(model::CONTENT_KIND_TEMPLATE);
+  item.set_name("logs");
+  item.set_body("{}");
+  api_.front.append(declared);
+  EXPECT_THAT(admin_->request("GET", "/v1/clusters/search/content").body, HasSubstr(R"("status":"unknown")"));
+  api_.front.observation.emplace().definitions["/_template/logs"] = "";
+  EXPECT_THAT(admin_->request("GET", "/v1/clusters/search/content").body, HasSubstr(R"("drift":"is missing")"));
+}
+
+TEST_F(DataRoutes, AKeystoreKeepsItsOtherValuesAndItsSealAndTellsNone) {
+  std::string create = create_body("vault");
+  create.replace(create.find("2.3.3"), 5, "7.17.28");
+  const auto finish = [&](const TestResponse& accepted) {
+    ASSERT_EQ(accepted.status, 202U) << accepted.body;
+    api_.finish("vault", text_at(accepted.json(), {"operation_id"}), model::OPERATION_STATUS_SUCCEEDED);
+  };
+  const auto change = [&](const std::string& values) {
+    return admin_->request("PATCH", "/v1/clusters/vault/keystore", R"({"values":)" + values + "}");
+  };
+  const auto stored = [&] {
+    const model::Keystore keystore = api_.front.cluster("vault")->spec().keystore();
+    return api_.secrets.get(keystore.secret_id(), keystore.secret_version()).value();
+  };
+  finish(admin_->request("POST", "/v1/clusters", create));
+  finish(change(R"({"a.key":"planted","b.key":"b","c.key":"c"})"));
+  const std::string seal = stored().substr(0, stored().find(','));
+  finish(change(R"({"b.key":null,"c.key":"d"})"));
+  EXPECT_EQ(stored(), seal + ",a.key:cGxhbnRlZA==,c.key:ZA==");
+  EXPECT_EQ(change(R"({"b.key":null})").status, 404U);
+  EXPECT_EQ(change(R"({"a,b.key":"x"})").status, 400U);
+  for (const char* path : {"/v1/clusters/vault", "/v1/audit"})
+    EXPECT_THAT(admin_->request("GET", path).body, AllOf(HasSubstr("a.key"), Not(HasSubstr("planted"))));
 }
 
 TEST_F(DataRoutes, ASearchHasAHistogramWithoutGapsAndTheValuesOfItsFields) {
@@ -89,8 +132,9 @@ TEST_F(DataRoutes, NothingIsReadThatCannotBeAudited) {
 }
 
 TEST_F(DataRoutes, ATypedRequestCanOnlyRead) {
-  for (const char* path : {"/logs/_flush", "/logs/_doc/_flush", "/logs/_search/../_close", "/logs/%5Fclose", "/logs",
-                           "/_search?scroll=1d", "/_search?%73croll=1d", "/_search?q=%&scroll=1d", "/other:logs/_search", "/_nodes", "/_snapshot/a"})
+  for (const char* path :
+       {"/logs/_flush", "/logs/_doc/_flush", "/logs/_search/../_close", "/logs/%5Fclose", "/logs", "/_search?scroll=1d",
+        "/_search?%73croll=1d", "/_search?q=%&scroll=1d", "/other:logs/_search", "/_nodes", "/_snapshot/a"})
     EXPECT_EQ(send("GET", path).status, 400U) << path;
   for (const char* method : {"POST", "PUT", "DELETE"}) EXPECT_EQ(send(method, "/logs/_doc/1").status, 400U) << method;
   EXPECT_EQ(api_.front.engine_read.path, "");

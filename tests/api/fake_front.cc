@@ -184,7 +184,8 @@ void FakeFront::read_log(loop::TaskOnAgent task, std::function<void(Result<loop:
   answer_later([answer = std::move(answer), result = std::move(result)] { answer(result); });
 }
 
-void FakeFront::read_documents(std::string /*cluster*/, loop::EngineRead read, std::function<void(Result<es::RequestAnswer>)> answer) {
+void FakeFront::read_documents(std::string /*cluster*/, loop::EngineRead read,
+                               std::function<void(Result<es::RequestAnswer>)> answer) {
   const std::lock_guard lock(mutex_);
   engine_read = std::move(read);
   answer_later([answer = std::move(answer), result = engine_answer] { answer(result); });
@@ -204,6 +205,7 @@ void FakeFront::observe(std::string cluster, reconcile::Questions questions,
     result->asked = {};
     if (!questions.stores) result->stores.clear();
     result->asked.stores = questions.stores && observation->asked.stores;
+    result->asked.uses_in = questions.uses_in;
     result->snapshots.clear();
     for (const auto& asked : questions.snapshots) {
       if (std::ranges::find(observation->asked.snapshots, asked) == observation->asked.snapshots.end()) continue;

@@ -39,7 +39,8 @@ class FakeFront : public loop::Front {
                std::function<void(Result<reconcile::Observation>)> answer) override;
   /// Answers `node_log`; kUnavailable while there is none.
   void read_log(loop::TaskOnAgent task, std::function<void(Result<loop::TaskLog>)> answer) override;
-  void read_documents(std::string cluster, loop::EngineRead read, std::function<void(Result<es::RequestAnswer>)> answer) override;
+  void read_documents(std::string cluster, loop::EngineRead read,
+                      std::function<void(Result<es::RequestAnswer>)> answer) override;
   void read_searches(std::string cluster, std::function<void(Result<haproxy::Searches>)> answer) override;
   /// Signs at once, with a key that `signing_secrets` keeps.
   void sign_digest(command::Caller caller, std::function<void(Result<std::uint64_t>)> answer) override;

@@ -77,7 +77,8 @@ TEST(OidcScopes, LeaveOutGroupsWhereTheProviderWouldRejectThem) {
 }
 
 TEST(OidcAccount, IsRefusedWhenTheTokenOnlyPointsToItsGroups) {
-  const boost::json::object claims{{"sub", "17"}, {"preferred_username", "a"}, {"_claim_names", boost::json::object{{"groups", "src1"}}}};
+  const boost::json::object claims{
+      {"sub", "17"}, {"preferred_username", "a"}, {"_claim_names", boost::json::object{{"groups", "src1"}}}};
   const auto account = account_of(claims, OidcSettings());
   ASSERT_FALSE(account);
   EXPECT_TRUE(account.error().detail.contains("there are too many")) << account.error().detail;

@@ -103,7 +103,8 @@ TEST(OpenApi, DocumentsExactlyTheQueryParametersThatAreTaken) {
     std::string path(route.path);
     for (std::size_t at = 0; (at = path.find('{')) != std::string::npos;)
       path.replace(at, path.find('}') - at + 1, "x");
-    const auto client = roles_of(route.access) == "S" ? api.connect(api.make_token(model::TOKEN_ROLE_SEARCHER, "")) : api.connect();
+    const auto client =
+        roles_of(route.access) == "S" ? api.connect(api.make_token(model::TOKEN_ROLE_SEARCHER, "")) : api.connect();
     const auto answer = client->request(http::name_of(route.verb), path + "?no_such_parameter=1");
     ASSERT_EQ(answer.status, 400U) << key_of(route);
     ASSERT_EQ(answer.problem_rule(), "known_parameter") << key_of(route) << answer.body;

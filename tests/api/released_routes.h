@@ -1,7 +1,7 @@
 #pragma once
 // Who may call the routes that users rely on, written down apart from their declarations, so that no edit of one widens
-// it unnoticed. V viewer, O operator, B billing, A admin, S searcher: in capitals with a token of one tenant too, in small letters
-// only with one of all tenants; "open" without any. A newer route is tested against its declaration.
+// it unnoticed. V viewer, O operator, B billing, A admin, S searcher: in capitals with a token of one tenant too, in
+// small letters only with one of all tenants; "open" without any. A newer route is tested against its declaration.
 
 #include <map>
 #include <string>
@@ -198,7 +198,7 @@ inline std::string roles_of(const auth::Access& access) {
                                      {model::TOKEN_ROLE_OPERATOR, 'O'},
                                      {model::TOKEN_ROLE_BILLING, 'B'},
                                      {model::TOKEN_ROLE_ADMIN, 'A'},
-{model::TOKEN_ROLE_SEARCHER, 'S'}}) {
+                                     {model::TOKEN_ROLE_SEARCHER, 'S'}}) {
     if (access.roles.contains(role)) letters += access.all_tenants ? static_cast<char>(std::tolower(letter)) : letter;
   }
   return letters;

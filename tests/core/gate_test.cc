@@ -116,8 +116,10 @@ TEST_F(GateTest, LaterEvidenceAPolicyOrARequestInTheLogPasses) {
 
 TEST_F(GateTest, TheLifecycleDeletesOnlyOneNamedIndexUnderARuleThatDeletes) {
   const auto deletion = [&](const std::string& path) {
-    const std::string request = R"(subject: "logs-1" method: "DELETE" purpose: ")" + std::string(state::kLifecycleDelete);
-    return verdict("elasticsearch_request_intended { " + request + "\" path: \"" + path + "\" }", by_policy("It is old."));
+    const std::string request =
+        R"(subject: "logs-1" method: "DELETE" purpose: ")" + std::string(state::kLifecycleDelete);
+    return verdict("elasticsearch_request_intended { " + request + "\" path: \"" + path + "\" }",
+                   by_policy("It is old."));
   };
   EXPECT_THAT(deletion("/logs-1"), HasSubstr("no lifecycle rule deletes it"));
   fold(R"(lifecycle_changed { after { rules { indices: "logs" delete_after_s: 3600 } } })");

@@ -85,6 +85,22 @@ class RepositoriesTest : public ::testing::Test {
   Story story_;
 };
 
+TEST_F(RepositoriesTest, APlaceInABucketHasOneWriter) {
+  found("far", {repository("nightly", "backups/shared/", false, "s3")});
+  const auto writer_of = [&](const std::string& cluster, const std::string& type, const std::string& location) {
+    return writer_for(registers(cluster, location + R"(","type":")" + type));
+  };
+  EXPECT_EQ(writer_of("search", "s3", "backups/shared"), "far");
+  EXPECT_EQ(writer_of("search", "s3", "backups/own"), "");
+  EXPECT_EQ(writer_of("search", "gcs", "backups/shared"), "");
+  EXPECT_EQ(writer_of("logs", "s3", "backups//own/"), "search") << "its registration is still open";
+  for (const std::string location : {"", "/backups", "s3://backups"})
+    EXPECT_EQ(
+        refusal("logs", R"({"register_repository":{"repository":"a","type":"s3","location":")" + location + "\"}}")
+            .rule,
+        "bucket");
+}
+
 TEST_F(RepositoriesTest, AreInAFolderOfTheClustersOwnUnlessALocationIsNamed) {
   model::RegisterRepository request;
   request.set_repository("nightly");

@@ -29,9 +29,9 @@ class Platform(LogStory):
         self.report(f"killed {what} at {self.count('logs')} lines")
 
     def index_through_kills(self, kafka, lines):
+        kafka.produce("app", [json.dumps(ERROR), '{"n": "no number"}'])
         for first in range(0, lines, 100_000):
             kafka.produce("app", log_lines(min(100_000, lines - first), first))
-        kafka.produce("app", [json.dumps(ERROR), '{"n": "no number"}'])
         self.set_indexer("indexer", "app", "--count", "2", "--parameter", f"rate={lines // 150}")
         self.kill_at(lines // 6, "an indexer", lambda: self.esaas.companions("esaas", "indexer.json"))
         self.kill_at(lines // 3, "a node", lambda: [Killing(self.esaas, self.name).pids()["data-2"]])
@@ -41,7 +41,7 @@ class Platform(LogStory):
         self.report(f"killed the controller at {self.count('logs')} lines")
         self.kill_at(lines * 2 // 3, "an indexer", lambda: self.esaas.companions("esaas", "indexer.json"))
         self.esaas.wait("all is committed", lambda: kafka.lag("esaas.shop.search.indexer") == 0, timeout=900)
-        self.wait_whole(6, "after the kills")
+        self.esaas.wait("green again", lambda: self.ask("/_cluster/health")["status"] == "green", timeout=600)
         self.assert_each_once("logs", lines)
         assert self.count("rejected-logs") == 1
         self.report(f"each of {lines} lines is found once")

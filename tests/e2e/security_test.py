@@ -79,6 +79,9 @@ class Security(Killing):
         assert status(writer, "/books/_doc/1?refresh=true", {"title": "x"}, "PUT") == 200
         assert ask(reader, "/_count")["count"] == 1
         assert status(reader, "/books/_doc/2", {"title": "y"}, "PUT") == 403
+        if self.esaas.version.startswith("opensearch"):  # the small builds of Elasticsearch have no script language
+            assert status(writer, "/_scripts/find", {"script": {"lang": "mustache", "source": '{"size":{{n}}}'}}, "PUT") == 200
+            assert status(writer, "/_render/template", {"id": "find", "params": {"n": 1}}) == 200
         assert status(writer, "/_cluster/settings", {"persistent": {"cluster.max_shards_per_node": 900}}, "PUT") == 403
         self.do("user set", "reader", "--role", "writer")
         assert status(reader, "/books/_doc/2", {"title": "y"}, "PUT") == 200

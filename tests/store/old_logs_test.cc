@@ -138,8 +138,14 @@ TEST(OldLogs, KeepEveryKindOfEventOfTheFirstFormat) {
                                             "cluster_deletion_deferred",
                                             "cluster_keys_replaced",
                                             "cluster_undeleted",
-                                            "content_changed", "documents_read", "indices_spared", "lifecycle_changed", "index_drop_intended",
- "kept_began",
+                                            "content_changed",
+                                            "documents_read",
+                                            "drill_changed",
+                                            "keystore_changed",
+                                            "indices_spared",
+                                            "lifecycle_changed",
+                                            "index_drop_intended",
+                                            "kept_began",
                                             "kept_ended",
                                             "kept_purged",
                                             "kept_volume_assigned",
@@ -243,7 +249,8 @@ TEST(OldLogs, KeepTheEventsOfASecondChance) {
 
 TEST(OldLogs, KeepTheEventsOfTheLogPlatform) {
   const std::set<std::string> kinds = kinds_below("format-1-logs/");
-  for (const char* kind : {"content_changed", "documents_read", "indices_spared", "lifecycle_changed"})
+  for (const char* kind : {"content_changed", "documents_read", "indices_spared", "lifecycle_changed",
+                           "keystore_changed", "drill_changed"})
     EXPECT_TRUE(kinds.contains(kind)) << kind;
 }
 

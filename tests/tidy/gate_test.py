@@ -48,7 +48,7 @@ EFFECTS = [
         "reconcilers/runtime/monitor/alertmanager.cc": (1, "a silence"),
         "core/gate/gate.cc": (1, "the gate recognises it"),
         COPY + "copier.cc": (1, "an alias of the follower"),
-        COPY + "definitions.cc": (1, "aliases of the follower"),
+        COPY + "definitions.cc": (2, "aliases of the follower; the copier's own template"),
         COPY + "documents.cc": (1, "a scroll"),
         COPY + "lost_writes.cc": (2, "the copier's own index of digests, of both clusters, after the rescue"),
         COPY + "markers.cc": (1, "the copier's own template"),
@@ -56,6 +56,7 @@ EFFECTS = [
         COPY + "templates.cc": (1, "a copied template, pipeline or script that the source has deleted"),
         COPY + "users.cc": (1, "a user or role of the follower that the source lacks"),
         "reconcilers/engines/rest/content.cc": (1, "a template or pipeline that is no longer declared"),
+        "reconcilers/engines/rest/parcels.cc": (1, "the templates that carried files to the nodes"),
         "reconcilers/engines/rest/requests.cc": (1, "voting exclusions"),
         "reconcilers/engines/rest/security.cc": (1, "a user"),
         "reconcilers/following/following.cc": (1, "an ElasticsearchRequestIntended"),
@@ -84,7 +85,8 @@ EFFECTS = [
     }),
     Effect("makes a cluster's keys where there are none", r"\bfind_or_make\(", {
         HOST + "cluster_keys.h": (1, "the declaration"),
-        HOST + "cluster_keys.cc": (3, "the definition; a launch, after ClusterKeysReplaced if keys were lost; a proxy with may_make_keys"),
+        HOST + "cluster_keys.cc": (4, "the definition; twice for one launch, after ClusterKeysReplaced if keys were lost; a proxy with "
+                                      "may_make_keys"),
     }),
     Effect("gives a launch a certificate, and so may make keys", r"(\.|->)add_credentials\(", {
         HOST + "controller_host.cc": (1, "the port"),

@@ -3,12 +3,14 @@
 #include <boost/json/array.hpp>
 
 #include <algorithm>
+#include <filesystem>
 #include <iostream>
 #include <map>
 #include <memory>
 #include <optional>
 
 #include "api/cli/commands.h"
+#include "api/cli/data_file.h"
 #include "api/cli/unit_text.h"
 #include "core/base/json_reading.h"
 
@@ -19,6 +21,7 @@ namespace json = boost::json;
 
 struct ContentsOptions {
   std::string cluster, indices, repository, confirm, file;
+  std::vector<std::string> keys;
   std::map<std::string, std::optional<std::uint32_t>> amounts;  // by member of a rule
   ChangeOptions change;
 };
@@ -92,10 +95,10 @@ void add_rule_options(CLI::App& command, ContentsOptions& options) {
   };
   amount("--rollover-after", "rollover_after_s", "Roll over when the index is this old, such as 1d");
   amount("--rollover-size", "rollover_mib", "Roll over when its primary shards are this large, such as 50GiB");
-  amount("--warm-after", "warm_after_s", "Move an index to the warm tier this long after its last write");
+  amount("--warm-after", "warm_after_s", "Move an index to the warm tier this long after its rollover or date");
   amount("--cold-after", "cold_after_s", "The same for the cold tier");
-  amount("--merge-after", "merge_after_s", "Force merge an index this long after its last write");
-  amount("--delete-after", "delete_after_s", "Delete an index this long after its last write, such as 30d");
+  amount("--merge-after", "merge_after_s", "Force merge an index this long after its rollover or date");
+  amount("--delete-after", "delete_after_s", "Delete an index this long after its rollover or date, such as 30d");
   amount("--total-size", "total_mib", "Delete the oldest indices while the primary shards of all are larger");
   command.add_option("--snapshot-to", options.repository, "Take a snapshot to this repository before each deletion");
 }
@@ -133,6 +136,11 @@ int apply_content(const Session& session, ContentsOptions& options) {
       for (const char* member : {"status", "drift"}) {
         if (item.is_object()) item.get_object().erase(member);
       }
+      const std::filesystem::path from(text_at(item, {"body", "from"}));
+      if (from.empty() || string_at(item, {"kind"}) != "file") continue;
+      const auto text = read_text_file(std::filesystem::path(options.file).parent_path() / from, "from");
+      if (!text) return print_error(text.error());
+      item.get_object()["body"] = json::object{{"text", *text}};
     }
   }
   return run_change(session, options.change, "PUT", target, *body);
@@ -150,7 +158,8 @@ int show_content(const Session& session, const std::string& cluster) {
 }
 
 void add_content(CLI::App& cluster, Session& session, Action& action) {
-  auto* content = cluster.add_subcommand("content", "Declare templates, pipelines and aliases, and see their drift");
+  auto* content =
+      cluster.add_subcommand("content", "Declare templates, pipelines, aliases and files, and see their drift");
   content->require_subcommand(1);
   add(*content, action, std::make_shared<ContentsOptions>(), "show",
       "List what is declared, and how the engine differs",
@@ -164,11 +173,61 @@ void add_content(CLI::App& cluster, Session& session, Action& action) {
   add_change_options(*add(*content, action, repaired, "repair", "Put back what has drifted", apply), repaired->change);
 }
 
+/// Each word is KEY=FILE. A value never stands on the command line, where other users could read it.
+int set_keys(const Session& session, const ContentsOptions& options) {
+  json::object values;
+  for (const std::string& word : options.keys) {
+    const std::size_t equals = word.find('=');
+    if (equals == std::string::npos)
+      return print_error({ErrorCode::kInvalidArgument, word + " is not KEY=FILE", "keys", "type"});
+    const auto text = read_text_file(word.substr(equals + 1), "keys");
+    if (!text)
+      return print_error(
+          {ErrorCode::kInvalidArgument, "cannot read the file of " + word.substr(0, equals), "keys", "readable"});
+    values[word.substr(0, equals)] = text->substr(0, text->find_last_not_of("\r\n") + 1);
+  }
+  return run_change(session, options.change, "PATCH", cluster_path(options.cluster, "/keystore"), {{"values", values}});
+}
+
+int remove_keys(const Session& session, const ContentsOptions& options) {
+  json::object values;
+  for (const std::string& key : options.keys) values[key] = nullptr;
+  return run_change(session, options.change, "PATCH", cluster_path(options.cluster, "/keystore"), {{"values", values}});
+}
+
+int list_keys(const Session& session, const std::string& name) {
+  const auto cluster = session.get(cluster_path(name));
+  if (!cluster) return print_error(cluster.error());
+  json::array items;
+  for (const json::value& key : array_at(*cluster, {"spec", "keystore", "keys"}))
+    items.push_back(json::object{{"key", key}});
+  return session.print_items(items, {{"KEY", "key"}});
+}
+
+void add_keystore(CLI::App& cluster, Session& session, Action& action) {
+  auto* keystore =
+      cluster.add_subcommand("keystore", "Give the nodes secure settings, such as the credentials of a bucket");
+  keystore->require_subcommand(1);
+  add(*keystore, action, std::make_shared<ContentsOptions>(), "list", "List the keys",
+      [&session](ContentsOptions& options) { return list_keys(session, options.cluster); });
+  for (const bool sets : {true, false}) {
+    auto options = std::make_shared<ContentsOptions>();
+    auto* command =
+        add(*keystore, action, options, sets ? "set" : "remove",
+            sets ? "Set values; only a new key restarts the nodes" : "Remove keys, and restart the nodes",
+            [&session, sets](ContentsOptions& given) { return (sets ? set_keys : remove_keys)(session, given); });
+    command->add_option("keys", options->keys, sets ? "KEY=FILE, where the file has the value" : "Their names")
+        ->required();
+    add_change_options(*command, options->change);
+  }
+}
+
 }  // namespace
 
 void add_contents_commands(CLI::App& cluster, Session& session, Action& action) {
   add_lifecycle(cluster, session, action);
   add_content(cluster, session, action);
+  add_keystore(cluster, session, action);
 }
 
 }  // namespace esaas::api::cli

@@ -20,14 +20,14 @@ namespace {
 namespace json = boost::json;
 
 struct PolicyOptions {
-  std::optional<std::uint32_t> replicas_min, shards_per_node_max;
+  std::optional<std::uint32_t> replicas_min, shards_per_node_max, drill_every_s;
   std::string repository, file;
   std::uint32_t every_s = 86'400, keep = 7;
   bool correct = false, none = false;
 };
 
 struct ElasticsearchOptions {
-  std::string cluster, confirm, repository, snapshot, location, file, into, features;
+  std::string cluster, confirm, repository, snapshot, location, file, into, features, type, client;
   std::vector<std::string> persistent, transient, indices;
   std::uint32_t replicas = 1;
   bool read_only = false, global_state = false;
@@ -210,16 +210,21 @@ void add_snapshots(CLI::App& cluster, Session& session, Action& action) {
   add_snapshot_lists(*snapshot, session, action);
   add_snapshot_show(*snapshot, session, action);
   auto registered = std::make_shared<ElasticsearchOptions>();
-  auto* reg = add(*snapshot, registered, "register", "Register a repository on a file system that all nodes share");
+  auto* reg = add(*snapshot, registered, "register",
+                  "Register a repository on a file system that all nodes share, or in a bucket");
   reg->add_option("repository", registered->repository, "Its name")->required();
-  reg->add_option(
-      "location", registered->location,
-      "An absolute path on the agents, to share it with other clusters; else a folder of the cluster's own");
+  reg->add_option("location", registered->location,
+                  "An absolute path on the agents, to share it with other clusters; else a folder of the cluster's "
+                  "own. With --type: BUCKET/PATH");
+  reg->add_option("--type", registered->type, "s3, gcs or azure; default: a shared file system");
+  reg->add_option("--client", registered->client, "Whose credentials in the keystore are used; default: default");
   reg->add_flag("--read-only", registered->read_only, "Read-only; always the case while another cluster writes to it");
   reg->callback([registered, &session, &action] {
     action = [registered, &session] {
       json::object body{{"repository", registered->repository}};
       if (!registered->location.empty()) body["location"] = registered->location;
+      if (!registered->type.empty()) body["type"] = registered->type;
+      if (!registered->client.empty()) body["client"] = registered->client;
       if (registered->read_only) body["read_only"] = true;
       return run_change(session, registered->change, "POST", cluster_path(registered->cluster, "/repositories"), body);
     };
@@ -262,6 +267,11 @@ void add_policy_options(CLI::App& command, PolicyOptions& policies) {
   command.add_option("--keep", policies.keep, "Number of successful snapshots to keep")
       ->needs(repository)
       ->capture_default_str();
+  command
+      .add_option("--drill-every", policies.drill_every_s,
+                  "Restore the newest into a temporary cluster this often, such as 7d")
+      ->needs(repository)
+      ->transform(in_unit(Unit::kSeconds));
   command.add_flag("--correct", policies.correct, "Correct violations; default: only report them");
   command.add_flag("--none", policies.none, "Remove all policies");
 }
@@ -283,6 +293,7 @@ Result<std::optional<json::object>> policies_of(const PolicyOptions& options, Ch
   if (!options.repository.empty()) {
     policies["snapshots"] =
         json::object{{"repository", options.repository}, {"every_s", options.every_s}, {"keep", options.keep}};
+    if (options.drill_every_s) policies["snapshots"].get_object()["drill_every_s"] = *options.drill_every_s;
   }
   if (policies.empty() != options.none) return std::optional<json::object>();
   if (options.correct) policies["correct"] = true;

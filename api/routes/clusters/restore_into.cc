@@ -12,6 +12,7 @@
 #include "api/routes/handlers.h"
 #include "api/routes/submit.h"
 #include "core/base/proto_json.h"
+#include "core/commands/drills.h"
 #include "core/state/fleet_state.h"
 
 namespace esaas::api {
@@ -25,38 +26,15 @@ struct Requests {
   model::Request restore;
 };
 
-/// Only the nodes: proxies, companions and policies would serve, consume and write as the original does.
-void describe_twin(const state::Cluster& original, model::CreateCluster& create) {
-  create.set_tenant(original.tenant());
-  model::ClusterSpec& spec = *create.mutable_spec();
-  spec.set_version(original.spec().version());
-  spec.set_security(original.spec().security());
-  *spec.mutable_plugins() = original.spec().plugins();
-  for (const model::NodeGroup& group : original.spec().node_groups()) {
-    if (group.count() > 0 && !state::is_companion(group)) *spec.add_node_groups() = group;
-  }
-}
-
 Result<Requests> read_requests(const Call& call, const state::Cluster& original, json::object body) {
   const std::string& name = call.parameters[1];
-  const auto repository = std::ranges::find(original.repositories(), name, &model::Repository::name);
-  if (repository == original.repositories().end())
-    return fail(ErrorCode::kNotFound, "the cluster has no repository " + name, "repository", "known_repository");
-  if (repository->type() != "fs") {
-    return fail(ErrorCode::kInvalidArgument,
-                "repository: only one on a shared file system can be registered in the new cluster", "repository",
-                "repository_type");
-  }
   Requests requests;
+  ESAAS_TRY(*requests.register_repository.mutable_register_repository(), command::registration_in_twin(original, name));
   json::object named;
   if (const json::value* given = body.if_contains("name")) named["name"] = *given;
   body.erase("name");
   ESAAS_CHECK(from_json(named, *requests.create.mutable_create()));
-  describe_twin(original, *requests.create.mutable_create());
-  model::RegisterRepository& registration = *requests.register_repository.mutable_register_repository();
-  registration.set_repository(name);
-  registration.set_location(repository->location());
-  registration.set_read_only(true);
+  command::describe_twin(original, *requests.create.mutable_create());
   model::RestoreSnapshot& restore = *requests.restore.mutable_restore_snapshot();
   json::object which;
   if (const json::value* given = body.if_contains("indices")) which["indices"] = *given;

@@ -488,7 +488,7 @@
       '200': {$ref: '#/components/responses/repositories'}
   post:
     operationId: register_repository
-    summary: Register a snapshot repository on a shared file system
+    summary: Register a snapshot repository on a shared file system or in a bucket
     x-roles: OA
     x-change: register_repository
     parameters: [dry_run, rehearse, IdempotencyKey, IfMatch, Reason]

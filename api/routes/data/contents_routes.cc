@@ -9,6 +9,7 @@
 #include "api/routes/query.h"
 #include "api/routes/submit.h"
 #include "core/base/proto_json.h"
+#include "core/state/node_files.h"
 #include "reconcilers/preview/contents_outlook.h"
 
 namespace esaas::api {
@@ -76,7 +77,8 @@ Answer get_content(Call& call) {
   }
   json::array items;
   for (const model::ContentItem& item : declared) {
-    const std::optional<std::string> drift = seen ? reconcile::content_drift(item, *seen) : std::nullopt;
+    std::optional<std::string> drift = seen ? reconcile::content_drift(item, *seen) : std::nullopt;
+    if (model::is_file(item)) drift = state::outcome_of_reload(*cluster);
     json::object one = esaas::to_json(item);
     one["body"] = model::body_of(item);
     one["status"] = !drift ? "unknown" : drift->empty() ? "applied" : "drifted";

@@ -42,6 +42,17 @@
     responses:
       '200': {$ref: '#/components/responses/preview'}
       '202': {$ref: '#/components/responses/accepted'}
+/v1/clusters/{cluster}/keystore:
+  parameters: [Cluster]
+  patch:
+    operationId: change_keystore
+    summary: Set or remove secure settings of the nodes; the cluster's spec lists their keys
+    x-roles: OA
+    parameters: [dry_run, rehearse, IdempotencyKey, IfMatch, Reason]
+    requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/keystore_change'}, example: {values: {s3.client.default.access_key: EXAMPLE}}}}}
+    responses:
+      '200': {$ref: '#/components/responses/preview'}
+      '202': {$ref: '#/components/responses/accepted'}
 /v1/clusters/{cluster}/search:
   parameters: [Cluster]
   post:

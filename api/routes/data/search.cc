@@ -109,6 +109,9 @@ std::unexpected<Error> refusal_of(unsigned status, const json::value& answer) {
   const json::value& first = item_at(json_at(answer, {"error", "root_cause"}), 0);
   const std::string why = abridged(text_at(first.is_null() ? json_at(answer, {"error"}) : first, {"reason"}), 500);
   if (status == 404) return fail(ErrorCode::kNotFound, "indices: " + why, "indices", "known_index");
+  if (status == 400 && lower_case(why).contains("fielddata"))
+    return command::refuse("time_field", "is text in some index: name a field that is a date, or none",
+                           "time_field_is_date");
   if (status == 400) return fail(ErrorCode::kInvalidArgument, "query: " + why, "query", "engine_takes_query");
   return fail(ErrorCode::kUnavailable, fmt::format("the engine answered {}: {}", status, why));
 }

@@ -188,10 +188,12 @@ std::string servers_part(bool secure) {
       "    option httpchk GET /api/status\n"
       "    http-check expect status 200\n"
       "    http-request replace-path ^{path}/?(.*)$ /\\1\n"
-      "    default-server check inter 2s fall 3 rise 1\n"
+      "    default-server check inter 2s fall 3 rise 1{kibana_tls}\n"
       "    server-template kibana {kibana_slots} 127.0.0.1:1 disabled\n",
       fmt::arg("elasticsearch", kElasticsearch), fmt::arg("es_slots", kElasticsearchSlots), fmt::arg("kibana", kKibana),
       fmt::arg("path", kKibanaPath), fmt::arg("kibana_slots", kKibanaSlots), fmt::arg("check", check_part(secure)),
+      fmt::arg("kibana_tls",
+               secure ? fmt::format(" ssl crt ./unsent.pem verify required ca-file {}", kAuthorityFile) : ""),
       fmt::arg("limits", limits_part()), fmt::arg("recording", recording_part() + sampling_part()),
       fmt::arg("tls", secure ? fmt::format(" ssl ssl-min-ver TLSv1.3 crt ./unsent.pem verify required ca-file {}",
                                            kAuthorityFile)

@@ -32,13 +32,13 @@ struct LaunchInput {
 };
 
 /// Names that the configuration and the commands to it share.
-inline constexpr std::string_view kElasticsearch = "elasticsearch";    ///< a backend
-inline constexpr std::string_view kKibana = "kibana";                  ///< a backend
-inline constexpr std::string_view kUsersFile = "./users.map";          ///< digests of who may come in (runtime.h)
-inline constexpr std::string_view kNetworksFile = "./networks.acl";    ///< where from
-inline constexpr std::string_view kDoorsFile = "./doors.map";          ///< "users" and "networks": "all" or "listed"
-inline constexpr std::string_view kClusterDoor = "cluster";            ///< there too: whose nodes the servers are
-inline constexpr std::string_view kQueriesFile = "./queries.map";      ///< recent searches, in memory only
+inline constexpr std::string_view kElasticsearch = "elasticsearch";  ///< a backend
+inline constexpr std::string_view kKibana = "kibana";                ///< a backend
+inline constexpr std::string_view kUsersFile = "./users.map";        ///< digests of who may come in (runtime.h)
+inline constexpr std::string_view kNetworksFile = "./networks.acl";  ///< where from
+inline constexpr std::string_view kDoorsFile = "./doors.map";        ///< "users" and "networks": "all" or "listed"
+inline constexpr std::string_view kClusterDoor = "cluster";          ///< there too: whose nodes the servers are
+inline constexpr std::string_view kQueriesFile = "./queries.map";    ///< recent searches, in memory only
 inline constexpr std::string_view kRecentFile = "./recent.map";  ///< a sample of all searches, with who and how long
 inline constexpr std::string_view kSlowFile = "./slow.map";      ///< the same of those that took kSlowMs or more
 inline constexpr std::uint32_t kSlowMs = 1000;

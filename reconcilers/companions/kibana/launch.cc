@@ -8,6 +8,7 @@
 #include "core/model/capabilities.h"
 #include "core/model/upgrade_path.h"
 #include "reconcilers/companions/launch.h"
+#include "reconcilers/companions/values.h"
 #include "reconcilers/engines/launch/shell_text.h"
 
 namespace esaas::kibana {
@@ -24,7 +25,31 @@ server.basePath: "{{base_path}}"
 {{/rewrites}}{{^hosts}}elasticsearch.url: "{{url}}"{{/hosts}}{{#hosts}}{{engine}}.hosts: ["{{url}}"]{{/hosts}}
 path.data: "data"
 {{#quiet}}logging.quiet: true{{/quiet}}{{^quiet}}logging.root.level: warn{{/quiet}}
-)";
+{{#user}}server.ssl.enabled: true
+server.ssl.certificate: "{{server_pem_file}}"
+server.ssl.key: "{{server_pem_file}}"
+{{engine}}.ssl.certificateAuthorities: ["{{ca_file}}"]
+{{engine}}.username: "{{user}}"
+{{engine}}.password: "{{password}}"
+{{/user}}{{#x_pack}}status.allowAnonymous: true
+xpack.security.encryptionKey: "{{password}}"
+{{/x_pack}}{{#plugin}}opensearch_security.auth.unauthenticated_routes: ["/api/status"]
+opensearch_security.multitenancy.enabled: false
+opensearch_security.cookie.secure: true
+opensearch_security.cookie.password: "{{password}}"
+{{/plugin}})";
+
+void add_security(const std::string& user, bool is_plugin, companion::Values& values) {
+  const bool is_secured = !user.empty();
+  values["user"] = companion::Value::text(user);
+  values["x_pack"] = companion::Value::flag(is_secured && !is_plugin);
+  values["plugin"] = companion::Value::flag(is_secured && is_plugin);
+  values["password"] = companion::secret_if(is_secured, companion::kPasswordVariable);
+  values["ca"] = companion::secret_if(is_secured, companion::kCaVariable);
+  values["ca_file"] = companion::Value::text(is_secured ? "ca.crt" : "");
+  values["server_pem"] = companion::secret_if(is_secured, companion::kServerPemVariable);
+  values["server_pem_file"] = companion::Value::text(is_secured ? "server.pem" : "");
+}
 
 }  // namespace
 
@@ -74,11 +99,12 @@ Result<model::LaunchSpec> render_launch(const LaunchInput& input, const Catalogu
   values["host"] = companion::Value::text(model::address_of(input.place));
   values["port"] = companion::Value::text(std::to_string(input.place.http_port()));
   values["base_path"] = companion::Value::text(input.base_path);
-  values["url"] = companion::Value::text("http://" + input.elasticsearch_address);
+  values["url"] = companion::Value::text((input.user.empty() ? "http://" : "https://") + input.elasticsearch_address);
   values["engine"] = companion::Value::text(engine);
   values["hosts"] = companion::Value::flag(can::kKibanaHosts.contains(version));
   values["rewrites"] = companion::Value::flag(can::kKibanaRewritesBasePath.contains(version));
   values["quiet"] = companion::Value::flag(can::kKibanaQuietLogging.contains(version));
+  add_security(input.user, engine == "opensearch", values);
   return companion::render_launch(kind, values);
 }
 

@@ -17,6 +17,7 @@ struct LaunchInput {
   std::string base_path = {};              ///< under which the proxies show it
   model::Resources resources = {};
   model::Place place = {};
+  std::string user = {};  ///< its own in a secured cluster; then it serves and connects with TLS
 };
 
 /// The artifact that the version means; null when there is none.

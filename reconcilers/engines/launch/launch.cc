@@ -9,6 +9,7 @@
 #include "core/model/capabilities.h"
 #include "reconcilers/engines/launch/java.h"
 #include "reconcilers/engines/launch/launch_dialect.h"
+#include "reconcilers/engines/launch/node_files.h"
 #include "reconcilers/engines/launch/secured.h"
 #include "reconcilers/engines/launch/shell_text.h"
 
@@ -240,6 +241,7 @@ Result<model::LaunchSpec> LaunchDialect::render(const LaunchInput& input, const 
   }
   if (input.is_rehearsal && !plugins.empty()) command += "[ -z \"$failed\" ] && ";
   command += security(input);
+  command += node_files_command(input);
   command += before_start();
   command += "exec \"$home\"/bin/" + product;
   NodeSettings own = settings(input, artifact);

@@ -12,6 +12,7 @@
 // itself and signals reach it.
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -50,6 +51,10 @@ struct LaunchInput {
   std::uint32_t nodes_with_shards = 0;  ///< data nodes that have been members, and still have their volumes
   /// Then the agent, which can read and reach more than the task, fetches nothing that a tenant names.
   bool is_confined = false;
+  /// It gets the declared files as of this event, and fetches later ones (node_files.h).
+  std::optional<std::uint64_t> files_seq = {};
+  std::uint64_t created_seq = 0;  ///< of its cluster
+  bool has_keystore = false;
 };
 
 /// The node attribute by which a node says which plugin could not be installed, and why, in the tool's own words.

@@ -30,18 +30,21 @@ constexpr std::array kSecurityFiles{
         http_authenticator: {type: basic, challenge: true}
         authentication_backend: {type: intern})"},
     SecurityFile{"roles", "roles", R"(esaas_reader:
+  tenant_permissions: [{tenant_patterns: [global_tenant], allowed_actions: [kibana_all_read]}]
   cluster_permissions: [cluster_composite_ops_ro, cluster_monitor, "indices:data/read/scroll*",
                         "indices:data/read/search/template*", "indices:data/read/msearch/template"]
   index_permissions:
   - index_patterns: ["*"]
     allowed_actions: [read, indices_monitor, "indices:admin/get", "indices:admin/mappings/get", "indices:admin/aliases/get"]
 esaas_writer:
+  tenant_permissions: [{tenant_patterns: [global_tenant], allowed_actions: [kibana_all_write]}]
   cluster_permissions: [cluster_composite_ops, cluster_monitor, "indices:data/read/scroll*",
                         "indices:data/read/search/template*", "indices:data/read/msearch/template",
                         "cluster:admin/script/*", "cluster:admin/scripts/painless/execute",
                         cluster_manage_index_templates, cluster_manage_pipelines]
   index_permissions: [{index_patterns: ["*"], allowed_actions: [indices_all]}]
 esaas_admin:
+  tenant_permissions: [{tenant_patterns: [global_tenant], allowed_actions: [kibana_all_write]}]
   cluster_permissions: ["*"]
   index_permissions: [{index_patterns: ["*"], allowed_actions: ["*"]}])"},
     SecurityFile{"roles_mapping", "rolesmapping"},

@@ -13,12 +13,15 @@ namespace {
 constexpr std::string_view kRolesFile = R"(esaas_reader:
   cluster: [monitor]
   indices: [{names: ["*"], privileges: [read, view_index_metadata, monitor]}]
+  applications: [{application: "kibana-.kibana", privileges: [read], resources: ["*"]}]
 esaas_writer:
   cluster: [monitor, manage_index_templates, manage_pipeline, manage_ilm, "cluster:admin/script/*"]
   indices: [{names: ["*"], privileges: [all]}]
+  applications: [{application: "kibana-.kibana", privileges: [all], resources: ["*"]}]
 esaas_admin:
   cluster: [all]
-  indices: [{names: ["*"], privileges: [all], allow_restricted_indices: true}])";
+  indices: [{names: ["*"], privileges: [all], allow_restricted_indices: true}]
+  applications: [{application: "*", privileges: ["*"], resources: ["*"]}])";
 
 }  // namespace
 

@@ -11,6 +11,9 @@ inline constexpr char kKeyVariable[] = "ESAAS_KEY";
 inline constexpr char kCertificateVariable[] = "ESAAS_CERTIFICATE";
 inline constexpr char kAuthorityVariable[] = "ESAAS_AUTHORITY";
 inline constexpr char kControllerHashVariable[] = "ESAAS_CONTROLLER_HASH";
+/// The same for node_files.h, also without security.
+inline constexpr char kKeystoreVariable[] = "ESAAS_KEYSTORE";
+inline constexpr char kFilesPasswordVariable[] = "ESAAS_FILES_PASSWORD";
 
 /// The controller's user name, and the common name of its certificate.
 inline constexpr char kControllerName[] = "esaas";

@@ -4,6 +4,7 @@
 #include <boost/json/serialize.hpp>
 
 #include <algorithm>
+#include <charconv>
 #include <map>
 
 #include "core/base/text.h"
@@ -33,9 +34,11 @@ Found alias_in(const json::object& answer, const std::string& name) {
     if (properties == nullptr) continue;
     if (indices.empty()) body = *properties;
     found.is_uniform &= body == *properties;
+    found.takes_writes |= is_true(*properties, {"is_write_index"});
     indices.emplace_back(index);
   }
   if (indices.empty()) return found;
+  found.takes_writes |= indices.size() == 1 && !body.contains("is_write_index");
   body["indices"] = std::move(indices);
   found.body = json::serialize(body);
   return found;
@@ -61,6 +64,8 @@ void add_leaves(const json::value& value, const std::string& path, Leaves& leave
   } else if (const json::array* items = value.if_array()) {
     for (std::size_t i = 0; i < items->size(); ++i)
       add_leaves((*items)[i], items->size() == 1 ? path : fmt::format("{}[{}]", path, i), leaves);
+  } else if (path == "template" && value.is_string()) {
+    leaves["index_patterns"] = text_at(value);  // its name from 6.0 on
   } else if (path == "routing" || (path.ends_with(".routing") && path.contains("aliases."))) {
     const std::string above = path.substr(0, path.size() - std::string_view("routing").size());
     leaves[above + "index_routing"] = leaves[above + "search_routing"] = text_at(value);
@@ -110,6 +115,18 @@ json::object properties_of(const json::value& alias) {
   return properties;
 }
 
+/// After the newest that is left, so that the numbers still tell the ages.
+std::string next_of_series(const std::string& alias, const reconcile::Observation& seen) {
+  std::uint32_t last = 0;
+  for (const reconcile::IndexInfo& index : seen.indices) {
+    if (!index.name.starts_with(alias + "-0")) continue;
+    std::uint32_t number = 0;
+    const char* end = index.name.data() + index.name.size();
+    if (std::from_chars(&index.name[alias.size() + 1], end, number).ptr == end) last = std::max(last, number);
+  }
+  return fmt::format("{}-{:06}", alias, last + 1);
+}
+
 /// All in one request, which the engine applies as a whole.
 SettingRequest alias_request(const std::string& name, const json::value& wanted, const Found& found) {
   const json::array& patterns = array_at(wanted, {"indices"});
@@ -137,6 +154,7 @@ std::string path_of(const model::ContentItem& item) {
 }
 
 Found find_definition(const reconcile::Observation& seen, const model::ContentItem& item) {
+  if (model::is_file(item)) return {.is_known = true, .body = item.body()};
   const auto answer = seen.definitions.find(path_of(item));
   if (answer == seen.definitions.end()) return {};
   const auto parsed = parse_object(answer->second.empty() ? "{}" : answer->second);
@@ -156,7 +174,7 @@ bool rolls_over(const model::ContentItem& item) {
 
 std::string drift_of(const model::ContentItem& item, const Found& found, const reconcile::Observation& seen) {
   if (!found.body) return "is missing";
-  if (rolls_over(item)) return {};
+  if (rolls_over(item)) return found.takes_writes ? "" : "has no index that takes its writes";
   json::value declared = model::body_of(item);
   json::value there = parse_object(*found.body).value_or(nullptr);
   if (is_alias(item)) {
@@ -171,13 +189,13 @@ std::string drift_of(const model::ContentItem& item, const Found& found, const r
 }
 
 std::optional<SettingRequest> put_request(const model::ContentItem& item, const Found& found,
-                                          std::string_view version) {
+                                          const reconcile::Observation& seen, std::string_view version) {
   if (!is_alias(item)) return SettingRequest{"PUT", path_of(item), item.body()};
   if (!rolls_over(item)) return alias_request(item.name(), model::body_of(item), found);
-  if (found.body) return std::nullopt;
+  if (found.takes_writes || (found.body && !can::kWriteAliases.contains(version))) return std::nullopt;
   json::object properties;
   if (can::kWriteAliases.contains(version)) properties["is_write_index"] = true;
-  return SettingRequest{"PUT", "/" + percent_encode(item.name()) + "-000001",
+  return SettingRequest{"PUT", "/" + percent_encode(next_of_series(item.name(), seen)),
                         json::serialize(json::object{{"aliases", json::object{{item.name(), properties}}}})};
 }
 

@@ -19,7 +19,8 @@ std::string path_of(const model::ContentItem& item);
 struct Found {
   bool is_known = false;  ///< the engine has answered
   std::optional<std::string> body = {};
-  bool is_uniform = true;  ///< false: an alias whose indices have different properties, which no body can say
+  bool is_uniform = true;     ///< false: an alias whose indices have different properties, which no body can say
+  bool takes_writes = false;  ///< an alias with a write index, or with only one
 };
 Found find_definition(const reconcile::Observation& seen, const model::ContentItem& item);
 
@@ -29,7 +30,8 @@ std::string drift_of(const model::ContentItem& item, const Found& found, const r
 
 bool rolls_over(const model::ContentItem& item);
 /// Nothing: there is nothing to do.
-std::optional<SettingRequest> put_request(const model::ContentItem& item, const Found& found, std::string_view version);
+std::optional<SettingRequest> put_request(const model::ContentItem& item, const Found& found,
+                                          const reconcile::Observation& seen, std::string_view version);
 std::optional<SettingRequest> removal_request(const model::ContentItem& item, const Found& found);
 
 }  // namespace esaas::es

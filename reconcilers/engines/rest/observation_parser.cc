@@ -328,6 +328,8 @@ Result<std::vector<model::Repository>> parse_repositories(const json::object& me
     const json::object* settings = json_at(value.get_object(), {"settings"}).if_object();
     if (settings == nullptr) continue;
     repository.set_location(location_of(*settings));
+    if (const auto client = string_at(*settings, {"client"}); !client.empty())
+      repository.set_client(std::string(client));
     repository.set_read_only(repository.type() == "url" || string_at(*settings, {"readonly"}) == "true");
   }
   std::size_t bytes = 0;

@@ -9,7 +9,9 @@
 #include "core/base/json_reading.h"
 #include "core/state/companions.h"
 #include "core/state/contents.h"
+#include "core/state/node_files.h"
 #include "reconcilers/engines/rest/observation_parser.h"
+#include "reconcilers/engines/rest/parcels.h"
 #include "reconcilers/engines/rest/security.h"
 
 namespace esaas::es {
@@ -31,7 +33,10 @@ std::optional<json::object> object_of(std::string_view body) {
 
 bool is_error_of_a_refusal(std::string_view body) {
   const auto answer = object_of(body);
-  return answer && std::ranges::count(kRefusalsOf500, string_at(*answer, {"error", "type"})) > 0;
+  if (!answer) return false;
+  const std::string_view reason = string_at(*answer, {"error", "reason"});
+  return std::ranges::count(kRefusalsOf500, string_at(*answer, {"error", "type"})) > 0 ||
+         reason.contains("more than one write index") || reason.contains("don't have primary shards");
 }
 
 /// They go into the log and stay in the state for as long as somebody needs them.
@@ -115,8 +120,10 @@ std::string failed_copies(const json::object& answer) {
 }  // namespace
 
 std::optional<Verdict> judge(const RequestAnswer& answer, const state::ElasticsearchRequest& request) {
-  const bool removes = request.purpose() == kRemoveUser || request.purpose() == state::kRevokeCompanion ||
-                       request.purpose() == state::kLifecycleDelete || request.purpose() == state::kRemoveContent;
+  if (request.purpose() == state::kReloadNodeFiles) return judge_reload(answer);
+  const bool removes = request.purpose() == state::kTidyNodeFiles || request.purpose() == kRemoveUser ||
+                       request.purpose() == state::kRevokeCompanion || request.purpose() == state::kLifecycleDelete ||
+                       request.purpose() == state::kRemoveContent;
   if (answer.status == 404 && removes) return Verdict{true, {}};
   if (is_refused(answer)) return Verdict{false, shortened(words_of(answer.body))};
   if (answer.status < 200 || answer.status >= 300) return std::nullopt;

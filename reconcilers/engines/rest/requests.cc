@@ -129,10 +129,20 @@ std::string initial_shards_body(std::string_view value) {
   return boost::json::serialize(boost::json::value{{"index", {{"recovery", {{"initial_shards", value}}}}}});
 }
 
-std::string repository_body(const std::string& location, bool read_only) {
-  boost::json::object settings{{"location", location}};
+std::string repository_body(const std::string& location, bool read_only, const std::string& type,
+                            const std::string& client) {
+  boost::json::object settings;
+  if (type.empty() || type == "fs") {
+    settings["location"] = location;
+  } else {
+    const std::size_t slash = location.find('/');
+    settings[type == "azure" ? "container" : "bucket"] = location.substr(0, slash);
+    if (slash != std::string::npos) settings["base_path"] = location.substr(slash + 1);
+    if (!client.empty()) settings["client"] = client;
+  }
   if (read_only) settings["readonly"] = true;
-  return boost::json::serialize(boost::json::object{{"type", "fs"}, {"settings", std::move(settings)}});
+  return boost::json::serialize(
+      boost::json::object{{"type", type.empty() ? "fs" : type}, {"settings", std::move(settings)}});
 }
 
 std::string snapshot_body(const std::vector<std::string>& indices, bool include_global_state) {

@@ -56,8 +56,9 @@ inline constexpr std::string_view kEmptyPrimariesPath =
 /// POST (2.x): starts each shard without documents, on the first of the nodes that may take it.
 std::string empty_primaries_body(const std::vector<reconcile::ShardName>& shards, std::vector<std::string> nodes);
 
-/// PUT /_snapshot/REPOSITORY: one on a file system that all nodes share.
-std::string repository_body(const std::string& location, bool read_only = false);
+/// PUT /_snapshot/REPOSITORY: on a file system that all nodes share, or with a `type` in a bucket.
+std::string repository_body(const std::string& location, bool read_only = false, const std::string& type = {},
+                            const std::string& client = {});
 
 /// PUT /_snapshot/REPOSITORY/SNAPSHOT and POST .../_restore. No indices: all.
 std::string snapshot_body(const std::vector<std::string>& indices, bool include_global_state);

@@ -8,6 +8,7 @@
 #include "core/state/following.h"
 #include "core/state/node_facts.h"
 #include "core/state/security.h"
+#include "reconcilers/engines/launch/node_files.h"
 
 namespace esaas::loop {
 namespace {
@@ -40,6 +41,14 @@ std::vector<event::Event> with_credentials(Ports& ports, const state::Cluster* c
                                            std::vector<event::Event> intents) {
   if (cluster == nullptr) return intents;
   for (event::Event& intent : intents) {
+    if (intent.task_launch_intended().inputs().has_files_seq()) {
+      event::TaskLaunchIntended& task = *intent.mutable_task_launch_intended();
+      es::add_files(cluster->spec().content(), *task.mutable_launch());
+      ports.add_file_secrets(state::keys_of(*cluster), task.inputs(), *task.mutable_launch());
+    } else if (intent.rehearsal_intended().launch().inputs().has_keystore()) {
+      event::TaskLaunchIntended& task = *intent.mutable_rehearsal_intended()->mutable_launch();
+      ports.add_file_secrets(state::keys_of(*cluster), task.inputs(), *task.mutable_launch());
+    }
     if (intent.task_launch_intended().inputs().has_renew_at_us()) {
       ports.add_credentials(state::keys_of(*cluster), place, *intent.mutable_task_launch_intended()->mutable_launch());
     } else if (intent.task_launch_intended().inputs().has_upstream()) {

@@ -48,7 +48,7 @@ struct Question {
   /// Whether who shows a certificate with this fingerprint (haproxy_identity.h) is the proxy; asked before it is told
   /// anything. Without it nobody is.
   std::function<Result<void>(const std::string& fingerprint)> admit = {};
-  bool asks_for_queries = false;  ///< and for nothing else
+  bool asks_for_queries = false;   ///< and for nothing else
   bool asks_for_searches = false;  ///< the same
 };
 

@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "core/model/capabilities.h"
+#include "reconcilers/runtime/copy/markers.h"
 
 namespace esaas::copy {
 namespace {
@@ -13,7 +14,15 @@ Result<Json> await_primaries(const Side& side, const std::string& name) {
 }
 
 Result<Index> create_index(const Side& side, const std::string& name, const Object& body, const char* query = "") {
-  ESAAS_CHECK(ask(side, "PUT", path_of(name, query), body));
+  auto created = ask(side, "PUT", path_of(name, query), body);
+  // Elastic's own templates reserve names such as logs-app-2026.01.15 for data streams, unless another outranks them.
+  if (failed_with(created, ErrorCode::kInvalidArgument) && created.error().detail.contains("matches with template")) {
+    const std::string exception = std::string("/_index_template/") + kMarkerPrefix + "plain";
+    ESAAS_CHECK(ask(side, "PUT", exception, Object{{"index_patterns", Array(1, Json(name))}, {"priority", INT32_MAX}}));
+    created = ask(side, "PUT", path_of(name, query), body);
+    ESAAS_CHECK(ask_if_there(side, "DELETE", exception));
+  }
+  ESAAS_CHECK(created);
   ESAAS_CHECK(await_primaries(side, name));
   return read_index(side, name);
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/model/capabilities.h"
+#include "reconcilers/engines/launch/node_files.h"
 #include "reconcilers/runtime/copy/inventory.h"
 #include "reconcilers/runtime/copy/markers.h"
 
@@ -32,8 +33,8 @@ Array patterns_of(const Json& body) {
 
 bool is_built_in(std::string_view name, const Json& body) {
   const Array patterns = patterns_of(body);
-  return is_system_name(name) || name.starts_with(kMarkerPrefix) || name.starts_with("xpack_") ||
-         is_true(body, {"_meta", "managed"}) ||
+  return is_system_name(name) || name.starts_with(kMarkerPrefix) || name.starts_with(es::kNodeFilesPrefix) ||
+         name.starts_with("xpack_") || is_true(body, {"_meta", "managed"}) ||
          (!patterns.empty() &&
           std::ranges::all_of(patterns, [](const Json& one) { return is_system_name(text_at(one)); }));
 }

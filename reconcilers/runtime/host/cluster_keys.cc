@@ -10,10 +10,12 @@
 #include "core/events/event.pb.h"
 #include "core/model/address.h"
 #include "core/state/companions.h"
+#include "core/state/node_files.h"
 #include "core/state/security.h"
 #include "reconcilers/engines/rest/security.h"
 #include "reconcilers/runtime/clients/haproxy_identity.h"
 #include "reconcilers/runtime/tls/bcrypt.h"
+#include "reconcilers/runtime/tls/seal.h"
 #include "store/secrets/cluster_secret.h"
 
 namespace esaas::loop {
@@ -158,6 +160,30 @@ Result<void> ClusterKeys::add_certificate(const CompanionAddress& proxy, haproxy
   return {};
 }
 
+Result<void> ClusterKeys::add_file_secrets(const std::string& id, const model::LaunchInputs& inputs,
+                                           model::LaunchSpec& launch) {
+  const auto add = [&](const char* name, const Result<std::string>& secret) -> Result<void> {
+    ESAAS_CHECK(secret);
+    model::EnvironmentVariable& variable = *launch.add_environment();
+    variable.set_name(name);
+    variable.set_value(*secret);
+    return {};
+  };
+  if (const model::Keystore& keystore = inputs.keystore(); inputs.has_keystore())
+    ESAAS_CHECK(add(es::kKeystoreVariable,
+                    stored_secret(keystore.secret_id() + "@" + std::to_string(keystore.secret_version()))));
+  if (!inputs.secure() || !inputs.has_files_seq()) return {};
+  ESAAS_CHECK(find_or_make(id));
+  return add(es::kFilesPasswordVariable, companion_password(id, state::kFilesUser));
+}
+
+Result<std::string> ClusterKeys::server_pem(const model::Upstream& upstream) {
+  ESAAS_TRY(const Keys* keys, find_complete(upstream.keys()));
+  const std::vector<std::string> names(upstream.served_as().begin(), upstream.served_as().end());
+  ESAAS_TRY(const auto own, tls::issue(keys->authority, {"companion", tls::Use::kServer, names, lifetime_}));
+  return own.certificate + own.key;
+}
+
 Result<std::string> ClusterKeys::authority_of(const std::string& id) {
   ESAAS_TRY(const Keys* keys, find_complete(id));
   return keys->trusted;
@@ -177,11 +203,18 @@ std::function<Result<std::string>()> ClusterKeys::hash_for(const std::string& id
       return password ? tls::bcrypt(*password, kUserCost) : password;
     };
   }
+  if (const std::size_t colon = subject.find(':');
+      request.purpose() == state::kOfferNodeFiles && colon != std::string::npos) {
+    return [this, subject, colon]() -> Result<std::string> {
+      ESAAS_TRY(const std::string values, stored_secret(subject.substr(colon + 1)));
+      return tls::seal(values, values.substr(0, values.find(',')), subject.substr(0, colon));
+    };
+  }
   if (request.purpose() != es::kPutUser) return nullptr;
-  return [this, subject] { return stored_hash(subject); };
+  return [this, subject] { return stored_secret(subject); };
 }
 
-Result<std::string> ClusterKeys::stored_hash(const std::string& subject) const {
+Result<std::string> ClusterKeys::stored_secret(const std::string& subject) const {
   if (secrets_ == nullptr) return fail(ErrorCode::kUnavailable, "there is no secret store");
   const std::size_t at = subject.rfind('@');
   std::uint32_t version = 0;

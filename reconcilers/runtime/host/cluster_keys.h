@@ -32,12 +32,18 @@ class ClusterKeys {
   Result<es::Target> target_as(ClusterAddress address, const std::string& user);
   Result<void> add_credentials(const std::string& id, const model::Place& place, model::LaunchSpec& launch);
   Result<void> add_certificate(const CompanionAddress& proxy, haproxy::Orders& orders);
-  /// The password hash that `subject` names (es::secret_subject). Any thread.
-  Result<std::string> stored_hash(const std::string& subject) const;
-  /// What gives the password hash for a request that sets a user, in the cluster with the keys `id`; null for any other
-  /// request. It is slow, and may run on any thread while this lives.
+  /// The secret that `subject` names (es::secret_subject). Any thread.
+  Result<std::string> stored_secret(const std::string& subject) const;
+  /// What gives the password hash for a request that sets a user, in the cluster with the keys `id`, or the sealed
+  /// keystore for one that offers it; null for any other request. It is slow, and may run on any thread while this
+  /// lives.
   std::function<Result<std::string>()> hash_for(const std::string& id,
                                                 const event::ElasticsearchRequestIntended& request);
+
+  /// The keystore, and the password by which the node fetches later files.
+  Result<void> add_file_secrets(const std::string& id, const model::LaunchInputs& inputs, model::LaunchSpec& launch);
+  /// A certificate for `served_as`, and its key. It is no client certificate, so it cannot join the cluster.
+  Result<std::string> server_pem(const model::Upstream& upstream);
 
   Result<std::string> authority_of(const std::string& id);
   /// Derived from the controller's password, so nothing more is stored, erased or backed up.

@@ -23,6 +23,7 @@ Result<void> add_secrets(ClusterKeys& keys, const reconcile::Settings& settings,
   if (!upstream.user().empty()) {
     ESAAS_CHECK(add(companion::kPasswordVariable, keys.companion_password(upstream.keys(), upstream.user())));
   }
+  if (!upstream.served_as().empty()) ESAAS_CHECK(add(companion::kServerPemVariable, keys.server_pem(upstream)));
   const auto* consumed = model::find_kafka(settings.companions.get(), inputs.definition().companion().kafka().name());
   if (consumed == nullptr) return {};
   ESAAS_CHECK(add(companion::kKafkaCaVariable, kafka::read_authorities(*consumed)));

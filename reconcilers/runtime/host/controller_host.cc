@@ -178,6 +178,14 @@ class ControllerHost::Impl final : public Ports {
     config_.withhold_secrets(launch);
   }
 
+  void add_file_secrets(const std::string& keys, const model::LaunchInputs& inputs,
+                        model::LaunchSpec& launch) override {
+    const auto added = keys_.add_file_secrets(keys, inputs, launch);
+    if (!added) write_note(Severity::kError, "keystore_not_read", {{"keys", keys}, {"why", added.error().detail}});
+    // Otherwise add_credentials follows, and withholds them all in one file.
+    if (!inputs.secure()) config_.withhold_secrets(launch);
+  }
+
   bool has_keys(const std::string& keys) override { return keys_.has(keys); }
 
   void works_on(const std::string& cluster) override { watchdog_.works_on(cluster); }

@@ -127,7 +127,8 @@ class DeliveryRun {
     json::value mappings{{"date_detection", false},
                          {"properties", json::object{{"@timestamp", json::object{{"type", "date"}}}}}};
     if (delivery_.destination.needs_type) mappings = json::object{{kType, mappings}};
-    const json::object body{{"settings", json::object{{"number_of_shards", 1}, {"auto_expand_replicas", "0-1"}}}, {"mappings", mappings}};
+    const json::object body{{"settings", json::object{{"number_of_shards", 1}, {"auto_expand_replicas", "0-1"}}},
+                            {"mappings", mappings}};
     ESAAS_CHECK(delivery_.ask({"PUT", "/" + delivery_.destination.rejected(), json::serialize(body)}));
     return {};
   }

@@ -2,8 +2,8 @@
 
 #include <unistd.h>
 
-#include <atomic>
 #include <algorithm>
+#include <atomic>
 #include <csignal>
 #include <iostream>
 #include <map>
@@ -40,7 +40,7 @@ class Indexer {
                             .ask = [this](es::SettingRequest request) { return ask(std::move(request)); },
                             .rest = [&stop](Duration pause) { return store::rest(stop, pause); },
                             .complain = [this](const std::string& why) { complain(why); },
- .note_repeat = [this] { found_repeat_ = true; }};
+                            .note_repeat = [this] { found_repeat_ = true; }};
     while (!stop.stop_requested()) {
       ESAAS_TRY(const auto reader, kafka::GroupReader::open(settings_.subscription));
       // After a commit that failed, only a new member knows where the group stands.

@@ -17,7 +17,7 @@ using PartitionName = std::pair<std::string, std::int32_t>;
 
 /// Since this member was given the partition.
 struct Position {
-  std::size_t read = 0;  ///< or since the last repeat
+  std::size_t read = 0;           ///< or since the last repeat
   std::int64_t end_at_start = 0;  ///< no earlier owner has read this offset
   std::int64_t uncommitted = -1;  ///< the offset to commit
 };

@@ -57,12 +57,14 @@ class IndexerDelivery : public testing::Test {
   }
   void answer_items(std::initializer_list<std::string_view> items) {
     std::string all;
-    for (const std::string_view item : items) all.append(all.empty() ? "" : ",").append(R"({"create":)").append(item) += "}";
+    for (const std::string_view item : items)
+      all.append(all.empty() ? "" : ",").append(R"({"create":)").append(item) += "}";
     answer(200, R"({"items":[)" + all + "]}");
   }
   void answer_search(const std::string& hits, int successful = 2) {
     answer(200);
-    answer(200, R"({"_shards":{"total":2,"successful":)" + std::to_string(successful) + R"(},"hits":{"hits":[)" + hits + "]}}");
+    answer(200, R"({"_shards":{"total":2,"successful":)" + std::to_string(successful) + R"(},"hits":{"hits":[)" + hits +
+                    "]}}");
   }
 
   /// It is told to stop when the script has ended.
@@ -74,8 +76,8 @@ class IndexerDelivery : public testing::Test {
       script_.pop_front();
       return next;
     };
-    const Delivery delivery{{"logs"}, ask, [&](Duration) { return !script_.empty(); },
-                            [&](const std::string& why) { complaints_ += why; }};
+    const Delivery delivery{
+        {"logs"}, ask, [&](Duration) { return !script_.empty(); }, [&](const std::string& why) { complaints_ += why; }};
     return delivery.deliver(documents_);
   }
 
@@ -93,11 +95,12 @@ TEST_F(IndexerDelivery, CountsAConflictAsDelivered) {
 }
 
 TEST_F(IndexerDelivery, WaitsForEachTroubleOfTheIndexAndRejectsNothing) {
-  for (const char* item :
-       {R"({"status":429})", R"({"status":403})", R"({"status":404})",
-        R"({"status":400,"error":{"type":"index_closed_exception"}})",
-        R"({"status":400,"error":{"type":"illegal_argument_exception","reason":"no write index is defined"}})",
-        R"({"status":400,"error":{"type":"illegal_argument_exception","reason":"pipeline with id [a] does not exist"}})"}) {
+  for (
+      const char* item :
+      {R"({"status":429})", R"({"status":403})", R"({"status":404})",
+       R"({"status":400,"error":{"type":"index_closed_exception"}})",
+       R"({"status":400,"error":{"type":"illegal_argument_exception","reason":"no write index is defined"}})",
+       R"({"status":400,"error":{"type":"illegal_argument_exception","reason":"pipeline with id [a] does not exist"}})"}) {
     asked_.clear();
     answer_items({kCreated, item});
     answer_items({kCreated});

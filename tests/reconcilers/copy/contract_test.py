@@ -512,6 +512,21 @@ def restored_mapping(link: Link) -> None:
     settle(link)
 
 
+def name_of_a_data_stream(link: Link) -> None:
+    """As Elastic's built-in templates do with logs-*-*."""
+    a, b, index = link.source, link.target, "logs-app-2026.01.15"
+    if b.product != "opensearch":  # the small builds of Elasticsearch have no data streams
+        return
+    create(a, index, {})
+    put(a, "1", {"n": 1}, index)
+    b.ask("PUT", "/_index_template/streams", {"index_patterns": ["logs-*-*"], "data_stream": {}, "priority": 100})
+    settle(link)
+    assert "esaas-copy-plain" not in str(b.ask("GET", "/_index_template"))
+    b.ask("DELETE", "/_index_template/streams")
+    a.ask("DELETE", f"/{index}")
+    settle(link)
+
+
 def read_only_before_a_refresh(link: Link) -> None:
     """Old engines refuse to refresh such an index, and its searches find nothing."""
     a, b = link.source, link.target
@@ -536,7 +551,7 @@ def read_only_before_a_refresh(link: Link) -> None:
 def story(driver: str, a: Node, b: Node) -> None:
     link = Link(driver, a, b)
     for step in (first_copy, changes, direct_writes, many_replicas, faults, moved_shard, refusals, sealed_index,
-                 closed_indices, restored_mapping, switch):
+                 closed_indices, restored_mapping, name_of_a_data_stream, switch):
         step(link)
     back = Link(driver, b, a)
     way_back(back)

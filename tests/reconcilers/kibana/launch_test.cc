@@ -42,6 +42,27 @@ TEST(KibanaLaunch, ListensWhereItsPlaceIsAndAsksItsNode) {
   EXPECT_TRUE(spec->uris(0).extract());
 }
 
+std::string command_of(const std::string& version, const std::string& user = {}) {
+  Catalogue one;
+  one.artifacts[version] = {.version = version, .uri = "http://artifacts/kibana.tar.gz"};
+  LaunchInput wanted = input();
+  wanted.version = wanted.cluster_version = version;
+  wanted.user = user;
+  return render_launch(wanted, one).value().command();
+}
+
+TEST(KibanaLaunch, HasNoKeyThatItsVersionRefuses) {
+  using testing::AllOf;
+  using testing::Not;
+  EXPECT_THAT(command_of("7.17.28"), AllOf(HasSubstr("elasticsearch.hosts"), Not(HasSubstr("elasticsearch.url"))));
+  EXPECT_THAT(command_of("9.2.0"),
+              AllOf(HasSubstr("logging.root.level"), Not(HasSubstr("logging.quiet")), Not(HasSubstr("ssl"))));
+  EXPECT_THAT(command_of("8.19.0", "own"),
+              AllOf(HasSubstr("https://"), HasSubstr("status.allowAnonymous"), Not(HasSubstr("opensearch"))));
+  EXPECT_THAT(command_of("opensearch 2.19.1", "own"),
+              AllOf(HasSubstr("opensearch.username"), HasSubstr("bin/opensearch-dashboards"), Not(HasSubstr("xpack"))));
+}
+
 TEST(KibanaLaunch, TheVersionMayFollowTheClusters) {
   auto wanted = input();
   wanted.version = "";

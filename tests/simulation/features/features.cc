@@ -27,7 +27,8 @@ std::vector<std::unique_ptr<Feature>> make_features(const SimulationOptions& opt
 std::string feature_flags(const SimulationOptions& options) {
   return std::string(options.has_drains ? " --drains" : "") + (options.has_copies ? " --copies" : "") +
          (options.has_security ? " --security" : "") + (options.has_companions ? " --companions" : "") +
-         (options.has_second_chance ? " --second-chance" : "") + (options.has_isolation ? " --isolation" : "") + (options.has_lifecycle ? " --lifecycle" : "");
+         (options.has_second_chance ? " --second-chance" : "") + (options.has_isolation ? " --isolation" : "") +
+         (options.has_lifecycle ? " --lifecycle" : "");
 }
 
 }  // namespace esaas::simulation

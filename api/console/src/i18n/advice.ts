@@ -48,6 +48,8 @@ const ADVICE: Record<string, string> = {
   policy_shards_per_node_max: "Let the policy correct it, add nodes, or delete indices.",
   policy_lifecycle: "Look at the cluster's lifecycle rules, and at the repository that they name.",
   policy_content_drift: "Put the declared content back, or declare what the engine has now.",
+  policy_drill: "The snapshots may not be restorable. Correct the cause before you need them.",
+  policy_node_files: "If this takes more than a minute, read the nodes' logs, or restart them.",
   policy_snapshots: "Check that the repository is registered and writable.",
   policy_repository_has_another_writer: "Register a location of this cluster's own.",
 };

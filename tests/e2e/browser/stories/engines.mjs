@@ -170,12 +170,12 @@ export default {
     ]);
   },
 
-  async "a current engine is secured, without Kibana or proxy users"() {
+  async "a current engine is secured, without proxy users"() {
     await fillNewCluster({ Name: "vault", Version: "Elasticsearch 8.19.0" });
     await operator.apply("Create cluster");
     await open("vault", "Change", "Proxies");
     await operator.input("Number of proxies").waitFor();
-    await operator.misses(operator.find("link", "Kibana").or(operator.find("button", "Add user")));
+    await operator.misses(operator.find("button", "Add user"));
   },
 
   async "add a user, and paste the command"() {

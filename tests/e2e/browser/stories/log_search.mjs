@@ -56,6 +56,7 @@ export default {
     await person.sees("As declared");
     await person.look("templates");
     await person.follow("Audit");
-    await person.sees(/read documents/i);
+    await person.fill({ Change: "Read documents" });
+    await person.row("Read documents").first().waitFor();
   },
 };

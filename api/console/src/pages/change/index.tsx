@@ -3,18 +3,12 @@ import type { FunctionComponent } from "preact";
 import type { Cluster } from "../../api/types";
 import { t } from "../../i18n";
 import { currentTab, NotFound, Tabs, type Tab } from "../../ui/layout";
-import {
-  companionCount,
-  companionGroups,
-  isFollower,
-  isReleased,
-  isSecured,
-  type ClusterProps,
-} from "../cluster/model";
+import { companionCount, companionGroups, isFollower, isReleased, type ClusterProps } from "../cluster/model";
 import { Companions } from "./companions";
 import { Copy, Release, Switch } from "./copies";
 import { Policies, Replicas } from "./data_safety";
 import { Delete, Protection, Undelete } from "./deletion";
+import { Keystore } from "./keystore";
 import { Labels } from "./labels";
 import { Restart } from "./life_cycle";
 import { Kibana, Proxies } from "./proxies";
@@ -22,8 +16,7 @@ import { Scale } from "./scale";
 import { Settings } from "./settings";
 import { Plugins, Upgrade } from "./software";
 
-const canHaveKibana = (cluster: Cluster) =>
-  companionCount(cluster, "kibana") > 0 || (!isSecured(cluster) && !cluster.following);
+const canHaveKibana = (cluster: Cluster) => companionCount(cluster, "kibana") > 0 || !cluster.following;
 
 /** Without `fits`, a form is for every cluster that is not released. */
 const FORMS: (Tab & { Form: FunctionComponent<ClusterProps>; fits?: (cluster: Cluster) => boolean })[] = [
@@ -32,6 +25,7 @@ const FORMS: (Tab & { Form: FunctionComponent<ClusterProps>; fits?: (cluster: Cl
   { id: "upgrade", label: "Upgrade", group: "Nodes", Form: Upgrade },
   { id: "plugins", label: "Plugins", group: "Nodes", Form: Plugins },
   { id: "settings", label: "Settings", group: "Configuration", Form: Settings },
+  { id: "keystore", label: "Keystore", group: "Configuration", Form: Keystore },
   { id: "replicas", label: "Replicas", group: "Configuration", Form: Replicas },
   { id: "policies", label: "Policies", group: "Configuration", Form: Policies },
   { id: "labels", label: "Labels", group: "Configuration", Form: Labels },

@@ -1,11 +1,11 @@
-// The templates, pipelines and aliases that a cluster declares, and whether its engine still has them.
+// The templates, pipelines, aliases and files that a cluster declares, and whether its engine still has them.
 import { useObservation } from "../../api/query";
 import type { Item, Schema } from "../../api/types";
 import { t, type Label } from "../../i18n";
 import { said } from "../../i18n/server";
 import { DialogButton } from "../../ui/dialog";
 import { Loaded, Notice } from "../../ui/feedback";
-import { Input, optionsOf, Select, useFields } from "../../ui/fields";
+import { Input, optionsOf, Select, TextArea, useFields } from "../../ui/fields";
 import { Section } from "../../ui/layout";
 import { lazy } from "../../ui/lazy";
 import { Status, type Tone } from "../../ui/status";
@@ -24,6 +24,11 @@ const KINDS: Record<Schema<"content_kind">, Label> = {
   template: "Legacy template",
   pipeline: "Pipeline",
   alias: "Alias",
+  file: "Synonym or dictionary file",
+};
+const HINTS: Partial<Record<Schema<"content_kind">, Label>> = {
+  alias: "Either the indices of the alias, or rollover: true for one that takes writes.",
+  file: "Analyzers find it as analysis/NAME.",
 };
 const STATES: Record<Declared["status"], [Tone, Label]> = {
   applied: ["good", "As declared"],
@@ -46,12 +51,13 @@ function parsed(text: string): Declared["body"] | undefined {
 }
 
 function ItemForm({ items, item, ...props }: Props & { item?: Declared }) {
-  const [{ kind, name, text }, bind] = useFields({
+  const [{ kind, name, text, lines }, bind] = useFields({
     kind: item?.kind ?? "index_template",
     name: item?.name ?? "",
     text: JSON.stringify(item?.body ?? {}, null, 2),
+    lines: String(item?.body.text ?? ""),
   });
-  const body = parsed(text);
+  const body = kind === "file" ? { text: lines } : parsed(text);
   return (
     <ChangeForm
       {...target(props)}
@@ -60,12 +66,12 @@ function ItemForm({ items, item, ...props }: Props & { item?: Declared }) {
     >
       <Select label={t("Kind")} options={optionsOf(KINDS)} {...bind("kind")} />
       <Input label={t("Name")} required {...bind("name")} />
-      <JsonEditor label={t("Definition as JSON")} {...bind("text")} />
-      <p class="quiet">
-        {kind === "alias"
-          ? t("Either the indices of the alias, or rollover: true for one that takes writes.")
-          : t("As the engine's own API takes it.")}
-      </p>
+      {kind === "file" ? (
+        <TextArea label={t("Text")} {...bind("lines")} />
+      ) : (
+        <JsonEditor label={t("Definition as JSON")} {...bind("text")} />
+      )}
+      <p class="quiet">{t(HINTS[kind] ?? "As the engine's own API takes it.")}</p>
     </ChangeForm>
   );
 }
@@ -100,7 +106,7 @@ function Items(props: Props) {
   const { items } = props;
   return (
     <Section
-      title={t("Templates, pipelines and aliases")}
+      title={t("Templates, pipelines, aliases and files")}
       hint={t("These belong to the cluster's definition. Others in the engine are left alone.")}
       actions={
         <DialogButton label={t("Declare one")} needs="set_content">
@@ -117,7 +123,7 @@ function Items(props: Props) {
         </Notice>
       )}
       <Table
-        label={t("Templates, pipelines and aliases")}
+        label={t("Templates, pipelines, aliases and files")}
         columns={columns()}
         rows={items}
         id={idOf}

@@ -2,7 +2,7 @@
 import { useQuery } from "../../api/query";
 import type { Schema } from "../../api/types";
 import { t } from "../../i18n";
-import { exactDuration, time } from "../../i18n/format";
+import { duration, exactDuration, time } from "../../i18n/format";
 import { said } from "../../i18n/server";
 import { DialogButton } from "../../ui/dialog";
 import { durationFields, DurationInput, secondsOf } from "../../ui/duration_input";
@@ -22,8 +22,15 @@ function ScheduleForm({ cluster, policies }: ClusterProps & { policies?: Policie
     repository: present?.repository ?? repositories[0] ?? "",
     every_s: durationFields(present?.every_s ?? 86_400),
     keep: String(present?.keep ?? 7),
+    drills: present?.drill_every_s !== undefined,
+    drill_every_s: durationFields(present?.drill_every_s ?? 604_800),
   });
-  const snapshots = { repository: values.repository, every_s: secondsOf(values.every_s), keep: scaled(values.keep) };
+  const snapshots = {
+    repository: values.repository,
+    every_s: secondsOf(values.every_s),
+    keep: scaled(values.keep),
+    ...(values.drills && { drill_every_s: secondsOf(values.drill_every_s) }),
+  };
   const isComplete = !values.on || Object.values(snapshots).every(Boolean);
   return (
     <ChangeForm
@@ -45,9 +52,35 @@ function ScheduleForm({ cluster, policies }: ClusterProps & { policies?: Policie
             required
             {...bind("keep")}
           />
+          <Checkbox label={t("Test the newest by restoring it into a temporary cluster")} {...bind("drills")} />
+          {values.drills && (
+            <DurationInput
+              label={t("Test every")}
+              hint={t("The temporary cluster is as large as this one, and is billed.")}
+              required
+              {...bind("drill_every_s")}
+            />
+          )}
         </>
       )}
     </ChangeForm>
+  );
+}
+
+function LastDrill({ snapshot, twin, began_at, finished_at, documents, failure }: Schema<"model.Drill">) {
+  if (failure)
+    return <Notice tone="bad">{t("The test of {snapshot} failed: {why}", { snapshot, why: said(failure) })}</Notice>;
+  if (!began_at || !finished_at)
+    return <Notice>{t("{snapshot} is being restored into {twin}.", { snapshot, twin })}</Notice>;
+  const took = duration(Date.parse(finished_at) - Date.parse(began_at));
+  return (
+    <Notice>
+      {t("The test of {time} restored {count} {document|documents} in {took}.", {
+        time: time(began_at),
+        count: documents,
+        took,
+      })}
+    </Notice>
   );
 }
 
@@ -77,6 +110,7 @@ export function Schedule({ cluster }: ClusterProps) {
             })
           : t("No snapshots are taken on a schedule.")}
       </p>
+      {cluster.drill && <LastDrill {...cluster.drill} />}
       {failed && (
         <Notice tone="bad">
           {t("The snapshot of {time} failed: {why}", { time: time(failed.began_at), why: said(failed.failure) })}

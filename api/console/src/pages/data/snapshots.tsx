@@ -7,7 +7,7 @@ import { duration, localInput, NONE, time } from "../../i18n/format";
 import { href, param } from "../../router";
 import { DialogButton } from "../../ui/dialog";
 import { Loaded, Notice } from "../../ui/feedback";
-import { Checkbox, Input, Select, splitList, useFields } from "../../ui/fields";
+import { Checkbox, Input, optionsOf, Select, splitList, useFields } from "../../ui/fields";
 import { TextFilter } from "../../ui/filters";
 import { Section } from "../../ui/layout";
 import { Status, type Tone } from "../../ui/status";
@@ -53,23 +53,54 @@ function TakeForm({ cluster }: ClusterProps) {
   );
 }
 
+const TYPES = {
+  fs: "Shared folder",
+  s3: "Amazon S3",
+  gcs: "Google Cloud Storage",
+  azure: "Azure Blob Storage",
+} as const;
+
 function RegisterForm({ cluster }: ClusterProps) {
   const isFirst = cluster.repositories.length === 0;
-  const [values, bind] = useFields({ repository: isFirst ? "backups" : "", location: "", read_only: false });
+  const [{ client, ...values }, bind] = useFields({
+    repository: isFirst ? "backups" : "",
+    type: "fs" as keyof typeof TYPES,
+    location: "",
+    client: "",
+    read_only: false,
+  });
+  const inBucket = values.type !== "fs";
   return (
     <ChangeForm
       route="register_repository"
       params={{ cluster: cluster.name }}
       cluster={cluster}
-      body={values.repository ? values : undefined}
+      body={
+        values.repository && (values.location || !inBucket)
+          ? { ...values, client: (inBucket && client) || undefined }
+          : undefined
+      }
       action={t("Register repository")}
     >
       <Input label={t("Name")} required {...bind("repository")} />
-      <Input
-        label={t("Folder (optional)")}
-        hint={t("On the agents' shared file system. Leave empty for a folder of this cluster's own.")}
-        {...bind("location")}
-      />
+      <Select label={t("Kind")} options={optionsOf(TYPES)} {...bind("type")} />
+      {inBucket ? (
+        <>
+          <Input label={t("Bucket and path")} placeholder="bucket/search" required {...bind("location")} />
+          <Input
+            label={t("Client")}
+            hint={t("Whose credentials in the keystore are used.")}
+            placeholder="default"
+            {...bind("client")}
+          />
+        </>
+      ) : (
+        <Input
+          label={t("Folder (optional)")}
+          hint={t("On the agents' shared file system. Leave empty for a folder of this cluster's own.")}
+          {...bind("location")}
+        />
+      )}
       <Checkbox label={t("Read-only")} {...bind("read_only")} />
     </ChangeForm>
   );

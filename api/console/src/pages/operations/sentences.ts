@@ -32,6 +32,7 @@ export const ACTIONS: Record<Action, Label> = {
   policies: "Set policies",
   lifecycle: "Set lifecycle rules",
   content: "Set declared content",
+  keystore: "Change keystore",
   read_documents: "Read documents",
   proxies: "Set proxies",
   install_kibana: "Install Kibana",

@@ -1,0 +1,23 @@
+#pragma once
+// Twins, which are new clusters like one that took a snapshot, and the drills that restore into one. Pure.
+
+#include <string>
+
+#include "core/commands/begin.h"
+#include "core/commands/decide.h"
+
+namespace esaas::command {
+
+/// The actor of all that a drill does. No account can have this name.
+inline constexpr char kDrillActor[] = "(drill)";
+
+/// Only the nodes: proxies, companions and policies would serve, consume and write as the original does.
+void describe_twin(const state::Cluster& original, model::CreateCluster& create);
+/// For reading only. kNotFound and kInvalidArgument name the field `repository`.
+Result<model::RegisterRepository> registration_in_twin(const state::Cluster& original, const std::string& repository);
+
+/// A drill whose twin cannot be created has failed at once.
+Result<Events> decide(const state::FleetState& state, const BeginDrill& command, const Context& context);
+Result<Events> decide(const state::FleetState& state, const EndDrill& command, const Context& context);
+
+}  // namespace esaas::command
