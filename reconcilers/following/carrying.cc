@@ -4,10 +4,12 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 #include <set>
 
 #include "core/commands/contents.h"
 #include "core/commands/repositories.h"
+#include "core/model/content.h"
 #include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/facts/other_copy.h"
 #include "reconcilers/requests/repository_writers.h"
@@ -118,6 +120,29 @@ void add_shared_machines(const View& view, std::vector<std::string>& sentences) 
                         view.source()->name() + ".");
 }
 
+/// They are about the data, so they go with it. A standby's own may be from an earlier switch, and delete too soon.
+void carry_contents(const View& view, std::vector<event::Event>& events) {
+  const model::ClusterSpec& own = view.cluster().spec();
+  const model::ClusterSpec& theirs = view.source()->spec();
+  if (theirs.lifecycle().SerializeAsString() != own.lifecycle().SerializeAsString())
+    events.push_back(command::lifecycle_changed(view.cluster(), theirs.lifecycle().rules()));
+  std::map<std::int64_t, event::IndicesSpared> spared;
+  for (const state::SparedIndex& one : view.source()->lifecycle_memory().spared()) {
+    if (from_us(one.until_at_us()) > view.now()) spared[one.until_at_us()].add_indices(one.name());
+  }
+  for (auto& [until_at_us, payload] : spared) {
+    payload.set_until_at_us(until_at_us);
+    *events.emplace_back().mutable_indices_spared() = std::move(payload);
+  }
+  // Indices that are kept here may name files of this cluster's own.
+  const model::ContentItems content = model::with_files_of(
+      theirs.content().items(), model::with_files_of(own.content().items(), theirs.content().items()));
+  if (model::are_equal(content, own.content().items())) return;
+  event::ContentChanged& payload = *events.emplace_back().mutable_content_changed();
+  *payload.mutable_before() = own.content();
+  *payload.mutable_after()->mutable_items() = content;
+}
+
 }  // namespace
 
 bool carry_repositories(const View& view, Draft& draft) {
@@ -144,10 +169,7 @@ bool carry_repositories(const View& view, Draft& draft) {
 void carry_policies(const View& view, std::vector<event::Event>& events) {
   const model::ClusterSpec& own = view.cluster().spec();
   const model::ClusterSpec& theirs = view.source()->spec();
-  if (theirs.has_lifecycle() && !own.has_lifecycle())
-    events.push_back(command::lifecycle_changed(view.cluster(), theirs.lifecycle().rules()));
-  if (theirs.has_content() && !own.has_content())
-    *events.emplace_back().mutable_content_changed()->mutable_after() = theirs.content();
+  carry_contents(view, events);
   if (!theirs.has_policies()) return;
   const model::Policies after = with_policies_of(theirs.policies(), own.policies());
   if (own.has_policies() && after.SerializeAsString() == own.policies().SerializeAsString()) return;
@@ -168,9 +190,11 @@ std::vector<std::string> differences_in_setup(const View& view) {
   }
   const model::Policies& theirs = view.source()->spec().policies();
   const model::Policies& own = view.cluster().spec().policies();
-  const auto rules_of = [](const state::Cluster& cluster) { return cluster.spec().lifecycle().SerializeAsString(); };
-  if (with_policies_of(theirs, own).SerializeAsString() != with_policies_of(own, theirs).SerializeAsString() ||
-      (view.cluster().spec().has_lifecycle() && rules_of(view.cluster()) != rules_of(*view.source())))
+  if (const model::ClusterSpec& spec = view.cluster().spec();
+      spec.has_lifecycle() &&
+      spec.lifecycle().SerializeAsString() != view.source()->spec().lifecycle().SerializeAsString())
+    sentences.push_back("The lifecycle rules of " + view.cluster().name() + " are replaced by the source's.");
+  if (with_policies_of(theirs, own).SerializeAsString() != with_policies_of(own, theirs).SerializeAsString())
     sentences.push_back(view.cluster().name() + " keeps the policies of its own, which differ from the source's.");
   return sentences;
 }

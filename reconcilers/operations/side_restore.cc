@@ -236,7 +236,14 @@ void reconcile_restore(SideOperation& operation) {
           "Too many open indices begin with a dot to leave them all out: name the indices to restore.");
     }
   }
-  const RequestAnswered answer = operation.ask(std::move(request));
+  RequestAnswered answer = operation.ask(request);
+  // The index took the writes of an alias that has rolled over since.
+  const bool drops_aliases = answer.why.contains("more than one write index");
+  if (drops_aliases) {
+    request.purpose = "restore_without_aliases";
+    request.body = R"({"include_aliases":false,)" + request.body.substr(1);
+    answer = operation.ask(std::move(request));
+  }
   if (answer.progress == RequestProgress::kWaits) return;
   if (answer.progress == RequestProgress::kRefused) {
     const bool is_doubtful = may_have_been_sent_twice(operation.view(), *answer.request);
@@ -256,9 +263,11 @@ void reconcile_restore(SideOperation& operation) {
   if (primaries.started == primaries.total) {
     if (const auto missing = missing_indices(*seen, wanted); !missing.empty())
       return operation.fail(fmt::format("{} is restored only in part: the cluster lacks {}.", name, listed(missing)));
-    return operation.succeed(fmt::format("{} is restored: {} primary {} started.{}{}", name, primaries.total,
-                                         primaries.total == 1 ? "shard is" : "shards are",
-                                         told_of_kept(answer.request->subject()), told_of_blocked(*seen, wanted)));
+    return operation.succeed(fmt::format(
+        "{} is restored: {} primary {} started.{}{}{}", name, primaries.total,
+        primaries.total == 1 ? "shard is" : "shards are", told_of_kept(answer.request->subject()),
+        told_of_blocked(*seen, wanted),
+        drops_aliases ? " Aliases are not restored, because another index takes the writes of one now." : ""));
   }
   std::vector<model::Figure> basis{figure("primaries", primaries.total), figure("started", primaries.started)};
   if (!seen->allocation_explanation.empty()) basis.push_back(figure("explanation", seen->allocation_explanation));

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <chrono>
 #include <map>
-#include <set>
 
 #include "core/state/contents.h"
 #include "core/state/fleet_state.h"
@@ -35,7 +34,7 @@ class Succession {
       const SeriesName& name = names_.emplace(&index, series_name_of(index.name)).first->second;
       if (!name.number) continue;
       series_[key_of(index)].emplace(*name.number, &index);
-      if (!rollover_name(index).empty()) rolling_.insert(key_of(index));
+      if (std::string alias = rollover_name(index); !alias.empty()) rolling_.emplace(key_of(index), std::move(alias));
     }
   }
 
@@ -70,6 +69,12 @@ class Succession {
     return name(index).number && (!index.data_stream.empty() || rolling_.contains(key_of(index)));
   }
 
+  /// The alias of its series. One without a write index has left the indices that it rolled over from.
+  [[nodiscard]] std::string_view alias_of_series(const IndexInfo& index) const {
+    const auto found = name(index).number ? rolling_.find(key_of(index)) : rolling_.end();
+    return found == rolling_.end() ? std::string_view() : found->second;
+  }
+
   /// When the next index of its series was created. Precondition: is_in_rolling_series.
   [[nodiscard]] std::optional<Time> succeeded_at(const IndexInfo& index) const {
     const auto& series = series_.at(key_of(index));
@@ -88,7 +93,7 @@ class Succession {
   std::map<const IndexInfo*, SeriesName> names_;
   std::map<std::string_view, std::size_t> indices_of_alias_;
   std::map<Key, std::multimap<std::uint32_t, const IndexInfo*>> series_;
-  std::set<Key> rolling_;
+  std::map<Key, std::string> rolling_;
 };
 
 std::string why_left_alone(const state::Cluster& cluster, const IndexStage& stage, Time now) {
@@ -200,7 +205,10 @@ Result<std::vector<IndexStage>> lifecycle_stages(const state::Cluster& cluster, 
   std::vector<IndexStage> stages;
   for (const IndexInfo& index : seen.indices) {
     if (copy::is_system_name(index.data_stream.empty() ? index.name : index.data_stream)) continue;
-    const auto selects = [&](const IndexPatterns& one) { return one.select(index) || one.match(all.name(index).stem); };
+    const auto selects = [&](const IndexPatterns& one) {
+      const std::string_view alias = all.alias_of_series(index);
+      return one.select(index) || one.match(all.name(index).stem) || (!alias.empty() && one.match(alias));
+    };
     const auto first = std::ranges::find_if(patterns, selects);
     if (first == patterns.end()) continue;
     IndexStage& stage = stages.emplace_back(IndexStage{&index, &rules[static_cast<int>(first - patterns.begin())]});

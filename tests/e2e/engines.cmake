@@ -35,10 +35,13 @@ story(security_opensearch-2.19.1 opensearch security opensearch-2.19.1)
 story(companions_secured_opensearch-2.19.1 opensearch companions secured opensearch-2.19.1)
 
 # The log platform.
-story(logs_2.3.3 stories logs 2.3.3)
+story(logs_2.3.3 e2e logs 2.3.3)
 story(logs_7.17.28 elasticsearch-2-7 logs 7.17.28)
 story(logs_9.2.0 elasticsearch-8-9 logs 9.2.0)
 story(logs_opensearch-3.5.0 opensearch logs opensearch-3.5.0)
+story(node_files_2.3.3 stories node_files 2.3.3)
+story(node_files_8.19.0 elasticsearch-8-9 node_files 8.19.0)
+story(node_files_opensearch-2.19.1 opensearch node_files opensearch-2.19.1)
 story(log_platform opensearch log_platform opensearch-2.19.1 1000000)
 
 function(upgrade label script from to)

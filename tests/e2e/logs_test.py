@@ -9,6 +9,7 @@ import sys
 import time
 import urllib.error
 
+from cluster_story import ClusterStory
 from documents import ask
 from engines import named, number, product
 from indexing import running_kafka
@@ -38,8 +39,8 @@ class Logs(LogStory):
 
     def content(self):
         first = self.template(number_of_replicas=0)
-        self.declare(first, ALIAS)
-        assert self.drifts() == {"small": None, "logs": None} and "logs-000001" in self.indices()
+        self.declare(first, ALIAS, {"kind": "alias", "name": "all", "body": {"indices": ["logs-0*"]}})
+        assert self.drifts() == {"small": None, "logs": None, "all": None} and "logs-000001" in self.indices()
         changed = self.declare(self.template(number_of_replicas=0, refresh_interval="7s"), ALIAS)
         assert "7s" in str(self.ask("/_template/small"))
         self.esaas.run("undo", re.search(r"op-\d+", changed.stdout)[0], "--wait")
@@ -121,6 +122,17 @@ class Logs(LogStory):
         assert "logs-*" in audit and "level:warn" not in audit, audit
         self.report("a searcher reads documents, and the audit says so")
 
+    def switches(self):
+        """The rules go with the data, also to a standby that has older ones."""
+        standby = ClusterStory(self.esaas, "standby").create_of(self.esaas.version, 1)
+        standby.do("lifecycle set", "audit", "--delete-after", "1h", "--confirm", standby.name)
+        self.do("copy", standby.name, "--standby")
+        standby.do("switch", "--force", "--confirm", standby.name)
+        new, former = (self.esaas.cluster(name)["spec"] for name in (standby.name, self.name))
+        assert (new["lifecycle"], new["content"]) == (former["lifecycle"], former["content"])
+        assert "it was restored" in self.esaas.run("cluster", "lifecycle", "show", standby.name).stdout
+        self.report("a switch carries the rules, the content and what is spared")
+
     def limits(self):
         self.do("proxies", "--count", "1")
         proxy = self.endpoint()
@@ -168,8 +180,10 @@ def main():
         story.lifecycle()
         story.search()
         story.limits()
-        if story.major >= 7:
+        if product(version) == "opensearch":  # the small builds of Elasticsearch have no data streams
             story.streams(kafka)
+        else:
+            story.switches()
     print("1 passed, 0 failed")
 
 

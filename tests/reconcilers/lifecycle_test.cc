@@ -19,13 +19,14 @@ using testing::SizeIs;
 using testing::StartsWith;
 
 TEST(IndexSeries, ReadsDatesAndNumbersFromNames) {
-  for (const auto& [index, expected] : std::map<std::string, std::string>{{"logs-2026.01.15", "logs 2026-01-16"},
-                                                                          {"logs-2026-01-31", "logs 2026-02-01"},
-                                                                          {"a-b-20260115", "a-b 2026-01-16"},
-                                                                          {"logs-2026.12", "logs 2027-01-01"},
-                                                                          {"logs-2026.01.15-000003", "logs 2026-01-16 3"},
-                                                                          {"logs-000012", "logs 12"},
-                                                                          {"logs", "logs"}}) {
+  for (const auto& [index, expected] :
+       std::map<std::string, std::string>{{"logs-2026.01.15", "logs 2026-01-16"},
+                                          {"logs-2026-01-31", "logs 2026-02-01"},
+                                          {"a-b-20260115", "a-b 2026-01-16"},
+                                          {"logs-2026.12", "logs 2027-01-01"},
+                                          {"logs-2026.01.15-000003", "logs 2026-01-16 3"},
+                                          {"logs-000012", "logs 12"},
+                                          {"logs", "logs"}}) {
     const reconcile::SeriesName name = reconcile::series_name_of(index);
     EXPECT_EQ(std::string(name.stem) + (name.period_end ? " " + to_rfc3339(*name.period_end).substr(0, 10) : "") +
                   (name.number ? " " + std::to_string(*name.number) : ""),
@@ -118,6 +119,14 @@ TEST_F(LifecycleRules, CountAgeFromTheRolloverAndNeverDeleteTheIndexThatTakesWri
   EXPECT_THAT(requests(), ElementsAre("DELETE /logs-000001"));
 }
 
+TEST_F(LifecycleRules, ThatNameAnAliasSelectTheIndicesThatItHasLeft) {
+  keep_days(30);
+  rule().set_indices("logs-write");
+  index("logs-000001", 200);
+  index("logs-000002", 100).aliases = {"logs-write"};
+  EXPECT_THAT(requests(), ElementsAre("DELETE /logs-000001"));
+}
+
 TEST_F(LifecycleRules, KeepATotalByDeletingTheOldestFirst) {
   rule().set_total_mib(250);
   const std::string oldest = index(dated(5), 5, 100).name;
@@ -188,7 +197,8 @@ TEST_F(LifecycleOn23, RollsOverByMovingTheAliasAndDeletesNothingInBetween) {
   EXPECT_THAT(requests(), ElementsAre("PUT /logs-000010"));
   side_.answer(true);
   index("logs-000010", 5);
-  EXPECT_THAT(requests(), ElementsAre(testing::_, StartsWith(R"(POST /_aliases {"actions":[{"remove":{"index":"logs-000009")")));
+  EXPECT_THAT(requests(),
+              ElementsAre(testing::_, StartsWith(R"(POST /_aliases {"actions":[{"remove":{"index":"logs-000009")")));
 }
 
 }  // namespace

@@ -71,8 +71,20 @@ TEST(Restore, LeavesOutTheEnginesOwnStreamsAndTakesNoFeatureUnasked) {
   side.start(request);
   side.reconcile();
   using ::testing::HasSubstr;
-  EXPECT_THAT(side.lines(), ::testing::ElementsAre(::testing::AllOf(HasSubstr(",-ilm-history-7"), ::testing::Not(HasSubstr("-logs")),
-                                HasSubstr(R"("include_global_state":true)"), HasSubstr(R"("feature_states":["none"])"))));
+  EXPECT_THAT(side.lines(),
+              ::testing::ElementsAre(::testing::AllOf(HasSubstr(",-ilm-history-7"), ::testing::Not(HasSubstr("-logs")),
+                                                      HasSubstr(R"("include_global_state":true)"),
+                                                      HasSubstr(R"("feature_states":["none"])"))));
+}
+
+TEST(Restore, OfAFormerWriteIndexLeavesItsAliasesOut) {
+  SideScene side(3, "7.17.28");
+  side.start(restore_from_shared("logs-000001"));
+  side.reconcile();
+  side.answer(false, "illegal_state_exception: alias [logs] has more than one write index [logs-000001,logs-000002]");
+  side.look();
+  side.reconcile();
+  EXPECT_THAT(side.lines(), ::testing::ElementsAre(::testing::_, ::testing::HasSubstr(R"("include_aliases":false)")));
 }
 
 /// The outcome when the cluster has only the data stream "logs" afterwards, and the snapshot has "books" too.
