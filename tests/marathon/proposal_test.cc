@@ -1,6 +1,7 @@
 #include <gmock/gmock.h>
 #include <boost/json/serialize.hpp>
 
+#include <algorithm>
 #include <fstream>
 #include <iterator>
 
@@ -116,7 +117,8 @@ TEST(MarathonImport, FlatAndRepeatedNamesGiveDistinctClusters) {
 TEST(MarathonImport, AFarNewerVersionTakesNeitherSettingsNorSnapshots) {
   const Proposal logs = imported(fixture("groups-1.1"), {.version = "8.19.0"})->clusters.at(0);
   EXPECT_TRUE(logs.create.spec().node_groups(0).settings().empty());
-  expect_lines(report_text(logs), {"another major version", "Import with the old version", "takes no Kibana"});
+  expect_lines(report_text(logs), {"another major version", "Import with the old version"});
+  EXPECT_EQ(std::ranges::count(logs.companions, "kibana", &CompanionRequest::group), 1);
 }
 
 TEST(MarathonImport, NamesWhatIsMalformed) {
