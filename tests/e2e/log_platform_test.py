@@ -67,7 +67,8 @@ class Platform(LogStory):
         self.report(f"{len(old)} indices were snapshotted and deleted")
         for snapshot in self.ask("/_snapshot/archive/_all")["snapshots"]:
             self.ask(f"/_snapshot/archive/{snapshot['snapshot']}/_restore?wait_for_completion=true",
-                     {"indices": snapshot["indices"], "rename_pattern": r"\.ds-(.*)", "rename_replacement": "back-$1"})
+                     {"indices": snapshot["indices"], "rename_pattern": r"\.ds-(.*)", "rename_replacement": "back-$1",
+                      "index_settings": {"index.hidden": False}})
         self.assert_each_once("logs,back-*", lines)
         self.report("the snapshots have every deleted line")
 

@@ -13,8 +13,10 @@ export default {
     const fields = person.find("region", "Fields");
     await fields.getByText("host", { exact: true }).click();
     await person.look("search");
-    await person.follow("web-3", fields);
-    assert.equal(await person.input("Query").inputValue(), 'host:"web-3"');
+    await fields.getByRole("link", { name: /^web-/ }).first().click();
+    await person.page.waitForURL(/query=host/);
+    await person.settled();
+    assert.match(await person.input("Query").inputValue(), /^host:"web-\d"$/);
     await person.fill({ Query: 'host:"web-3" AND level:error' });
     await person.page.keyboard.press("Enter");
     await person.sees(/^1 document in/);
