@@ -63,9 +63,12 @@ class Platform(LogStory):
         preview = self.esaas.run("cluster", "lifecycle", "set", self.name, "logs", *expiry, "--confirm", self.name, "--dry-run").stdout
         assert old[0] in preview, preview
         self.rule("logs", *expiry)
-        self.esaas.wait("the old indices are deleted", lambda: not set(old) & set(self.backing()), timeout=600)
-        self.report(f"{len(old)} indices were snapshotted and deleted")
-        for snapshot in self.ask("/_snapshot/archive/_all")["snapshots"]:
+        self.esaas.wait("the old indices are deleted", lambda: len(self.backing()) == 1, timeout=600)
+        # More than `old` if the stream has rolled over since.
+        snapshots = self.ask("/_snapshot/archive/_all")["snapshots"]
+        assert set(old) <= {index for snapshot in snapshots for index in snapshot["indices"]}, snapshots
+        self.report(f"{len(snapshots)} indices were snapshotted and deleted")
+        for snapshot in snapshots:
             self.ask(f"/_snapshot/archive/{snapshot['snapshot']}/_restore?wait_for_completion=true",
                      {"indices": snapshot["indices"], "rename_pattern": r"\.ds-(.*)", "rename_replacement": "back-$1",
                       "index_settings": {"index.hidden": False}})
