@@ -1555,6 +1555,7 @@ components:
         set_user: {$ref: '#/components/schemas/asked.ClusterUser'}
         remove_user: {$ref: '#/components/schemas/asked.RemoveUser'}
         copy: {$ref: '#/components/schemas/copy'}
+        limit_copy: {$ref: '#/components/schemas/asked.LimitCopy'}
         switch_over: {$ref: '#/components/schemas/switch_over'}
         release: {$ref: '#/components/schemas/release'}
         undelete: {$ref: '#/components/schemas/asked.UndeleteCluster'}
@@ -1581,12 +1582,20 @@ components:
       additionalProperties: false
       required: [source]
       properties:
-        source: {type: string, description: A cluster of the same tenant}
+        source: {type: string, description: 'A cluster of the same tenant, or a URL that the configuration allows'}
         standby: {type: boolean, description: Keep following instead of switching}
         failover: {type: boolean, description: The follower takes over when its source loses all data nodes}
         lag_max_s: {type: integer, minimum: 1, description: 'With more lag it does not take over by itself; absent: controller.failover_lag_max_s'}
+        rate_max_mib: {type: integer, minimum: 0, maximum: 100000, description: 'MiB of the source that are read in a second; absent or 0: no limit'}
         queries: {type: array, maxItems: 100, description: Compared besides the recorded ones, items: {$ref: '#/components/schemas/asked.SearchQuery'}}
         accept_differences: {type: boolean, description: Switch although queries are answered differently}
+        reason: {type: string, maxLength: 500}
+    limit_copy:
+      type: object
+      additionalProperties: false
+      required: [rate_max_mib]
+      properties:
+        rate_max_mib: {type: integer, minimum: 0, maximum: 100000, description: 'MiB of the source that are read in a second; 0: no limit'}
         reason: {type: string, maxLength: 500}
     switch_over:
       type: object

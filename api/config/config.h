@@ -15,6 +15,7 @@
 #include "api/http/limits.h"
 #include "core/base/network.h"
 #include "core/model/kafka_cluster.h"
+#include "core/model/remote_cluster.h"
 #include "core/state/isolation.h"
 #include "reconcilers/mesos/master_address.h"
 #include "reconcilers/reservations/adoption.h"
@@ -124,6 +125,7 @@ struct Config {
   std::string haproxy_program = "haproxy";  ///< on the agents
   std::string haproxy_image;
   std::vector<KibanaConfig> kibanas;
+  std::vector<model::RemoteCluster> remotes;
   std::vector<model::KafkaCluster> kafkas;
   std::shared_ptr<const model::CompanionCatalogue> companions;  ///< with the built-in kinds, and `kafkas`
   state::Isolation isolation;  ///< as written; serve/isolation.h adds what follows from the other tables

@@ -9,6 +9,7 @@
 #include "api/config/companions.h"
 #include "api/config/ha.h"
 #include "api/config/isolation.h"
+#include "api/config/remotes.h"
 #include "api/config/sign_in.h"
 #include "api/config/sources.h"
 #include "api/config/table_reader.h"
@@ -439,6 +440,7 @@ Config read_all(const toml::table& table, Reading& reading) {
   haproxy.done();
   for (const char* program : {"kibana", "dashboards"}) read_kibanas(reader.tables(program), program, config, reading);
   read_companions(reader, reading.directory, config, reading.mistakes);
+  config.remotes = read_remotes(reader, reading.directory, reading.mistakes);
   config.isolation = read_isolation(reader.table("isolation"), reading.mistakes);
   read_log(reader.table("log"), config.log, reading);
   TableReader store(reader.table("store"), "store.", reading.mistakes);

@@ -56,7 +56,7 @@ struct Import {
 
 Result<Import> propose(const Export& exported, const Choices& choices);
 
-/// Lines for a shell that move the data by snapshot. They use the variables OLD and REPOSITORY_ROOT.
+/// Lines for a shell that copy the data. They use the variable OLD.
 std::vector<std::string> data_commands(const Proposal& proposal);
 
 }  // namespace esaas::marathon

@@ -19,6 +19,7 @@
 #include "core/base/backoff.h"
 #include "reconcilers/runtime/ha/keys.h"
 #include "reconcilers/runtime/host/life_clock.h"
+#include "reconcilers/runtime/host/remote_access.h"
 #include "reconcilers/runtime/kafka/files.h"
 #include "reconcilers/runtime/logging/log.h"
 #include "store/layout.h"
@@ -178,6 +179,12 @@ int serve(const std::string& config_file, bool check_only, const std::string& ve
       std::cerr << config_file << ": kafka " << one.name << ": " << file.error().detail << "\n";
       return kWrongConfig;
     }
+  }
+  for (const model::RemoteCluster& one : config->remotes) {
+    const auto access = loop::read_access(one);
+    if (access) continue;
+    std::cerr << config_file << ": remote " << one.url << ": " << access.error().detail << "\n";
+    return kWrongConfig;
   }
   if (check_only) {
     if (const auto fits = check_task_user(*config); !fits) {

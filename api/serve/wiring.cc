@@ -131,6 +131,7 @@ loop::HostConfig host_config_of(const config::Config& config, const MesosSecrets
   host.stuck_after = std::chrono::seconds(config.stuck_after_s);
   host.controller.settings.kibana = kibanas_of(config);
   host.controller.settings.companions = config.companions;
+  host.controller.settings.remotes = config.remotes;
   host.controller.settings.isolation = isolation_of(config);
   host.controller.safe_defaults = true;
   host.controller.version = version;

@@ -14,6 +14,7 @@
 #include "core/events/event.pb.h"
 #include "core/model/request.h"
 #include "core/state/companions.h"
+#include "core/state/following.h"
 #include "core/state/launch_inputs.h"
 
 namespace esaas::command {
@@ -131,6 +132,7 @@ std::string what_stays_of_switch(const state::Operation& operation, const state:
     const bool has_switched = std::ranges::count(operation.steps(), "switch", &state::Step::name) != 0;
     return has_switched ? "the switch was made already, and stays." : "nothing was copied.";
   }
+  if (state::follows_url(cluster)) return "the source is not changed, and what was copied stays.";
   const bool is_blocked = !cluster.following().blocked().empty();
   return "the address stays with " + cluster.following().source() +
          (is_blocked ? "; its write block is being lifted." : ".");

@@ -4,10 +4,11 @@
 
 #include <algorithm>
 
-#include "core/commands/begin.h"
 #include "core/commands/checks.h"
 #include "core/commands/set_aside.h"
 #include "core/commands/validate.h"
+#include "core/events/event.pb.h"
+#include "core/model/remote_cluster.h"
 #include "core/state/companions.h"
 #include "core/state/following.h"
 
@@ -16,6 +17,7 @@ namespace {
 
 constexpr int kQueriesMax = 100;
 constexpr std::uint32_t kLagSecondsMax = 604'800;
+constexpr std::uint32_t kRateMibMax = 100'000;
 constexpr std::size_t kQueryBytesMax = 8192;
 constexpr Duration kRescuePatience = std::chrono::minutes{1};
 
@@ -44,6 +46,7 @@ Result<void> validate_queries(const google::protobuf::RepeatedPtrField<model::Se
 }
 
 Result<void> check_copy(const state::FleetState& state, const state::Cluster& target, const std::string& name) {
+  if (model::is_url(name)) return {};
   const state::Cluster* source = state.find_cluster(name);
   if (source == nullptr || source->tenant() != target.tenant()) {
     return refuse("source", "tenant " + target.tenant() + " has no cluster " + name, "known_cluster");
@@ -65,7 +68,7 @@ Result<void> check_copy(const state::FleetState& state, const state::Cluster& ta
 /// Clients may still use its address, so it never comes back with its own old data unless a person says so.
 Result<void> check_undelete(const state::FleetState& state, const state::Cluster& cluster) {
   const model::Following* followed = state::following_to_resume(cluster);
-  if (followed == nullptr) return {};
+  if (followed == nullptr || model::is_url(followed->source())) return {};
   const state::Cluster* source = state.find_cluster(followed->source());
   std::string why;
   if (source == nullptr || source->created_seq() > followed->seq()) {
@@ -81,6 +84,32 @@ Result<void> check_undelete(const state::FleetState& state, const state::Cluster
       fmt::format("{0} cannot follow {1} again: {2}. With `esaas cluster undelete {0} --detach` it stands on "
                   "its own, and its address leads to its old data",
                   cluster.name(), followed->source(), why));
+}
+
+Result<void> check_forced_switch(const state::Cluster& cluster, const model::Request& request) {
+  if (!request.switch_over().force()) return {};
+  if (state::is_first_copy(cluster.following())) {
+    return unfit(cluster.name() + " has no complete copy of " + cluster.following().source() +
+                 " yet; `esaas cluster release --detach` lets it serve what it has");
+  }
+  return validate_confirm(request.switch_over().confirm(), cluster.name(), "writes since the last pass are lost");
+}
+
+/// A source outside ESaaS is only read, and has no address that could move.
+Result<void> check_follower_of_url(const state::Cluster& cluster, const model::Request& request) {
+  const bool is_release = request.has_release() && !request.release().detach();
+  if (is_release || request.has_copy() || request.has_restore_snapshot() || request.has_content() ||
+      request.has_restore_kept()) {
+    return unfit(
+        fmt::format("{0} is a copy of {1}: end that first, with `esaas cluster switch {0}` or `esaas cluster "
+                    "release {0} --detach`",
+                    cluster.name(), cluster.following().source()));
+  }
+  if (request.has_release()) {
+    ESAAS_CHECK(must_run(cluster));
+    return validate_confirm(request.release().confirm(), cluster.name(), "later writes to the source are not copied");
+  }
+  return check_forced_switch(cluster, request);
 }
 
 Result<void> check_follower(const state::Cluster& cluster, const model::Request& request) {
@@ -107,13 +136,7 @@ Result<void> check_follower(const state::Cluster& cluster, const model::Request&
     return unfit(fmt::format("writes to {} are blocked for a switch: wait for its end, or release {} first", source,
                              cluster.name()));
   }
-  if (state::is_first_copy(cluster.following()) && request.switch_over().force()) {
-    return unfit(cluster.name() + " has no complete copy of " + source +
-                 " yet; `esaas cluster release --detach` lets it serve what it has");
-  }
-  if (request.switch_over().force()) {
-    return validate_confirm(request.switch_over().confirm(), cluster.name(), "writes since the last pass are lost");
-  }
+  ESAAS_CHECK(check_forced_switch(cluster, request));
   if (!request.has_release()) return {};
   ESAAS_CHECK(must_run(cluster));
   if (!request.release().detach() && !cluster.active_operation().empty())
@@ -126,12 +149,60 @@ Result<void> check_follower(const state::Cluster& cluster, const model::Request&
 }  // namespace
 
 Result<void> validate(const model::CopyCluster& request) {
-  ESAAS_CHECK(validate_name(request.source(), "source"));
+  if (!model::is_url(request.source())) {
+    ESAAS_CHECK(validate_name(request.source(), "source"));
+  } else if (!model::parse_remote_url(request.source())) {
+    // It is not quoted, since it may have a password.
+    return refuse("source", "must be a URL such as https://HOST:PORT, without a user, a password or a query", "url");
+  } else if (request.failover()) {
+    return refuse("failover", "needs a source that ESaaS manages", "fits_following");
+  }
+  ESAAS_CHECK(in_range(request.rate_max_mib(), 0, kRateMibMax, "rate_max_mib"));
   if (request.has_lag_max_s()) ESAAS_CHECK(in_range(request.lag_max_s(), 1, kLagSecondsMax, "lag_max_s"));
   return validate_queries(request.queries());
 }
 
 Result<void> validate(const model::SwitchCluster& request) { return validate_queries(request.queries()); }
+
+Result<void> validate(const model::LimitCopy& request) {
+  if (!request.has_rate_max_mib()) return refuse("rate_max_mib", "is required", "required");
+  return in_range(request.rate_max_mib(), 0, kRateMibMax, "rate_max_mib");
+}
+
+Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::LimitCopy& request) {
+  model::Following after = cluster.following();
+  // The event begins the stage anew, and the seq of a rescue names its switch.
+  const bool is_switching = after.stage() == model::COPY_STAGE_RESCUING || !after.blocked().empty();
+  if (is_switching) return unfit("a switch is under way, and no limit holds during it: repeat this when it has ended");
+  after.clear_seq();
+  after.clear_since_at_us();
+  after.set_rate_max_mib(request.rate_max_mib());
+  if (request.rate_max_mib() == 0) after.clear_rate_max_mib();
+  event::Event event;
+  *event.mutable_following_changed()->mutable_after() = std::move(after);
+  event.mutable_following_changed()->set_why(
+      request.rate_max_mib() == 0 ? "The copy has no rate limit."
+                                  : fmt::format("The copy reads at most {} MiB a second.", request.rate_max_mib()));
+  return Events{started(id), std::move(event)};
+}
+
+Result<void> check_remote(const state::Cluster& cluster, const model::Request& request, const Context& context) {
+  const std::string& url = request.copy().source();
+  if (!model::is_url(url)) return {};
+  const std::vector<model::RemoteCluster> none;
+  const auto& remotes = context.remotes == nullptr ? none : *context.remotes;
+  if (model::find_remote(remotes, url, cluster.tenant()) != nullptr) return {};
+  std::vector<std::string> allowed;
+  for (const model::RemoteCluster& one : remotes) {
+    if (one.admits(cluster.tenant())) allowed.push_back(one.url);
+  }
+  return refuse(
+      "source",
+      fmt::format("tenant {} may not copy this URL: an administrator allows it with a [[remote]] table in the "
+                  "configuration. Allowed now: {}",
+                  cluster.tenant(), allowed.empty() ? "none" : joined(allowed)),
+      "allowed_remote");
+}
 
 bool waits_for_rescue(const state::Cluster& cluster, const model::Request& request) {
   if (!request.has_delete_() && (!request.has_release() || request.release().detach())) return false;
@@ -149,9 +220,11 @@ bool has_rescue_stalled(const state::Cluster& cluster, Time now) {
 
 Result<void> check_following(const state::FleetState& state, const state::Cluster& cluster,
                              const model::Request& request) {
+  if (state::follows_url(cluster)) return check_follower_of_url(cluster, request);
   if (cluster.has_following()) return check_follower(cluster, request);
   if (request.has_undelete() && !request.undelete().detach()) return check_undelete(state, cluster);
-  if (request.has_switch_over() || request.has_release()) return unfit(cluster.name() + " follows no other cluster");
+  if (request.has_switch_over() || request.has_release() || request.has_limit_copy())
+    return unfit(cluster.name() + " follows no other cluster");
   for (const state::Cluster* follower : state::followers_of(state, cluster)) {
     // That follower cannot be deleted before this cluster answers, which it may never do.
     if (request.has_delete_() && follower->following().stage() == model::COPY_STAGE_UNBLOCKING) continue;

@@ -23,7 +23,8 @@
 
 namespace esaas::model {
 struct CompanionCatalogue;
-}
+struct RemoteCluster;
+}  // namespace esaas::model
 
 namespace esaas::command {
 
@@ -359,6 +360,7 @@ struct Context {
   const std::set<std::string>* secured = nullptr;
   const model::CompanionCatalogue* companions = nullptr;  ///< null: there are no kinds
   const state::Isolation* isolation = nullptr;            ///< null: tenants may supply anything
+  const std::vector<model::RemoteCluster>* remotes = nullptr;  ///< null: no URL may be copied
 };
 
 /// The events that the command leads to: payload, actor, tenant, cluster, operation id and cause are set; seq, times,

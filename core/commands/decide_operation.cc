@@ -147,6 +147,7 @@ Result<Events> decide_settled(const state::FleetState& state, const SubmitOperat
     ESAAS_CHECK(check_existing(*cluster, command));
     ESAAS_CHECK(check_keeping(*cluster, command.request));
     ESAAS_CHECK(check_following(state, *cluster, command.request));
+    ESAAS_CHECK(check_remote(*cluster, command.request, context));
     ESAAS_CHECK(check_security(*cluster, command.request));
     ESAAS_CHECK(check_kibana(state, *cluster, command.request, context));
     ESAAS_CHECK(check_companion_engines(state, *cluster, command.request, context));

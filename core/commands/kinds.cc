@@ -160,6 +160,8 @@ std::optional<Kind> find_kind(const Request& request) {
     case Request::kSetUser: return Kind{valid<&Request::set_user>, asking, "set or remove the user instead"};
     case Request::kRemoveUser: return Kind{valid<&Request::remove_user>, asking, "add the user again instead"};
     case Request::kCopy: return Kind{valid<&Request::copy>, asking, "switch back to the source, or release the copy"};
+    case Request::kLimitCopy:
+      return Kind{valid<&Request::limit_copy>, begun<&Request::limit_copy>, "set another limit instead"};
     case Request::kSwitchOver: return Kind{valid<&Request::switch_over>, asking, "switch to the other cluster instead"};
     case Request::kRelease: return Kind{nullptr, asking, "copy into a new cluster instead"};
     case Request::kUndelete: return Kind{nullptr, begun<&Request::undelete>, "delete the cluster instead"};

@@ -12,6 +12,7 @@
 #include "core/events/event.pb.h"
 #include "core/gate/warrants.h"
 #include "core/model/ids.h"
+#include "core/model/remote_cluster.h"
 #include "core/state/following.h"
 #include "core/state/kept.h"
 #include "core/state/node_facts.h"
@@ -40,7 +41,8 @@ event::Event assigned(const std::string& node, const std::string& volume_id) {
 
 event::Event following_resumed(model::Following following) {
   // The delete has cancelled the switch.
-  if (following.stage() == model::COPY_STAGE_COMPARING) following.set_stage(model::COPY_STAGE_FOLLOWING);
+  if (following.stage() == model::COPY_STAGE_COMPARING || model::is_url(following.source()))
+    following.set_stage(model::COPY_STAGE_FOLLOWING);
   following.clear_seq();
   following.clear_since_at_us();
   event::Event event;

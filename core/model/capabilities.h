@@ -92,6 +92,12 @@ inline constexpr Engines kDefaultPipeline{since({6, 5}), kAllVersions};
 inline constexpr Engines kTemplatePatterns{since({6}), kAllVersions};
 inline constexpr Engines kComposableTemplates{since({7, 8}), kAllVersions};
 inline constexpr Engines kDataStreams{since({7, 9}), kAllVersions};
+/// The copier can read it.
+inline constexpr Engines kCopiedFrom{{.from = {2, 3}, .until = {10}}, before({4})};
+/// A data stream's time field may have another name than @timestamp.
+inline constexpr Engines kNamedTimestamp{.opensearch = kAllVersions};
+/// A data stream whose name matches logs-*-* stores no _source, unless its template sets index.mode.
+inline constexpr Engines kLogsModeByDefault{.elasticsearch = since({9})};
 /// POST /_migration/system_features reindexes the engine's own indices.
 inline constexpr Engines kMigrateSystemIndices{since({7, 16})};
 /// A restore of the global state includes all feature states, the users too, unless it names them.

@@ -77,6 +77,7 @@ std::optional<ActiveKind> active_kind_of(const Request& request) {
     case Request::kSetUser:
     case Request::kRemoveUser:
     case Request::kCopy:
+    case Request::kLimitCopy:
     case Request::kSwitchOver:
     case Request::kRelease:
     case Request::KIND_NOT_SET: break;
@@ -159,6 +160,7 @@ std::vector<std::string> things_of(const Request& request) {
     case Request::kSetUser:
     case Request::kRemoveUser:
     case Request::kCopy:
+    case Request::kLimitCopy:
     case Request::kSwitchOver:
     case Request::kRelease:
     case Request::KIND_NOT_SET: break;

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/events/event.pb.h"
+#include "core/model/remote_cluster.h"
 
 namespace esaas::state {
 
@@ -13,6 +14,10 @@ const Cluster* source_of(const FleetState& state, const Cluster& cluster) {
   // A name can be used again, also by another tenant.
   return source != nullptr && source->created_seq() < cluster.following().seq() ? source : nullptr;
 }
+
+bool follows_url(const Cluster& cluster) { return model::is_url(cluster.following().source()); }
+
+bool leads_to_source(const Cluster& cluster) { return cluster.has_following() && !follows_url(cluster); }
 
 std::vector<const Cluster*> followers_of(const FleetState& state, const Cluster& cluster) {
   std::vector<const Cluster*> followers;
@@ -49,7 +54,7 @@ bool is_released(const Cluster& cluster) { return cluster.following().stage() ==
 
 bool shall_run(const Cluster& cluster, const Node& node) {
   if (cluster.phase() == CLUSTER_PHASE_RUNNING) return true;
-  if (cluster.phase() != CLUSTER_PHASE_SUSPENDED || !cluster.has_following()) return false;
+  if (cluster.phase() != CLUSTER_PHASE_SUSPENDED || !leads_to_source(cluster)) return false;
   const model::NodeGroup* group = find_group(cluster.spec(), node.group());
   return group != nullptr && is_proxy(*group);
 }

@@ -16,6 +16,10 @@ namespace esaas::state {
 
 /// The cluster that this one follows, or null.
 const Cluster* source_of(const FleetState& state, const Cluster& cluster);
+/// It copies a cluster outside ESaaS.
+bool follows_url(const Cluster& cluster);
+/// Its proxies and companions use the nodes of the cluster that it follows.
+bool leads_to_source(const Cluster& cluster);
 /// At most one of them keeps a copy; the others are released.
 std::vector<const Cluster*> followers_of(const FleetState& state, const Cluster& cluster);
 /// The proxies of a deleted follower are told nothing any more, and lead to its source until they have stopped.

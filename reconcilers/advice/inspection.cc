@@ -9,6 +9,7 @@
 #include "core/base/contains.h"
 #include "core/base/json_reading.h"
 #include "core/model/capabilities.h"
+#include "core/model/index_origin.h"
 #include "reconcilers/advice/amounts.h"
 
 namespace esaas::advice {
@@ -93,7 +94,7 @@ bool is_read_of_indices(std::string_view key) {
                                  "translog.durability",
                                  "unassigned.node_left.",
                                  "lifecycle.name"};
-  return !key.contains("._tier") &&
+  return !key.contains("._tier") && !key.ends_with(model::kOriginAttribute) &&
          std::ranges::any_of(kPrefixes, [&](const char* one) { return key.starts_with(one); });
 }
 

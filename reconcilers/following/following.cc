@@ -34,6 +34,7 @@ namespace {
 using command::kCopyIsStalled;
 
 constexpr std::string_view kBlocks = "Blocks the switch: ";
+constexpr std::string_view kWritersAreNotStopped = "writers_are_not_stopped";
 constexpr Duration kRetryPause = std::chrono::seconds{5};
 constexpr Duration kProxiesMoveWithin = std::chrono::minutes{1};
 constexpr std::size_t kFindingsMax = 20;
@@ -106,7 +107,7 @@ class Follower {
 
   void reconcile() {
     if (!view_.cluster().has_following()) return stand_alone();
-    if (view_.source() == nullptr) {
+    if (!is_of_url() && view_.source() == nullptr) {
       return act({following_ended("Its source is gone.")},
                  gate::by_evidence(from_us(next_.since_at_us()), view_.now(), "The log has its source's deletion."));
     }
@@ -115,7 +116,7 @@ class Follower {
       case model::COPY_STAGE_COPYING: return copy();
       case model::COPY_STAGE_FOLLOWING: return follow();
       case model::COPY_STAGE_COMPARING: return compare();
-      case model::COPY_STAGE_LAST_PASS: return last_pass();
+      case model::COPY_STAGE_LAST_PASS: return is_of_url() ? last_pass_of_url() : last_pass();
       case model::COPY_STAGE_UNBLOCKING: return unblock();
       default: return rescue();
     }
@@ -125,6 +126,8 @@ class Follower {
   [[nodiscard]] const model::Request& request() const {
     return operation_ ? operation_->request() : model::Request::default_instance();
   }
+
+  [[nodiscard]] bool is_of_url() const { return state::follows_url(view_.cluster()); }
 
   [[nodiscard]] bool wants_switch() const {
     return operation_ && !request().copy().standby() && !operation_->record().paused();
@@ -151,7 +154,7 @@ class Follower {
     next_.clear_findings();
     for (const auto& lines :
          {shown(result.troubles, kBlocks), shown(result.obstacles, kBlocks), shown(result.differences, kBlocks),
-          shown(differences_in_setup(view_)), shown(result.notes)})
+          shown(is_of_url() ? std::vector<std::string>() : differences_in_setup(view_)), shown(result.notes)})
       next_.mutable_findings()->Add(lines.begin(), lines.end());
   }
 
@@ -176,7 +179,8 @@ class Follower {
 
   /// A node that hangs still counts as serving, so no standby takes over from it.
   [[nodiscard]] std::string way_without_source() const {
-    if (next_.stage() != model::COPY_STAGE_FOLLOWING || model::is_known(view_.source()->health())) return {};
+    if (next_.stage() != model::COPY_STAGE_FOLLOWING || is_of_url() || model::is_known(view_.source()->health()))
+      return {};
     return fmt::format("\nTo go on without the source: esaas cluster switch {0} --force --confirm {0}",
                        view_.cluster().name());
   }
@@ -196,8 +200,8 @@ class Follower {
                          : report_->ended_at + (has_failed ? kRetryPause : view_.settings().poll_interval);
     if (view_.now() < due) return draft_.check_at(due);
     const auto& queries = request().has_copy() ? request().copy().queries() : request().switch_over().queries();
-    CopyOrder order{.queries = {queries.begin(), queries.end()},
-                    .users = user_changes(*view_.source(), view_.cluster())};
+    CopyOrder order{.queries = {queries.begin(), queries.end()}};
+    if (!is_of_url()) order.users = user_changes(*view_.source(), view_.cluster());
     add_kept_indices(view_, order);
     for (const model::NodeGroup& group : view_.cluster().spec().node_groups()) {
       if (group.count() > 0 && !state::tier_of(group).empty()) order.tiers.emplace_back(state::tier_of(group));
@@ -219,6 +223,15 @@ class Follower {
     return fits.has_value();
   }
 
+  /// Deletes the copier's digests. A refusal means that there are none.
+  void end_copy(std::string done) {
+    const RequestAnswered answer = operation_->ask({.purpose = "end_copy",
+                                                    .method = "DELETE",
+                                                    .path = std::string("/") + copy::kReceipts,
+                                                    .warrant = operation_->warrant()});
+    if (answer.progress != RequestProgress::kWaits) operation_->succeed(std::move(done));
+  }
+
   /// Before a copy, and after a switch.
   void stand_alone() {
     if (has_step(*operation_, "switch")) {
@@ -235,14 +248,10 @@ class Follower {
           (has_address ? "The address leads to " : "Neither cluster has proxies, so point the clients to ") +
           view_.cluster().name() + ". The former source follows it until it is released." + left_behind(view_));
     }
-    if (has_step(*operation_, "detach")) {
-      // The copier's digests. A refusal means that there are none.
-      const RequestAnswered answer = operation_->ask({.purpose = "end_copy",
-                                                      .method = "DELETE",
-                                                      .path = std::string("/") + copy::kReceipts,
-                                                      .warrant = operation_->warrant()});
-      if (answer.progress != RequestProgress::kWaits) operation_->succeed("The cluster stands on its own.");
-      return;
+    if (has_step(*operation_, "detach")) return end_copy("The cluster stands on its own.");
+    if (has_step(*operation_, "last pass")) {
+      return end_copy("The copy has ended. Point the clients to " + view_.cluster().name() +
+                      "; `esaas cluster timeline` has what differs from the source.");
     }
     if (has_step(*operation_, "copy")) return operation_->fail("Another operation has ended the copy.");
     if (!still_fits()) return;
@@ -284,7 +293,7 @@ class Follower {
 
   void act_at_once() {
     if (!still_fits()) return;
-    if (request().release().detach()) return detach();
+    if (request().release().detach() || is_of_url()) return detach();
     if (request().has_release()) return act(cluster_released(view_), operation_->warrant());
     if (!view_.is_known_and_not_red())
       return operation_->fail("The cluster is red or does not answer, so it cannot take over.");
@@ -298,6 +307,7 @@ class Follower {
   }
 
   bool fails_over() {
+    if (is_of_url()) return false;
     const Failover failover = judge_failover(view_, draft_);
     if (failover.warrant) take_over(true, failover.warrant->why(), *failover.warrant);
     return failover.is_near;
@@ -330,7 +340,7 @@ class Follower {
 
   /// Once, since such clients may go on for long.
   bool tells_of_direct_writes() {
-    const std::string note = copy::kDirectWritesAreKept;
+    const std::string note = is_of_url() ? copy::kDirectWritesAreKeptHere : copy::kDirectWritesAreKept;
     if (report_ == nullptr || !report_->result || !contains(report_->result->notes, note)) return false;
     if (contains(next_.findings(), note)) return false;
     next_.add_findings(note);
@@ -339,7 +349,7 @@ class Follower {
   }
 
   void follow() {
-    const bool is_ready = view_.fresh() == nullptr || carry_repositories(view_, draft_);
+    const bool is_ready = is_of_url() || view_.fresh() == nullptr || carry_repositories(view_, draft_);
     if (request().copy().standby() && is_ready && (accepts_differences() || has_whole_copy()))
       return operation_->succeed(fmt::format("The standby follows {}.{}{}", next_.source(),
                                              next_.findings().empty() ? "" : "\n", fmt::join(next_.findings(), "\n")));
@@ -366,11 +376,19 @@ class Follower {
   void compare() {
     if (!wants_switch()) return enter(model::COPY_STAGE_FOLLOWING, "The switch is no longer wanted.");
     if (fails_over()) return;
-    if (source_has_consumers(view_)) return draft_.check_soon();
+    if (!is_of_url() && source_has_consumers(view_)) return draft_.check_soon();
     const CopyResult* result = work();
     if (result == nullptr || !answers_alike(*result, model::COPY_STAGE_FOLLOWING)) return;
+    if (is_of_url()) return enter(model::COPY_STAGE_LAST_PASS, "The last pass waits until the source refuses writes.");
     next_.mutable_blocked()->Assign(result->writable.begin(), result->writable.end());
     enter(model::COPY_STAGE_LAST_PASS, "Writes to " + next_.source() + " are blocked for the last pass.");
+  }
+
+  [[nodiscard]] std::string completion(const CopyResult& result) const {
+    std::string why = fmt::format("The copy of {1} is complete and takes over (documents: {0}). {2}", result.documents,
+                                  next_.source(), summary_of(result));
+    for (const std::string& finding : next_.findings()) why += "\n" + finding;
+    return why;
   }
 
   void fail_last_pass(const std::string& why) {
@@ -392,10 +410,25 @@ class Follower {
       return enter(model::COPY_STAGE_LAST_PASS, "Indices that were created meanwhile are blocked too.");
     }
     if (!answers_alike(result, model::COPY_STAGE_UNBLOCKING)) return;
-    std::string why = fmt::format("The copy of {1} is complete and takes over (documents: {0}). {2}", result.documents,
-                                  next_.source(), summary_of(result));
-    for (const std::string& finding : next_.findings()) why += "\n" + finding;
-    take_over(false, why, operation_->warrant());
+    take_over(false, completion(result), operation_->warrant());
+  }
+
+  /// Passes go on until the source's owner has blocked its writes.
+  void last_pass_of_url() {
+    if (!wants_switch()) return enter(model::COPY_STAGE_FOLLOWING, "The switch is no longer wanted.");
+    const CopyResult* result = work();
+    if (result == nullptr) return;
+    if (!result->writable.empty()) {
+      operation_->hold(
+          kWritersAreNotStopped,
+          fmt::format("Index {} of the source still takes writes. Stop the programs that write there, and "
+                      "then run: {}",
+                      result->writable.front(), command_that_blocks_writes(next_.source(), result->writable.front())));
+      return order();
+    }
+    if (!answers_alike(*result, model::COPY_STAGE_FOLLOWING)) return;
+    act({following_ended(completion(*result))}, operation_->warrant());
+    operation_->step("last pass", 1, 1);
   }
 
   void unblock() {

@@ -2,6 +2,7 @@
 
 #include "core/commands/begin.h"
 #include "core/events/event.pb.h"
+#include "core/model/remote_cluster.h"
 #include "core/state/following.h"
 #include "reconcilers/following/carrying.h"
 #include "reconcilers/following/write_blocks.h"
@@ -42,9 +43,12 @@ std::vector<event::Event> copy_began(const state::Cluster& cluster, const model:
   following.set_source(request.source());
   following.set_failover(request.failover());
   if (request.has_lag_max_s()) following.set_lag_max_s(request.lag_max_s());
-  return {
-      follower_added(request.source(), cluster.name()),
-      stage_changed(cluster, following, model::COPY_STAGE_COPYING, "The copy of " + request.source() + " has begun.")};
+  if (request.rate_max_mib() != 0) following.set_rate_max_mib(request.rate_max_mib());
+  std::vector<event::Event> events;
+  if (!model::is_url(request.source())) events.push_back(follower_added(request.source(), cluster.name()));
+  events.push_back(
+      stage_changed(cluster, following, model::COPY_STAGE_COPYING, "The copy of " + request.source() + " has begun."));
+  return events;
 }
 
 std::vector<event::Event> switched(const View& view, bool forced, const std::string& why,
@@ -68,6 +72,7 @@ std::vector<event::Event> switched(const View& view, bool forced, const std::str
   reversed.set_failover(leader.following().failover());
   reversed.set_forced(forced);
   if (leader.following().has_lag_max_s()) reversed.set_lag_max_s(leader.following().lag_max_s());
+  if (leader.following().has_rate_max_mib()) reversed.set_rate_max_mib(leader.following().rate_max_mib());
   for (const std::string& difference : differences) reversed.mutable_left_behind()->add_items(difference);
   if (leader.following().stage() == model::COPY_STAGE_RESCUING) {
     leave_write_blocks(leader, events);

@@ -1,7 +1,10 @@
 #include "reconcilers/following/write_blocks.h"
 
+#include <fmt/format.h>
+
 #include <string>
 
+#include "core/base/url.h"
 #include "core/state/following.h"
 #include "reconcilers/requests/requests.h"
 
@@ -19,6 +22,15 @@ void leave_write_blocks(const state::Cluster& follower, std::vector<event::Event
   event::Event& event = events.emplace_back();
   event.set_cluster(following.stage() == model::COPY_STAGE_RESCUING ? follower.name() : following.source());
   *event.mutable_write_blocks_left()->mutable_indices() = following.blocked();
+}
+
+std::string command_that_blocks_writes(std::string_view url, const std::string& also) {
+  if (url.ends_with('/')) url.remove_suffix(1);
+  // System indices are not copied. Backing indices of data streams are hidden, and begin with a dot too.
+  constexpr std::string_view kCopied = "*,-.*,-security-auditlog-*,.ds-*,-.ds-.*";
+  return fmt::format(R"(curl -sS --fail-with-body -X PUT "{}/{}{}/_settings?allow_no_indices=true" )"
+                     R"(-H 'Content-Type: application/json' -d '{{"index.blocks.write":true}}')",
+                     url, kCopied, also.empty() ? "" : "," + percent_encode(also));
 }
 
 void reconcile_write_blocks(const View& view, Draft& draft) {

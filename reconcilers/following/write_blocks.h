@@ -15,4 +15,7 @@ void leave_write_blocks(const state::Cluster& follower, std::vector<event::Event
 
 void reconcile_write_blocks(const View& view, Draft& draft);
 
+/// For the owner of a source outside ESaaS. `also` names an index that may be hidden from wildcards.
+std::string command_that_blocks_writes(std::string_view url, const std::string& also = {});
+
 }  // namespace esaas::reconcile

@@ -40,7 +40,8 @@ command::Context Controller::context_of(const command::Caller& caller, Time now)
           .private_cluster_names = options_.private_cluster_names,
           .secured = &secured_,
           .companions = options_.settings.companions.get(),
-          .isolation = &options_.settings.isolation};
+          .isolation = &options_.settings.isolation,
+          .remotes = &options_.settings.remotes};
 }
 
 Result<std::vector<event::Event>> Controller::decide(const Submission& submission, Time now) {

@@ -43,10 +43,11 @@ struct CompanionAddress {
 struct CopyJob {
   model::Following following;
   reconcile::CopyOrder order;
-  ClusterAddress source;
+  ClusterAddress source;  ///< empty if `following` names a URL
   ClusterAddress follower;
   std::vector<CompanionAddress> proxies;  ///< whose recorded queries are compared
   Time began_at = {};
+  std::string tenant = {};
 };
 
 /// An index that a job wants to delete from its follower.
@@ -104,6 +105,8 @@ class Ports {
   virtual void copy_start(CopyJob job) = 0;
   /// The follower's job sends no further request, and what its passes have learnt is forgotten.
   virtual void copy_stop(const std::string& follower) = 0;
+  /// For the job that is under way; later ones have it in their `following`.
+  virtual void copy_limit(const std::string& /*follower*/, std::uint32_t /*rate_max_mib*/) {}
 
   // ---- The log ----
   /// Completes and signs what DigestWork asks for (store::sign_digest), elsewhere: it reads much. What comes of it

@@ -51,6 +51,7 @@ void reconcile_one(const View& view, Draft& draft, SideOperation& operation) {
   // What is wanted from now on is in the state already: nobody has to be asked.
   if (operation.request().has_policies()) return operation.succeed("The policies are set.");
   if (operation.request().has_lifecycle()) return operation.succeed("The lifecycle rules are set.");
+  if (operation.request().has_limit_copy()) return operation.succeed("The limit is set.");
   if (operation.request().has_protect()) {
     return operation.succeed(operation.request().protect().enabled() ? "The cluster is protected from deletion."
                                                                      : "The cluster can be deleted again.");

@@ -43,6 +43,7 @@ struct IndexInfo {
   std::vector<std::string> aliases = {};  ///< its other names: aliases, and the data stream that it is behind
   std::string refresh_interval = {};      ///< empty: the default
   std::int64_t created_at_us = 0;         ///< by the clock of the master that made it; 0: not known
+  std::int64_t origin_at_us = 0;          ///< of a copy: when its original was created; else 0
   std::string translog_durability = {};   ///< empty: as the nodes' settings say
   bool blocks_writes = false;             ///< index.blocks.write
   std::string data_stream = {};           ///< that it is behind

@@ -6,8 +6,10 @@
 #include <chrono>
 #include <cstdint>
 #include <memory>
+#include <vector>
 
 #include "core/base/time.h"
+#include "core/model/remote_cluster.h"
 #include "core/state/isolation.h"
 #include "reconcilers/companions/haproxy/launch.h"
 #include "reconcilers/companions/kibana/catalogue.h"
@@ -68,6 +70,7 @@ struct Settings {
   /// The other kinds of companions; null: none can be started, and those that run are left alone.
   std::shared_ptr<const model::CompanionCatalogue> companions;
   state::Isolation isolation = {};
+  std::vector<model::RemoteCluster> remotes = {};
 };
 
 }  // namespace esaas::reconcile

@@ -80,6 +80,11 @@ class Succession {
     const auto& series = series_.at(key_of(index));
     const auto next = series.upper_bound(*name(index).number);
     if (next == series.end() || next->second->created_at_us == 0) return std::nullopt;
+    const auto began_at_us = [](const IndexInfo& one) {
+      return one.origin_at_us != 0 ? std::min(one.origin_at_us, one.created_at_us) : one.created_at_us;
+    };
+    // Where an older index was copied after this one, its origin tells nothing of this one's end.
+    if (began_at_us(*next->second) >= began_at_us(index)) return from_us(began_at_us(*next->second));
     return from_us(std::max(next->second->created_at_us, index.created_at_us));
   }
 

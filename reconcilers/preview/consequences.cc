@@ -9,6 +9,7 @@
 #include "core/commands/second_chance.h"
 #include "core/model/address.h"
 #include "core/model/index_changes.h"
+#include "core/model/remote_cluster.h"
 #include "core/model/request.h"
 #include "core/model/upgrade_path.h"
 #include "core/state/companions.h"
@@ -17,6 +18,7 @@
 #include "core/state/kept.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/node_files.h"
+#include "reconcilers/following/write_blocks.h"
 #include "reconcilers/preview/fit_trial.h"
 #include "reconcilers/requests/index_replicas.h"
 #include "reconcilers/rollout/upgrade_obstacles.h"
@@ -279,7 +281,8 @@ std::string addresses_of(const state::Cluster& cluster) {
 void add_address(Sentences& sentences, const state::Cluster& cluster, bool stops) {
   const std::string addresses = addresses_of(cluster);
   if (addresses.empty()) return;
-  const std::string leads = cluster.has_following() ? ", which leads to " + cluster.following().source() + "," : "";
+  const std::string leads =
+      state::leads_to_source(cluster) ? ", which leads to " + cluster.following().source() + "," : "";
   add_sentence(sentences, "Its address " + addresses + leads + (stops ? " stops answering." : " keeps answering."));
 }
 
@@ -315,7 +318,9 @@ Sentences of(const state::Cluster& cluster, const model::UndeleteCluster& reques
   if (request.detach() || state::following_to_resume(cluster) == nullptr) {
     add_sentence(sentences, "It no longer follows " + source + ": clients of its proxies reach its own old data.");
   } else {
-    add_sentence(sentences, "It follows " + source + " again, and its proxies lead there. What " + source +
+    add_sentence(sentences,
+                 "It follows " + source + (model::is_url(source) ? " again." : " again, and its proxies lead there."));
+    add_sentence(sentences, "What " + source +
                                 " has changed or deleted since is changed or deleted here too; `--detach` keeps it.");
   }
   return sentences;
@@ -341,7 +346,7 @@ Sentences of(const state::Cluster& cluster, const model::SuspendCluster&) {
   Sentences sentences =
       told(fmt::format("{}; the cluster is unavailable until it is resumed.", all_stop(nodes_of(cluster))),
            "Reservations and data are kept. Disks and the cluster fee are still billed; CPU and memory are not.");
-  add_address(sentences, cluster, !cluster.has_following());
+  add_address(sentences, cluster, !state::leads_to_source(cluster));
   if (cluster.has_following()) add_sentence(sentences, "It copies nothing meanwhile, and cannot take over.");
   return sentences;
 }
@@ -353,8 +358,30 @@ Sentences of(const state::Cluster& cluster, const model::SetSecurity& request) {
   return sentences;
 }
 
+/// ESaaS changes nothing in the source, so its owner has to stop the writes.
+Sentences of_url(const state::Cluster& cluster, const model::Request& request, const std::string& url) {
+  if (request.has_release() || request.switch_over().force())
+    return told("It keeps what it has, and no longer copies " + url + ". Writes since the last pass stay there only.");
+  Sentences sentences;
+  if (request.has_copy()) {
+    add_sentence(sentences, "The indices of " + url + " are copied while it takes writes. The copy fails if " +
+                                cluster.name() + " has an index.");
+    add_sentence(sentences, "The source is only read. Its users, roles and write blocks are not copied.");
+  }
+  if (request.copy().standby())
+    add_sentence(sentences, "It keeps following until `esaas cluster switch " + cluster.name() + "`.");
+  add_sentence(sentences, "ESaaS cannot stop the writers of the source. The last pass waits until you have:");
+  add_sentence(sentences,
+               "1. stopped every program that writes there, since a write block does not cover new indices;");
+  add_sentence(sentences, "2. blocked writes: " + command_that_blocks_writes(url));
+  add_sentence(sentences,
+               "Then the clusters are compared, the copy ends, and you point the clients to " + cluster.name() + ".");
+  return sentences;
+}
+
 Sentences of_following(const state::Cluster& cluster, const model::Request& request) {
   const std::string& source = request.has_copy() ? request.copy().source() : cluster.following().source();
+  if (model::is_url(source)) return of_url(cluster, request, source);
   if (request.release().detach()) return told("It keeps its data, and its address no longer leads to " + source + ".");
   if (request.has_release()) {
     Sentences sentences =

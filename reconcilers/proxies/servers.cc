@@ -163,7 +163,7 @@ std::vector<event::ProxyServer> wanted_servers(const View& view) {
 void reconcile_servers(const View& view, Draft& draft) {
   const state::Cluster& cluster = view.cluster();
   // A preview of one cluster does not know the nodes of its source.
-  if (!has_proxies(cluster) || (cluster.has_following() && view.source() == nullptr)) return;
+  if (!has_proxies(cluster) || (state::leads_to_source(cluster) && view.source() == nullptr)) return;
   auto wanted = wanted_servers(view);
   if (wanted.empty()) wanted = servers_in_place_of_none(view);
   if (!std::ranges::equal(wanted, cluster.servers(), is_same) || cluster.servers_seq() == 0 || is_asked_for(view)) {

@@ -25,7 +25,7 @@ Time patience_ends(const Node& node) { return from_us(node.shielded_at_us()) + k
 /// The clusters whose proxies send requests to this one's nodes.
 std::vector<const state::Cluster*> fronts_of(const View& view) {
   std::vector<const state::Cluster*> fronts = view.followers();
-  if (!view.cluster().has_following()) fronts.push_back(&view.cluster());
+  if (!state::leads_to_source(view.cluster())) fronts.push_back(&view.cluster());
   std::erase_if(fronts, [](const state::Cluster* front) { return !has_proxies(*front); });
   return fronts;
 }
@@ -65,7 +65,7 @@ bool has_proxies(const state::Cluster& cluster) {
 bool is_behind_proxies(const View& view) { return !fronts_of(view).empty(); }
 
 std::string server_name(const state::Cluster& front, const std::string& node) {
-  return front.has_following() ? front.following().source() + "/" + node : node;
+  return state::leads_to_source(front) ? front.following().source() + "/" + node : node;
 }
 
 bool is_drained_by_proxies(const View& view, const Node& node) {

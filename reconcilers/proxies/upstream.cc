@@ -19,7 +19,7 @@ constexpr std::size_t kUpstreamNodesMax = 8;
 constexpr Duration kAwayPatience = std::chrono::minutes{3};
 
 const state::Cluster* upstream_cluster(const View& view) {
-  return view.cluster().has_following() ? view.source() : &view.cluster();
+  return state::leads_to_source(view.cluster()) ? view.source() : &view.cluster();
 }
 
 std::string host_and_port(const state::Node& node) {
@@ -55,7 +55,10 @@ bool consumes_kafka(const state::Cluster& cluster, const state::Node& node) {
 Result<model::Upstream> wanted_upstream(const View& view, const state::Node& node) {
   const state::Cluster* cluster = upstream_cluster(view);
   if (cluster == nullptr) return fail(ErrorCode::kUnavailable, "The cluster that this one follows is not known.");
-  if (pauses_for_switch(view, node)) return fail(ErrorCode::kUnavailable, "It pauses while the address is switched.");
+  if (pauses_for_switch(view, node)) {
+    return fail(ErrorCode::kUnavailable, state::follows_url(*cluster) ? "It pauses until the copy has ended."
+                                                                      : "It pauses while the address is switched.");
+  }
   // Its first write would create an index in the place of a data stream or an alias that is about to be declared.
   const auto declares = [](const state::Operation* operation) { return operation->request().has_content(); };
   if (consumes_kafka(view.cluster(), node) && std::ranges::any_of(view.input().side_operations, declares))
@@ -112,6 +115,8 @@ std::string why_upstream_is_stale(const View& view, const state::Node& node) {
 bool pauses_for_switch(const View& view, const state::Node& node) {
   const state::Cluster* cluster = upstream_cluster(view);
   if (cluster == nullptr || view.input().fleet == nullptr || !consumes_kafka(view.cluster(), node)) return false;
+  // The copy would take its documents out again.
+  if (state::follows_url(*cluster)) return true;
   return std::ranges::any_of(state::followers_of(*view.input().fleet, *cluster), [](const state::Cluster* follower) {
     const model::CopyStage stage = follower->following().stage();
     return stage == model::COPY_STAGE_COMPARING || stage == model::COPY_STAGE_LAST_PASS ||

@@ -35,6 +35,7 @@ constexpr auto kRequestWords = std::to_array<std::pair<std::string_view, std::st
     {"index_settings", "change index settings"},
     {"security", "turn security on or off"},
     {"copy", "copy another cluster"},
+    {"limit_copy", "limit the rate of the copy"},
     {"switch_over", "switch to this cluster"},
     {"release", "stop following"},
     {"undelete", "undelete the cluster"},

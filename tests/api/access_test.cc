@@ -219,6 +219,7 @@ std::string good_body(const Route& route) {
       {"/override", R"({"rule":"one_node_at_a_time","why":"x"})"},
       {"/security", R"({"enabled":true})"},
       {"/copy", R"({"source":"next"})"},
+      {"/copy/limit", R"({"rate_max_mib":5})"},
       {"/protection", R"({"enabled":true})"},
       {"/retention", R"({"keep_s":60})"},
       {"/users/{user}", R"({"reason":"x"})"},

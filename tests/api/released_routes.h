@@ -21,6 +21,7 @@ inline const std::map<std::string, std::string>& released_roles() {
       {"POST /v1/clusters/{cluster}/suspend", "OA"},
       {"POST /v1/clusters/{cluster}/undelete", "OA"},
       {"PUT /v1/clusters/{cluster}/protection", "OA"},
+      {"PUT /v1/clusters/{cluster}/copy/limit", "OA"},
       {"GET /v1/kept", "VOA"},
       {"GET /v1/clusters/{cluster}/kept", "VOA"},
       {"POST /v1/clusters/{cluster}/kept/{name}/restore", "OA"},

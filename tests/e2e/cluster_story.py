@@ -74,9 +74,9 @@ class ClusterStory:
             self.authority = self.esaas.run("cluster", "ca", self.name).stdout
         self.learn_addresses()
 
-    def create_of(self, version, nodes, *words, tenant="shop"):
+    def create_of(self, version, nodes, *words, tenant="shop", mem_mib=512, disk_mib=1024):
         self.do("create", "--tenant", tenant, "--version", version, "--nodes", str(nodes), "--cpus-milli", "500",
-                "--mem-mib", "512", "--disk-mib", "1024", "--reason", "test", *words)
+                "--mem-mib", str(mem_mib), "--disk-mib", str(disk_mib), "--reason", "test", *words)
         self.sign_in()
         return self
 

@@ -27,6 +27,8 @@ class Logs(LogStory):
     def __init__(self, esaas):
         super().__init__(esaas)
         self.major = 7 if product(esaas.version) == "opensearch" else int(number(esaas.version).split(".")[0])
+        if self.major == 7:
+            self.kind = "_doc"  # the type that a template without types gives
 
     def template(self, **settings):
         patterns = {"index_patterns": ["logs-0*", "audit-*"]} if self.major >= 6 else {"template": "*"}

@@ -10,6 +10,7 @@ import subprocess
 import sys
 import urllib.request
 
+from indexing import configure
 from installation import Installation, elasticsearch_archive, free_port, java_home, skip
 
 VERSION = "2.3.3"
@@ -43,7 +44,7 @@ def old_node(esaas):
     home, port = esaas.root / "old", free_port()
     home.mkdir()
     subprocess.run(["tar", "xzf", elasticsearch_archive(VERSION), "--strip-components=1", "-C", home], check=True)
-    settings = {"network.host": "127.0.0.1", "http.port": port, "node.local": "true", "path.repo": esaas.repositories,
+    settings = {"network.host": "127.0.0.1", "http.port": port, "node.local": "true", 
                 "index.number_of_replicas": 0, "cluster.routing.allocation.disk.threshold_enabled": "false"}
     (home / "config/elasticsearch.yml").write_text("".join(f"{key}: {value}\n" for key, value in settings.items()))
     user = NOBODY if os.getuid() == 0 else None
@@ -89,7 +90,10 @@ def move_data(esaas, commands):
     with old_node(esaas) as old:
         bulk = "".join(f'{{"index":{{}}}}\n{{"number":{number}}}\n' for number in range(DOCUMENTS))
         assert not send(old + "/access/line/_bulk", "POST", bulk)["errors"]
-        environment = dict(os.environ, OLD=old, REPOSITORY_ROOT=str(esaas.repositories), no_proxy="*",
+        esaas.stop()
+        configure(esaas, f'[[remote]]\nurl = "{old}"\ntenants = ["shop"]\n')
+        esaas.start()
+        environment = dict(os.environ, OLD=old, no_proxy="*",
                            ESAAS_SERVER=f"http://127.0.0.1:{esaas.port}", ESAAS_TOKEN_FILE=str(esaas.data / "admin-token"))
         script = "\n".join(['esaas() { "$0" "$@"; }', *commands])
         subprocess.run(["sh", "-ec", script, esaas.binary], env=environment, check=True, timeout=240)

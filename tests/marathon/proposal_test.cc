@@ -79,13 +79,12 @@ TEST(MarathonImport, MapsTheClassicGroup) {
 TEST(MarathonImport, TellsSeveralClustersApart) {
   const Import both = imported(fixture("apps-1.5")).value();
   ASSERT_EQ(both.clusters.size(), 2U);
-  expect_lines(report_text(both.clusters[0]),
-               {"Cluster audit of tenant hotel, Elasticsearch 5.6.16", "companion proxy", "group master gets 3 nodes",
-                "no Kafka topic", "snapshot restore audit"});
+  expect_lines(report_text(both.clusters[0]), {"Cluster audit of tenant hotel, Elasticsearch 5.6.16", "companion proxy",
+                                               "group master gets 3 nodes", "no Kafka topic", "cluster switch audit"});
   expect_lines(report_text(both.clusters[1]),
                {"Cluster rooms of tenant hotel, Elasticsearch 6.8.23", "data (master-eligible), 3", "coordinating, 2",
                 "mount disk", "maps        constraint @region:IS", "http.compression=True: settings", "companion proxy",
-                "not mapped  gpus", "persistent.maxSize", "snapshot restore rooms"});
+                "not mapped  gpus", "persistent.maxSize", "cluster switch rooms"});
   EXPECT_THAT(report_text(both.clusters[1]), HasSubstr("not mapped  setting xpack.notification"));
   EXPECT_THAT(report_text(both.clusters[1]), Not(HasSubstr("env xpack")));
   expect_lines(report_text(both.left_out), {"no single cluster", "is suspended", "is not recognised"});

@@ -119,6 +119,19 @@ TEST_F(LifecycleRules, CountAgeFromTheRolloverAndNeverDeleteTheIndexThatTakesWri
   EXPECT_THAT(requests(), ElementsAre("DELETE /logs-000001"));
 }
 
+TEST_F(LifecycleRules, CountTheAgeOfACopyFromTheRolloverOfItsOriginal) {
+  keep_days(30);
+  const auto copied = [&](const std::string& name, int days_old) {
+    index(name, 1).origin_at_us = to_us(side_.scene.now - days{days_old});
+  };
+  copied("logs-000001", 200);
+  copied("logs-000002", 100);
+  copied("logs-000003", 300);  // it was copied late, so the one before it may have taken writes until then
+  copied("logs-000004", 29);
+  index("logs-000005", 0).aliases = {"logs"};
+  EXPECT_THAT(requests(), ElementsAre("DELETE /logs-000001"));
+}
+
 TEST_F(LifecycleRules, ThatNameAnAliasSelectTheIndicesThatItHasLeft) {
   keep_days(30);
   rule().set_indices("logs-write");

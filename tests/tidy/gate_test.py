@@ -53,6 +53,7 @@ EFFECTS = [
         COPY + "lost_writes.cc": (2, "the copier's own index of digests, of both clusters, after the rescue"),
         COPY + "markers.cc": (1, "the copier's own template"),
         COPY + "receipts.cc": (1, "drop_index, which takes a Permit"),
+        COPY + "streams.cc": (1, "the copier's own template"),
         COPY + "templates.cc": (1, "a copied template, pipeline or script that the source has deleted"),
         COPY + "users.cc": (1, "a user or role of the follower that the source lacks"),
         "reconcilers/engines/rest/content.cc": (1, "a template or pipeline that is no longer declared"),

@@ -211,6 +211,10 @@ def switch(world, service, dice):
     world.change("switch", pick(dice, world.followers(service)))
 
 
+def limit_copy(world, service, dice):
+    world.change("limit-copy", pick(dice, world.followers(service)), dice.choice([0, 1, 20]))
+
+
 def force_switch(world, service, dice):
     """This confirms no loss to the checker: the former source comes back, so the product has to count every lost write."""
     follower = pick(dice, world.followers(service))

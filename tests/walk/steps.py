@@ -20,7 +20,7 @@ STEPS = {
     operations.lifecycle: 3, operations.content: 3, operations.limit: 1.5,
     operations.register_repository: 2, operations.take_snapshot: 5, operations.delete_snapshot: 2,
     operations.restore_snapshot: 12, operations.restore_over_open_index: 1,
-    operations.create_spare: 8, operations.copy: 20, operations.switch: 8, operations.force_switch: 5, operations.release: 1.5,
+    operations.create_spare: 8, operations.copy: 20, operations.switch: 8, operations.force_switch: 5, operations.limit_copy: 1, operations.release: 1.5,
     operations.detach: 1, operations.move_clients: 8,
     operations.protect: 2, operations.retention: 1, operations.delete_and_keep: 1.5, operations.undelete: 10,
     operations.delete_unused: 2, operations.restore_kept: 4, operations.purge_kept: 4, operations.give_up_node: 30,

@@ -1,4 +1,4 @@
-// esaas cluster copy|switch|release|following
+// esaas cluster copy|limit-copy|switch|release|following
 
 #include <boost/json/serialize.hpp>
 
@@ -17,7 +17,7 @@ namespace json = boost::json;
 struct CopyOptions {
   std::string cluster, source, confirm, queries;
   bool standby = false, failover = false, force = false, accept_differences = false, detach = false;
-  std::optional<std::uint32_t> lag_max_s;
+  std::optional<std::uint32_t> lag_max_s, rate_max_mib;
   ChangeOptions change;
 };
 
@@ -45,7 +45,13 @@ int run_with_queries(const Session& session, const CopyOptions& options, std::st
 int copy_cluster(const Session& session, const CopyOptions& options) {
   json::object body{{"source", options.source}, {"standby", options.standby}, {"failover", options.failover}};
   if (options.lag_max_s) body["lag_max_s"] = *options.lag_max_s;
+  if (options.rate_max_mib) body["rate_max_mib"] = *options.rate_max_mib;
   return run_with_queries(session, options, "/copy", std::move(body));
+}
+
+int limit_copy(const Session& session, const CopyOptions& options) {
+  return run_change(session, options.change, "PUT", cluster_path(options.cluster, "/copy/limit"),
+                    {{"rate_max_mib", options.rate_max_mib.value_or(0)}});
 }
 
 int switch_cluster(const Session& session, const CopyOptions& options) {
@@ -66,6 +72,7 @@ int show_following(const Session& session, const CopyOptions& options) {
                                {"lag (s)", "lag_s"},
                                {"automatic failover", "following.failover"},
                                {"lag limit of a failover (s)", "following.lag_max_s"},
+                               {"rate limit (MiB/s)", "following.rate_max_mib"},
                                {"writes lost by the last switch", "following.lost_writes"},
                                {"findings", "following.findings"},
                                {"differences left by the switch", "following.left_behind.items"},
@@ -84,12 +91,16 @@ void add_copy_commands(CLI::App& cluster, Session& session, Action& action) {
   auto* copy =
       offer("copy", "Copy a cluster into an empty one of any engine while it takes writes, then move its address there",
             copy_cluster);
-  copy->add_option("from", options->source, "The source")->required();
+  copy->add_option("from", options->source, "The source: a cluster, or a URL that an administrator has allowed")
+      ->required();
   copy->add_option("to", options->cluster, "The empty cluster")->required();
   copy->add_flag("--standby", options->standby, "Keep following the source instead of switching");
   copy->add_flag("--failover", options->failover, "Let the follower take over when its source loses all data nodes");
   copy->add_option("--lag-max", options->lag_max_s, "With more lag, like 5m, it does not take over by itself")
       ->transform(in_unit(Unit::kSeconds));
+  copy->add_option("--rate-max", options->rate_max_mib, "Read at most so much of the source a second, like 20MiB")
+      ->transform(in_unit(Unit::kMib));
+  auto* limit = offer("limit-copy", "Change how fast a follower reads its source", limit_copy);
   auto* over = offer("switch", "Move the address to a follower; its source then follows it", switch_cluster);
   over->add_flag("--force", options->force, "At once, without the source: writes since the last pass are lost");
   auto* release =
@@ -97,8 +108,11 @@ void add_copy_commands(CLI::App& cluster, Session& session, Action& action) {
   release->add_flag("--detach", options->detach,
                     "Keep the data instead, as an independent cluster with its own address");
   auto* following = offer("following", "Show a follower's stage, differences and lost writes", show_following);
-  for (CLI::App* command : {over, release, following})
+  for (CLI::App* command : {limit, over, release, following})
     command->add_option("cluster", options->cluster, "The follower's name")->required();
+  limit->add_option("rate", options->rate_max_mib, "So much a second, like 20MiB; 0: no limit")
+      ->transform(in_unit(Unit::kMib))
+      ->required();
   for (CLI::App* command : {over, release})
     command->add_option("--confirm", options->confirm, "The follower's name again");
   for (CLI::App* command : {copy, over}) {
@@ -108,7 +122,7 @@ void add_copy_commands(CLI::App& cluster, Session& session, Action& action) {
     command->add_flag("--accept-differences", options->accept_differences,
                       "Switch despite differences that would block it");
   }
-  for (CLI::App* command : {copy, over, release}) add_change_options(*command, options->change);
+  for (CLI::App* command : {copy, limit, over, release}) add_change_options(*command, options->change);
 }
 
 }  // namespace esaas::api::cli

@@ -334,6 +334,18 @@
     responses:
       '200': {$ref: '#/components/responses/preview'}
       '202': {$ref: '#/components/responses/accepted'}
+/v1/clusters/{cluster}/copy/limit:
+  parameters: [Cluster]
+  put:
+    operationId: limit_copy
+    summary: Change how fast this follower reads its source
+    x-roles: OA
+    x-change: limit_copy
+    parameters: [dry_run, rehearse, IdempotencyKey, IfMatch, Reason]
+    requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/limit_copy'}}}}
+    responses:
+      '200': {$ref: '#/components/responses/preview'}
+      '202': {$ref: '#/components/responses/accepted'}
 /v1/clusters/{cluster}/switch:
   parameters: [Cluster]
   post:

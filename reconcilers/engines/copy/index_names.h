@@ -10,6 +10,10 @@ inline constexpr char kLostWrites[] = "esaas-lost-writes";
 /// A note of a pass.
 inline constexpr char kDirectWritesAreKept[] =
     "Clients have written to the follower's nodes directly. The source has those writes in index esaas-lost-writes.";
+/// The same for a source that is only read.
+inline constexpr char kDirectWrites[] = "esaas-direct-writes";
+inline constexpr char kDirectWritesAreKeptHere[] =
+    "Clients have written to the copy. It has those writes in index esaas-direct-writes.";
 
 /// Indices of the engine, its plugins and the copier.
 inline bool is_system_name(std::string_view name) {

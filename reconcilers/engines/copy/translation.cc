@@ -4,6 +4,7 @@
 
 #include "core/base/contains.h"
 #include "core/model/capabilities.h"
+#include "core/model/index_origin.h"
 #include "core/model/tiers.h"
 
 namespace esaas::copy {
@@ -40,7 +41,7 @@ constexpr PortableSetting kPortableSettings[] = {
 
 /// Engines set these themselves, or they are handled elsewhere, so they need no note.
 bool is_bookkeeping(std::string_view name) {
-  return name.ends_with("_tier_preference") ||
+  return name.ends_with("_tier_preference") || name.ends_with(model::kOriginAttribute) ||
          is_one_of(name.substr(0, name.find('.')), {"uuid", "version", "creation_date", "provided_name", "blocks",
                                                     "history", "replication", "resize", "verified_read_only"});
 }

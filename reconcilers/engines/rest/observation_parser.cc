@@ -7,6 +7,7 @@
 #include <map>
 #include <ranges>
 
+#include "core/model/index_origin.h"
 #include "reconcilers/engines/rest/json_reading.h"
 #include "reconcilers/plan/voter_id.h"
 
@@ -129,8 +130,7 @@ Result<std::uint32_t> count_in(const json::object& settings, std::string_view ke
 }
 
 /// An owner may have set any date; 0 when it is none.
-std::int64_t creation_of(const json::object& settings) {
-  const std::string_view text = string_at(settings, {"creation_date"});
+std::int64_t date_from(std::string_view text) {
   std::int64_t ms = 0;
   std::from_chars(text.data(), text.data() + text.size(), ms);
   return ms > 0 && ms <= kLatestMs ? ms * 1000 : 0;
@@ -150,6 +150,10 @@ Result<void> parse_allocation(const json::object& settings, IndexInfo& index) {
     if (filters == nullptr) continue;
     for (const auto& [key, value] : *filters) {
       if (!value.is_string() || value.get_string().empty()) continue;
+      if (std::string_view(key) == model::kOriginAttribute) {
+        index.origin_at_us = date_from(value.get_string());
+        continue;
+      }
       index.filters.push_back(fmt::format("{}.{}={}", kind, std::string_view(key.data(), key.size()),
                                           std::string_view(value.get_string().data(), value.get_string().size())));
     }
@@ -172,7 +176,7 @@ Result<IndexInfo> parse_index(std::string_view name, const json::object& object)
   ESAAS_TRY(index.replicas, count_in(*settings, "number_of_replicas"));
   index.auto_expand_replicas = string_at(*settings, {"auto_expand_replicas"});
   index.refresh_interval = string_at(*settings, {"refresh_interval"});
-  index.created_at_us = creation_of(*settings);
+  index.created_at_us = date_from(string_at(*settings, {"creation_date"}));
   index.has_engines_lifecycle = !string_at(*settings, {"lifecycle", "name"}).empty();
   if (const json::object* recovery = json_at(*settings, {"recovery"}).if_object()) {
     index.initial_shards = string_at(*recovery, {"initial_shards"});

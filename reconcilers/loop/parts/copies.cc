@@ -31,12 +31,15 @@ void Copies::start(const std::string& follower) {
   const UnderWay& ordered = under_way_.at(follower);
   const state::Cluster* cluster = journal_.state().find_cluster(follower);
   const state::Cluster* source = cluster == nullptr ? nullptr : state::source_of(journal_.state(), *cluster);
-  if (source == nullptr || cluster->following().seq() != ordered.following.seq()) {
+  if (cluster == nullptr || cluster->following().seq() != ordered.following.seq() ||
+      (source == nullptr && !state::follows_url(*cluster))) {
     under_way_.erase(follower);
     return;
   }
-  CopyJob job{ordered.following, ordered.order, address_of(*source), address_of(*cluster), {}, ordered.began_at};
-  if (job.following.stage() == model::COPY_STAGE_COMPARING || job.following.stage() == model::COPY_STAGE_LAST_PASS)
+  CopyJob job{ordered.following, ordered.order, {}, address_of(*cluster), {}, ordered.began_at, cluster->tenant()};
+  const model::CopyStage stage = job.following.stage();
+  if (source != nullptr) job.source = address_of(*source);
+  if (source != nullptr && (stage == model::COPY_STAGE_COMPARING || stage == model::COPY_STAGE_LAST_PASS))
     job.proxies = proxies_before(journal_.state(), *source);
   ports_.copy_start(std::move(job));
 }
@@ -112,6 +115,7 @@ void Copies::changed(const std::string& name) {
   const bool has_ended = !copies && reports_.erase(name) != 0;
   if (has_ended) complete_times_ = nullptr;
   if (has_ended || is_given_up) ports_.copy_stop(name);
+  if (copies && job != under_way_.end()) ports_.copy_limit(name, cluster->following().rate_max_mib());
   if (cluster == nullptr) return;
   // Only a person gives up data that the cluster has nowhere else. It may then form anew, empty and green.
   const auto report = reports_.find(name);
@@ -119,7 +123,7 @@ void Copies::changed(const std::string& name) {
     report->second.complete_at.reset();
     complete_times_ = nullptr;
   }
-  if (cluster->has_following()) schedule_.mark_dirty(cluster->following().source());
+  if (state::leads_to_source(*cluster)) schedule_.mark_dirty(cluster->following().source());
   for (const state::Cluster* follower : state::followers_of(journal_.state(), *cluster))
     schedule_.mark_dirty(follower->name());
 }

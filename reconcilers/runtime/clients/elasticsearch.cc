@@ -34,6 +34,7 @@ class Node {
   Node(asio::io_context& context, const Target& target, const Endpoint& endpoint, Deadline deadline)
       : peer_{endpoint.host, static_cast<std::uint16_t>(endpoint.port)},
         authorization_(target.authorization),
+        prefix_(target.prefix),
         body_bytes_max_(target.body_bytes_max),
         connection_(context, target.tls.get()) {
     connection_.set_deadline(deadline);
@@ -47,7 +48,7 @@ class Node {
 
   /// Any status is an answer.
   asio::awaitable<Result<http_client::Answer>> request(std::string method, std::string_view target, std::string body) {
-    http_client::Request request{std::move(method), std::string(target), {}, std::move(body)};
+    http_client::Request request{std::move(method), prefix_ + std::string(target), {}, std::move(body)};
     if (!request.body.empty()) request.headers.emplace_back("Content-Type", "application/json");
     if (!authorization_.empty()) request.headers.emplace_back("Authorization", authorization_);
     auto answer = co_await connection_.exchange(std::move(request), body_bytes_max_);
@@ -74,6 +75,7 @@ class Node {
 
   http_client::Peer peer_;
   std::string authorization_;
+  std::string prefix_;
   std::uint64_t body_bytes_max_;
   http_client::Connection connection_;
 };
@@ -305,10 +307,12 @@ bool is_no_answer(unsigned status) { return status == 429 || (status >= 502 && s
 asio::awaitable<Result<RequestAnswer>> request_node(Node& node, const std::string& cluster, SettingRequest request) {
   auto connected = co_await node.connect();
   if (!connected) co_return std::unexpected(std::move(connected).error());
-  auto root = co_await get(node, kRootPath);
-  if (!root) co_return std::unexpected(std::move(root).error());
-  auto is_ours = check_cluster_name(*root, cluster);
-  if (!is_ours) co_return fail(ErrorCode::kUnavailable, is_ours.error().detail);
+  if (!cluster.empty()) {
+    auto root = co_await get(node, kRootPath);
+    if (!root) co_return std::unexpected(std::move(root).error());
+    auto is_ours = check_cluster_name(*root, cluster);
+    if (!is_ours) co_return fail(ErrorCode::kUnavailable, is_ours.error().detail);
+  }
   auto answer = co_await node.request(std::move(request.method), request.path, std::move(request.body));
   if (!answer) co_return std::unexpected(std::move(answer).error());
   co_return RequestAnswer{.status = static_cast<unsigned>(answer->head.status), .body = std::move(answer->body)};

@@ -34,7 +34,8 @@ struct Endpoint {
   std::uint32_t port = 0;
 };
 
-/// A managed cluster: its name (as in `cluster.name`) and the nodes to try, in this order.
+/// A managed cluster: its name (as in `cluster.name`) and the nodes to try, in this order. `request` takes an empty
+/// name for any.
 struct Target {
   std::string cluster;
   std::vector<Endpoint> endpoints;
@@ -43,6 +44,7 @@ struct Target {
   /// The node behind each endpoint, if only the elected master's own observation counts. Empty: nodes ask it.
   std::vector<std::string> names = {};
   std::uint64_t body_bytes_max = std::uint64_t{64} << 20;  ///< of each answer
+  std::string prefix = {};                                 ///< before each path, for a cluster behind a reverse proxy
 };
 
 class Client {

@@ -72,7 +72,10 @@ Result<void> block_writes(const Side& side, const std::vector<std::string>& indi
   ESAAS_CHECK(write_marker(side, kBlockedMarker, marked));
   ESAAS_CHECK(set_write_block(side, flooded, true, true));
   if (can::kAddIndexBlock.contains(side.version)) {
-    for (const std::string& path : paths_for(present)) ESAAS_CHECK(ask(side, "PUT", path + "/_block/write"));
+    // It refuses the write index of a data stream.
+    std::vector<std::string> plain = present;
+    std::erase_if(plain, [&](const std::string& name) { return !inventory.indices[name].data_stream.empty(); });
+    for (const std::string& path : paths_for(plain)) ESAAS_CHECK(ask(side, "PUT", path + "/_block/write"));
   }
   // If the owner clears the setting while the block API is at work, the index ends up blocked without it, and the API
   // does nothing more.

@@ -1,6 +1,5 @@
-// Runs recorded queries on both clusters.
+#include "reconcilers/runtime/copy/compare.h"
 
-#include "reconcilers/runtime/copy/copier.h"
 #include "reconcilers/runtime/copy/differences.h"
 #include "reconcilers/runtime/copy/receipts.h"
 
@@ -10,7 +9,7 @@ namespace {
 constexpr std::int64_t kUnknownWrites = INT64_MAX;
 
 /// An upper bound of the writes to the searched indices that the last pass did not copy.
-Result<std::int64_t> pending_writes(const Side& from, const Side& to, const Search& search) {
+Result<std::int64_t> pending_writes(const Side& from, const Side& to, const Pairs& pairs, const Search& search) {
   auto found = read_index(to, kReceipts);
   auto searched = read_activity(from, search.indices);
   if (failed_with(found, ErrorCode::kNotFound) || failed_with(searched, ErrorCode::kNotFound) ||
@@ -20,8 +19,11 @@ Result<std::int64_t> pending_writes(const Side& from, const Side& to, const Sear
   if (!searched) return std::unexpected(searched.error());
   std::int64_t pending = 0;
   for (const auto& [name, activity] : *searched) {
-    ESAAS_TRY(const Checkpoint copied, read_checkpoint({to, kReceipts, receipts.sole_type()}, name));
-    if (is_system_name(name)) continue;
+    const auto pair = pairs.find(name);
+    // A stream may have rolled over since the pass.
+    if (pair == pairs.end() && is_system_name(name) && (!name.starts_with(".ds-") || is_housekeeping(name))) continue;
+    ESAAS_TRY(const Checkpoint copied,
+              read_checkpoint({to, kReceipts, receipts.sole_type()}, pair == pairs.end() ? name : pair->second));
     if (copied.operations < 0 || copied.operations > activity.operations()) return kUnknownWrites;
     pending += activity.operations() - copied.operations + activity.in_flight;
   }
@@ -43,10 +45,20 @@ Result<Searched> run_search(const Side& side, const Search& search, const std::s
   return Searched{answer.status, std::move(parsed.json)};
 }
 
-Result<std::string> compare_one(const Side& from, const Side& to, const Search& search, const std::string& body) {
-  ESAAS_TRY(const auto source, run_search(from, search, body));
+void name_as_on_target(Json& answer, const Pairs& pairs) {
+  if (array_at(answer, {"hits", "hits"}).empty()) return;
+  for (Json& hit : answer.at("hits").at("hits").as_array()) {
+    const auto pair = pairs.find(text_at(hit, {"_index"}));
+    if (pair != pairs.end()) hit.at("_index") = pair->second;
+  }
+}
+
+Result<std::string> compare_one(const Side& from, const Side& to, const Pairs& pairs, const Search& search,
+                                const std::string& body) {
+  ESAAS_TRY(auto source, run_search(from, search, body));
+  name_as_on_target(source.json, pairs);
   // Read after the search, so that it covers every write that the search saw.
-  ESAAS_TRY(const auto pending, pending_writes(from, to, search));
+  ESAAS_TRY(const auto pending, pending_writes(from, to, pairs, search));
   ESAAS_TRY(const auto target, run_search(to, search, body));
   if (source.status != target.status) {
     if (pending == kUnknownWrites && target.status == 404) return "";
@@ -60,14 +72,15 @@ Result<std::string> compare_one(const Side& from, const Side& to, const Search& 
 
 }  // namespace
 
-Result<std::vector<std::string>> compare(const Side& from, const Side& to, const std::vector<Query>& queries) {
+Result<std::vector<std::string>> compare_answers(const Side& from, const Side& to, const Pairs& pairs,
+                                                 const std::vector<Query>& queries) {
   std::vector<Search> searches;
   for (const Query& query : queries) {
     ESAAS_TRY(searches.emplace_back(), plan_search(query));
   }
   std::vector<std::string> sentences;
   for (std::size_t i = 0; i < queries.size(); ++i) {
-    ESAAS_TRY(const auto found, compare_one(from, to, searches[i], queries[i].body));
+    ESAAS_TRY(const auto found, compare_one(from, to, pairs, searches[i], queries[i].body));
     if (!found.empty()) sentences.push_back(searches[i].title + ": " + found + ".");
   }
   return sentences;

@@ -1,56 +1,20 @@
 #include "reconcilers/runtime/copy/copier.h"
 
 #include <algorithm>
-#include <charconv>
+#include <atomic>
 
 #include "core/model/capabilities.h"
-#include "reconcilers/runtime/copy/definitions.h"
-#include "reconcilers/runtime/copy/leftovers.h"
-#include "reconcilers/runtime/copy/lost_writes.h"
+#include "reconcilers/runtime/copy/compare.h"
+#include "reconcilers/runtime/copy/index_pass.h"
 #include "reconcilers/runtime/copy/markers.h"
-#include "reconcilers/runtime/copy/mirror.h"
-#include "reconcilers/runtime/copy/parity.h"
-#include "reconcilers/runtime/copy/receipts.h"
-#include "reconcilers/runtime/copy/refresh.h"
-#include "reconcilers/runtime/copy/templates.h"
+#include "reconcilers/runtime/copy/streams.h"
 #include "reconcilers/runtime/copy/users.h"
 
 namespace esaas::copy {
 
-struct Followed {
-  Index source;  ///< the two definitions when they were last made equal
-  Index target;
-  IndexActivity target_activity;  ///< after the copier's last write
-  Progress progress;
-  Notes notes;
-  std::int64_t page_max = kPageMax;
-
-  /// An answer that did not come may have been too large. Pages grow back slowly, in case it was.
-  void shrink_pages(std::int64_t page) { page_max = std::max<std::int64_t>(1, page / 8); }
-};
-
-struct Knowledge {
-  std::string versions;
-  Inventory source;
-  Inventory target;
-  std::string defined_state;  ///< the source's cluster state whose templates and marker have been read
-  CopiedTemplates templates;
-  std::set<std::string> blocked_for_switch;
-  std::string receipts_uuid;
-  std::string receipts_type;
-  std::map<std::string, Followed> indices;
-  std::map<std::string, Time> copied_at;  ///< when the newest pass began that copied the index
-  std::optional<Time> written_down;       ///< the newest Terms::began_at in the target
-  std::optional<Time> users_checked;      ///< at that Terms::began_at
-  Notes user_obstacles;
-  Probed probed;
-};
-
 namespace {
 
-constexpr std::size_t kProgressBytesMax = 128 << 20;
 constexpr std::size_t kNotesMax = 20;
-constexpr char kDirectOccasion[] = "follower";
 constexpr Duration kWrittenDownEvery = std::chrono::seconds{5};
 constexpr Duration kClosedWithin = std::chrono::seconds{30};
 /// A password can be changed through the engine's API, and the cluster state does not show it.
@@ -63,46 +27,16 @@ bool is_due(const std::optional<Time>& last, const std::optional<Time>& now, Dur
 /// An index was created, deleted or given a type meanwhile.
 bool is_race(const Error& error) { return error.code == ErrorCode::kConflict || error.code == ErrorCode::kNotFound; }
 
-Result<void> check_primaries(const Index& index, const IndexActivity& activity, const std::string& side) {
-  if (activity.has_all_primaries(index)) return {};
-  return fail(ErrorCode::kUnavailable,
-              "not all primary shards of " + index.name + " are started on the " + side +
-                  (side == "target" ? "; if one is lost for good, delete the index there, and it is copied anew" : ""));
-}
-
-/// About 1 MiB on disk, which leaves room for compression below the limit of an answer.
-std::int64_t page_size(const Index& source, const Followed& followed, const IndexActivity& activity) {
-  std::int64_t window = kPageMax;
-  const std::string setting = text_at(source.settings, {"max_result_window"});
-  std::from_chars(setting.data(), setting.data() + setting.size(), window);
-  const std::int64_t by_size = std::max<std::int64_t>(50, (1 << 20) / (activity.bytes_per_document + 1));
-  return std::min({window, by_size, followed.page_max});
-}
-
 /// The same cluster, with a flag that tells the transport's errors from the cluster's.
-Side watched(const Side& side, bool& unanswered) {
+Side watched(const Side& side, std::atomic<bool>& unanswered) {
   return {side.version, [&](std::string method, std::string path, std::string body) {
             auto answer = side.request(std::move(method), std::move(path), std::move(body));
-            unanswered |= !answer;
+            if (!answer) unanswered = true;
             return answer;
           }};
 }
 
-struct PassRun {
-  const Side& from;
-  const Side& to;
-  const Terms& terms;
-  bool& unanswered;
-  Knowledge& known;
-  Pass& pass;
-  Notes notes = {};
-
-  [[nodiscard]] Place receipts() const { return {to, kReceipts, known.receipts_type}; }
-  [[nodiscard]] Definitions definitions(Notes& into) const {
-    return {to, {from.version, to.version, into, terms.tiers}};
-  }
-  [[nodiscard]] Leftovers leftovers() const { return {from, receipts(), terms, pass}; }
-
+struct PassRun : PassContext {
   [[nodiscard]] bool is_on_source(const std::string& name) const {
     return known.source.indices.contains(name) || known.source.closed.contains(name);
   }
@@ -113,7 +47,7 @@ struct PassRun {
     const auto same = std::ranges::find(pass.troubles, outcome.error().detail, &Error::detail);
     if (pass.troubles.size() >= kNotesMax || same == pass.troubles.end()) pass.troubles.push_back(outcome.error());
     pass.is_complete = pass.is_complete && !takes_writes;
-    if (!std::exchange(unanswered, false)) return {};
+    if (!unanswered.exchange(false)) return {};
     ESAAS_CHECK(ask(from, "GET", "/"));
     ESAAS_CHECK(ask(to, "GET", "/"));
     return {};
@@ -121,11 +55,12 @@ struct PassRun {
 
   /// Its copy counts as complete if it was made shortly before the index was closed.
   Result<void> note_closed(const std::string& name) {
+    const std::string copy = copy_name(name, false);
     if (known.source.sealed.contains(name)) return note(refuse_index(name, "it has index.blocks.metadata; lift that"));
-    ESAAS_TRY(Checkpoint checkpoint, read_checkpoint(receipts(), name));
+    ESAAS_TRY(Checkpoint checkpoint, read_checkpoint(receipts(), copy));
     if (const auto copied = known.copied_at.find(name); copied != known.copied_at.end()) {
       checkpoint.is_final = terms.began_at.value_or(Time{}) <= copied->second + kClosedWithin;
-      ESAAS_CHECK(write_checkpoint(receipts(), name, checkpoint));
+      ESAAS_CHECK(write_checkpoint(receipts(), copy, checkpoint));
       known.copied_at.erase(copied);
     }
     return note(refuse_index(name, "it is closed; open or delete it"), !checkpoint.is_final);
@@ -134,7 +69,9 @@ struct PassRun {
   /// A log that was restored from a backup does not know of a later switch or detach, but the target does.
   Result<void> check_target_follows() const {
     const auto is_shared = [&](const auto& entry) {
-      return !is_system_name(entry.first) && known.source.indices.contains(entry.first);
+      const Index& index = entry.second;
+      return !index.is_system() &&
+             (known.source.indices.contains(index.name) || known.source.streams.contains(index.data_stream));
     };
     ESAAS_TRY(const auto leads, read_marker(to, kLeadsMarker));
     if (std::ranges::none_of(known.target.indices, is_shared))
@@ -143,6 +80,26 @@ struct PassRun {
     return fail(ErrorCode::kInvalidArgument,
                 "The follower has stood on its own since it was copied to, as when the log was restored from before a "
                 "switch, and a copy would erase its writes. Force a switch, or detach the copy.");
+  }
+
+  Result<void> pair_streams() {
+    const std::string states = known.source.state + " " + known.target.state;
+    if (states == known.paired_states) return {};
+    ESAAS_TRY(known.pairs, find_pairs(receipts(), known.source, known.target));
+    known.paired_states = states;
+    return {};
+  }
+
+  /// Of the indices that the target is to have.
+  [[nodiscard]] std::set<std::string> wanted_names() const {
+    std::set<std::string> names = known.source.closed;
+    for (const auto& [name, index] : known.source.indices) names.insert(name);
+    for (const auto& [name, stream] : known.source.streams) {
+      for (const Stream::Member& member : stream.indices) names.erase(member.name);
+    }
+    for (const auto& [original, copy] : known.pairs) names.insert(copy);
+    if (terms.is_source_foreign) names.insert(kDirectWrites);
+    return names;
   }
 
   Result<void> prepare_target() {
@@ -159,12 +116,14 @@ struct PassRun {
     std::erase_if(known.copied_at, [&](const auto& entry) { return !is_on_source(entry.first); });
     ESAAS_TRY(const bool has_purged, leftovers().purge(known.target));
     if (has_purged) ESAAS_CHECK(update_inventory(to, known.target));
+    ESAAS_CHECK(pair_streams());
+    const std::set<std::string> wanted = wanted_names();
     for (const std::string& name : known.target.closed) {
-      if (!is_on_source(name)) ESAAS_CHECK(note(leftovers().drop_or_keep(name), false));
+      if (!wanted.contains(name)) ESAAS_CHECK(note(leftovers().drop_or_keep(name), false));
     }
     for (const auto& [name, index] : known.target.indices) {
-      if (is_system_name(name) || leftovers().is_kept(index)) continue;
-      if (!is_on_source(name)) {
+      if (index.is_system() || leftovers().is_kept(index)) continue;
+      if (!wanted.contains(name)) {
         ESAAS_CHECK(note(leftovers().drop_or_keep(name), false));
         continue;
       }
@@ -177,153 +136,46 @@ struct PassRun {
     return {};
   }
 
-  /// Where the target has several types, documents keep the name of theirs.
-  [[nodiscard]] bool renames_type(const Index& target) const {
-    return object_at(target.mappings).size() <= 1 || !can::kMappingTypes.contains(from.version);
+  /// Returns whether it was copied.
+  Result<bool> follow(const Index& index, Activities& on_source, Activities& on_target) {
+    const Result<void> outcome = copy_index(*this, index, on_source[index.name], on_target);
+    if (outcome) known.copied_at[index.name] = terms.began_at.value_or(Time{});
+    ESAAS_CHECK(note(outcome));
+    return outcome.has_value();
   }
 
-  Result<void> keep_direct_writes(const std::string& name, const Documents& direct) {
-    if (!direct.empty()) notes.insert(kDirectWritesAreKept);
-    return keep_lost(from, kDirectOccasion, name, direct, "index");
-  }
-
-  /// Before a copy is replaced because its mapping conflicts, which a client's write to it may have caused.
-  Result<void> keep_all_direct_writes(const Index& source, const Index& copy, const Checkpoint& checkpoint,
-                                      std::int64_t page) {
-    ESAAS_TRY(const std::string stamp, stamp_of(to, copy));
-    if (!stamp.empty() && stamp == checkpoint.saved_stamp) return {};
-    ESAAS_CHECK(refresh({to, copy.name}));
-    return scan({to, copy.name}, {.page = page}, [&](Documents& documents) -> Result<void> {
-      for (Document& document : documents) {
-        if (renames_type(copy)) document.type = source.sole_type();
-      }
-      ESAAS_TRY(const auto direct, without_receipt(receipts(), copy.name, documents));
-      return keep_direct_writes(copy.name, direct);
-    });
-  }
-
-  /// Adopts, creates or replaces the target's index, and leaves it without blocks.
-  Result<void> define(const Index& source, const Index* existing, std::int64_t page, Followed& followed) {
-    followed.notes.clear();
-    const Definitions define = definitions(followed.notes);
-    ESAAS_TRY(const Checkpoint checkpoint, read_checkpoint(receipts(), source.name));
-    // Somebody has deleted the copy, so its receipts say what is no longer true.
-    if (!checkpoint.target_uuid.empty() && (existing == nullptr || existing->uuid != checkpoint.target_uuid))
-      ESAAS_CHECK(forget_receipts(receipts(), source.name));
-    Index target;
-    if (existing != nullptr) {
-      const bool recreated = checkpoint.target_uuid == existing->uuid && checkpoint.source_uuid != source.uuid;
-      if (recreated || !define.fits(source, *existing)) {
-        if (!recreated && checkpoint.target_uuid == existing->uuid)
-          ESAAS_CHECK(keep_all_direct_writes(source, *existing, checkpoint, page));
-        ESAAS_CHECK(leftovers().make_way(*existing, checkpoint));
-      } else {
-        ESAAS_CHECK(change_blocks(to, source.name, Blocks::of(*existing), {}));
-        target = *existing;
-      }
+  /// Oldest index first, because only the newest takes documents quickly.
+  Result<void> follow_stream(const std::string& name, const Stream& stream, Activities& on_source,
+                             Activities& on_target) {
+    if (!can::kDataStreams.contains(to.version))
+      return note(refuse_index(name, "it is a data stream, and the target has none; reindex it into an index"));
+    for (const Stream::Member& member : stream.indices) {
+      if (known.source.closed.contains(member.name)) continue;
+      const auto index = known.source.indices.find(member.name);
+      if (index == known.source.indices.end())
+        return note(fail(ErrorCode::kConflict, "data stream " + name + " changed during the pass"));
+      ESAAS_CHECK(follow(index->second, on_source, on_target));
     }
-    if (target.name.empty()) {
-      ESAAS_TRY(target, define.create(source));
-      ESAAS_CHECK(check_copyable(target, to.version));  // a template may have added to it
-    }
-    if (!checkpoint.saved_stamp.empty()) {
-      const auto type = renames_type(target) ? std::optional(source.sole_type()) : std::nullopt;
-      ESAAS_CHECK(adopt_documents(receipts(), target, checkpoint.saved_stamp, type, page));
-    }
-    if (checkpoint.target_uuid != target.uuid || !checkpoint.saved_stamp.empty())
-      ESAAS_CHECK(write_checkpoint(receipts(), source.name, {source.uuid, target.uuid}));
-    if (followed.target.uuid != target.uuid) followed.progress = {};
-    ESAAS_TRY(followed.target, define.update(source, target));
-    followed.source = source;
     return {};
   }
 
-  Result<void> update_mappings(Followed& followed) const {
-    ESAAS_TRY(Index now, read_index(from, followed.source.name));
-    if (now.uuid != followed.source.uuid ||
-        object_at(now.mappings).size() != object_at(followed.source.mappings).size()) {
-      return fail(ErrorCode::kConflict, "index " + now.name + " changed during the pass");
+  /// After the templates are copied and the target is read again.
+  Result<void> settle_streams() {
+    if (known.target.streams.empty() || known.released_state == known.target.state) return {};
+    ESAAS_TRY(known.stream_notes, release_templates(to));
+    for (const auto& [name, stream] : known.source.streams) {
+      const auto copy = known.target.streams.find(name);
+      if (copy == known.target.streams.end()) continue;
+      // An older index was copied last, and may refuse writes.
+      const auto is_written_to = [&](const Stream::Member& member) {
+        return copy_name(member.name, true) == copy->second.indices.back().name;
+      };
+      const bool has_newest = known.pairs.contains(stream.indices.back().name);
+      if (has_newest && std::ranges::any_of(stream.indices.begin(), stream.indices.end() - 1, is_written_to))
+        ESAAS_CHECK(roll_over(to, name));
     }
-    if (now.mappings == followed.source.mappings) return {};
-    ESAAS_TRY(followed.target, definitions(followed.notes).update(now, followed.target));
-    followed.source.mappings = std::move(now.mappings);
+    known.released_state = known.target.state;
     return {};
-  }
-
-  Result<void> copy_documents(Followed& followed, const IndexActivity& activity) {
-    const std::string name = followed.source.name;
-    std::size_t room = kProgressBytesMax + followed.progress.bytes;
-    for (const auto& [other, each] : known.indices) room -= each.progress.bytes;
-    const bool renames = renames_type(followed.target);
-    const std::string type = renames ? followed.source.sole_type() : "";
-    const Mirror mirror{
-        .source = {from, name, type},
-        .target = {to, name,
-                   renames ? definitions(followed.notes).type_for(type, followed.source, followed.target) : ""},
-        .receipts = receipts(),
-        .page = page_size(followed.source, followed, activity),
-        .bytes_max = room,
-        .update_mappings = [&] { return update_mappings(followed); },
-        .keep_direct_writes = [&](const Documents& direct) { return keep_direct_writes(name, direct); }};
-    const auto mirrored = mirror_documents(mirror, activity, followed.progress, pass);
-    if (unanswered) followed.shrink_pages(mirror.page);
-    ESAAS_CHECK(mirrored);
-    followed.page_max = std::min(kPageMax, followed.page_max + followed.page_max / 8 + 1);
-    std::int64_t copied = 0;
-    for (const auto& [number, shard] : activity.shards)
-      copied += can::kSequenceNumbers.contains(from.version) ? shard.checkpoint + 1 : shard.operations;
-    ESAAS_CHECK(write_checkpoint(receipts(), name, {followed.source.uuid, followed.target.uuid, copied}));
-    ESAAS_TRY(auto after, read_activity(to, path_of(name)));
-    followed.target_activity = after[name];
-    return {};
-  }
-
-  Result<void> copy_index(const Index& source, const IndexActivity& activity, const IndexActivity& on_target) {
-    if (!source.data_stream.empty())
-      return refuse_index(source.data_stream, "it is a data stream; reindex it into an index, or use a snapshot");
-    ESAAS_CHECK(check_copyable(source, to.version));
-    if (known.target.sealed.contains(source.name))
-      return refuse_index(source.name, "it has index.blocks.metadata on the target; lift that there");
-    if (known.target.closed.contains(source.name))
-      return refuse_index(source.name, "it is closed on the target; open or delete it there");
-    ESAAS_CHECK(check_primaries(source, activity, "source"));
-    Followed& followed = known.indices[source.name];
-    const auto found = known.target.indices.find(source.name);
-    const Index* existing = found == known.target.indices.end() ? nullptr : &found->second;
-    if (existing != nullptr) ESAAS_CHECK(leftovers().check_not_kept(*existing));
-    if (existing != nullptr) ESAAS_CHECK(check_primaries(*existing, on_target, "target"));
-    // Somebody else wrote to the target, or a failed pass did.
-    if (on_target.operations() != followed.target_activity.operations()) followed.progress = {};
-    Blocks blocks;
-    if (existing != nullptr && is_same_definition(source, followed.source) &&
-        is_same_definition(*existing, followed.target)) {
-      blocks = Blocks::of(*existing);
-    } else {
-      const std::int64_t page = page_size(source, followed, on_target);
-      const auto defined = define(source, existing, page, followed);
-      if (unanswered) followed.shrink_pages(page);
-      ESAAS_CHECK(defined);
-    }
-    if (!followed.progress.covers(from, activity)) {
-      ESAAS_CHECK(change_blocks(to, source.name, std::exchange(blocks, {}), {}));
-      ESAAS_CHECK(copy_documents(followed, activity));
-    }
-    Blocks wanted = Blocks::of(source);
-    if (wanted == Blocks()) pass.writable.push_back(source.name);
-    wanted.write &= !known.blocked_for_switch.contains(digest_of(source.name));
-    pass.documents += followed.progress.documents;
-    notes.insert(followed.notes.begin(), followed.notes.end());
-    return change_blocks(to, source.name, blocks, wanted);
-  }
-
-  /// Blocks do not count, so that the last pass of a switch skips idle indices.
-  static bool is_same_definition(const Index& one, const Index& other) {
-    const auto settings = [](const Index& index) {
-      Object rest = object_at(index.settings);
-      for (const char* key : {"blocks.write", "blocks.read_only", "verified_read_only"}) rest.erase(key);
-      return rest;
-    };
-    return one.mappings == other.mappings && settings(one) == settings(other);
   }
 
   Result<void> follow_users() {
@@ -351,14 +203,13 @@ struct PassRun {
     std::set<std::string> copied;
     for (const std::string& name : known.source.closed) ESAAS_CHECK(note_closed(name));
     for (const auto& [name, index] : known.source.indices) {
-      if (is_system_name(index.data_stream.empty() ? name : index.data_stream)) {
-        if (!is_housekeeping(name)) notes.insert("The system index " + name + " is left out.");
-        continue;
-      }
-      const Result<void> outcome = copy_index(index, on_source[name], on_target[name]);
-      if (outcome) copied.insert(name);
-      if (outcome) known.copied_at[name] = terms.began_at.value_or(Time{});
-      ESAAS_CHECK(note(outcome));
+      if (index.is_system() && !is_housekeeping(name)) notes.insert("The system index " + name + " is left out.");
+      if (index.is_system() || !index.data_stream.empty()) continue;
+      ESAAS_TRY(const bool is_copied, follow(index, on_source, on_target));
+      if (is_copied) copied.insert(name);
+    }
+    for (const auto& [name, stream] : known.source.streams) {
+      if (!is_system_name(name)) ESAAS_CHECK(follow_stream(name, stream, on_source, on_target));
     }
     // After the indices, so that a template does not shape indices that are older than it.
     if (is_changed) ESAAS_CHECK(copy_templates(from, to, terms.tiers, known.templates));
@@ -368,6 +219,8 @@ struct PassRun {
       if (!each.left_out.empty()) pass.obstacles.push_back(each.left_out);
     }
     ESAAS_CHECK(update_inventory(to, known.target));
+    ESAAS_CHECK(note(settle_streams()));
+    if (!known.target.streams.empty()) notes.insert(known.stream_notes.begin(), known.stream_notes.end());
     ESAAS_CHECK(note(definitions(notes).update_aliases(known.source, known.target, copied)));
     ESAAS_CHECK(follow_users());
     if (pass.is_complete && is_due(known.written_down, terms.began_at, kWrittenDownEvery)) {
@@ -398,7 +251,12 @@ void Copier::forget_comparisons() { memory_->known.probed.clear(); }
 
 Result<Parity> Copier::compare_contents(const Side& from, const Side& to) {
   Knowledge& known = memory_->known;
-  return find_parity({from, known.source}, {to, known.target}, known.probed);
+  return find_parity({from, known.source}, {to, known.target}, known.pairs, known.probed);
+}
+
+Result<std::vector<std::string>> Copier::compare(const Side& from, const Side& to,
+                                                 const std::vector<Query>& queries) const {
+  return compare_answers(from, to, memory_->known.pairs, queries);
 }
 
 Result<Pass> Copier::pass(const Side& from, const Side& to, const Terms& terms) {
@@ -407,13 +265,14 @@ Result<Pass> Copier::pass(const Side& from, const Side& to, const Terms& terms) 
     known = {};
     known.versions = versions;
   }
-  bool unanswered = false;
+  std::atomic<bool> unanswered = false;
   const Side source = watched(from, unanswered);
   const Side target = watched(to, unanswered);
   Pass pass;
   for (int attempt = 1;; ++attempt) {
     pass = {.written = pass.written, .deleted = pass.deleted};
-    const auto done = PassRun{source, target, terms, unanswered, known, pass}.run();
+    Notes notes;
+    const auto done = PassRun{{source, target, terms, unanswered, known, pass, notes}}.run();
     const bool raced = done ? std::ranges::any_of(pass.troubles, is_race) : !unanswered && is_race(done.error());
     if (raced && attempt < 3) continue;
     if (!done) return std::unexpected(done.error());

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -21,7 +22,8 @@ namespace esaas::copy {
 /// One of the two clusters.
 struct Side {
   std::string version;  ///< of the oldest node that runs (core/model/engine.h)
-  /// Sends one request. Any status is an answer; an error ends the call that made the request.
+  /// Sends one request. Any status is an answer; an error ends the call that made the request. Thread-safe, if
+  /// Terms::shards_at_once is above 1.
   std::function<Result<es::RequestAnswer>(std::string method, std::string path, std::string body)> request;
 };
 
@@ -54,6 +56,8 @@ struct Terms {
   bool has_users = false;               ///< both clusters have security on
   bool checks_users = false;            ///< in this pass, and not only every few seconds
   bool has_receipts = false;            ///< whatever the target has of the source, a pass has put there
+  bool is_source_foreign = false;       ///< nothing is written to it, and its write blocks are not copied
+  std::size_t shards_at_once = 1;       ///< with 1, every request is made on the caller's thread
 };
 
 /// How the target differs from the source after a pass, as sentences.
@@ -61,6 +65,9 @@ struct Parity {
   std::set<std::string> obstacles = {};  ///< these lose documents, change answers or break writes
   std::set<std::string> notes = {};
 };
+
+/// For each backing index of a data stream, the name of its copy. Any other index has the same name on both sides.
+using Pairs = std::map<std::string, std::string>;
 
 /// A search that a client sent.
 struct Query {
@@ -81,6 +88,9 @@ class Copier {
   /// run once for each distinct mapping, until `forget_comparisons`.
   Result<Parity> compare_contents(const Side& from, const Side& to);
   void forget_comparisons();
+  /// After a pass: one sentence for each query that the clusters answer differently. Search terms and documents are
+  /// never quoted.
+  Result<std::vector<std::string>> compare(const Side& from, const Side& to, const std::vector<Query>& queries) const;
   /// Costs time, never correctness.
   void forget();
 
@@ -100,9 +110,6 @@ Result<void> await_running_writes(const Side& side);
 /// Returns when no write to these indices is in flight any more. Indices that are gone are skipped.
 Result<void> block_writes(const Side& side, const std::vector<std::string>& indices);
 Result<void> unblock_writes(const Side& side, const std::vector<std::string>& indices);
-
-/// One sentence for each query that the clusters answer differently. Search terms and documents are never quoted.
-Result<std::vector<std::string>> compare(const Side& from, const Side& to, const std::vector<Query>& queries);
 
 /// From now on no pass writes to it, until its own writes have been rescued.
 Result<void> mark_as_leader(const Side& leader, const std::string& switch_id);

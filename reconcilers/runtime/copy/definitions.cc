@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "core/model/capabilities.h"
+#include "core/model/index_origin.h"
 #include "reconcilers/runtime/copy/markers.h"
 
 namespace esaas::copy {
@@ -23,8 +24,7 @@ Result<Index> create_index(const Side& side, const std::string& name, const Obje
     ESAAS_CHECK(ask_if_there(side, "DELETE", exception));
   }
   ESAAS_CHECK(created);
-  ESAAS_CHECK(await_primaries(side, name));
-  return read_index(side, name);
+  return read_started(side, name);
 }
 
 Result<Json> put_mapping(const Side& side, const std::string& index, const std::string& type, const Object& mapping) {
@@ -73,6 +73,18 @@ Result<void> lower_replicas(const Definitions& definitions, const std::string& i
   return {};
 }
 
+/// Lifecycle rules count the age of a numbered index from the creation of the next one.
+void add_origin(const Index& source, const Index& target, Object& changes) {
+  constexpr std::size_t kRolloverDigits = 6;
+  const std::size_t digits = source.name.size() - source.name.find_last_not_of("0123456789") - 1;
+  if (digits != kRolloverDigits && source.data_stream.empty()) return;
+  const std::string key = "routing.allocation.exclude." + std::string(model::kOriginAttribute);
+  const auto origin_of = [&](const Index& index) {
+    return text_at(index.settings, {object_at(index.settings).contains(key) ? key : "creation_date"});
+  };
+  if (origin_of(source) != origin_of(target) && !origin_of(source).empty()) changes[key] = origin_of(source);
+}
+
 Result<void> update_settings(const Definitions& definitions, const Index& source, const Index& target) {
   const Translation& how = definitions.translation;
   const Object wanted = how.settings(source.settings);
@@ -87,6 +99,7 @@ Result<void> update_settings(const Definitions& definitions, const Index& source
     if (!is_set_once(entry.key()) && !wanted.contains(entry.key()) && can::kUnsetSettings.contains(how.to))
       changes[entry.key()] = nullptr;
   }
+  add_origin(source, target, changes);
   if (!changes.empty())
     ESAAS_CHECK(ask(definitions.to, "PUT", path_of(target.name, "/_settings"), Object{{"index", changes}}));
   return {};
@@ -173,17 +186,29 @@ Result<void> check_copyable(const Index& index, const std::string& to) {
   return {};
 }
 
-Result<Place> own_index(const Side& side, const std::string& name, const std::string& keyword) {
+Result<Index> read_started(const Side& side, const std::string& name) {
+  ESAAS_CHECK(await_primaries(side, name));
+  return read_index(side, name);
+}
+
+Result<Place> own_index(const Side& side, const std::string& name, const std::string& keyword,
+                        const std::string& terms) {
   auto found = read_index(side, name);
   if (failed_with(found, ErrorCode::kNotFound)) {
     Object settings{{"number_of_shards", 1}, {"auto_expand_replicas", "0-1"}};
     if (name.starts_with('.') && can::kHiddenIndices.contains(side.version)) settings["hidden"] = true;
+    // The copier refreshes it before each search.
+    if (!terms.empty()) settings["refresh_interval"] = "30s";
     found = create_index(side, name, Object{{"settings", settings}});
   }
   ESAAS_TRY(const Index index, std::move(found));
   // A template of the owner's may have given it a type and aliases.
   Notes unused;
   const std::string type = Translation{side.version, side.version, unused}.type(index.sole_type());
+  const bool has_text = can::kTextAndKeyword.contains(side.version);
+  const Object field = has_text ? Object{{"type", "keyword"}}
+                                : Object{{"type", "string"}, {"index", "not_analyzed"}, {"include_in_all", false}};
+  Object fields;
   if (json_at(index.mappings, {type, "properties", keyword}).is_null()) {
     // Documents come after the mapping, and that after the start: so one without the mapping is known to be empty.
     if (!await_primaries(side, name)) {
@@ -194,11 +219,16 @@ Result<Place> own_index(const Side& side, const std::string& name, const std::st
                       "with all nodes joined and room on their disks, delete it: it is made anew");
     }
     if (!object_at(index.aliases).empty()) ESAAS_CHECK(ask(side, "DELETE", path_of(name, "/_alias/_all")));
-    const Object field = can::kTextAndKeyword.contains(side.version)
-                             ? Object{{"type", "keyword"}}
-                             : Object{{"type", "string"}, {"index", "not_analyzed"}, {"include_in_all", false}};
-    ESAAS_CHECK(put_mapping(side, name, type, Object{{"dynamic", false}, {"properties", Object{{keyword, field}}}}));
+    fields[keyword] = field;
   }
+  if (!terms.empty() && json_at(index.mappings, {type, "properties", terms}).is_null()) {
+    Object words =
+        has_text ? Object{{"type", "text"}, {"norms", false}} : Object{{"type", "string"}, {"include_in_all", false}};
+    words["analyzer"] = "whitespace";
+    words["index_options"] = "docs";
+    fields[terms] = std::move(words);
+  }
+  if (!fields.empty()) ESAAS_CHECK(put_mapping(side, name, type, Object{{"dynamic", false}, {"properties", fields}}));
   return Place{side, name, type};
 }
 
@@ -237,7 +267,7 @@ bool Definitions::fits(const Index& source, const Index& target) const {
   return shares_a_type;
 }
 
-Result<Index> Definitions::create(const Index& source) const {
+Result<Object> Definitions::creation(const Index& source) const {
   Object settings = translation.settings(source.settings);
   ESAAS_CHECK(lower_replicas(*this, source.name, settings));
   if (!can::kSplitByDefault.contains(translation.from) && can::kSplitByDefault.contains(to.version) &&
@@ -256,11 +286,15 @@ Result<Index> Definitions::create(const Index& source) const {
       mappings[type.key()] = translation.mapping(type.value());
     }
   }
+  return Object{{"settings", Object{{"index", settings}}}, {"mappings", mappings}};
+}
+
+Result<Index> Definitions::create(const Index& source) const {
+  ESAAS_TRY(Object body, creation(source));
   // Clients may still have it in their paths.
   const bool names_type = !source.type_name.empty() && can::kOptionalTypes.contains(to.version);
-  if (names_type) mappings = Object{{source.type_name, Object(mappings)}};
-  return create_index(to, source.name, Object{{"settings", Object{{"index", settings}}}, {"mappings", mappings}},
-                      names_type ? "?include_type_name=true" : "");
+  if (names_type) body["mappings"] = Object{{source.type_name, Json(body["mappings"])}};
+  return create_index(to, source.name, body, names_type ? "?include_type_name=true" : "");
 }
 
 Result<Index> Definitions::update(const Index& source, const Index& target) const {
@@ -278,6 +312,11 @@ Result<void> Definitions::update_aliases(const Inventory& source, const Inventor
     const auto original = source.indices.find(name);
     if (copied.contains(name) && original != source.indices.end())
       changes.make_equal(index, translation.aliases(original->second.aliases));
+  }
+  for (const auto& [name, stream] : target.streams) {
+    const auto original = source.streams.find(name);
+    if (original == source.streams.end() || is_system_name(name)) continue;
+    changes.make_equal({name, {}, {}, {}, stream.aliases, {}}, translation.aliases(original->second.aliases));
   }
   for (const auto& [name, index] : target.indices) {
     if (!copied.contains(name)) changes.yield_writes(index);

@@ -11,8 +11,12 @@ namespace esaas::copy {
 /// Refuses an index that the engine `to` cannot hold faithfully.
 Result<void> check_copyable(const Index& index, const std::string& to);
 
-/// Returns the copier's own index of this name, created if need be. Only the field `keyword` is searchable.
-Result<Place> own_index(const Side& side, const std::string& name, const std::string& keyword);
+/// Returns the copier's own index of this name, created if need be. Only the fields `keyword` and `terms` are
+/// searchable; `terms` holds words with spaces between them.
+Result<Place> own_index(const Side& side, const std::string& name, const std::string& keyword,
+                        const std::string& terms = {});
+/// Waits until its primaries are started, and reads it.
+Result<Index> read_started(const Side& side, const std::string& name);
 
 struct Blocks {
   bool write = false;
@@ -30,6 +34,8 @@ struct Definitions {
   /// Whether `target` can become like `source` without being created again.
   [[nodiscard]] bool fits(const Index& source, const Index& target) const;
   Result<Index> create(const Index& source) const;
+  /// The settings and mappings that `create` sends.
+  Result<Object> creation(const Index& source) const;
   /// Returns the target as it is afterwards.
   Result<Index> update(const Index& source, const Index& target) const;
   /// All in one request, so that an alias moves between indices at once.

@@ -10,15 +10,12 @@
 namespace esaas::copy {
 namespace {
 
-std::string type_in(const Place& place, const Document& document) {
-  return place.type.empty() ? document.type : place.type;
-}
-
 Result<Document> document_from(const Place& place, const Json& hit, WithSources& answer, bool with_source) {
   Document document{.id = text_at(hit, {"_id"}),
                     .routing = text_at(hit, {"_routing"}),
                     .version = number_at(hit, {"_version"}),
-                    .sequence = number_at(hit, {"_seq_no"}, -1)};
+                    .sequence = number_at(hit, {"_seq_no"}, -1),
+                    .term = number_at(hit, {"_primary_term"})};
   if (can::kMappingTypes.contains(place.side.version)) document.type = text_at(hit, {"_type"});
   if (!with_source) return document;
   const auto position = static_cast<std::size_t>(number_at(hit, {"_source"}, -1));
@@ -64,10 +61,13 @@ Result<void> scan_pages(const Place& place, const Scan& what, const std::functio
   return {};
 }
 
+}  // namespace
+
 Object address_of(const Place& place, const Document& document) {
   Object address;
   address["_id"] = document.id;
-  if (can::kMappingTypes.contains(place.side.version)) address["_type"] = type_in(place, document);
+  if (can::kMappingTypes.contains(place.side.version))
+    address["_type"] = place.type.empty() ? document.type : place.type;
   if (!document.routing.empty()) address["routing"] = document.routing;
   return address;
 }
@@ -76,125 +76,6 @@ std::string on_one_line(std::string source) {
   if (source.contains('\n')) std::ranges::replace(source, '\n', ' ');
   return source;
 }
-
-struct Change {
-  const Document* document;
-  bool is_delete;
-  bool is_versioned;
-};
-
-/// One round of changes; those that have to be sent again are collected.
-struct Round {
-  const Place& place;
-  std::vector<Change> again = {};
-  bool overloaded = false;
-
-  /// The documents went through their pipeline on the source.
-  [[nodiscard]] std::string parameters() const {
-    return can::kDefaultPipeline.contains(place.side.version) ? "?timeout=20s&pipeline=_none" : "?timeout=20s";
-  }
-
-  Result<void> judge(Change change, std::int64_t status, const Json& item) {
-    // The engine's reason would quote the document.
-    const std::string error = text_at(item, {"error", "type"});
-    if (status / 100 == 2 || (change.is_delete && status == 404 && error.empty())) return {};
-    if (status == 400) {
-      return refuse_index(
-          place.index, "the target rejects document " + change.document->id + " (" + error + "); change or delete it");
-    }
-    if (status != 409 && status != 429) {
-      std::string why = "a write to " + place.index + " failed with " + std::to_string(status) + " " + error;
-      if (error == "unavailable_shards_exception") {
-        why +=
-            ": too few of its copies are started. If it is red, see cluster_is_red in the manual. If it is yellow, "
-            "add nodes to the target, or lower its replicas with `esaas cluster replicas`";
-      }
-      return fail(ErrorCode::kUnavailable, std::move(why));
-    }
-    overloaded |= status == 429;
-    change.is_versioned &= status != 409;
-    again.push_back(change);
-    return {};
-  }
-
-  Result<void> send_alone(const Change& change) {
-    const Document& document = *change.document;
-    const std::string type = can::kMappingTypes.contains(place.side.version) ? type_in(place, document) : "_doc";
-    std::string path = path_of(place.index) + path_of(type) + path_of(document.id, parameters());
-    if (!document.routing.empty()) path += "&routing=" + escaped(document.routing);
-    if (change.is_versioned) path += "&version_type=external_gte&version=" + std::to_string(document.version);
-    ESAAS_TRY(const auto answer, place.side.request("PUT", path, document.source));
-    return judge(change, answer.status, parse_json(answer.body).value_or(Json()));
-  }
-
-  Result<void> send_bulk(const std::vector<Change>& changes, std::string body) {
-    if (changes.empty()) return {};
-    ESAAS_TRY(const auto answer, place.side.request("POST",
-                                                    path_of(place.index, "/_bulk") + parameters() +
-                                                        "&filter_path=items.*.status,items.*.error.type",
-                                                    std::move(body)));
-    const Json json = parse_json(answer.body).value_or(Json());
-    const Array& items = array_at(json, {"items"});
-    if (answer.status == 429) {
-      overloaded = true;
-      again.insert(again.end(), changes.begin(), changes.end());
-      return {};
-    }
-    if (answer.status == 400)
-      return refuse_index(place.index, "the target rejects a bulk request; check for ids over 512 bytes");
-    if (items.size() != changes.size()) {
-      return fail(ErrorCode::kUnavailable,
-                  "a bulk request to " + place.index + " failed with " + std::to_string(answer.status));
-    }
-    for (std::size_t i = 0; i < items.size(); ++i) {
-      const Json& item = json_at(items[i], {changes[i].is_delete ? "delete" : "index"});
-      ESAAS_CHECK(judge(changes[i], number_at(item, {"status"}), item));
-    }
-    return {};
-  }
-
-  Result<void> send(const std::vector<Change>& changes) {
-    constexpr std::size_t kBulkBytes = 2 << 20;
-    std::vector<Change> batch;
-    std::string body;
-    for (const Change& change : changes) {
-      const Document& document = *change.document;
-      // Bulk requests cannot carry line breaks. In a path, an id such as _mapping would name an endpoint.
-      if (!change.is_delete && document.source.contains('\n') && !document.id.starts_with('_')) {
-        ESAAS_CHECK(send_alone(change));
-        continue;
-      }
-      Object address = address_of(place, document);
-      if (change.is_versioned) {
-        address["version"] = document.version;
-        address["version_type"] = "external_gte";
-      }
-      body.append(change.is_delete ? "{\"delete\":" : "{\"index\":").append(serialize(address)).append("}\n");
-      if (!change.is_delete) body.append(on_one_line(document.source)).append("\n");
-      batch.push_back(change);
-      if (body.size() >= kBulkBytes) ESAAS_CHECK(send_bulk(std::exchange(batch, {}), std::exchange(body, {})));
-    }
-    return send_bulk(batch, std::move(body));
-  }
-};
-
-Result<void> change_all(const Place& place, const Documents& documents, bool is_delete) {
-  constexpr int kRoundsMax = 10;
-  std::vector<Change> changes;
-  for (const Document& document : documents)
-    changes.push_back({&document, is_delete, !is_delete && document.version > 0});
-  for (int attempt = 0; attempt < kRoundsMax; ++attempt) {
-    Round round{place};
-    ESAAS_CHECK(round.send(changes));
-    if (round.again.empty()) return {};
-    if (round.overloaded) back_off(attempt);
-    changes = std::move(round.again);
-  }
-  return fail(ErrorCode::kResourceExhausted,
-              "the target keeps rejecting writes to " + place.index + ": it is overloaded or its disk is full");
-}
-
-}  // namespace
 
 std::string Document::key() const {
   return std::to_string(type.size()) + ":" + type + std::to_string(routing.size()) + ":" + routing + id;
@@ -253,14 +134,6 @@ Result<std::vector<std::optional<Document>>> look_up(const Place& place, const D
     ESAAS_TRY(found.back(), document_from(place, items[i], answer, with_source));
   }
   return found;
-}
-
-Result<void> write_documents(const Place& place, const Documents& documents) {
-  return change_all(place, documents, false);
-}
-
-Result<void> delete_documents(const Place& place, const Documents& documents) {
-  return change_all(place, documents, true);
 }
 
 Result<std::uint64_t> count_documents(const Place& place, const Object& query) {

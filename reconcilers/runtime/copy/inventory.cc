@@ -50,7 +50,28 @@ Activity activity_from(const Side& side, const Json& shard) {
   return activity;
 }
 
+/// Only a cluster that has a stream is asked for them. Its write index cannot be closed.
+Result<void> add_streams(const Side& side, const Object& blocks, Inventory& inventory) {
+  const auto is_plain = [](const auto& entry) { return entry.second.data_stream.empty(); };
+  if (std::ranges::all_of(inventory.indices, is_plain)) return {};
+  ESAAS_TRY(inventory.streams, read_streams(side));
+  for (auto& [name, index] : inventory.indices) {
+    // The indices of a failure store name their stream too.
+    const auto stream = inventory.streams.find(index.data_stream);
+    if (stream == inventory.streams.end() || !stream->second.has(index.uuid)) index.data_stream.clear();
+  }
+  for (const auto& [name, stream] : inventory.streams) {
+    for (const Stream::Member& member : stream.indices) {
+      if (!is_system_name(name) && !inventory.indices.contains(member.name) && blocks.contains(member.name))
+        inventory.closed.insert(member.name);
+    }
+  }
+  return {};
+}
+
 }  // namespace
+
+bool Stream::has(std::string_view uuid) const { return std::ranges::count(indices, uuid, &Member::uuid) != 0; }
 
 std::string Index::sole_type() const {
   const Object& types = object_at(mappings);
@@ -84,6 +105,7 @@ Result<void> update_inventory(const Side& side, Inventory& inventory) {
     const std::string name(entry.key());
     fresh.indices[name] = index_from(side, name, entry.value());
   }
+  ESAAS_CHECK(add_streams(side, object_at(state, {"blocks", "indices"}), fresh));
   inventory = std::move(fresh);
   return {};
 }
@@ -92,6 +114,23 @@ Result<Index> read_index(const Side& side, const std::string& name) {
   ESAAS_TRY(const Json json, ask(side, "GET", path_of(name) + with_types(side, "?")));
   if (!object_at(json).contains(name)) return fail(ErrorCode::kNotFound, name + " is an alias, not an index");
   return index_from(side, name, json_at(json, {name}));
+}
+
+Result<Streams> read_streams(const Side& side) {
+  // The data stream API leaves hidden ones out, and engines differ in how to ask for them.
+  ESAAS_TRY(const Json state, ask(side, "GET", "/_cluster/state/metadata?filter_path=metadata.data_stream"));
+  const Json& listed = json_at(state, {"metadata", "data_stream"});
+  Streams streams;
+  for (const auto& entry : object_at(listed, {"data_stream"})) {
+    Stream stream{.indices = {}, .options = entry.value()};
+    for (const Json& one : array_at(entry.value(), {"indices"}))
+      stream.indices.push_back({text_at(one, {"index_name"}), text_at(one, {"index_uuid"})});
+    if (!stream.indices.empty()) streams[std::string(entry.key())] = std::move(stream);
+  }
+  if (object_at(listed, {"data_stream_aliases"}).empty()) return streams;
+  ESAAS_TRY(const Json aliases, ask(side, "GET", "/_alias"));
+  for (auto& [name, stream] : streams) stream.aliases = object_at(aliases, {name, "aliases"});
+  return streams;
 }
 
 bool IndexActivity::has_all_primaries(const Index& index) const {

@@ -5,6 +5,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "reconcilers/engines/copy/index_names.h"
 #include "reconcilers/runtime/copy/rest.h"
@@ -22,11 +23,27 @@ struct Index {
 
   /// Empty unless it has exactly one type.
   [[nodiscard]] std::string sole_type() const;
+  /// Of the engine, its plugins or the copier.
+  [[nodiscard]] bool is_system() const { return is_system_name(data_stream.empty() ? name : data_stream); }
 };
+
+struct Stream {
+  struct Member {
+    std::string name;
+    std::string uuid;
+  };
+  std::vector<Member> indices;  ///< its backing indices; the last one takes new documents
+  Json options;                 ///< as the cluster state has them
+  Json aliases = {};
+
+  [[nodiscard]] bool has(std::string_view uuid) const;
+};
+using Streams = std::map<std::string, Stream>;
 
 struct Inventory {
   std::string state;  ///< the id of the cluster state
   std::map<std::string, Index> indices;
+  Streams streams;
   std::set<std::string> closed;  ///< and those of `sealed`, for neither can be read; no system indices
   std::set<std::string> sealed;  ///< with index.blocks.metadata, which fails every request that names them
 
@@ -37,6 +54,7 @@ struct Inventory {
 /// Costs one small request while the cluster state stays the same.
 Result<void> update_inventory(const Side& side, Inventory& inventory);
 Result<Index> read_index(const Side& side, const std::string& name);
+Result<Streams> read_streams(const Side& side);
 
 /// Of a primary shard. If two readings are equal, no write was acknowledged between them.
 struct Activity {

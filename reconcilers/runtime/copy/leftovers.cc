@@ -7,6 +7,7 @@
 #include "reconcilers/runtime/copy/lost_writes.h"
 #include "reconcilers/runtime/copy/refresh.h"
 #include "reconcilers/runtime/copy/rest.h"
+#include "reconcilers/runtime/copy/streams.h"
 
 namespace esaas::copy {
 namespace {
@@ -25,6 +26,26 @@ Result<void> restore_aliases(const Definitions& leader, const Index& original) {
         ask(leader.to, "PUT", path_of(original.name, "/_alias") + path_of(alias.key()), object_at(alias.value())));
   }
   return {};
+}
+
+/// The leader's index that takes the documents of a kept one, and whether it had to be created.
+Result<std::pair<Index, bool>> find_home(const Definitions& leader, const Index& kept, const Inventory& own) {
+  if (!kept.data_stream.empty()) {
+    ESAAS_TRY(const Streams streams, read_streams(leader.to));
+    const auto stream = streams.find(kept.data_stream);
+    ESAAS_TRY(Index home, stream == streams.end() ? add_backing_index(leader, kept, own.streams.at(kept.data_stream))
+                                                  : read_index(leader.to, stream->second.indices.back().name));
+    ESAAS_CHECK(release_templates(leader.to));
+    return std::pair(std::move(home), false);
+  }
+  auto found = read_index(leader.to, kept.name);
+  const bool is_new = failed_with(found, ErrorCode::kNotFound);
+  if (is_new) {
+    ESAAS_TRY(const Index created, leader.create(kept));
+    found = leader.update(kept, created);
+  }
+  ESAAS_TRY(Index home, std::move(found));
+  return std::pair(std::move(home), is_new);
 }
 
 }  // namespace
@@ -69,6 +90,7 @@ Result<bool> Leftovers::purge(const Inventory& target) const {
 Result<void> Leftovers::drop_or_keep(const std::string& name) const {
   ESAAS_TRY(const Index index, read_index(receipts.side, name));
   if (is_kept(index)) return {};
+  if (!index.data_stream.empty()) return drop_or_keep_backing(index);
   // An index that was closed a moment ago is missing from the list too.
   const auto original = read_index(source, name);
   if (original) return fail(ErrorCode::kConflict, "index " + name + " changed during the pass");
@@ -80,11 +102,41 @@ Result<void> Leftovers::drop_or_keep(const std::string& name) const {
   return {};
 }
 
-Result<void> Leftovers::make_way(const Index& index, const Checkpoint& checkpoint) const {
-  if (checkpoint.target_uuid == index.uuid) return drop(index, "It is a copy, and the source has made its own anew.");
+Result<void> Leftovers::drop_or_keep_backing(const Index& index) const {
+  ESAAS_TRY(const Checkpoint checkpoint, read_checkpoint(receipts, index.name));
+  const bool is_copy = checkpoint.target_uuid == index.uuid;
+  if (!is_copy) {
+    ESAAS_TRY(const bool has_none, is_empty(index));
+    if (!has_none) {
+      keep(index, "The source lacks it, and it never was a copy.");
+      return {};
+    }
+  }
+  ESAAS_TRY(const Streams originals, read_streams(source));
+  const auto original = originals.find(index.data_stream);
+  const bool is_on_source = original != originals.end();
+  if (is_copy && is_on_source && original->second.has(checkpoint.source_uuid))
+    return fail(ErrorCode::kConflict, "data stream " + index.data_stream + " changed during the pass");
+  if (is_copy) return drop(index, "It is a copy, and the source answers that it has deleted its own.");
+  // Another empty write index would take its place.
+  ESAAS_TRY(const Streams own, read_streams(receipts.side));
+  const auto stream = own.find(index.data_stream);
+  if (stream == own.end()) return {};
+  const auto& members = stream->second.indices;
+  if (members.back().uuid == index.uuid && (is_on_source || members.size() > 1)) return {};
+  return drop(index, "It is empty, and the source lacks it.");
+}
+
+Result<bool> Leftovers::is_empty(const Index& index) const {
   ESAAS_CHECK(refresh({receipts.side, index.name}));
   ESAAS_TRY(const auto documents, count_documents({receipts.side, index.name}));
-  if (documents == 0) return drop(index, "It is empty, and the source has another index of this name.");
+  return documents == 0;
+}
+
+Result<void> Leftovers::make_way(const Index& index, const Checkpoint& checkpoint) const {
+  if (checkpoint.target_uuid == index.uuid) return drop(index, "It is a copy, and the source has made its own anew.");
+  ESAAS_TRY(const bool has_none, is_empty(index));
+  if (has_none) return drop(index, "It is empty, and the source has another index of this name.");
   keep(index, "The source has another index of this name, and this one never was a copy.");
   return refuse_kept(index);
 }
@@ -98,15 +150,11 @@ Result<void> restore_index(const Side& follower, const Side& leader, const std::
   ESAAS_CHECK(check_copyable(original, leader.version));
   Notes unused;
   const Definitions definitions{leader, {follower.version, leader.version, unused}};
-  auto found = read_index(leader, name);
-  const bool is_new = failed_with(found, ErrorCode::kNotFound);
-  if (is_new) {
-    ESAAS_TRY(const Index created, definitions.create(original));
-    found = definitions.update(original, created);
-  }
-  ESAAS_TRY(const Index there, std::move(found));
+  ESAAS_TRY(const auto home, find_home(definitions, original, own));
+  const auto& [there, is_new] = home;
   const bool renames = object_at(there.mappings).size() <= 1 || !can::kMappingTypes.contains(follower.version);
-  const Place target{leader, name, renames ? definitions.type_for(original.sole_type(), original, there) : ""};
+  ESAAS_TRY(const Place target,
+            place_of(leader, there, renames ? definitions.type_for(original.sole_type(), original, there) : ""));
   ESAAS_TRY(std::string stamp, stamp_of(follower, original));
   ESAAS_CHECK(refresh({follower, name}));
   // What clients have written to the leader since is newer.
@@ -118,15 +166,18 @@ Result<void> restore_index(const Side& follower, const Side& leader, const std::
       if (!present[i] || present[i]->content() != page[i].content())
         (present[i] ? older : lacking).push_back(std::move(page[i]));
     }
-    ESAAS_CHECK(keep_lost(leader, original.uuid, name, older, "index"));
+    ESAAS_CHECK(keep_lost({leader, original.uuid}, original, older, "index"));
     return write_documents(target, lacking);
   }));
   ESAAS_CHECK(refresh(target));
   ESAAS_CHECK(restore_aliases(definitions, original));
-  if (is_new) ESAAS_CHECK(change_blocks(leader, name, {}, {.read_only = Blocks::of(original).read_only}));
+  if (is_new) ESAAS_CHECK(change_blocks(leader, there.name, {}, {.read_only = Blocks::of(original).read_only}));
   ESAAS_TRY(const Place receipts, open_receipts(follower));
+  // A backing index of the leader has its copy already, so the next pass drops this one.
   return write_checkpoint(receipts, name,
-                          {.source_uuid = there.uuid, .target_uuid = original.uuid, .saved_stamp = std::move(stamp)});
+                          {.source_uuid = original.data_stream.empty() ? there.uuid : "",
+                           .target_uuid = original.uuid,
+                           .saved_stamp = std::move(stamp)});
 }
 
 }  // namespace esaas::copy

@@ -28,6 +28,8 @@ struct Leftovers {
 
  private:
   Result<void> drop(const Index& index, const std::string& why) const;
+  Result<void> drop_or_keep_backing(const Index& index) const;
+  Result<bool> is_empty(const Index& index) const;
   void keep(const Index& index, const std::string& why) const;
 };
 

@@ -26,22 +26,23 @@ struct Rescue {
   const Side& former;
   const Place& receipts;
   const std::string& switch_id;
-  const std::string& name;
+  const Index& index;
+  const std::string& copy_name;
   const Index* on_leader;
   bool had_copy;  ///< at the switch; if not, the receipts are of a copy that was deleted before
 
   Result<std::vector<std::optional<Document>>> look_up_on_leader(const Documents& documents, bool with_source) const {
     if (on_leader == nullptr || object_at(on_leader->mappings).empty())
       return std::vector<std::optional<Document>>(documents.size());
-    return look_up({receipts.side, name, on_leader->sole_type()}, documents, with_source);
+    return look_up({receipts.side, copy_name, on_leader->sole_type()}, documents, with_source);
   }
 
   Result<void> keep(const Documents& lost, std::string_view operation) const {
-    return keep_lost(receipts.side, switch_id, name, lost, operation);
+    return keep_lost({receipts.side, switch_id}, index, lost, operation);
   }
 
   Result<void> keep_writes(const Documents& page) const {
-    ESAAS_TRY(const auto suspects, had_copy ? without_receipt(receipts, name, page) : page);
+    ESAAS_TRY(const auto suspects, had_copy ? without_receipt(receipts, copy_name, page) : page);
     // A pass may have ended between a document and its receipt, or the client wrote the document again.
     ESAAS_TRY(const auto found, look_up_on_leader(suspects, true));
     Documents lost;
@@ -52,7 +53,7 @@ struct Rescue {
   }
 
   Result<void> keep_deletes(const Documents& page) const {
-    ESAAS_TRY(const auto kept, look_up({former, name}, page, false));
+    ESAAS_TRY(const auto kept, look_up({former, index.name}, page, false));
     Documents gone;
     for (std::size_t i = 0; i < page.size(); ++i) {
       if (!kept[i]) gone.push_back(page[i]);
@@ -66,20 +67,20 @@ struct Rescue {
   }
 
   Result<void> find_writes() const {
-    ESAAS_CHECK(refresh({former, name}));
+    ESAAS_CHECK(refresh({former, index.name}));
     Result<void> scanned;
     // No size is remembered between calls, so pages that are too large have to shrink within this one.
     for (const std::int64_t size : {1000, 30, 1}) {
-      scanned = scan({former, name}, {.page = size}, [&](Documents& page) { return keep_writes(page); });
+      scanned = scan({former, index.name}, {.page = size}, [&](Documents& page) { return keep_writes(page); });
       if (scanned) break;
-      ESAAS_CHECK(count_documents({former, name}));
+      ESAAS_CHECK(count_documents({former, index.name}));
       ESAAS_CHECK(count_documents(receipts));
     }
     return scanned;
   }
 
   Result<void> find_deletes() const {
-    return scan_receipts(receipts, name, [&](Documents& page) { return keep_deletes(page); });
+    return scan_receipts(receipts, copy_name, [&](Documents& page) { return keep_deletes(page); });
   }
 };
 
@@ -101,6 +102,22 @@ void note_copies(const Side& former, const std::map<std::string, Checkpoint>& co
   }
 }
 
+/// By the uuid of each index of the former leader, the name that its copy had.
+Result<std::map<std::string, std::string>> names_of_copies(const Place& receipts, const Inventory& former) {
+  std::map<std::string, std::string> names;
+  for (const auto& [name, index] : former.indices) {
+    // The leader's backing index of that name may be the copy of another one.
+    names[index.uuid] = index.data_stream.empty() ? name : "/" + index.uuid;
+  }
+  if (former.streams.empty()) return names;
+  ESAAS_TRY(const auto checkpoints, read_checkpoints(receipts));
+  for (const auto& [name, checkpoint] : checkpoints) {
+    const auto found = names.find(checkpoint.source_uuid);
+    if (found != names.end() && found->second.starts_with('/')) found->second = name;
+  }
+  return names;
+}
+
 Result<void> rescue_all(const Side& former, const Side& leader, const std::string& switch_id) {
   Inventory old;
   Inventory current;
@@ -116,17 +133,19 @@ Result<void> rescue_all(const Side& former, const Side& leader, const std::strin
   ESAAS_TRY(const Place receipts, open_receipts(leader));
   ESAAS_TRY(const auto at_switch, read_marker(leader, kLeadsMarker));
   ESAAS_TRY(auto activity, read_activity(former, old.readable()));
+  ESAAS_TRY(const auto copy_names, names_of_copies(receipts, old));
   std::map<std::string, Checkpoint> copies;
   std::vector<std::string> red;
   for (const auto& [name, index] : old.indices) {
     // Documents that cannot be read whole stay in their index, which the former leader then keeps.
-    if (is_system_name(name) || !check_copyable(index, former.version)) continue;
+    if (index.is_system() || !check_copyable(index, former.version)) continue;
     if (!activity[name].has_all_primaries(index)) {
       red.push_back(name);
       continue;
     }
-    ESAAS_TRY(Checkpoint copied, read_checkpoint(receipts, name));
-    const bool had_copy = at_switch.contains(digest_of(copied.target_uuid)) || at_switch.contains(digest_of(name));
+    const std::string& copy_name = copy_names.at(index.uuid);
+    ESAAS_TRY(Checkpoint copied, read_checkpoint(receipts, copy_name));
+    const bool had_copy = at_switch.contains(digest_of(copied.target_uuid)) || at_switch.contains(digest_of(copy_name));
     const bool was_copied = had_copy && copied.source_uuid == index.uuid && copied.operations >= 0;
     Checkpoint& noted = copies[name] = was_copied ? Checkpoint{copied.target_uuid, copied.source_uuid} : Checkpoint();
     ESAAS_TRY(noted.saved_stamp, stamp_of(former, index));
@@ -134,14 +153,14 @@ Result<void> rescue_all(const Side& former, const Side& leader, const std::strin
     // which is another after an undelete.
     const std::string done = switch_id + " " + noted.saved_stamp;
     if (!noted.saved_stamp.empty() && copied.saved_stamp == done) continue;
-    const auto found = current.indices.find(name);
+    const auto found = current.indices.find(copy_name);
     const Index* on_leader = found == current.indices.end() ? nullptr : &found->second;
-    const Rescue rescue{former, receipts, switch_id, name, on_leader, had_copy};
+    const Rescue rescue{former, receipts, switch_id, index, copy_name, on_leader, had_copy};
     ESAAS_CHECK(rescue.find_writes());
     // An index that was lost as a whole, with a disk, tells nothing of what clients deleted.
     if (had_copy && copied.source_uuid == index.uuid) ESAAS_CHECK(rescue.find_deletes());
     copied.saved_stamp = done;
-    ESAAS_CHECK(write_checkpoint(receipts, name, copied));
+    ESAAS_CHECK(write_checkpoint(receipts, copy_name, copied));
   }
   if (!red.empty()) return lacks_shards(red);
   // Checkpoints from an earlier time as a follower would pass its indices off as copies.
@@ -153,10 +172,9 @@ Result<void> rescue_all(const Side& former, const Side& leader, const std::strin
 }  // namespace
 
 /// The source is a string, so no mapping can reject it.
-Result<void> keep_lost(const Side& leader, const std::string& occasion, const std::string& index, const Documents& lost,
-                       std::string_view operation) {
+Result<void> keep_lost(const Vault& vault, const Index& index, const Documents& lost, std::string_view operation) {
   // Records of an earlier occasion stay as they are. One that a person has deleted is no loss.
-  const bool are_records = index == kLostWrites;
+  const bool are_records = index.name == vault.index;
   if (lost.empty() || (are_records && operation == "delete")) return {};
   Documents records;
   for (const Document& document : lost) {
@@ -164,13 +182,15 @@ Result<void> keep_lost(const Side& leader, const std::string& occasion, const st
       records.push_back({.id = document.id, .source = document.source});
       continue;
     }
-    Object record{{"switch", occasion}, {"operation", operation}, {"index", index}, {"id", document.id}};
+    Object record{{"switch", vault.occasion}, {"operation", operation}, {"index", index.name}, {"id", document.id}};
+    if (!index.data_stream.empty()) record["data_stream"] = index.data_stream;
     if (!document.type.empty()) record["type"] = document.type;
     if (!document.routing.empty()) record["routing"] = document.routing;
     if (!document.source.empty()) record["source"] = to_valid_utf8(document.source);
-    records.push_back({.id = digest_of(occasion + "/" + index + "/" + document.key()), .source = serialize(record)});
+    records.push_back(
+        {.id = digest_of(vault.occasion + "/" + index.name + "/" + document.key()), .source = serialize(record)});
   }
-  ESAAS_TRY(const Place place, own_index(leader, kLostWrites, "switch"));
+  ESAAS_TRY(const Place place, own_index(vault.side, vault.index, "switch"));
   return write_documents(place, records);
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// The leader's index kLostWrites: documents that a pass is about to overwrite, and that the leader never got.
+// Keeps writes that a switch or a pass would lose.
 
 #include <string>
 #include <string_view>
@@ -8,8 +8,14 @@
 
 namespace esaas::copy {
 
-/// `occasion` tells one switch or restore from another. A repeated call writes the same records.
-Result<void> keep_lost(const Side& leader, const std::string& occasion, const std::string& index, const Documents& lost,
-                       std::string_view operation);
+/// Where lost writes go, and what their records name as `switch`.
+struct Vault {
+  const Side& side;
+  std::string occasion;
+  std::string index = kLostWrites;
+};
+
+/// One record for each document of the index. `operation` is "index" or "delete".
+Result<void> keep_lost(const Vault& vault, const Index& index, const Documents& lost, std::string_view operation);
 
 }  // namespace esaas::copy

@@ -118,6 +118,29 @@ void compare_definitions(const Translation& how, const Index& source, const Inde
   }
 }
 
+Result<void> compare_streams(const Stock& source, const Stock& target, const Pairs& pairs, Parity& parity) {
+  std::set<std::string> copies;
+  for (const auto& [original, copy] : pairs) copies.insert(copy);
+  for (const auto& [name, stream] : target.inventory.streams) {
+    if (is_system_name(name)) continue;
+    const auto original = source.inventory.streams.find(name);
+    if (original == source.inventory.streams.end()) {
+      parity.notes.insert("Data stream " + name + " is on the target only.");
+      continue;
+    }
+    if (!text_at(original->second.options, {"lifecycle", "data_retention"}).empty())
+      parity.notes.insert("The retention of data stream " + name + " is not carried.");
+    for (const Stream::Member& member : stream.indices) {
+      if (copies.contains(member.name) || !target.inventory.indices.contains(member.name)) continue;
+      ESAAS_TRY(const auto count, count_documents({target.side, member.name}));
+      if (count > 0)
+        parity.obstacles.insert("Data stream " + name + " also shows the documents of " + member.name +
+                                " on the target.");
+    }
+  }
+  return {};
+}
+
 /// Indices that are defined alike on both sides mean the same, so one of them is probed.
 std::string shape_digest(const Index& source, const Index& target) {
   std::string text;
@@ -132,7 +155,7 @@ std::string shape_digest(const Index& source, const Index& target) {
 
 }  // namespace
 
-Result<Parity> find_parity(const Stock& source, const Stock& target, Probed& probed) {
+Result<Parity> find_parity(const Stock& source, const Stock& target, const Pairs& pairs, Probed& probed) {
   Parity parity;
   ESAAS_CHECK(carry_cluster_settings(source.side, target.side, parity));
   ESAAS_CHECK(compare_templates(source.side, target.side, parity));
@@ -140,8 +163,9 @@ Result<Parity> find_parity(const Stock& source, const Stock& target, Probed& pro
   Notes unused;
   const Translation how{source.side.version, target.side.version, unused};
   for (const auto& [name, index] : source.inventory.indices) {
-    const auto copy = target.inventory.indices.find(name);
-    if (is_system_name(name) || copy == target.inventory.indices.end() || is_true(index.settings, {"blocks.read"}))
+    if (!index.data_stream.empty() && !pairs.contains(name)) continue;
+    const auto copy = target.inventory.indices.find(index.data_stream.empty() ? name : pairs.at(name));
+    if (index.is_system() || copy == target.inventory.indices.end() || is_true(index.settings, {"blocks.read"}))
       continue;
     compare_definitions(how, index, copy->second, parity);
     const std::string digest = shape_digest(index, copy->second);
@@ -153,9 +177,11 @@ Result<Parity> find_parity(const Stock& source, const Stock& target, Probed& pro
     parity.obstacles.insert(probed[digest].begin(), probed[digest].end());
   }
   for (const auto& [name, index] : target.inventory.indices) {
-    if (!is_system_name(name) && !source.inventory.indices.contains(name) && !source.inventory.closed.contains(name))
+    if (index.is_system() || !index.data_stream.empty()) continue;
+    if (!source.inventory.indices.contains(name) && !source.inventory.closed.contains(name))
       parity.notes.insert("Index " + name + " is on the target only.");
   }
+  ESAAS_CHECK(compare_streams(source, target, pairs, parity));
   return parity;
 }
 

@@ -19,6 +19,6 @@ struct Stock {
   const Inventory& inventory;
 };
 
-Result<Parity> find_parity(const Stock& source, const Stock& target, Probed& probed);
+Result<Parity> find_parity(const Stock& source, const Stock& target, const Pairs& pairs, Probed& probed);
 
 }  // namespace esaas::copy

@@ -5,11 +5,16 @@
 #include "core/model/capabilities.h"
 #include "reconcilers/runtime/copy/definitions.h"
 #include "reconcilers/runtime/copy/refresh.h"
+#include "reconcilers/runtime/copy/sheets.h"
+#include "reconcilers/runtime/copy/streams.h"
 
 namespace esaas::copy {
 namespace {
 
 constexpr char kCompleteAt[] = "complete";
+/// In the place of an index's name, which has no slash.
+constexpr char kOfCheckpoints[] = "/checkpoints";
+constexpr std::string_view kCheckpointPrefix = "index:";
 
 Documents receipts_for(const std::string& index, const Documents& documents) {
   Documents receipts;
@@ -17,11 +22,38 @@ Documents receipts_for(const std::string& index, const Documents& documents) {
   return receipts;
 }
 
-Document checkpoint_address(const std::string& index) { return {.id = "index:" + index}; }
+Document checkpoint_address(const std::string& index) { return {.id = std::string(kCheckpointPrefix) + index}; }
+
+Result<Checkpoint> checkpoint_from(const Document& document) {
+  ESAAS_TRY(const Json json, parse_json(document.source));
+  Checkpoint checkpoint{.source_uuid = text_at(json, {"copy_source"}),
+                        .target_uuid = text_at(json, {"copy_target"}),
+                        .operations = number_at(json, {"copy_operations"}, -1),
+                        .is_final = is_true(json, {"copy_final"}),
+                        .saved_stamp = text_at(json, {"copy_saved"}),
+                        .target_operations = number_at(json, {"copy_target_operations"}, -1),
+                        .documents = static_cast<std::uint64_t>(number_at(json, {"copy_documents"})),
+                        .is_filling = is_true(json, {"copy_filling"})};
+  for (const Json& one : array_at(json, {"copy_shards"})) {
+    checkpoint.shards[text_at(one, {"number"})] = {text_at(one, {"node"}), text_at(one, {"history"}),
+                                                   number_at(one, {"operations"}), number_at(one, {"deletes"}),
+                                                   number_at(one, {"checkpoint"})};
+  }
+  return checkpoint;
+}
+
+/// Visits the stored documents, whether receipts or sheets.
+Result<void> scan_stored(const Place& receipts, const std::string& index, bool with_source,
+                         const std::function<Result<void>(Documents&)>& visit) {
+  constexpr std::int64_t kPage = 500;  // a sheet may have 64 long ids
+  ESAAS_CHECK(refresh(receipts));
+  const Object query{{"term", Object{{"copy_index", index}}}};
+  return scan(receipts, {.query = query, .with_source = with_source, .page = with_source ? kPage : kPageMax}, visit);
+}
 
 }  // namespace
 
-Result<Place> open_receipts(const Side& side) { return own_index(side, kReceipts, "copy_index"); }
+Result<Place> open_receipts(const Side& side) { return own_index(side, kReceipts, "copy_index", kSheetTerms); }
 
 Document receipt_for(const std::string& index, const Document& document) {
   const std::string key = document.key();
@@ -33,8 +65,13 @@ Result<Documents> without_receipt(const Place& receipts, const std::string& inde
   const Documents wanted = receipts_for(index, documents);
   ESAAS_TRY(const auto found, look_up(receipts, wanted, true));
   Documents lacking;
+  Documents unlisted;
   for (std::size_t i = 0; i < wanted.size(); ++i) {
-    if (!found[i] || found[i]->source != wanted[i].source) lacking.push_back(documents[i]);
+    if (!found[i] || found[i]->source != wanted[i].source) (found[i] ? lacking : unlisted).push_back(documents[i]);
+  }
+  ESAAS_TRY(auto lines, read_lines(receipts, index, unlisted));
+  for (Document& document : unlisted) {
+    if (lines[document.key()] != line_digest(document)) lacking.push_back(std::move(document));
   }
   return lacking;
 }
@@ -44,49 +81,75 @@ Result<void> write_receipts(const Place& receipts, const std::string& index, con
 }
 
 Result<void> delete_receipts(const Place& receipts, const std::string& index, const Documents& documents) {
+  ESAAS_CHECK(strike_lines(receipts, index, documents));
   return delete_documents(receipts, receipts_for(index, documents));
 }
 
 Result<void> scan_receipts(const Place& receipts, const std::string& index,
                            const std::function<Result<void>(Documents&)>& visit) {
-  ESAAS_CHECK(refresh(receipts));
-  return scan(receipts, {.query = Object{{"term", Object{{"copy_index", index}}}}},
-              [&](Documents& page) -> Result<void> {
-                for (Document& document : page) {
-                  ESAAS_TRY(const Json receipt, parse_json(document.source));
-                  document = Document::from_key(text_at(receipt, {"copy_key"}));
-                }
-                return visit(page);
-              });
+  return scan_stored(receipts, index, true, [&](const Documents& page) -> Result<void> {
+    Documents addresses;
+    for (const Document& stored : page) {
+      ESAAS_TRY(const Json json, parse_json(stored.source));
+      for (const auto& [key, digest] : lines_of(json)) addresses.push_back(Document::from_key(key));
+      if (!json_at(json, {"copy_key"}).is_null()) addresses.push_back(Document::from_key(text_at(json, {"copy_key"})));
+      if (std::ssize(addresses) < kPageMax && &stored != &page.back()) continue;
+      ESAAS_CHECK(visit(addresses));
+      addresses.clear();
+    }
+    return {};
+  });
 }
 
 Result<void> forget_receipts(const Place& receipts, const std::string& index) {
-  return scan_receipts(receipts, index, [&](Documents& page) { return delete_receipts(receipts, index, page); });
+  return scan_stored(receipts, index, false, [&](const Documents& page) { return delete_documents(receipts, page); });
 }
 
 Result<void> drop_index(const gate::Permit&, const Place& receipts, const Index& index) {
   ESAAS_CHECK(forget_receipts(receipts, index.name));
   ESAAS_CHECK(change_blocks(receipts.side, index.name, Blocks::of(index), {}));
-  ESAAS_CHECK(ask_if_there(receipts.side, "DELETE", path_of(index.name)));
+  ESAAS_TRY(const std::string path, path_that_deletes(receipts.side, index));
+  ESAAS_CHECK(ask_if_there(receipts.side, "DELETE", path));
   return delete_documents(receipts, {checkpoint_address(index.name)});
 }
 
 Result<Checkpoint> read_checkpoint(const Place& receipts, const std::string& index) {
   ESAAS_TRY(const auto found, look_up(receipts, {checkpoint_address(index)}, true));
-  if (!found[0]) return Checkpoint();
-  ESAAS_TRY(const Json json, parse_json(found[0]->source));
-  return Checkpoint{text_at(json, {"copy_source"}), text_at(json, {"copy_target"}),
-                    number_at(json, {"copy_operations"}, -1), is_true(json, {"copy_final"}),
-                    text_at(json, {"copy_saved"})};
+  return found[0] ? checkpoint_from(*found[0]) : Checkpoint();
+}
+
+Result<std::map<std::string, Checkpoint>> read_checkpoints(const Place& receipts) {
+  std::map<std::string, Checkpoint> all;
+  ESAAS_CHECK(scan_stored(receipts, kOfCheckpoints, true, [&](const Documents& page) -> Result<void> {
+    for (const Document& stored : page) {
+      ESAAS_TRY(all[stored.id.substr(kCheckpointPrefix.size())], checkpoint_from(stored));
+    }
+    return {};
+  }));
+  return all;
 }
 
 Result<void> write_checkpoint(const Place& receipts, const std::string& index, const Checkpoint& checkpoint) {
+  Array shards;
+  for (const auto& [number, shard] : checkpoint.shards) {
+    shards.push_back(Object{{"number", number},
+                            {"node", shard.node},
+                            {"history", shard.history},
+                            {"operations", shard.operations},
+                            {"deletes", shard.deletes},
+                            {"checkpoint", shard.checkpoint}});
+  }
   Document document = checkpoint_address(index);
-  document.source = serialize(Object{{"copy_source", checkpoint.source_uuid},
+  document.source = serialize(Object{{"copy_index", kOfCheckpoints},
+                                     {"copy_source", checkpoint.source_uuid},
                                      {"copy_target", checkpoint.target_uuid},
                                      {"copy_operations", checkpoint.operations},
                                      {"copy_final", checkpoint.is_final},
-                                     {"copy_saved", checkpoint.saved_stamp}});
+                                     {"copy_saved", checkpoint.saved_stamp},
+                                     {"copy_shards", std::move(shards)},
+                                     {"copy_target_operations", checkpoint.target_operations},
+                                     {"copy_documents", checkpoint.documents},
+                                     {"copy_filling", checkpoint.is_filling}});
   return write_documents(receipts, {document});
 }
 

@@ -1,8 +1,10 @@
 #pragma once
 // The follower's record of what it got: a receipt for each document and a checkpoint for each index. After a failover
-// it tells lost writes from documents that the new leader has changed since, also without sequence numbers.
+// it tells lost writes from documents that the new leader has changed since, also without sequence numbers. `index` is
+// always the name on the follower.
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 
@@ -32,8 +34,16 @@ struct Checkpoint {
   /// `stamp_of` the follower's index when its documents were last saved on the leader, while they lack receipts. The
   /// new leader has it too, until the rescue is over.
   std::string saved_stamp = {};
+
+  // From these a new Copier goes on.
+  std::map<std::string, Activity> shards = {};  ///< of the source, as far as they are copied
+  std::int64_t target_operations = -1;          ///< how many the follower's index had taken by then
+  std::uint64_t documents = 0;
+  bool is_filling = false;  ///< the first copy is under way
 };
 Result<Checkpoint> read_checkpoint(const Place& receipts, const std::string& index);
+/// By index. Only those that were written since data streams can be copied.
+Result<std::map<std::string, Checkpoint>> read_checkpoints(const Place& receipts);
 Result<void> write_checkpoint(const Place& receipts, const std::string& index, const Checkpoint& checkpoint);
 
 /// Changes with every write to the index. Empty while one is under way.

@@ -92,6 +92,10 @@ Result<CopiedTemplate> copy_template(const Side& from, const Side& to, std::span
   Object fields = object_at(original);
   for (const char* key : {"created_date", "created_date_millis", "modified_date", "modified_date_millis"})
     fields.erase(key);
+  // The products name different options there, and refuse those of the other.
+  if (fields.contains("data_stream") && model::engine_product(from.version) != model::engine_product(to.version) &&
+      is_one_of(text_at(original, {"data_stream", "timestamp_field", "name"}), {"", "@timestamp"}))
+    fields["data_stream"] = Object();
   Json body = fields;
   if (std::string_view(kind.path) == kLegacyPath) {
     ESAAS_TRY(const Json existing, ask_if_there(to, "GET", path));

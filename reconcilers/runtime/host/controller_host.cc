@@ -203,6 +203,10 @@ class ControllerHost::Impl final : public Ports {
 
   void copy_stop(const std::string& follower) override { copies_.stop(follower); }
 
+  void copy_limit(const std::string& follower, std::uint32_t rate_max_mib) override {
+    copies_.limit(follower, rate_max_mib);
+  }
+
   void add_companion_secrets(const model::LaunchInputs& inputs, model::LaunchSpec& launch) override {
     const auto added = add_secrets(keys_, config_.controller.settings, inputs, launch);
     if (!added) write_note(Severity::kError, "companion_secret_missing", {{"why", added.error().detail}});
@@ -462,7 +466,7 @@ class ControllerHost::Impl final : public Ports {
   es::Client elasticsearch_;
   ClusterKeys keys_{config_.secrets, config_.controller.settings.certificate_lifetime};
   ProxyCalls proxies_{io_, config_, keys_};
-  CopyRunner copies_{keys_};
+  CopyRunner copies_{keys_, config_.controller.settings.remotes};
   mesos::Connection mesos_{io_,
                            config_.mesos,
                            config_.framework,

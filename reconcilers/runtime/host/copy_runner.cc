@@ -10,18 +10,21 @@
 #include "reconcilers/engines/launch/shell_text.h"
 #include "reconcilers/engines/rest/security.h"
 #include "reconcilers/runtime/host/copy_work.h"
+#include "reconcilers/runtime/host/pace.h"
+#include "reconcilers/runtime/host/remote_access.h"
 
 namespace esaas::loop {
 namespace {
 
 constexpr std::size_t kThreadsPerStage = 4;
+constexpr std::size_t kShardsAtOnce = 4;
 constexpr Duration kCopyTimeout = std::chrono::seconds{60};
 constexpr Duration kStopLook = std::chrono::milliseconds{50};
 
-copy::Side side_of(es::Target target, std::string version, const std::atomic<bool>& is_stopped) {
+copy::Side side_of(es::Target target, std::string name, std::string version, const std::atomic<bool>& is_stopped) {
   return {std::move(version),
-          [target = std::move(target), &is_stopped](std::string method, std::string path,
-                                                    std::string body) -> Result<es::RequestAnswer> {
+          [target = std::move(target), name = std::move(name), &is_stopped](
+              std::string method, std::string path, std::string body) -> Result<es::RequestAnswer> {
             std::optional<Result<es::RequestAnswer>> answer;
             boost::asio::io_context io(1);
             es::Client(io, {}).request(target, {std::move(method), std::move(path), std::move(body)},
@@ -30,25 +33,42 @@ copy::Side side_of(es::Target target, std::string version, const std::atomic<boo
             while (!answer && !is_stopped) io.run_one_for(kStopLook);
             if (!answer) return fail(ErrorCode::kUnavailable, "The copy was stopped.");
             if (!*answer)
-              return fail(answer->error().code,
-                          "Cluster " + target.cluster + " does not answer: " + answer->error().detail);
+              return fail(answer->error().code, "Cluster " + name + " does not answer: " + answer->error().detail);
             return std::move(*answer);
           }};
+}
+
+/// Its answers come no faster than the pace allows.
+copy::Side paced(copy::Side side, Pace& pace, const std::atomic<bool>& is_stopped) {
+  side.request = [request = side.request, &pace, &is_stopped](std::string method, std::string path, std::string body) {
+    while (!is_stopped && !pace.allows(std::chrono::steady_clock::now())) store::rest({}, kStopLook);
+    auto answer = request(std::move(method), std::move(path), std::move(body));
+    if (answer) pace.allows(std::chrono::steady_clock::now(), answer->body.size());
+    return answer;
+  };
+  return side;
+}
+
+/// While writes are blocked or wait for their rescue, speed counts most.
+bool is_limited(const model::Following& following) {
+  return following.blocked().empty() && following.stage() != model::COPY_STAGE_RESCUING;
 }
 
 }  // namespace
 
 struct CopyRunner::Link {
   std::atomic<bool> is_stopped = false;
+  Pace pace;
   copy::Copier copier;
 };
 
 struct CopyRunner::Task {
   std::shared_ptr<Link> link;
   CopyJob job;
-  copy::Side source;
+  copy::Side source;  ///< unless it is `remote`
   copy::Side follower;
   AskToDrop ask_to_drop;
+  const model::RemoteCluster* remote = nullptr;
   std::vector<es::SettingRequest> users = {};
 
   [[nodiscard]] Result<gate::Permit> permit(const IndexDrop& drop) const {
@@ -61,9 +81,19 @@ struct CopyRunner::Task {
     return answered.get();
   }
 
+  [[nodiscard]] Result<copy::Side> open_source() const {
+    if (remote == nullptr) return source;
+    ESAAS_TRY(es::Target target, read_access(*remote));
+    copy::Side side = side_of(std::move(target), remote->url, {}, link->is_stopped);
+    ESAAS_TRY(side.version, read_version(side, remote->url));
+    return side;
+  }
+
   [[nodiscard]] Result<reconcile::CopyResult> run() const {
+    ESAAS_TRY(copy::Side from, open_source());
+    if (is_limited(job.following)) from = paced(std::move(from), link->pace, link->is_stopped);
     const auto ask = [this](const IndexDrop& drop) { return permit(drop); };
-    return CopyWork{link->copier, job, source, follower, ask, users}.run();
+    return CopyWork{link->copier, job, from, follower, ask, users, kShardsAtOnce}.run();
   }
 };
 
@@ -80,8 +110,17 @@ std::function<void(CopyJob)> CopyRunner::prepare(const std::string& follower, As
                                                  std::function<void(Result<reconcile::CopyResult>)> done) {
   if (!links_.contains(follower)) links_.emplace(follower, std::make_shared<Link>());
   return [this, link = links_.at(follower), ask = std::move(ask), done = std::move(done)](const CopyJob& job) {
-    Task task{link, job, side_of(keys_.target_of(job.source), job.source.version, link->is_stopped),
-              side_of(keys_.target_of(job.follower), job.follower.version, link->is_stopped), ask};
+    const auto managed = [&](const ClusterAddress& address) {
+      return side_of(keys_.target_of(address), address.cluster, address.version, link->is_stopped);
+    };
+    Task task{link, job, {}, managed(job.follower), ask};
+    if (const std::string& source = job.following.source(); !model::is_url(source)) {
+      task.source = managed(job.source);
+    } else if (task.remote = model::find_remote(remotes_, source, job.tenant); task.remote == nullptr) {
+      return done(fail(ErrorCode::kPermissionDenied,
+                       "The configuration no longer allows tenant " + job.tenant + " to copy " + source + "."));
+    }
+    link->pace.limit(job.following.rate_max_mib());
     for (const event::ClusterUserChanged& change : job.order.users) {
       es::SettingRequest& request = task.users.emplace_back(es::user_request(change, job.follower.version));
       if (!change.has_after()) continue;
@@ -106,6 +145,10 @@ std::function<void(CopyJob)> CopyRunner::prepare(const std::string& follower, As
       done(std::move(result));
     });
   };
+}
+
+void CopyRunner::limit(const std::string& follower, std::uint32_t rate_max_mib) {
+  if (const auto link = links_.find(follower); link != links_.end()) link->second->pace.limit(rate_max_mib);
 }
 
 void CopyRunner::stop(const std::string& follower) {

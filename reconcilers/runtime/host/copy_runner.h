@@ -5,8 +5,10 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <vector>
 
 #include "core/gate/gate.h"
+#include "core/model/remote_cluster.h"
 #include "reconcilers/runtime/host/cluster_keys.h"
 #include "store/os/worker.h"
 
@@ -14,7 +16,8 @@ namespace esaas::loop {
 
 class CopyRunner {
  public:
-  explicit CopyRunner(ClusterKeys& keys) : keys_(keys) {}
+  CopyRunner(ClusterKeys& keys, std::vector<model::RemoteCluster> remotes)
+      : keys_(keys), remotes_(std::move(remotes)) {}
   /// Ends all jobs.
   ~CopyRunner();
 
@@ -26,6 +29,8 @@ class CopyRunner {
   std::function<void(CopyJob)> prepare(const std::string& follower, AskToDrop ask,
                                        std::function<void(Result<reconcile::CopyResult>)> done);
   void stop(const std::string& follower);
+  /// 0: no limit.
+  void limit(const std::string& follower, std::uint32_t rate_max_mib);
 
  private:
   struct Link;
@@ -33,6 +38,7 @@ class CopyRunner {
   [[nodiscard]] store::WorkPool& pool_for(model::CopyStage stage);
 
   ClusterKeys& keys_;
+  const std::vector<model::RemoteCluster> remotes_;
   std::map<std::string, std::shared_ptr<Link>> links_;  // by follower
   std::map<model::CopyStage, store::WorkPool> pools_;
 };

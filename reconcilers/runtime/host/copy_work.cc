@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/text.h"
+#include "core/model/remote_cluster.h"
 #include "reconcilers/engines/rest/json_reading.h"
 
 namespace esaas::loop {
@@ -40,6 +41,7 @@ Result<reconcile::CopyResult> CopyWork::run() const {
   switch (following.stage()) {
     case model::COPY_STAGE_COMPARING: copier.forget_comparisons(); return compare(kComparisonsMax);
     case model::COPY_STAGE_LAST_PASS: {
+      if (model::is_url(following.source())) return last_pass_of_url();
       ESAAS_CHECK(copy::block_writes(source, blocked));
       // Hits and aggregations of a busy index can be compared only now.
       return compare(1);
@@ -74,15 +76,18 @@ Result<reconcile::CopyResult> CopyWork::pass() const {
       job.following.stage() == model::COPY_STAGE_COMPARING || job.following.stage() == model::COPY_STAGE_LAST_PASS;
   reconcile::CopyResult result{.source_uuid = std::move(uuid)};
   if (!order.restore.empty()) result.restored = copy::restore_index(follower, source, order.restore);
+  const bool is_foreign = model::is_url(job.following.source());
   const copy::Terms terms{
       .permit_drop = [this](const copy::Drop& drop) { return permit({drop.index, drop.uuid, drop.why}); },
       .kept = order.kept,
       .tiers = order.tiers,
       .began_at = job.began_at,
-      .has_users = !job.follower.keys.empty(),
+      .has_users = !job.follower.keys.empty() && !is_foreign,
       .checks_users = switches || !users.empty(),
       // A former source has had none since it became the source.
-      .has_receipts = job.following.stage() != model::COPY_STAGE_COPYING || !job.following.has_lost_writes()};
+      .has_receipts = job.following.stage() != model::COPY_STAGE_COPYING || !job.following.has_lost_writes(),
+      .is_source_foreign = is_foreign,
+      .shards_at_once = shards_at_once};
   ESAAS_TRY(copy::Pass done, copier.pass(source, follower, terms));
   // A person accepts known differences. What fails for a moment would lose documents that nobody has heard of.
   for (const Error& trouble : done.troubles) {
@@ -99,6 +104,14 @@ Result<reconcile::CopyResult> CopyWork::pass() const {
   return result;
 }
 
+/// Only an ordinary pass, until that finds every index blocked.
+Result<reconcile::CopyResult> CopyWork::last_pass_of_url() const {
+  ESAAS_TRY(reconcile::CopyResult result, pass());
+  if (!result.writable.empty()) return result;
+  ESAAS_CHECK(copy::await_running_writes(source));
+  return compare(1);
+}
+
 /// Writes go on meanwhile, so only a difference that survives several passes counts.
 Result<reconcile::CopyResult> CopyWork::compare(int rounds) const {
   std::set<std::pair<std::string, std::string>> open;
@@ -108,7 +121,7 @@ Result<reconcile::CopyResult> CopyWork::compare(int rounds) const {
     ESAAS_TRY(reconcile::CopyResult result, pass());
     result.queries = count;
     for (const auto& [path, body] : std::exchange(open, {})) {
-      ESAAS_TRY(const auto differences, copy::compare(source, follower, {{path, body}}));
+      ESAAS_TRY(const auto differences, copier.compare(source, follower, {{path, body}}));
       if (differences.empty()) continue;
       open.emplace(path, body);
       result.differences.push_back(to_valid_utf8(differences.front()));

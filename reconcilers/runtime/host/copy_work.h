@@ -19,11 +19,13 @@ struct CopyWork {
   copy::Side follower;
   std::function<Result<gate::Permit>(const IndexDrop&)> permit;
   std::vector<es::SettingRequest> users = {};  ///< for the follower, before a pass
+  std::size_t shards_at_once = 1;
 
   [[nodiscard]] Result<reconcile::CopyResult> run() const;
 
  private:
   [[nodiscard]] Result<reconcile::CopyResult> pass() const;
+  [[nodiscard]] Result<reconcile::CopyResult> last_pass_of_url() const;
   [[nodiscard]] Result<reconcile::CopyResult> compare(int rounds) const;
 };
 

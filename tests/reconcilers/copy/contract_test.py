@@ -191,6 +191,8 @@ def faults(link: Link) -> None:
     same(link.attempt("pass", partial).get("error"), "unavailable")
     same(content(b), before)
     same(link.call("pass", busy)["written"], 1)
+    put(b, "passing", {"n": 0})  # so that a new Copier has to read everything
+    delete(b, "passing")
     fresh = Link(link.driver, a, b)
     assert "error" in fresh.attempt("pass", narrow)
     assert "error" in fresh.attempt("pass", resending)
@@ -229,7 +231,7 @@ def refusals(link: Link) -> None:
     create(a, "bad", {})
     a.ask("POST", "/bad/_close")
     refused("closed")
-    if a.product == "opensearch":
+    if a.product == "opensearch" and link.target.api < 7:
         a.ask("PUT", "/_index_template/bad", {"index_patterns": ["bad"], "data_stream": {}})
         a.ask("PUT", "/_data_stream/bad")
         refused("data stream", "/_data_stream/bad")

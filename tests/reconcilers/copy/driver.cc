@@ -2,6 +2,7 @@
 // library's requests, each followed by its body, which lets the test count them and damage their answers.
 
 #include <iostream>
+#include <mutex>
 
 #include "reconcilers/engines/copy/json.h"
 #include "reconcilers/runtime/copy/copier.h"
@@ -19,6 +20,8 @@ Side side_of(const Json& call, const char* name) {
   return {
       text_at(call, {name}),
       [name](const std::string& method, const std::string& path, const std::string& body) -> Result<es::RequestAnswer> {
+        static std::mutex one_at_a_time;
+        const std::scoped_lock lock(one_at_a_time);
         std::cout << Object{{"side", name}, {"method", method}, {"path", path}, {"bytes", body.size()}} << '\n'
                   << body << std::flush;
         const Json head = read_line();
@@ -35,6 +38,8 @@ Terms terms_of(const Json& call) {
   Terms terms{
       .permit_drop = [](const Drop& drop) { return gate::pass(gate::Act::kDeleteIndex, gate::by_policy(drop.why)); }};
   terms.has_receipts = is_true(call, {"has_receipts"});
+  terms.is_source_foreign = is_true(call, {"is_foreign"});
+  terms.shards_at_once = static_cast<std::size_t>(number_at(call, {"shards_at_once"}, 4));
   if (!json_at(call, {"at_s"}).is_null()) terms.began_at = Time{} + std::chrono::seconds{number_at(call, {"at_s"})};
   for (const std::string_view list : {"kept", "purged"}) {
     for (const auto& entry : object_at(call, {list})) {
@@ -85,8 +90,12 @@ Result<Object> run(Copier& copier, const Json& call) {
     std::vector<Query> queries;
     for (const Json& query : array_at(call, {"queries"}))
       queries.push_back({text_at(query, {"path"}), text_at(query, {"body"})});
-    ESAAS_TRY(const auto sentences, compare(from, to, queries));
+    ESAAS_TRY(const auto sentences, copier.compare(from, to, queries));
     return Object{{"differences", boost::json::value_from(sentences)}};
+  }
+  if (name == "mark") {
+    ESAAS_CHECK(mark_as_leader(to, text_at(call, {"switch"})));
+    return Object();
   }
   if (name == "rescue") {
     ESAAS_TRY(const auto lost, rescue_lost_writes(from, to, text_at(call, {"switch"})));

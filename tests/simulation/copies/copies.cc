@@ -222,6 +222,7 @@ void Copies::use_follower(const state::Cluster& leader, const state::Cluster& fo
       request.mutable_delete_()->set_confirm(follower.name());
       request.mutable_delete_()->set_keep_s(static_cast<std::uint32_t>(prng_.between(20, 120)));
       break;
+    case 13: request.mutable_limit_copy()->set_rate_max_mib(static_cast<std::uint32_t>(prng_.below(3))); break;
     default: return;
   }
   // A volume that is restored hides the writes since it was given up, which Contents cannot model.

@@ -24,6 +24,14 @@ bool is_match(Hit hit, const Json& query) {
   }
   if (kind == "ids") return std::ranges::count(array_at(terms, {"values"}), Json(hit->first)) != 0;
   if (kind == "exists") return !json_at(document.source, {text_at(terms, {"field"})}).is_null();
+  if (kind == "bool" && terms.as_object().contains("filter")) return is_match(hit, terms.at("filter"));
+  if (kind == "bool" && terms.as_object().contains("must_not")) return !is_match(hit, terms.at("must_not"));
+  if (kind == "terms") {
+    const auto& field = *terms.as_object().begin();
+    const std::string words = text_at(document.source, {field.key()});
+    return std::ranges::any_of(field.value().as_array(),
+                               [&](const Json& term) { return words.contains(text_at(term) + " "); });
+  }
   if (kind == "bool")
     return std::ranges::any_of(array_at(terms, {"should"}), [&](const Json& one) { return is_match(hit, one); });
   ESAAS_ASSERT(kind == "term" || kind == "match", "the model knows each kind of query that the copier sends");

@@ -38,6 +38,7 @@ const ADVICE: Record<string, string> = {
   side_operation_waits_for_resume: "Open the cluster.",
   side_operation_waits_for_security: "Turn security on.",
   side_operation_waits_for_repository: "Register the repository again.",
+  writers_are_not_stopped: "Stop the programs that write to the source, and block writes there.",
   copy_is_stalled: "The copy is retried automatically. Check that both clusters are open and healthy.",
   source_is_down: "The standby takes over in a few seconds, unless the source comes back or the standby is behind.",
   standby_is_behind: "Bring the source back, or force the switch and lose the newest writes.",

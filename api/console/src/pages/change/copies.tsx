@@ -5,15 +5,17 @@ import type { Schema } from "../../api/types";
 import { t } from "../../i18n";
 import { href } from "../../router";
 import { DurationInput, secondsOf, type DurationFields } from "../../ui/duration_input";
-import { Empty, Loaded, Notice } from "../../ui/feedback";
+import { Loaded, Notice } from "../../ui/feedback";
 import { Checkbox, Input, Rows, Select, useFields, type Binding } from "../../ui/fields";
 import { blocksSwitch, Sentences } from "../../ui/sentences";
-import { companionCount, type ClusterProps } from "../cluster/model";
+import { companionCount, isUrl, type ClusterProps } from "../cluster/model";
 import { ChangeForm } from "./change_form";
 import { IsProtected } from "./deletion";
 
 type Queries = Schema<"model.SearchQuery">[];
 
+/** No cluster has this name. */
+const OUTSIDE = "://";
 const COMPARISON = { queries: [] as Queries, accept_differences: false };
 const STANDBY = {
   standby: false,
@@ -43,6 +45,10 @@ function Comparison({ queries, accept }: { queries: Binding<Queries>; accept: Bi
   );
 }
 
+function RateInput(rate: Binding<string>) {
+  return <Input label={t("Rate limit (MiB a second)")} hint={t("How fast the source is read. Leave empty for no limit.")} inputMode="numeric" pattern="[0-9]*" {...rate} />;
+}
+
 function MissingProxies({ source }: { source: string }) {
   const { data } = useQuery("get_cluster", { cluster: source });
   if (!data || companionCount(data, "proxy") > 0) return null;
@@ -55,8 +61,11 @@ function MissingProxies({ source }: { source: string }) {
 }
 
 function CopyForm({ cluster, sources }: ClusterProps & { sources: Schema<"fleet_line">[] }) {
-  const [values, bind] = useFields({ source: "", ...STANDBY, ...COMPARISON });
-  const { source, standby, failover, lag_max_s: lag, accept_gaps, ...comparison } = values;
+  const [values, bind] = useFields({ choice: "", url: "", rate: "", ...STANDBY, ...COMPARISON });
+  const { choice, url, rate, standby, failover: wantsFailover, lag_max_s: lag, accept_gaps, ...comparison } = values;
+  const isOutside = choice === OUTSIDE;
+  const source = isOutside ? url.trim() : choice;
+  const failover = wantsFailover && !isOutside;
   const following = {
     standby,
     failover,
@@ -69,17 +78,19 @@ function CopyForm({ cluster, sources }: ClusterProps & { sources: Schema<"fleet_
       route="copy_cluster"
       params={{ cluster: cluster.name }}
       cluster={cluster}
-      body={source ? { source, ...(standby ? following : comparison) } : undefined}
+      body={source ? { source, rate_max_mib: rate ? Number(rate) : undefined, ...(standby ? following : comparison) } : undefined}
       action={standby ? t("Start standby") : t("Copy and switch")}
     >
       <p>{t("Copy the indices of another cluster into this one, which must be empty. The engines may differ.")}</p>
-      <Select label={t("Source cluster")} options={[["", t("Choose a cluster")], ...options]} {...bind("source")} />
-      {source && <MissingProxies key={source} source={source} />}
+      <Select label={t("Source cluster")} options={[["", t("Choose a cluster")], ...options, [OUTSIDE, t("A cluster outside ESaaS")]]} {...bind("choice")} />
+      {isOutside && <Input label={t("URL of the source")} hint={t("An administrator has to allow it in the configuration.")} required {...bind("url")} />}
+      {source && !isOutside && <MissingProxies key={source} source={source} />}
+      <RateInput {...bind("rate")} />
       <Checkbox label={t("Keep following as a standby, without switching")} {...bind("standby")} />
       {standby ? (
         <>
           <Checkbox label={t("Go on even if some indices cannot be copied")} {...bind("accept_gaps")} />
-          <Checkbox label={t("Take over automatically if the source loses all its data nodes")} {...bind("failover")} />
+          {!isOutside && <Checkbox label={t("Take over automatically if the source loses all its data nodes")} {...bind("failover")} />}
           {failover && (
             <DurationInput
               label={t("Lag limit")}
@@ -98,16 +109,15 @@ function CopyForm({ cluster, sources }: ClusterProps & { sources: Schema<"fleet_
 export function Copy({ cluster }: ClusterProps) {
   const query = useList("get_fleet", { tenant: cluster.tenant, phase: "running", limit: 500 }, { ignoreEvents: true });
   const sources = query.data?.filter(({ name }) => name !== cluster.name) ?? [];
+  return <Loaded query={query}>{() => <CopyForm cluster={cluster} sources={sources} />}</Loaded>;
+}
+
+export function LimitCopy({ cluster }: ClusterProps) {
+  const [{ rate }, bind] = useFields({ rate: String(cluster.following?.rate_max_mib ?? "") });
   return (
-    <Loaded query={query}>
-      {() =>
-        sources.length > 0 ? (
-          <CopyForm cluster={cluster} sources={sources} />
-        ) : (
-          <Empty title={t("The tenant has no other open cluster to copy.")} />
-        )
-      }
-    </Loaded>
+    <ChangeForm route="limit_copy" params={{ cluster: cluster.name }} cluster={cluster} body={{ rate_max_mib: Number(rate) }} action={t("Set the rate limit")}>
+      <RateInput {...bind("rate")} />
+    </ChangeForm>
   );
 }
 
@@ -124,11 +134,11 @@ export function Switch({ cluster }: ClusterProps) {
       action={force ? t("Force the switch") : t("Switch to this cluster")}
     >
       <p>
-        {t("The address of {source} moves to this cluster. {source} then follows it, so you can switch back.", {
+        {isUrl(source) ? t("The copy of {source} ends when that cluster refuses writes.", { source }) : t("The address of {source} moves to this cluster. {source} then follows it, so you can switch back.", {
           source,
         })}
       </p>
-      {companionCount(cluster, "proxy") === 0 && <MissingProxies source={source} />}
+      {companionCount(cluster, "proxy") === 0 && !isUrl(source) && <MissingProxies source={source} />}
       {findings.length > 0 && (
         <Notice tone={findings.some(blocksSwitch) ? "warn" : "info"}>
           <strong>{t("Findings")}</strong>
@@ -146,8 +156,8 @@ export function Switch({ cluster }: ClusterProps) {
 }
 
 export function Release({ cluster }: ClusterProps) {
-  const [{ detach }, bind] = useFields({ detach: false });
   const source = cluster.following?.source ?? "";
+  const [{ detach }, bind] = useFields({ detach: isUrl(source) });
   const refused = cluster.is_protected && !detach;
   const differences = cluster.following?.left_behind?.items.length ?? 0;
   return (
@@ -159,11 +169,11 @@ export function Release({ cluster }: ClusterProps) {
       confirm
       action={detach ? t("Detach cluster") : t("Release cluster")}
     >
-      <Checkbox label={t("Detach: keep the data as an independent cluster")} {...bind("detach")} />
+      {!isUrl(source) && <Checkbox label={t("Detach: keep the data as an independent cluster")} {...bind("detach")} />}
       {refused && <IsProtected cluster={cluster} />}
       <Notice tone="warn">
         <p>
-          {detach
+          {isUrl(source) ? t("Writes that have not been copied yet are lost.") : detach
             ? t("Clients of this cluster's proxies will reach its own nodes instead of {source}.", { source })
             : t("This deletes the nodes of this cluster and their data. Its proxies stay as an address of {source}.", {
                 source,

@@ -5,7 +5,7 @@ import { t } from "../../i18n";
 import { currentTab, NotFound, Tabs, type Tab } from "../../ui/layout";
 import { companionCount, companionGroups, isFollower, isReleased, type ClusterProps } from "../cluster/model";
 import { Companions } from "./companions";
-import { Copy, Release, Switch } from "./copies";
+import { Copy, LimitCopy, Release, Switch } from "./copies";
 import { Policies, Replicas } from "./data_safety";
 import { Delete, Protection, Undelete } from "./deletion";
 import { Keystore } from "./keystore";
@@ -39,6 +39,7 @@ const FORMS: (Tab & { Form: FunctionComponent<ClusterProps>; fits?: (cluster: Cl
     fits: (cluster) => !isReleased(cluster) || companionGroups(cluster).length > 0,
   },
   { id: "copy", label: "Copy or standby", group: "Life cycle", Form: Copy, fits: ({ following }) => !following },
+  { id: "limit-copy", label: "Rate limit", group: "Life cycle", Form: LimitCopy, fits: isFollower },
   { id: "switch", label: "Switch", group: "Life cycle", Form: Switch, fits: isFollower },
   { id: "release", label: "Release", group: "Life cycle", Form: Release, fits: isFollower },
   { id: "protection", label: "Protection", group: "Life cycle", Form: Protection, fits: () => true },

@@ -8,7 +8,7 @@ import { href, moment } from "../../router";
 import { Section, Time } from "../../ui/layout";
 import { Sentences } from "../../ui/sentences";
 import { Facts, type Column } from "../../ui/table";
-import { isFollower, type ClusterProps } from "./model";
+import { isFollower, isUrl, type ClusterProps } from "./model";
 
 const STAGES: Record<NonNullable<Schema<"model.Following">["stage"]>, Label> = {
   copying: "Copying indices",
@@ -26,6 +26,15 @@ function Lag({ cluster }: { cluster: string }) {
   if (!data) return <>{NONE}</>;
   if (data.lag_s === undefined) return <>{t("Unknown: no pass has copied every index yet.")}</>;
   return <>{data.lag_s === 0 ? t("Less than a second") : duration(data.lag_s * 1000)}</>;
+}
+
+function stageText({ following }: Cluster) {
+  const waits = following?.stage === "last_pass" && isUrl(following.source);
+  return waits ? t("Last pass: waiting until the source refuses writes") : labelOf(STAGES, following?.stage);
+}
+
+function rateText({ following }: Cluster): string {
+  return following?.rate_max_mib ? t("{count} MiB a second", { count: following.rate_max_mib }) : t("No limit");
 }
 
 function failoverText({ following }: Cluster): string {
@@ -49,17 +58,18 @@ export function Following({ cluster, today }: ClusterProps) {
     {
       label: t("Source cluster"),
       text: ({ following }) => following?.source,
-      view: () => (
+      view: () => isUrl(source) ? <span class="name">{source}</span> : (
         <a class="name" href={href(`/clusters/${source}`)}>
           {source}
         </a>
       ),
     },
-    { label: t("Stage"), text: ({ following }) => labelOf(STAGES, following?.stage) },
+    { label: t("Stage"), text: stageText },
     { label: t("Since"), view: () => <Time at={since_at} /> },
   ];
   if (follows && !moment.value) facts.push({ label: t("Lag"), view: () => <Lag cluster={cluster.name} /> });
-  if (follows) facts.push({ label: t("Automatic failover"), text: failoverText });
+  if (follows) facts.push({ label: t("Rate limit"), text: rateText });
+  if (follows && !isUrl(source)) facts.push({ label: t("Automatic failover"), text: failoverText });
   if (stage === "rescuing" || lost_writes !== undefined) facts.push({ label: t("Lost writes"), text: lostWrites });
   if (follows && findings.length > 0)
     facts.push({
@@ -88,7 +98,7 @@ export function Following({ cluster, today }: ClusterProps) {
       title={t("Following")}
       actions={actions}
       hint={
-        cluster.endpoints.length > 0
+        cluster.endpoints.length > 0 && !isUrl(source)
           ? t("This cluster's proxies send all requests to {source}.", { source })
           : undefined
       }

@@ -40,6 +40,9 @@ export const isSetAside = (cluster: Cluster) => cluster.holds.some(({ rule }) =>
 /** Only its proxies are left, as an address of its source. */
 export const isReleased = (cluster: Cluster) => cluster.following?.stage === "released";
 
+/** The source of a copy is a cluster outside ESaaS. */
+export const isUrl = (source: string) => source.includes("://");
+
 export const isFollower = (cluster: Cluster) => cluster.following !== undefined && !isReleased(cluster);
 
 export const elasticsearchGroups = (cluster: Cluster) =>

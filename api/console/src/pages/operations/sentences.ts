@@ -43,6 +43,7 @@ export const ACTIONS: Record<Action, Label> = {
   set_user: "Save cluster user",
   remove_user: "Remove cluster user",
   copy: "Copy cluster",
+  limit_copy: "Set the rate limit",
   switch_over: "Switch to this cluster",
   release: "Release cluster",
   undelete: "Undelete cluster",
