@@ -86,7 +86,7 @@ void map_indexer(Mapping& mapping) {
     return mapping.drops("app",
                          "no Kafka topic is in the export: add KAFKA_TOPICS, KAFKA_GROUP and ES_INDEX to its env");
   json::object& body = add_request(mapping, "indexer", command::kCompanionsMax);
-  body["kind"] = "logstash";
+  body["kind"] = "indexer";
   body["kafka"] = json::object{{"topics", std::move(topics)}, {"group", group.empty() ? "logstash" : group}};
   mapping.maps("consumer group " + (group.empty() ? "logstash (Logstash's default)" : group), "input of the companion");
   std::string fixed;

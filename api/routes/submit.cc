@@ -77,6 +77,15 @@ std::string without_secrets(const std::string& body) {
   return erase_secrets(value) ? boost::json::serialize(value) : body;
 }
 
+Result<ClusterChange> read_cluster_change(const Call& call, std::string_view also, std::string* value) {
+  ClusterChange change;
+  ESAAS_TRY(change.options, read_change_options(call, also, value));
+  ESAAS_TRY(change.body, read_object(call.request()));
+  change.operation.cluster = call.parameters[0];
+  ESAAS_TRY(change.operation.reason, take_reason(call.request(), change.body));
+  return change;
+}
+
 loop::Submission make_submission(const Call& call, command::Command command, const ChangeOptions& options) {
   loop::Submission submission;
   submission.command = std::move(command);

@@ -24,6 +24,15 @@ struct ChangeOptions {
 /// and only when `value` is given.
 Result<ChangeOptions> read_change_options(const Call& call, std::string_view also = {}, std::string* value = nullptr);
 
+/// A call that asks for an operation on the cluster in its path.
+struct ClusterChange {
+  ChangeOptions options;
+  boost::json::object body;            ///< without the reason
+  command::SubmitOperation operation;  ///< still without its request
+};
+/// `also` and `value` as in read_change_options.
+Result<ClusterChange> read_cluster_change(const Call& call, std::string_view also = {}, std::string* value = nullptr);
+
 /// The command of this call as a submission: caller, key and body hash filled in.
 loop::Submission make_submission(const Call& call, command::Command command, const ChangeOptions& options);
 

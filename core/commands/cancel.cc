@@ -132,7 +132,12 @@ std::string what_stays_of_switch(const state::Operation& operation, const state:
     const bool has_switched = std::ranges::count(operation.steps(), "switch", &state::Step::name) != 0;
     return has_switched ? "the switch was made already, and stays." : "nothing was copied.";
   }
-  if (state::follows_url(cluster)) return "the source is not changed, and what was copied stays.";
+  if (state::follows_url(cluster)) {
+    return state::is_first_copy(cluster.following())
+               ? "the source is not changed, and what was copied stays."
+               : "the cluster keeps following its source, deletions too, until `esaas cluster release " +
+                     cluster.name() + " --detach`.";
+  }
   const bool is_blocked = !cluster.following().blocked().empty();
   return "the address stays with " + cluster.following().source() +
          (is_blocked ? "; its write block is being lifted." : ".");

@@ -149,7 +149,8 @@ Result<void> check_follower(const state::Cluster& cluster, const model::Request&
 }  // namespace
 
 Result<void> validate(const model::CopyCluster& request) {
-  if (!model::is_url(request.source())) {
+  // No cluster's name has a dot or a colon.
+  if (request.source().find_first_of(".:") == std::string::npos) {
     ESAAS_CHECK(validate_name(request.source(), "source"));
   } else if (!model::parse_remote_url(request.source())) {
     // It is not quoted, since it may have a password.

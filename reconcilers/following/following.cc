@@ -185,10 +185,16 @@ class Follower {
                        view_.cluster().name());
   }
 
+  /// A failure is known until the next attempt has ended, which for a first copy may take hours.
+  [[nodiscard]] std::string long_attempt() const {
+    if (next_.stage() != model::COPY_STAGE_COPYING || view_.now() < report_->ended_at + 3 * kRetryPause) return {};
+    return "\nAnother attempt is under way; `esaas cluster following` shows how far it is.";
+  }
+
   /// Orders the stage's work once more, after a pause.
   void order() {
     const bool has_failed = report_ != nullptr && !report_->result;
-    if (has_failed) hold_stalled(report_->result.error().detail + way_without_source());
+    if (has_failed) hold_stalled(report_->result.error().detail + way_without_source() + long_attempt());
     if (report_ != nullptr && !has_failed && !report_->result->troubles.empty()) {
       const auto& troubles = report_->result->troubles;
       hold_stalled(fmt::format("Some indices cannot be copied. The other indices are copied.\n{}",
@@ -248,8 +254,8 @@ class Follower {
           (has_address ? "The address leads to " : "Neither cluster has proxies, so point the clients to ") +
           view_.cluster().name() + ". The former source follows it until it is released." + left_behind(view_));
     }
-    if (has_step(*operation_, "detach")) return end_copy("The cluster stands on its own.");
-    if (has_step(*operation_, "last pass")) {
+    if (has_step(*operation_, "detach") && request().has_release()) return end_copy("The cluster stands on its own.");
+    if (has_step(*operation_, "detach") || has_step(*operation_, "last pass")) {
       return end_copy("The copy has ended. Point the clients to " + view_.cluster().name() +
                       "; `esaas cluster timeline` has what differs from the source.");
     }

@@ -34,6 +34,8 @@ void reconcile_restore_of_index(const View& view, Draft& draft, const state::Ope
                           "`. " + result->restored->error().detail);
   }
   operation.note("end_keeping", kept_ended(name, "It is restored to " + source + "."));
+  if (name.starts_with(".ds-"))
+    return operation.succeed("The documents of " + name + " are in its data stream on " + source + " now.");
   operation.succeed("Index " + name + " is in " + source + " now, and is copied like any other.");
 }
 

@@ -2,6 +2,7 @@
 // Front: all that the HTTP API may ask of the controller. Every method may be called from any thread; none blocks on
 // I/O. An answer comes on a thread of the controller, once what it tells is durable.
 
+#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -89,6 +90,9 @@ struct TokenView {
   std::string person = {};  ///< empty for a service
 };
 
+/// By follower: about how many documents it has so far. The copy counts on its own threads.
+using CopyTallies = std::map<std::string, std::shared_ptr<const std::atomic<std::uint64_t>>>;
+
 /// Liveness for /readyz and /metrics.
 struct ControllerStatus {
   bool log_writable = false;  ///< false: read-only (disk reserve, failed commit)
@@ -109,6 +113,7 @@ struct ControllerStatus {
   bool is_stuck = false;  ///< the controller's thread has not come round for a while: all else here is old
   /// Copies::complete_times; null: not known here.
   std::shared_ptr<const std::map<std::string, Time>> copies_complete_at = {};
+  std::shared_ptr<const CopyTallies> copy_tallies = {};
   std::shared_ptr<const loop::Survey> survey = {};     ///< the newest; null: there is none here
   std::shared_ptr<const reconcile::Stock> stock = {};  ///< of the newest ledger; null: there is none
 };

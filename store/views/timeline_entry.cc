@@ -8,6 +8,7 @@
 #include "core/events/event.pb.h"
 #include "core/model/engine.h"
 #include "core/model/request.h"
+#include "core/state/contents.h"
 #include "store/views/sentence.h"
 
 namespace esaas::store {
@@ -124,6 +125,11 @@ Entry in_own_words(const Event& event) {
     case Event::kClusterHealthChanged: return of_health(event.cluster_health_changed());
     case Event::kOperationRequested: return of_request(event.operation_requested());
     case Event::kOperationFinished: return of_end(event.operation_finished());
+    case Event::kElasticsearchRequestIntended: {
+      const event::ElasticsearchRequestIntended& request = event.elasticsearch_request_intended();
+      if (request.purpose() != state::kLifecycleDelete) return std::nullopt;
+      return {{"change", kInfo, "Index " + request.subject() + " is being deleted: " + event.warrant().why()}};
+    }
     case Event::kPlaceIntended: {
       const event::PlaceIntended& placed = event.place_intended();
       return {{"move", kInfo, "Node " + placed.node() + " was placed on " + placed.place().hostname() + ".",

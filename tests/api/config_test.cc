@@ -34,6 +34,17 @@ TEST(Config, ThreeMistakesGiveThreeLines) {
             "esaas.toml:9: log.level must be a string\n");
 }
 
+TEST(Config, ARemoteClusterHasItsTenantsAndNoPasswordInItsUrl) {
+  const auto with = [](const char* keys) { return parse(std::string(kMinimal) + "[[remote]]\n" + keys, "/etc/esaas"); };
+  const auto good =
+      with("url = 'https://old:9200'\ntenants = ['shop']\nusername = 'me'\npassword_file = 'old.password'\n");
+  EXPECT_EQ(good.value().remotes.at(0).password_file, "/etc/esaas/old.password");
+  const std::string mistakes = to_text(with("url = 'https://me:planted@old'\nusername = 'me'\n").error(), "f");
+  for (const char* key : {"remote.url must be", "remote.tenants is missing", "remote.password_file is missing"})
+    EXPECT_TRUE(mistakes.contains(key)) << mistakes;
+  EXPECT_FALSE(mistakes.contains("planted"));
+}
+
 TEST(Config, DefaultsAndRelativePaths) {
   const auto config = parse(kMinimal, "/etc/esaas");
   ASSERT_TRUE(config.has_value()) << to_text(config.error(), "f");

@@ -490,6 +490,58 @@ TEST_F(FollowingTest, AnotherTenantsClusterIsNoSource) {
             "source: tenant shop has no cluster vault");
 }
 
+TEST_F(FollowingTest, OnlyAUrlThatIsAllowedToTheTenantIsASource) {
+  story_.remotes = {{.url = "https://old.example/search", .tenants = {"shop"}},
+                    {.url = "http://vault:9200", .tenants = {"bank"}}};
+  const auto copy = [](const std::string& url, const std::string& more = "") {
+    return on("next", R"({"copy":{"source":")" + url + '"' + more + "}}");
+  };
+  for (const char* url :
+       {"http://vault:9200", "http://old.example/search", "https://old.example", "https://old.example.org/search",
+        "https://old.example:9200/search", "https://old.example/search/more"}) {
+    const Error refusal = story_.refusal(copy(url));
+    EXPECT_EQ(refusal.rule, "allowed_remote") << url;
+    EXPECT_TRUE(refusal.detail.ends_with("Allowed now: https://old.example/search")) << refusal.detail;
+  }
+  for (const char* url :
+       {"https://me:planted@old.example/search", "https://old.example/search?planted", "ftp://planted",
+        "https://old.example/search/../planted", "https://old.example/search#planted"}) {
+    EXPECT_EQ(story_.refusal(copy(url)).rule, "url") << url;
+    EXPECT_FALSE(story_.refusal(copy(url)).detail.contains("planted"));
+  }
+  EXPECT_EQ(story_.refusal(copy("https://old.example/search", R"(,"failover":true)")).field, "failover");
+  story_.accept(copy("HTTPS://Old.Example:443/search/"));
+}
+
+TEST_F(FollowingTest, TheCopyOfAUrlEndsOnlyWhenItsSourceRefusesWrites) {
+  story_.remotes = {{.url = "http://old:9200", .tenants = {"*"}}};
+  story_.accept(on("next", R"({"copy":{"source":"http://old:9200","accept_differences":true}})"));
+  EXPECT_EQ(answer({}), model::COPY_STAGE_COMPARING);
+  EXPECT_EQ(answer(CopyResult{.writable = {"books"}}), model::COPY_STAGE_LAST_PASS);
+  EXPECT_EQ(answer(CopyResult{.writable = {"books"}}), model::COPY_STAGE_LAST_PASS);
+  EXPECT_EQ(answer(fail(ErrorCode::kUnavailable, "It is away.")), model::COPY_STAGE_LAST_PASS);
+  EXPECT_TRUE(story_.cluster("next").following().blocked().empty());
+  EXPECT_FALSE(state::leads_to_source(story_.cluster("next")));
+  EXPECT_EQ(story_.refusal(on("next", R"({"release":{"confirm":"next"}})")).rule, "fits_following");
+  story_.now += std::chrono::seconds{10};
+  answer({});
+  EXPECT_FALSE(story_.cluster("next").has_following());
+}
+
+TEST_F(FollowingTest, ALimitChangesDuringTheFirstCopyAndPassesToTheFormerSource) {
+  EXPECT_EQ(story_.refusal(on("next", R"({"limit_copy":{"rate_max_mib":5}})")).rule, "fits_following");
+  story_.accept(on("next", R"({"copy":{"source":"search","rate_max_mib":1}})"));
+  settle();
+  EXPECT_EQ(story_.cluster("next").following().rate_max_mib(), 1U);
+  story_.accept(on("next", R"({"limit_copy":{"rate_max_mib":5}})"));
+  EXPECT_EQ(answer({}), model::COPY_STAGE_COMPARING);
+  EXPECT_EQ(answer({}), model::COPY_STAGE_LAST_PASS);
+  answer({});
+  EXPECT_EQ(story_.cluster().following().rate_max_mib(), 5U);
+  EXPECT_EQ(story_.refusal(on("search", R"({"limit_copy":{"rate_max_mib":0}})")).rule, "fits_following")
+      << "it would give the rescue another seq";
+}
+
 TEST_F(FollowingTest, OnlySearchesAreCompared) {
   for (const std::string path : {"/books/_delete_by_query", "/books/_close?x=/_search", "/a b/_search", "_search"}) {
     EXPECT_EQ(story_.refusal(on("next", R"({"copy":{"source":"search","queries":[{"path":")" + path + R"("}]}})")).rule,

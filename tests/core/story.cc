@@ -23,7 +23,8 @@ std::uint64_t Story::fold(event::Event event) {
 }
 
 Result<std::vector<event::Event>> Story::when(const command::Command& command) const {
-  return command::decide(state, command, {now, caller, state.seq() + 1, nullptr});
+  return command::decide(state, command,
+                         {.now = now, .caller = caller, .next_seq = state.seq() + 1, .remotes = &remotes});
 }
 
 std::vector<std::string> Story::accept(const command::Command& command) {

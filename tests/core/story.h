@@ -10,6 +10,7 @@
 #include "core/commands/decide.h"
 #include "core/events/event.pb.h"
 #include "core/events/event_kind.h"
+#include "core/model/remote_cluster.h"
 #include "core/state/fleet_state.h"
 
 namespace esaas::test {
@@ -20,6 +21,7 @@ struct Story {
   state::FleetState state = {};
   Time now = kNoon;
   command::Caller caller = {"tok-root", "", model::TOKEN_ROLE_ADMIN, "127.0.0.1:5000"};
+  std::vector<model::RemoteCluster> remotes = {};
 
   /// Stamps and folds one event; answers its seq.
   std::uint64_t fold(event::Event event);

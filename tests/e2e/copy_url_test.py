@@ -54,7 +54,7 @@ def story(esaas):
     esaas.wait("the password is blamed", lambda: "password_file" in str(new.holds()))
     began = time.monotonic()
     (esaas.root / "old.password").write_text(PASSWORD + "\r\n")
-    esaas.wait("the copy has begun", lambda: new.count("orders"))
+    esaas.wait("the copy has begun", lambda: esaas.cluster("new").get("copied_documents"))
     esaas.kill()
     esaas.start()
     says(new.show("cluster", "following"), url, "rate limit (MiB/s): 1")

@@ -79,6 +79,8 @@ def create(esaas):
     assert esaas.json("cluster", "list") == []
     assert imported(esaas, "--apply", "--timeout", "0", code=5)[1]["cluster"] == "unfinished"
     assert imported(esaas, "--apply")[1] == {"cluster": "exists", "proxy": "created", "indexer": "deferred"}
+    kinds = {kind["name"] for kind in esaas.json("cluster", "companion", "kinds")}
+    assert {one["body"].get("kind", "haproxy") for one in imported(esaas)[0]["companions"]} <= kinds, "an installation has them"
     revision = esaas.cluster("logs")["revision"]
     proposal, steps = imported(esaas, "--apply")
     assert steps["proxy"] == "exists" and esaas.cluster("logs")["revision"] == revision

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "core/state/contents.h"
 #include "store/views/timeline_view.h"
 #include "tests/reconcilers/world.h"
 #include "tests/store/memory_event_log.h"
@@ -58,6 +59,15 @@ TEST_F(Timeline, ATaskThatWasToldToEndHasNotCrashed) {
   crash("data-1");
   EXPECT_THAT(texts({.kind = "crash"}), ElementsAre("Node data-1 crashed: it used more memory than it has reserved."));
   EXPECT_THAT(texts({.kind = "crash", .node = "data-0"}), IsEmpty());
+}
+
+TEST(TimelineEntry, TellsOfAnIndexThatALifecycleRuleDeletes) {
+  event::Event event;
+  event.mutable_elasticsearch_request_intended()->set_subject("logs-1");
+  event.mutable_warrant()->set_why("It is old.");
+  EXPECT_FALSE(timeline_entry(event));
+  event.mutable_elasticsearch_request_intended()->set_purpose(std::string(state::kLifecycleDelete));
+  EXPECT_EQ(timeline_entry(event).value().text, "Index logs-1 is being deleted: It is old.");
 }
 
 TEST_F(Timeline, PagesOfAnySizeGiveTheSameEntriesBackToTheRequestThatMadeTheCluster) {

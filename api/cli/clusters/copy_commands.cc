@@ -69,6 +69,7 @@ int show_following(const Session& session, const CopyOptions& options) {
                                {"follows", "following.source"},
                                {"stage", "following.stage"},
                                {"since", "following.since_at"},
+                               {"documents so far", "copied_documents"},
                                {"lag (s)", "lag_s"},
                                {"automatic failover", "following.failover"},
                                {"lag limit of a failover (s)", "following.lag_max_s"},

@@ -30,11 +30,8 @@ Result<void> take_from_path(const Call& call, google::protobuf::Message& message
 }  // namespace
 
 Answer change_cluster(Call& call) {
-  ESAAS_CO_TRY(auto options, read_change_options(call));
-  ESAAS_CO_TRY(auto object, read_object(call.request()));
-  command::SubmitOperation operation;
-  operation.cluster = call.parameters[0];
-  ESAAS_CO_TRY(operation.reason, take_reason(call.request(), object));
+  ESAAS_CO_TRY(auto asked, read_cluster_change(call));
+  auto& [options, object, operation] = asked;
   google::protobuf::Message& change = declared_change(call, operation.request);
   ESAAS_CO_CHECK(from_json(object, change));
   ESAAS_CO_CHECK(take_from_path(call, change));

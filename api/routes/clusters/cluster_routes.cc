@@ -26,6 +26,13 @@ std::optional<std::chrono::seconds> lag_of(const Call& call, const state::Cluste
       std::max(call.foundation.now() - times->at(cluster.name()), Duration{}));
 }
 
+std::optional<std::uint64_t> copied_of(const Call& call, const state::Cluster& cluster) {
+  if (cluster.following().stage() != model::COPY_STAGE_COPYING || is_of_the_past(call)) return std::nullopt;
+  const auto tallies = call.foundation.front.status().copy_tallies;
+  if (tallies == nullptr || !tallies->contains(cluster.name())) return std::nullopt;
+  return tallies->at(cluster.name())->load();
+}
+
 /// The parts of one cluster in the order of their keys. They came at once before there were pages of them: without
 /// `limit` they still do, but for the largest clusters.
 template <typename Parts, typename KeyOf, typename Show>
@@ -117,6 +124,7 @@ Result<http::Response> get_cluster(Call& call) {
   auto object = present(*cluster);
   object["holds"] = present_holds(*cluster, call.foundation.now());
   if (const auto lag = lag_of(call, *cluster)) object["lag_s"] = lag->count();
+  if (const auto copied = copied_of(call, *cluster)) object["copied_documents"] = *copied;
   auto response = http::json_response(object);
   response.headers.emplace_back("ETag", etag);
   return response;
@@ -125,11 +133,8 @@ Result<http::Response> get_cluster(Call& call) {
 /// The confirmation may be in the body or in the URL: not every client sends a body with DELETE.
 Answer delete_cluster(Call& call) {
   std::string confirm;
-  ESAAS_CO_TRY(auto options, read_change_options(call, "confirm", &confirm));
-  ESAAS_CO_TRY(auto object, read_object(call.request()));
-  command::SubmitOperation operation;
-  operation.cluster = call.parameters[0];
-  ESAAS_CO_TRY(operation.reason, take_reason(call.request(), object));
+  ESAAS_CO_TRY(auto asked, read_cluster_change(call, "confirm", &confirm));
+  auto& [options, object, operation] = asked;
   ESAAS_CO_CHECK(from_json(object, *operation.request.mutable_delete_()));
   auto& request = *operation.request.mutable_delete_();
   if (!confirm.empty() && !request.confirm().empty() && confirm != request.confirm()) {

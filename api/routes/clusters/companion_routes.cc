@@ -40,11 +40,8 @@ Result<http::Response> list_companions(Call& call) {
 
 /// The body's passwords are in the secret store before anything else happens, and in nothing that follows.
 Answer put_proxies(Call& call) {
-  ESAAS_CO_TRY(auto options, read_change_options(call));
-  ESAAS_CO_TRY(auto object, read_object(call.request()));
-  command::SubmitOperation operation;
-  operation.cluster = call.parameters[0];
-  ESAAS_CO_TRY(operation.reason, take_reason(call.request(), object));
+  ESAAS_CO_TRY(auto asked, read_cluster_change(call));
+  auto& [options, object, operation] = asked;
   if (!object.contains("count")) {
     co_return fail(ErrorCode::kInvalidArgument, "count: is required; 0 removes the proxies", "count", "required");
   }
@@ -52,10 +49,10 @@ Answer put_proxies(Call& call) {
   // Whoever changes that password in between has made what is kept of it now an old one, which is erased.
   if (keeps_a_password(object) && !options.if_match) options.if_match = cluster->revision();
   const auto kept = std::make_shared<store::SecretReferences>();
-  std::function<Result<json::object>()> keep = [object = std::move(object), cluster, secrets = call.foundation.secrets,
+  std::function<Result<json::object>()> keep = [body = std::move(object), cluster, secrets = call.foundation.secrets,
                                                 only_looks = options.dry_run, kept]() mutable -> Result<json::object> {
-    ESAAS_CHECK(keep_passwords(object, cluster->name(), cluster->spec().access(), secrets, only_looks, *kept));
-    return std::move(object);
+    ESAAS_CHECK(keep_passwords(body, cluster->name(), cluster->spec().access(), secrets, only_looks, *kept));
+    return std::move(body);
   };
   auto without = co_await call.foundation.reads.run<json::object>(call.exchange, std::move(keep));
   Result<http::Response> answer = http::Response();
@@ -75,11 +72,8 @@ Answer put_proxies(Call& call) {
 }
 
 Answer change_companion(Call& call) {
-  ESAAS_CO_TRY(auto options, read_change_options(call));
-  ESAAS_CO_TRY(auto object, read_object(call.request()));
-  command::SubmitOperation operation;
-  operation.cluster = call.parameters[0];
-  ESAAS_CO_TRY(operation.reason, take_reason(call.request(), object));
+  ESAAS_CO_TRY(auto asked, read_cluster_change(call));
+  auto& [options, object, operation] = asked;
   if (call.parameters.size() > 1) {
     const json::value name = json::string(call.parameters[1]);
     if (object.emplace("name", name).first->value() != name) {

@@ -68,11 +68,8 @@ Result<http::Response> get_security(Call& call) {
 }
 
 Answer set_user(Call& call) {
-  ESAAS_CO_TRY(auto options, read_change_options(call));
-  ESAAS_CO_TRY(auto body, read_object(call.request()));
-  command::SubmitOperation operation;
-  operation.cluster = call.parameters[0];
-  ESAAS_CO_TRY(operation.reason, take_reason(call.request(), body));
+  ESAAS_CO_TRY(auto asked, read_cluster_change(call));
+  auto& [options, body, operation] = asked;
   ESAAS_CO_TRY(const auto cluster, find_cluster(call, operation.cluster));
   std::string password;
   model::ClusterUser& user = *operation.request.mutable_set_user();

@@ -90,11 +90,8 @@ Answer get_content(Call& call) {
 
 /// Without its list a request would take everything away.
 Answer set_contents(Call& call) {
-  ESAAS_CO_TRY(auto options, read_change_options(call));
-  ESAAS_CO_TRY(auto object, read_object(call.request()));
-  command::SubmitOperation operation;
-  operation.cluster = call.parameters[0];
-  ESAAS_CO_TRY(operation.reason, take_reason(call.request(), object));
+  ESAAS_CO_TRY(auto asked, read_cluster_change(call));
+  auto& [options, object, operation] = asked;
   google::protobuf::Message& change = declared_change(call, operation.request);
   const std::string list = operation.request.has_content() ? "items" : "rules";
   if (auto* items = object.if_contains("items")) model::bodies_to_text(*items);

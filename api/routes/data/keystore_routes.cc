@@ -68,11 +68,8 @@ Result<std::uint32_t> store_values(store::SecretStore* secrets, const model::Key
 }  // namespace
 
 Answer change_keystore(Call& call) {
-  ESAAS_CO_TRY(auto options, read_change_options(call));
-  ESAAS_CO_TRY(auto body, read_object(call.request()));
-  command::SubmitOperation operation;
-  operation.cluster = call.parameters[0];
-  ESAAS_CO_TRY(operation.reason, take_reason(call.request(), body));
+  ESAAS_CO_TRY(auto asked, read_cluster_change(call));
+  auto& [options, body, operation] = asked;
   ESAAS_CO_TRY(const auto cluster, find_cluster(call, operation.cluster));
   const model::Keystore& present = cluster->spec().keystore();
   ESAAS_CO_TRY(const Changes changes, read_changes(std::move(body), present));

@@ -123,11 +123,8 @@ Answer get_advice_history(Call& call) {
 }
 
 Answer repair_finding(Call& call) {
-  ESAAS_CO_TRY(auto options, read_change_options(call));
-  ESAAS_CO_TRY(auto body, read_object(call.request()));
-  command::SubmitOperation operation;
-  operation.cluster = call.parameters[0];
-  ESAAS_CO_TRY(operation.reason, take_reason(call.request(), body));
+  ESAAS_CO_TRY(auto asked, read_cluster_change(call));
+  auto& [options, body, operation] = asked;
   ESAAS_CO_CHECK(refuse_rest(body, "reason"));
   ESAAS_CO_TRY(const auto cluster, find_cluster(call, operation.cluster));
   ESAAS_CO_TRY(const Examined examined, co_await examine_now(call, cluster));

@@ -138,7 +138,9 @@ struct PassRun : PassContext {
 
   /// Returns whether it was copied.
   Result<bool> follow(const Index& index, Activities& on_source, Activities& on_target) {
+    if (terms.tally != nullptr) *terms.tally = pass.documents;
     const Result<void> outcome = copy_index(*this, index, on_source[index.name], on_target);
+    if (terms.tally != nullptr) *terms.tally = pass.documents;
     if (outcome) known.copied_at[index.name] = terms.began_at.value_or(Time{});
     ESAAS_CHECK(note(outcome));
     return outcome.has_value();
@@ -176,6 +178,15 @@ struct PassRun : PassContext {
     }
     known.released_state = known.target.state;
     return {};
+  }
+
+  void note_kept_in_streams() const {
+    for (const auto& [name, index] : known.target.indices) {
+      if (!known.source.streams.contains(index.data_stream)) continue;
+      if (!leftovers().is_kept(index) && std::ranges::count(pass.to_keep, name, &model::Kept::name) == 0) continue;
+      pass.obstacles.push_back("Data stream " + index.data_stream + " also shows the documents of " + name +
+                               " on the target: restore or purge that index (`esaas kept list`).");
+    }
   }
 
   Result<void> follow_users() {
@@ -220,6 +231,7 @@ struct PassRun : PassContext {
     }
     ESAAS_CHECK(update_inventory(to, known.target));
     ESAAS_CHECK(note(settle_streams()));
+    note_kept_in_streams();
     if (!known.target.streams.empty()) notes.insert(known.stream_notes.begin(), known.stream_notes.end());
     ESAAS_CHECK(note(definitions(notes).update_aliases(known.source, known.target, copied)));
     ESAAS_CHECK(follow_users());

@@ -2,6 +2,7 @@
 // Copier: keeps the indices of one cluster equal to those of another, across engines, by their REST APIs alone.
 // Blocking and thread-compatible. Every call may be repeated, also by a new Copier after a crash.
 
+#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -58,6 +59,8 @@ struct Terms {
   bool has_receipts = false;            ///< whatever the target has of the source, a pass has put there
   bool is_source_foreign = false;       ///< nothing is written to it, and its write blocks are not copied
   std::size_t shards_at_once = 1;       ///< with 1, every request is made on the caller's thread
+  /// For other threads: about how many documents the target has, of the indices that the pass has reached. May be null.
+  std::atomic<std::uint64_t>* tally = nullptr;
 };
 
 /// How the target differs from the source after a pass, as sentences.

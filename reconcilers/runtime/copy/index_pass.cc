@@ -3,7 +3,6 @@
 #include <charconv>
 
 #include "core/model/capabilities.h"
-#include "reconcilers/runtime/copy/lost_writes.h"
 #include "reconcilers/runtime/copy/mirror.h"
 #include "reconcilers/runtime/copy/refresh.h"
 #include "reconcilers/runtime/copy/streams.h"
@@ -12,7 +11,6 @@ namespace esaas::copy {
 namespace {
 
 constexpr std::size_t kProgressBytesMax = 128 << 20;
-constexpr char kDirectOccasion[] = "follower";
 
 Result<void> check_primaries(const Index& index, const IndexActivity& activity, const std::string& side) {
   if (activity.has_all_primaries(index)) return {};
@@ -36,13 +34,6 @@ struct IndexPass : PassContext {
     return object_at(target.mappings).size() <= 1 || !can::kMappingTypes.contains(from.version);
   }
 
-  Result<void> keep_direct_writes(const Index& copy, const Documents& direct) {
-    if (!direct.empty()) notes.insert(terms.is_source_foreign ? kDirectWritesAreKeptHere : kDirectWritesAreKept);
-    const Vault vault =
-        terms.is_source_foreign ? Vault{to, kDirectOccasion, kDirectWrites} : Vault{from, kDirectOccasion};
-    return keep_lost(vault, copy, direct, "index");
-  }
-
   /// Before a copy is replaced because its mapping conflicts, which a client's write to it may have caused.
   Result<void> keep_all_direct_writes(const Index& source, const Index& copy, const Checkpoint& checkpoint,
                                       std::int64_t page) {
@@ -54,7 +45,7 @@ struct IndexPass : PassContext {
         if (renames_type(copy)) document.type = source.sole_type();
       }
       ESAAS_TRY(const auto direct, without_receipt(receipts(), copy.name, documents));
-      return keep_direct_writes(copy, direct);
+      return leftovers().keep_direct_writes(copy, direct);
     });
   }
 
@@ -163,8 +154,10 @@ struct IndexPass : PassContext {
         .page = page_size(followed.source, followed, activity),
         .bytes_max = room,
         .shards_at_once = terms.shards_at_once,
+        .tally = terms.tally,
         .update_mappings = [&] { return update_mappings(followed); },
-        .keep_direct_writes = [&](const Documents& direct) { return keep_direct_writes(followed.target, direct); },
+        .keep_direct_writes =
+            [&](const Documents& direct) { return leftovers().keep_direct_writes(followed.target, direct); },
         .note_filling = [&](const auto& shards) -> Result<void> {
           if (!shards.empty() && !is_slowed) {
             ESAAS_TRY(is_slowed, slow_refreshes(followed));

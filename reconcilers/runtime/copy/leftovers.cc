@@ -12,6 +12,10 @@
 namespace esaas::copy {
 namespace {
 
+constexpr char kDirectOccasion[] = "follower";
+/// A larger backing index is no accident, and would flood the lost writes.
+constexpr std::uint64_t kStrayDocumentsMax = 100'000;
+
 std::unexpected<Error> refuse_kept(const Index& index) {
   return refuse_index(index.name,
                       "the follower keeps another index of this name; see `esaas kept list`, and restore or purge it");
@@ -104,39 +108,61 @@ Result<void> Leftovers::drop_or_keep(const std::string& name) const {
 
 Result<void> Leftovers::drop_or_keep_backing(const Index& index) const {
   ESAAS_TRY(const Checkpoint checkpoint, read_checkpoint(receipts, index.name));
-  const bool is_copy = checkpoint.target_uuid == index.uuid;
-  if (!is_copy) {
-    ESAAS_TRY(const bool has_none, is_empty(index));
-    if (!has_none) {
-      keep(index, "The source lacks it, and it never was a copy.");
-      return {};
-    }
-  }
   ESAAS_TRY(const Streams originals, read_streams(source));
   const auto original = originals.find(index.data_stream);
   const bool is_on_source = original != originals.end();
-  if (is_copy && is_on_source && original->second.has(checkpoint.source_uuid))
-    return fail(ErrorCode::kConflict, "data stream " + index.data_stream + " changed during the pass");
-  if (is_copy) return drop(index, "It is a copy, and the source answers that it has deleted its own.");
-  // Another empty write index would take its place.
+  if (checkpoint.target_uuid == index.uuid) {
+    if (is_on_source && original->second.has(checkpoint.source_uuid))
+      return fail(ErrorCode::kConflict, "data stream " + index.data_stream + " changed during the pass");
+    return drop(index, "It is a copy, and the source answers that it has deleted its own.");
+  }
   ESAAS_TRY(const Streams own, read_streams(receipts.side));
   const auto stream = own.find(index.data_stream);
   if (stream == own.end()) return {};
-  const auto& members = stream->second.indices;
-  if (members.back().uuid == index.uuid && (is_on_source || members.size() > 1)) return {};
-  return drop(index, "It is empty, and the source lacks it.");
+  const bool is_write_index = stream->second.indices.back().uuid == index.uuid;
+  ESAAS_TRY(const std::uint64_t documents, count(index));
+  // Another empty write index would take its place.
+  if (documents == 0 && is_write_index && (is_on_source || stream->second.indices.size() > 1)) return {};
+  if (documents == 0) return drop(index, "It is empty, and the source lacks it.");
+  ESAAS_TRY(const std::string stamp, stamp_of(receipts.side, index));
+  const bool is_rescued = !stamp.empty() && stamp == checkpoint.saved_stamp;
+  if (is_on_source && check_copyable(index, receipts.side.version) && (is_rescued || documents <= kStrayDocumentsMax))
+    return save_and_drop(index, checkpoint, is_write_index);
+  keep(index, "The source lacks it, and it never was a copy.");
+  return {};
 }
 
-Result<bool> Leftovers::is_empty(const Index& index) const {
+/// A kept index would stay in its stream, and after the next switch its documents would be there twice if a person has
+/// repeated the lost writes.
+Result<void> Leftovers::save_and_drop(const Index& index, const Checkpoint& checkpoint, bool is_write_index) const {
+  const Side& target = receipts.side;
+  if (is_write_index) ESAAS_CHECK(roll_over(target, index.data_stream));
+  ESAAS_CHECK(await_running_writes(target));
+  ESAAS_TRY(const std::string stamp, stamp_of(target, index));
+  if (stamp.empty() || stamp != checkpoint.saved_stamp) {
+    ESAAS_CHECK(refresh({target, index.name}));
+    ESAAS_CHECK(scan({target, index.name}, {.page = 200},
+                     [&](const Documents& page) { return keep_direct_writes(index, page); }));
+  }
+  return drop(index, "Its documents are saved as lost writes, and its data stream would show them.");
+}
+
+Result<std::uint64_t> Leftovers::count(const Index& index) const {
   ESAAS_CHECK(refresh({receipts.side, index.name}));
-  ESAAS_TRY(const auto documents, count_documents({receipts.side, index.name}));
-  return documents == 0;
+  return count_documents({receipts.side, index.name});
+}
+
+Result<void> Leftovers::keep_direct_writes(const Index& index, const Documents& direct) const {
+  if (!direct.empty()) notes.insert(terms.is_source_foreign ? kDirectWritesAreKeptHere : kDirectWritesAreKept);
+  const Vault vault =
+      terms.is_source_foreign ? Vault{receipts.side, kDirectOccasion, kDirectWrites} : Vault{source, kDirectOccasion};
+  return keep_lost(vault, index, direct, "index");
 }
 
 Result<void> Leftovers::make_way(const Index& index, const Checkpoint& checkpoint) const {
   if (checkpoint.target_uuid == index.uuid) return drop(index, "It is a copy, and the source has made its own anew.");
-  ESAAS_TRY(const bool has_none, is_empty(index));
-  if (has_none) return drop(index, "It is empty, and the source has another index of this name.");
+  ESAAS_TRY(const std::uint64_t documents, count(index));
+  if (documents == 0) return drop(index, "It is empty, and the source has another index of this name.");
   keep(index, "The source has another index of this name, and this one never was a copy.");
   return refuse_kept(index);
 }

@@ -85,6 +85,7 @@ Result<void> begin_first_pass(MirrorRun& run, const IndexActivity& activity) {
   ESAAS_CHECK(refresh(mirror.target));
   ESAAS_TRY(const auto on_target, count_documents(mirror.target));
   run.target_was_empty = on_target == 0;
+  run.count(on_target);
   if (run.target_was_empty) {
     ESAAS_CHECK(forget_receipts(mirror.receipts, mirror.target.index));
     progress = {.shards = {}, .round = progress.round, .is_filling = true};

@@ -15,6 +15,7 @@ struct Mirror {
   std::int64_t page;
   std::size_t bytes_max;  ///< for the entries
   std::size_t shards_at_once;
+  std::atomic<std::uint64_t>* tally;  ///< as in Terms
   /// Called between taking a snapshot and writing from it, since its documents may have new fields.
   std::function<Result<void>()> update_mappings;
   /// Takes documents of the target that have no receipt, before they are overwritten or deleted.

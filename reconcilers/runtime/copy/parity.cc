@@ -118,9 +118,7 @@ void compare_definitions(const Translation& how, const Index& source, const Inde
   }
 }
 
-Result<void> compare_streams(const Stock& source, const Stock& target, const Pairs& pairs, Parity& parity) {
-  std::set<std::string> copies;
-  for (const auto& [original, copy] : pairs) copies.insert(copy);
+void compare_streams(const Stock& source, const Stock& target, Parity& parity) {
   for (const auto& [name, stream] : target.inventory.streams) {
     if (is_system_name(name)) continue;
     const auto original = source.inventory.streams.find(name);
@@ -130,15 +128,7 @@ Result<void> compare_streams(const Stock& source, const Stock& target, const Pai
     }
     if (!text_at(original->second.options, {"lifecycle", "data_retention"}).empty())
       parity.notes.insert("The retention of data stream " + name + " is not carried.");
-    for (const Stream::Member& member : stream.indices) {
-      if (copies.contains(member.name) || !target.inventory.indices.contains(member.name)) continue;
-      ESAAS_TRY(const auto count, count_documents({target.side, member.name}));
-      if (count > 0)
-        parity.obstacles.insert("Data stream " + name + " also shows the documents of " + member.name +
-                                " on the target.");
-    }
   }
-  return {};
 }
 
 /// Indices that are defined alike on both sides mean the same, so one of them is probed.
@@ -181,7 +171,7 @@ Result<Parity> find_parity(const Stock& source, const Stock& target, const Pairs
     if (!source.inventory.indices.contains(name) && !source.inventory.closed.contains(name))
       parity.notes.insert("Index " + name + " is on the target only.");
   }
-  ESAAS_CHECK(compare_streams(source, target, pairs, parity));
+  compare_streams(source, target, parity);
   return parity;
 }
 

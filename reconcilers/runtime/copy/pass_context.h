@@ -62,7 +62,7 @@ struct PassContext {
   [[nodiscard]] Definitions definitions(Notes& into) const {
     return {to, {from.version, to.version, into, terms.tiers}};
   }
-  [[nodiscard]] Leftovers leftovers() const { return {from, receipts(), terms, pass}; }
+  [[nodiscard]] Leftovers leftovers() const { return {from, receipts(), terms, pass, notes}; }
 
   /// The name of its copy. Empty for a backing index that has none yet.
   [[nodiscard]] std::string copy_name(const std::string& name, bool is_backing) const {

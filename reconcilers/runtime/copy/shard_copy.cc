@@ -120,6 +120,7 @@ Result<void> ShardCopy::fill_range(const Object& query) {
   const auto write = [this](const Documents& page) -> Result<void> {
     ESAAS_CHECK(write_documents(mirror_.target, page));
     run_.written += page.size();
+    run_.count(page.size());
     return write_sheets(mirror_.receipts, mirror_.target.index, page);
   };
   // The next page is read while one is written.
@@ -179,6 +180,7 @@ Result<void> ShardCopy::copy_page(Documents& page) {
   ESAAS_CHECK(write_receipts(mirror_.receipts, name, different));
   ESAAS_CHECK(write_documents(mirror_.target, first));
   run_.written += different.size() + first.size();
+  run_.count(first.size());
   return write_sheets(mirror_.receipts, name, first);
 }
 

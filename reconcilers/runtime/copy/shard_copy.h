@@ -22,6 +22,9 @@ struct MirrorRun {
   std::atomic<std::uint64_t> written = 0;
   std::uint64_t deleted = 0;
 
+  void count(std::uint64_t documents) const {
+    if (mirror.tally != nullptr) *mirror.tally += documents;
+  }
   /// Those of the documents that have no receipt are a client's.
   Result<void> keep_direct_writes(const Documents& on_target);
   /// The only place that deletes documents: the source has to say of each that it is gone. Returns those.

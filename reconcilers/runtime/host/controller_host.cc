@@ -395,6 +395,7 @@ class ControllerHost::Impl final : public Ports {
     status_.sequenced_seq = controller_.state().seq();
     status_.leader_term = controller_.state().head.leader_term();
     status_.copies_complete_at = controller_.copies().complete_times();
+    status_.copy_tallies = copies_.tallies();
     // What keeps a reader from Mesos is its disk.
     status_.mesos_problem = config_.only_reads ? store::kDiskFull : mesos_.problem();
     if (status_.mesos_connected == status_.mesos_host.empty()) {

@@ -59,6 +59,7 @@ bool is_limited(const model::Following& following) {
 struct CopyRunner::Link {
   std::atomic<bool> is_stopped = false;
   Pace pace;
+  std::shared_ptr<std::atomic<std::uint64_t>> tally = std::make_shared<std::atomic<std::uint64_t>>();
   copy::Copier copier;
 };
 
@@ -93,7 +94,7 @@ struct CopyRunner::Task {
     ESAAS_TRY(copy::Side from, open_source());
     if (is_limited(job.following)) from = paced(std::move(from), link->pace, link->is_stopped);
     const auto ask = [this](const IndexDrop& drop) { return permit(drop); };
-    return CopyWork{link->copier, job, from, follower, ask, users, kShardsAtOnce}.run();
+    return CopyWork{link->copier, job, from, follower, ask, users, kShardsAtOnce, link->tally.get()}.run();
   }
 };
 
@@ -120,6 +121,8 @@ std::function<void(CopyJob)> CopyRunner::prepare(const std::string& follower, As
       return done(fail(ErrorCode::kPermissionDenied,
                        "The configuration no longer allows tenant " + job.tenant + " to copy " + source + "."));
     }
+    const bool is_copying = job.following.stage() == model::COPY_STAGE_COPYING;
+    if (!link->is_stopped) publish_tally(job.follower.cluster, is_copying ? link : nullptr);
     link->pace.limit(job.following.rate_max_mib());
     for (const event::ClusterUserChanged& change : job.order.users) {
       es::SettingRequest& request = task.users.emplace_back(es::user_request(change, job.follower.version));
@@ -151,7 +154,15 @@ void CopyRunner::limit(const std::string& follower, std::uint32_t rate_max_mib) 
   if (const auto link = links_.find(follower); link != links_.end()) link->second->pace.limit(rate_max_mib);
 }
 
+void CopyRunner::publish_tally(const std::string& follower, const std::shared_ptr<Link>& link) {
+  if (tallies_->contains(follower) == (link != nullptr)) return;
+  CopyTallies changed = *tallies_;
+  if (changed.erase(follower) == 0) changed[follower] = link->tally;
+  tallies_ = std::make_shared<const CopyTallies>(std::move(changed));
+}
+
 void CopyRunner::stop(const std::string& follower) {
+  publish_tally(follower, nullptr);
   if (const auto link = links_.extract(follower)) link.mapped()->is_stopped = true;
 }
 

@@ -9,6 +9,7 @@
 
 #include "core/gate/gate.h"
 #include "core/model/remote_cluster.h"
+#include "reconcilers/loop/front.h"
 #include "reconcilers/runtime/host/cluster_keys.h"
 #include "store/os/worker.h"
 
@@ -31,15 +32,20 @@ class CopyRunner {
   void stop(const std::string& follower);
   /// 0: no limit.
   void limit(const std::string& follower, std::uint32_t rate_max_mib);
+  /// Of the followers that are in a first copy.
+  [[nodiscard]] std::shared_ptr<const CopyTallies> tallies() const { return tallies_; }
 
  private:
   struct Link;
   struct Task;
   [[nodiscard]] store::WorkPool& pool_for(model::CopyStage stage);
+  /// Null: the follower has none.
+  void publish_tally(const std::string& follower, const std::shared_ptr<Link>& link);
 
   ClusterKeys& keys_;
   const std::vector<model::RemoteCluster> remotes_;
   std::map<std::string, std::shared_ptr<Link>> links_;  // by follower
+  std::shared_ptr<const CopyTallies> tallies_ = std::make_shared<const CopyTallies>();
   std::map<model::CopyStage, store::WorkPool> pools_;
 };
 

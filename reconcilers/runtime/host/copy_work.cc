@@ -63,6 +63,11 @@ Result<reconcile::CopyResult> CopyWork::run() const {
 Result<reconcile::CopyResult> CopyWork::pass() const {
   ESAAS_TRY(std::string uuid, uuid_of(source));
   if (!job.following.source_uuid().empty() && uuid != job.following.source_uuid()) {
+    if (model::is_url(job.following.source())) {
+      return fail(ErrorCode::kConflict,
+                  "Another cluster answers at the URL now, and following it would erase the copy. Bring the source "
+                  "back, or detach the copy.");
+    }
     return fail(ErrorCode::kConflict,
                 "The source has formed anew without its data, and following it would erase the copy. Restore its "
                 "volume if `esaas kept list` has it, force a switch, or detach the copy.");
@@ -87,7 +92,8 @@ Result<reconcile::CopyResult> CopyWork::pass() const {
       // A former source has had none since it became the source.
       .has_receipts = job.following.stage() != model::COPY_STAGE_COPYING || !job.following.has_lost_writes(),
       .is_source_foreign = is_foreign,
-      .shards_at_once = shards_at_once};
+      .shards_at_once = shards_at_once,
+      .tally = tally};
   ESAAS_TRY(copy::Pass done, copier.pass(source, follower, terms));
   // A person accepts known differences. What fails for a moment would lose documents that nobody has heard of.
   for (const Error& trouble : done.troubles) {

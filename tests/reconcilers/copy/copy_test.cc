@@ -5,6 +5,7 @@
 #include "reconcilers/runtime/copy/definitions.h"
 #include "reconcilers/runtime/copy/differences.h"
 #include "reconcilers/runtime/copy/receipts.h"
+#include "reconcilers/runtime/host/pace.h"
 
 namespace esaas::copy {
 namespace {
@@ -24,6 +25,23 @@ TEST(Copy, KeepsTheBytesOfSourcesAndRejectsCutAnswers) {
   const std::string answer = R"({"_id":"_source","_source":)" + source + "}";
   EXPECT_EQ(parse_keeping_sources(answer).value().sources, std::vector{source});
   for (std::size_t size = 0; size < answer.size(); ++size) EXPECT_FALSE(parse_keeping_sources(answer.substr(0, size)));
+}
+
+TEST(Copy, KeepsItsPaceAndEarnsNothingByAPause) {
+  using std::chrono::milliseconds;
+  loop::Pace pace;
+  pace.limit(2);
+  loop::Pace::Moment now = loop::Pace::Moment() + std::chrono::hours{1};
+  int pages = 0;
+  for (const auto end = now + std::chrono::seconds{10}; now < end; now += milliseconds{10}) {
+    if (!pace.allows(now)) continue;
+    pace.allows(now, 1 << 20);
+    ++pages;
+  }
+  EXPECT_NEAR(pages, 20, 1);
+  EXPECT_FALSE(pace.allows(now, 100 << 20));
+  pace.limit(0);
+  EXPECT_TRUE(pace.allows(now));
 }
 
 TEST(Copy, KeysHoldAnyText) {

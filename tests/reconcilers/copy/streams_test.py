@@ -121,16 +121,34 @@ def failover(link):
     records = [hit["_source"] for hit in b.ask("GET", "/esaas-lost-writes/_search")["hits"]["hits"]]
     same({(each["data_stream"], each["id"]) for each in records}, {(STREAM, "9004"), (STREAM, "9005")})
     back = Link(link.driver, b, a)
-    kept = back.call("pass")["to_keep"]
-    same(list(kept), [stranded])
-    assert stranded in str(back.call("parity")["obstacles"])
-    back.call("restore", indices=[stranded])
+    append(b, [9004, 9005])  # a person repeats them
+    same(settle(back)["to_keep"], {})
+    assert stranded not in backing(a)
+    a.ask("POST", f"/{STREAM}/_rollover")
+    append(a, [9007])  # a client of the follower
     settle(back)
-    assert "9005" in generations(b)[-1] and stranded not in backing(a)
+    b.ask("POST", "/esaas-lost-writes/_refresh")
+    same(b.ask("GET", "/esaas-lost-writes/_search?q=switch:follower")["hits"]["hits"][0]["_source"]["id"], "9007")
     b.ask("DELETE", f"/_data_stream/{STREAM}")
     for _ in range(2):
         back.call("pass")
     same(a.send("GET", f"/_data_stream/{STREAM}")[0], 404)
+
+
+def only_on_the_follower(link):
+    a, b = link.source, link.target
+    link.call("pass")
+    append(b, [1])
+    kept = link.call("pass")["to_keep"]
+    same(list(kept), backing(b))
+    append(a, [2])
+    assert "restore or purge" in str(link.call("pass", kept=kept)["obstacles"])
+    link.call("restore", indices=list(kept))
+    settle(link)
+    same([set(each) for each in generations(b)], [{"1", "2"}])
+    for node in (a, b):
+        node.ask("DELETE", f"/_data_stream/{STREAM}")
+        clear(node)
 
 
 def without_a_template(link):
@@ -155,6 +173,7 @@ if __name__ == "__main__":
             failover(switch(forth))
             clear(source)
             clear(target)
+            only_on_the_follower(Link(sys.argv[1], source, target))
             without_a_template(Link(sys.argv[1], source, target))
             for each in (source, target):
                 each.ask("DELETE", f"/_data_stream/{STREAM}")

@@ -96,10 +96,26 @@ export default {
     await operator.sees(UNSECURED);
     await operator.apply("Create cluster");
     await open("spare", "Change", "Copy or standby");
-    await operator.fill({ "Source cluster": "orders", "Keep following as a standby, without switching": true });
+    await operator.fill({
+      "Source cluster": "A cluster outside ESaaS",
+      "URL of the source": "http://old.example:9200",
+    });
+    await operator.sees(/\[\[remote\]\]/);
+    await operator.look("copy-url");
+    await operator.fill({
+      "Source cluster": "orders",
+      "Rate limit (MiB a second)": 20,
+      "Keep following as a standby, without switching": true,
+    });
     await operator.look("copy");
     await operator.apply("Start standby");
     await openFollower("spare");
+    await operator.sees(/20 MiB/, operator.fact("Rate limit"));
+    await open("spare", "Change", "Rate limit");
+    await operator.fill({ "Rate limit (MiB a second)": "" });
+    await operator.apply("Set the rate limit");
+    await openFollower("spare");
+    await operator.sees("No limit", operator.fact("Rate limit"));
     await operator.sees("orders", operator.fact("Index a document"));
   },
 

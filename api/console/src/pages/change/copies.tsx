@@ -46,7 +46,15 @@ function Comparison({ queries, accept }: { queries: Binding<Queries>; accept: Bi
 }
 
 function RateInput(rate: Binding<string>) {
-  return <Input label={t("Rate limit (MiB a second)")} hint={t("How fast the source is read. Leave empty for no limit.")} inputMode="numeric" pattern="[0-9]*" {...rate} />;
+  return (
+    <Input
+      label={t("Rate limit (MiB a second)")}
+      hint={t("How fast the source is read. Leave empty for no limit.")}
+      inputMode="numeric"
+      pattern="[0-9]*"
+      {...rate}
+    />
+  );
 }
 
 function MissingProxies({ source }: { source: string }) {
@@ -78,19 +86,39 @@ function CopyForm({ cluster, sources }: ClusterProps & { sources: Schema<"fleet_
       route="copy_cluster"
       params={{ cluster: cluster.name }}
       cluster={cluster}
-      body={source ? { source, rate_max_mib: rate ? Number(rate) : undefined, ...(standby ? following : comparison) } : undefined}
+      body={
+        source
+          ? { source, rate_max_mib: rate ? Number(rate) : undefined, ...(standby ? following : comparison) }
+          : undefined
+      }
       action={standby ? t("Start standby") : t("Copy and switch")}
     >
       <p>{t("Copy the indices of another cluster into this one, which must be empty. The engines may differ.")}</p>
-      <Select label={t("Source cluster")} options={[["", t("Choose a cluster")], ...options, [OUTSIDE, t("A cluster outside ESaaS")]]} {...bind("choice")} />
-      {isOutside && <Input label={t("URL of the source")} hint={t("An administrator has to allow it in the configuration.")} required {...bind("url")} />}
+      <Select
+        label={t("Source cluster")}
+        options={[["", t("Choose a cluster")], ...options, [OUTSIDE, t("A cluster outside ESaaS")]]}
+        {...bind("choice")}
+      />
+      {isOutside && (
+        <Input
+          label={t("URL of the source")}
+          hint={t("An administrator has to allow it in the configuration.")}
+          required
+          {...bind("url")}
+        />
+      )}
       {source && !isOutside && <MissingProxies key={source} source={source} />}
       <RateInput {...bind("rate")} />
       <Checkbox label={t("Keep following as a standby, without switching")} {...bind("standby")} />
       {standby ? (
         <>
           <Checkbox label={t("Go on even if some indices cannot be copied")} {...bind("accept_gaps")} />
-          {!isOutside && <Checkbox label={t("Take over automatically if the source loses all its data nodes")} {...bind("failover")} />}
+          {!isOutside && (
+            <Checkbox
+              label={t("Take over automatically if the source loses all its data nodes")}
+              {...bind("failover")}
+            />
+          )}
           {failover && (
             <DurationInput
               label={t("Lag limit")}
@@ -115,7 +143,13 @@ export function Copy({ cluster }: ClusterProps) {
 export function LimitCopy({ cluster }: ClusterProps) {
   const [{ rate }, bind] = useFields({ rate: String(cluster.following?.rate_max_mib ?? "") });
   return (
-    <ChangeForm route="limit_copy" params={{ cluster: cluster.name }} cluster={cluster} body={{ rate_max_mib: Number(rate) }} action={t("Set the rate limit")}>
+    <ChangeForm
+      route="limit_copy"
+      params={{ cluster: cluster.name }}
+      cluster={cluster}
+      body={{ rate_max_mib: Number(rate) }}
+      action={t("Set the rate limit")}
+    >
       <RateInput {...bind("rate")} />
     </ChangeForm>
   );
@@ -134,9 +168,11 @@ export function Switch({ cluster }: ClusterProps) {
       action={force ? t("Force the switch") : t("Switch to this cluster")}
     >
       <p>
-        {isUrl(source) ? t("The copy of {source} ends when that cluster refuses writes.", { source }) : t("The address of {source} moves to this cluster. {source} then follows it, so you can switch back.", {
-          source,
-        })}
+        {isUrl(source)
+          ? t("The copy of {source} ends when that cluster refuses writes.", { source })
+          : t("The address of {source} moves to this cluster. {source} then follows it, so you can switch back.", {
+              source,
+            })}
       </p>
       {companionCount(cluster, "proxy") === 0 && !isUrl(source) && <MissingProxies source={source} />}
       {findings.length > 0 && (
@@ -173,11 +209,16 @@ export function Release({ cluster }: ClusterProps) {
       {refused && <IsProtected cluster={cluster} />}
       <Notice tone="warn">
         <p>
-          {isUrl(source) ? t("Writes that have not been copied yet are lost.") : detach
-            ? t("Clients of this cluster's proxies will reach its own nodes instead of {source}.", { source })
-            : t("This deletes the nodes of this cluster and their data. Its proxies stay as an address of {source}.", {
-                source,
-              })}
+          {isUrl(source)
+            ? t("Writes that have not been copied yet are lost.")
+            : detach
+              ? t("Clients of this cluster's proxies will reach its own nodes instead of {source}.", { source })
+              : t(
+                  "This deletes the nodes of this cluster and their data. Its proxies stay as an address of {source}.",
+                  {
+                    source,
+                  },
+                )}
         </p>
         {!detach && differences > 0 && (
           <strong>

@@ -28,6 +28,11 @@ function Lag({ cluster }: { cluster: string }) {
   return <>{data.lag_s === 0 ? t("Less than a second") : duration(data.lag_s * 1000)}</>;
 }
 
+function Copied({ cluster }: { cluster: string }) {
+  const { data } = useQuery("get_cluster", { cluster }, { ignoreEvents: true, everyMs: 5000 });
+  return <>{data?.copied_documents === undefined ? NONE : number(data.copied_documents)}</>;
+}
+
 function stageText({ following }: Cluster) {
   const waits = following?.stage === "last_pass" && isUrl(following.source);
   return waits ? t("Last pass: waiting until the source refuses writes") : labelOf(STAGES, following?.stage);
@@ -58,15 +63,20 @@ export function Following({ cluster, today }: ClusterProps) {
     {
       label: t("Source cluster"),
       text: ({ following }) => following?.source,
-      view: () => isUrl(source) ? <span class="name">{source}</span> : (
-        <a class="name" href={href(`/clusters/${source}`)}>
-          {source}
-        </a>
-      ),
+      view: () =>
+        isUrl(source) ? (
+          <span class="name">{source}</span>
+        ) : (
+          <a class="name" href={href(`/clusters/${source}`)}>
+            {source}
+          </a>
+        ),
     },
     { label: t("Stage"), text: stageText },
     { label: t("Since"), view: () => <Time at={since_at} /> },
   ];
+  if (stage === "copying" && !moment.value)
+    facts.push({ label: t("Documents so far"), view: () => <Copied cluster={cluster.name} /> });
   if (follows && !moment.value) facts.push({ label: t("Lag"), view: () => <Lag cluster={cluster.name} /> });
   if (follows) facts.push({ label: t("Rate limit"), text: rateText });
   if (follows && !isUrl(source)) facts.push({ label: t("Automatic failover"), text: failoverText });
