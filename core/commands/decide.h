@@ -358,8 +358,8 @@ struct Context {
   bool private_cluster_names = false;                 ///< names of new clusters begin with their tenant's
   /// Versions whose build has security; null: all whose engine can have it.
   const std::set<std::string>* secured = nullptr;
-  const model::CompanionCatalogue* companions = nullptr;  ///< null: there are no kinds
-  const state::Isolation* isolation = nullptr;            ///< null: tenants may supply anything
+  const model::CompanionCatalogue* companions = nullptr;       ///< null: there are no kinds
+  const state::Isolation* isolation = nullptr;                 ///< null: tenants may supply anything
   const std::vector<model::RemoteCluster>* remotes = nullptr;  ///< null: no URL may be copied
 };
 

@@ -155,6 +155,7 @@ std::set<std::string> all_rules() {
                            "copy_is_stalled",
                            "source_is_down",
                            "standby_is_behind",
+                           "writers_are_not_stopped",
                            "writes_are_blocked",
                            "writes_lack_copies",
                            "certificates_have_expired",

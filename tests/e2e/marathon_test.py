@@ -44,7 +44,7 @@ def old_node(esaas):
     home, port = esaas.root / "old", free_port()
     home.mkdir()
     subprocess.run(["tar", "xzf", elasticsearch_archive(VERSION), "--strip-components=1", "-C", home], check=True)
-    settings = {"network.host": "127.0.0.1", "http.port": port, "node.local": "true", 
+    settings = {"network.host": "127.0.0.1", "http.port": port, "node.local": "true",
                 "index.number_of_replicas": 0, "cluster.routing.allocation.disk.threshold_enabled": "false"}
     (home / "config/elasticsearch.yml").write_text("".join(f"{key}: {value}\n" for key, value in settings.items()))
     user = NOBODY if os.getuid() == 0 else None

@@ -113,10 +113,10 @@ TEST(MarathonImport, FlatAndRepeatedNamesGiveDistinctClusters) {
   EXPECT_THAT(all->clusters[0].blockers, ElementsAre(HasSubstr("--tenant"), HasSubstr("--version"), HasSubstr("disk")));
 }
 
-TEST(MarathonImport, AFarNewerVersionTakesNeitherSettingsNorSnapshots) {
+TEST(MarathonImport, AFarNewerVersionTakesTheDataButNoSettings) {
   const Proposal logs = imported(fixture("groups-1.1"), {.version = "8.19.0"})->clusters.at(0);
   EXPECT_TRUE(logs.create.spec().node_groups(0).settings().empty());
-  expect_lines(report_text(logs), {"another major version", "Import with the old version"});
+  expect_lines(report_text(logs), {"another major version", "esaas cluster copy"});
   EXPECT_EQ(std::ranges::count(logs.companions, "kibana", &CompanionRequest::group), 1);
 }
 
