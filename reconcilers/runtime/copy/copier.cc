@@ -140,7 +140,6 @@ struct PassRun : PassContext {
   Result<bool> follow(const Index& index, Activities& on_source, Activities& on_target) {
     if (terms.tally != nullptr) *terms.tally = pass.documents;
     const Result<void> outcome = copy_index(*this, index, on_source[index.name], on_target);
-    if (terms.tally != nullptr) *terms.tally = pass.documents;
     if (outcome) known.copied_at[index.name] = terms.began_at.value_or(Time{});
     ESAAS_CHECK(note(outcome));
     return outcome.has_value();

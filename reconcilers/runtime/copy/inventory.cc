@@ -50,15 +50,41 @@ Activity activity_from(const Side& side, const Json& shard) {
   return activity;
 }
 
+Stream stream_from(const Json& json) {
+  Stream stream{.indices = {}, .options = json};
+  for (const Json& one : array_at(json, {"indices"}))
+    stream.indices.push_back({text_at(one, {"index_name"}), text_at(one, {"index_uuid"})});
+  return stream;
+}
+
+Result<Streams> read_streams(const Side& side) {
+  // The data stream API leaves hidden ones out, and engines differ in how to ask for them.
+  ESAAS_TRY(const Json state, ask(side, "GET", "/_cluster/state/metadata?filter_path=metadata.data_stream"));
+  const Json& listed = json_at(state, {"metadata", "data_stream"});
+  Streams streams;
+  for (const auto& entry : object_at(listed, {"data_stream"})) {
+    Stream stream = stream_from(entry.value());
+    if (!stream.indices.empty()) streams[std::string(entry.key())] = std::move(stream);
+  }
+  if (object_at(listed, {"data_stream_aliases"}).empty()) return streams;
+  ESAAS_TRY(const Json aliases, ask(side, "GET", "/_alias"));
+  for (auto& [name, stream] : streams) stream.aliases = object_at(aliases, {name, "aliases"});
+  return streams;
+}
+
 /// Only a cluster that has a stream is asked for them. Its write index cannot be closed.
 Result<void> add_streams(const Side& side, const Object& blocks, Inventory& inventory) {
   const auto is_plain = [](const auto& entry) { return entry.second.data_stream.empty(); };
   if (std::ranges::all_of(inventory.indices, is_plain)) return {};
   ESAAS_TRY(inventory.streams, read_streams(side));
   for (auto& [name, index] : inventory.indices) {
-    // The indices of a failure store name their stream too.
+    if (index.data_stream.empty()) continue;
     const auto stream = inventory.streams.find(index.data_stream);
-    if (stream == inventory.streams.end() || !stream->second.has(index.uuid)) index.data_stream.clear();
+    // As from a master that has just restarted. It must not be taken for the stream's deletion.
+    if (stream == inventory.streams.end())
+      return fail(ErrorCode::kConflict, "data stream " + index.data_stream + " changed during the pass");
+    // The indices of a failure store name their stream too.
+    if (!stream->second.has(index.uuid)) index.data_stream.clear();
   }
   for (const auto& [name, stream] : inventory.streams) {
     for (const Stream::Member& member : stream.indices) {
@@ -116,21 +142,13 @@ Result<Index> read_index(const Side& side, const std::string& name) {
   return index_from(side, name, json_at(json, {name}));
 }
 
-Result<Streams> read_streams(const Side& side) {
-  // The data stream API leaves hidden ones out, and engines differ in how to ask for them.
-  ESAAS_TRY(const Json state, ask(side, "GET", "/_cluster/state/metadata?filter_path=metadata.data_stream"));
-  const Json& listed = json_at(state, {"metadata", "data_stream"});
-  Streams streams;
-  for (const auto& entry : object_at(listed, {"data_stream"})) {
-    Stream stream{.indices = {}, .options = entry.value()};
-    for (const Json& one : array_at(entry.value(), {"indices"}))
-      stream.indices.push_back({text_at(one, {"index_name"}), text_at(one, {"index_uuid"})});
-    if (!stream.indices.empty()) streams[std::string(entry.key())] = std::move(stream);
+Result<std::optional<Stream>> read_stream(const Side& side, const std::string& name) {
+  ESAAS_TRY(const Json json, ask_if_there(side, "GET", "/_data_stream" + path_of(name)));
+  if (json.is_null()) return std::nullopt;
+  for (const Json& one : array_at(json, {"data_streams"})) {
+    if (text_at(one, {"name"}) == name && !array_at(one, {"indices"}).empty()) return stream_from(one);
   }
-  if (object_at(listed, {"data_stream_aliases"}).empty()) return streams;
-  ESAAS_TRY(const Json aliases, ask(side, "GET", "/_alias"));
-  for (auto& [name, stream] : streams) stream.aliases = object_at(aliases, {name, "aliases"});
-  return streams;
+  return fail(ErrorCode::kConflict, "data stream " + name + " changed during the pass");
 }
 
 bool IndexActivity::has_all_primaries(const Index& index) const {

@@ -54,7 +54,8 @@ struct Inventory {
 /// Costs one small request while the cluster state stays the same.
 Result<void> update_inventory(const Side& side, Inventory& inventory);
 Result<Index> read_index(const Side& side, const std::string& name);
-Result<Streams> read_streams(const Side& side);
+/// Without its aliases. Nothing only if the cluster answers that it has no such stream.
+Result<std::optional<Stream>> read_stream(const Side& side, const std::string& name);
 
 /// Of a primary shard. If two readings are equal, no write was acknowledged between them.
 struct Activity {

@@ -35,10 +35,9 @@ Result<void> restore_aliases(const Definitions& leader, const Index& original) {
 /// The leader's index that takes the documents of a kept one, and whether it had to be created.
 Result<std::pair<Index, bool>> find_home(const Definitions& leader, const Index& kept, const Inventory& own) {
   if (!kept.data_stream.empty()) {
-    ESAAS_TRY(const Streams streams, read_streams(leader.to));
-    const auto stream = streams.find(kept.data_stream);
-    ESAAS_TRY(Index home, stream == streams.end() ? add_backing_index(leader, kept, own.streams.at(kept.data_stream))
-                                                  : read_index(leader.to, stream->second.indices.back().name));
+    ESAAS_TRY(const auto stream, read_stream(leader.to, kept.data_stream));
+    ESAAS_TRY(Index home, stream ? read_index(leader.to, stream->indices.back().name)
+                                 : add_backing_index(leader, kept, own.streams.at(kept.data_stream)));
     ESAAS_CHECK(release_templates(leader.to));
     return std::pair(std::move(home), false);
   }
@@ -108,21 +107,19 @@ Result<void> Leftovers::drop_or_keep(const std::string& name) const {
 
 Result<void> Leftovers::drop_or_keep_backing(const Index& index) const {
   ESAAS_TRY(const Checkpoint checkpoint, read_checkpoint(receipts, index.name));
-  ESAAS_TRY(const Streams originals, read_streams(source));
-  const auto original = originals.find(index.data_stream);
-  const bool is_on_source = original != originals.end();
+  ESAAS_TRY(const auto original, read_stream(source, index.data_stream));
+  const bool is_on_source = original.has_value();
   if (checkpoint.target_uuid == index.uuid) {
-    if (is_on_source && original->second.has(checkpoint.source_uuid))
+    if (is_on_source && original->has(checkpoint.source_uuid))
       return fail(ErrorCode::kConflict, "data stream " + index.data_stream + " changed during the pass");
     return drop(index, "It is a copy, and the source answers that it has deleted its own.");
   }
-  ESAAS_TRY(const Streams own, read_streams(receipts.side));
-  const auto stream = own.find(index.data_stream);
-  if (stream == own.end()) return {};
-  const bool is_write_index = stream->second.indices.back().uuid == index.uuid;
+  ESAAS_TRY(const auto stream, read_stream(receipts.side, index.data_stream));
+  if (!stream) return {};
+  const bool is_write_index = stream->indices.back().uuid == index.uuid;
   ESAAS_TRY(const std::uint64_t documents, count(index));
   // Another empty write index would take its place.
-  if (documents == 0 && is_write_index && (is_on_source || stream->second.indices.size() > 1)) return {};
+  if (documents == 0 && is_write_index && (is_on_source || stream->indices.size() > 1)) return {};
   if (documents == 0) return drop(index, "It is empty, and the source lacks it.");
   ESAAS_TRY(const std::string stamp, stamp_of(receipts.side, index));
   const bool is_rescued = !stamp.empty() && stamp == checkpoint.saved_stamp;

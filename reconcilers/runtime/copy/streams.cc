@@ -66,15 +66,15 @@ Result<Index> add_backing_index(const Definitions& definitions, const Index& sou
                          {"priority", INT32_MAX},
                          {"data_stream", options},
                          {"template", body}}));
-  ESAAS_TRY(const Streams before, read_streams(to));
-  if (before.contains(name)) {
+  ESAAS_TRY(const auto before, read_stream(to, name));
+  if (before) {
     ESAAS_CHECK(roll_over(to, name));
   } else {
     ESAAS_CHECK(ask(to, "PUT", "/_data_stream" + path_of(name)));
   }
-  ESAAS_TRY(const Streams after, read_streams(to));
-  if (!after.contains(name)) return fail(ErrorCode::kConflict, "data stream " + name + " changed during the pass");
-  return read_started(to, after.at(name).indices.back().name);
+  ESAAS_TRY(const auto after, read_stream(to, name));
+  if (!after) return fail(ErrorCode::kConflict, "data stream " + name + " changed during the pass");
+  return read_started(to, after->indices.back().name);
 }
 
 Result<void> roll_over(const Side& side, const std::string& stream) {
@@ -115,20 +115,16 @@ Result<Notes> release_templates(const Side& side) {
 Result<Place> place_of(const Side& side, const Index& index, std::string type) {
   Place place{.side = side, .index = index.name, .type = std::move(type), .stream = index.data_stream};
   if (place.stream.empty()) return place;
-  ESAAS_TRY(const Json json, ask(side, "GET", "/_data_stream" + path_of(place.stream)));
-  for (const Json& stream : array_at(json, {"data_streams"})) {
-    for (const Json& one : array_at(stream, {"indices"}))
-      place.is_write_index = text_at(one, {"index_uuid"}) == index.uuid;
-  }
+  ESAAS_TRY(const auto stream, read_stream(side, place.stream));
+  place.is_write_index = stream && stream->indices.back().uuid == index.uuid;
   return place;
 }
 
 Result<std::string> path_that_deletes(const Side& side, const Index& index) {
   if (index.data_stream.empty()) return path_of(index.name);
-  ESAAS_TRY(const Streams streams, read_streams(side));
-  const auto stream = streams.find(index.data_stream);
-  if (stream == streams.end() || stream->second.indices.back().uuid != index.uuid) return path_of(index.name);
-  if (stream->second.indices.size() == 1) return "/_data_stream" + path_of(index.data_stream);
+  ESAAS_TRY(const auto stream, read_stream(side, index.data_stream));
+  if (!stream || stream->indices.back().uuid != index.uuid) return path_of(index.name);
+  if (stream->indices.size() == 1) return "/_data_stream" + path_of(index.data_stream);
   ESAAS_CHECK(roll_over(side, index.data_stream));
   return path_of(index.name);
 }

@@ -92,6 +92,18 @@ def changes(link):
     assert "esaas-lost-writes" not in a.ask("GET", "/_settings")
 
 
+def empty_answers(link):
+    """As from a master that has just restarted. Only "no such stream" deletes a copy."""
+    a, b = link.source, link.target
+    before = generations(b)
+    for silent in (["metadata.data_stream"], ["metadata.data_stream", "/*?", "/_data_stream/"]):
+        def transport(node, method, path, body, silent=silent):
+            return (200, "{}") if node is a and any(part in path for part in silent) else node.send(method, path, body)
+
+        assert "error" in Link(link.driver, a, b).attempt("pass", transport)
+        same(generations(b), before)
+
+
 def switch(link):
     a, b = link.source, link.target
     blocked = link.call("pass")["writable"]
@@ -170,6 +182,7 @@ if __name__ == "__main__":
             forth = Link(sys.argv[1], source, target)
             first_copy(forth)
             changes(forth)
+            empty_answers(forth)
             failover(switch(forth))
             clear(source)
             clear(target)
