@@ -74,6 +74,17 @@ def story(esaas):
     new.report("it has every document and takes writes, and the source has nothing of the copier")
 
 
+def limit_during_a_first_copy(esaas):
+    """Between two clusters of the installation, a first limit ends the pass, and the next one goes on."""
+    new, third = Side(esaas, "new"), Side(esaas, "third").create_of(VERSION, 1, "--no-security")
+    esaas.run("cluster", "copy", new.name, third.name, "--standby")
+    esaas.wait("the copy has begun", lambda: "following" in esaas.cluster(third.name))
+    third.do("limit-copy", "5MiB")
+    esaas.wait("it follows", lambda: esaas.cluster(third.name)["following"]["stage"] == "following")
+    assert (third.count("orders"), third.count("web")) == (DOCUMENTS + 2, 4)
+
+
 if __name__ == "__main__":
     with installed(sys.argv[1], "127.0.67.121", VERSION) as installation:
         story(installation)
+        limit_during_a_first_copy(installation)

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/events/event.pb.h"
+#include "core/model/remote_cluster.h"
 #include "core/state/following.h"
 #include "core/state/kept.h"
 #include "core/state/node_facts.h"
@@ -103,6 +104,15 @@ std::shared_ptr<const std::map<std::string, Time>> Copies::complete_times() cons
   return complete_times_ = std::make_shared<const std::map<std::string, Time>>(std::move(times));
 }
 
+void Copies::change_limit(const std::string& follower, UnderWay& job, std::uint32_t rate_max_mib) {
+  const std::uint32_t before = job.following.rate_max_mib();
+  if (before == rate_max_mib) return;
+  job.following.set_rate_max_mib(rate_max_mib);
+  // A job without a limit has a thread that all tenants share. The next one goes on from its checkpoint.
+  if (before == 0 && !model::is_url(job.following.source())) return ports_.copy_stop(follower);
+  journal_.when_durable([this, follower, rate_max_mib] { ports_.copy_limit(follower, rate_max_mib); });
+}
+
 void Copies::changed(const std::string& name) {
   const state::Cluster* cluster = journal_.state().find_cluster(name);
   const bool copies = cluster != nullptr && cluster->has_following() && !state::is_released(*cluster);
@@ -115,7 +125,7 @@ void Copies::changed(const std::string& name) {
   const bool has_ended = !copies && reports_.erase(name) != 0;
   if (has_ended) complete_times_ = nullptr;
   if (has_ended || is_given_up) ports_.copy_stop(name);
-  if (copies && job != under_way_.end()) ports_.copy_limit(name, cluster->following().rate_max_mib());
+  if (copies && job != under_way_.end()) change_limit(name, job->second, cluster->following().rate_max_mib());
   if (cluster == nullptr) return;
   // Only a person gives up data that the cluster has nowhere else. It may then form anew, empty and green.
   const auto report = reports_.find(name);

@@ -39,6 +39,7 @@ class Copies {
     Time began_at;
   };
   void start(const std::string& follower);
+  void change_limit(const std::string& follower, UnderWay& job, std::uint32_t rate_max_mib);
 
   Journal& journal_;
   ClusterSchedule& schedule_;

@@ -17,7 +17,6 @@ namespace esaas::loop {
 namespace {
 
 constexpr std::size_t kThreadsPerStage = 4;
-constexpr std::size_t kSlowThreadsPerStage = 16;
 constexpr std::size_t kShardsAtOnce = 4;
 constexpr Duration kCopyTimeout = std::chrono::seconds{60};
 constexpr Duration kStopLook = std::chrono::milliseconds{50};
@@ -103,12 +102,12 @@ CopyRunner::~CopyRunner() {
   for (const auto& [follower, link] : links_) link->is_stopped = true;
 }
 
-/// A first copy may take hours, and must delay neither standbys nor a last pass. Nor must a job that waits for its rate
-/// limit, or for a cluster outside ESaaS.
-store::WorkPool& CopyRunner::pool_for(const model::Following& following) {
+/// A first copy may take hours, and must delay neither standbys nor a last pass. A job that waits for its rate limit,
+/// or for a cluster outside ESaaS, delays only its own tenant.
+store::WorkPool& CopyRunner::pool_for(const CopyJob& job) {
+  const model::Following& following = job.following;
   const bool is_slow = model::is_url(following.source()) || (following.rate_max_mib() != 0 && is_limited(following));
-  return pools_.try_emplace({following.stage(), is_slow}, "copy", is_slow ? kSlowThreadsPerStage : kThreadsPerStage)
-      .first->second;
+  return pools_.try_emplace({following.stage(), is_slow ? job.tenant : ""}, "copy", kThreadsPerStage).first->second;
 }
 
 std::function<void(CopyJob)> CopyRunner::prepare(const std::string& follower, AskToDrop ask,
@@ -138,7 +137,7 @@ std::function<void(CopyJob)> CopyRunner::prepare(const std::string& follower, As
       }
       request.body = es::replaced(std::move(request.body), es::kHashPlaceholder, *hash);
     }
-    pool_for(job.following).post([task = std::move(task), done] {
+    pool_for(job).post([task = std::move(task), done] {
       Result<reconcile::CopyResult> result;
       try {
         const AssertionsThrow contained;  // the job shares nothing with the controller

@@ -38,7 +38,7 @@ class CopyRunner {
  private:
   struct Link;
   struct Task;
-  [[nodiscard]] store::WorkPool& pool_for(const model::Following& following);
+  [[nodiscard]] store::WorkPool& pool_for(const CopyJob& job);
   /// Null: the follower has none.
   void publish_tally(const std::string& follower, const std::shared_ptr<Link>& link);
 
@@ -46,7 +46,7 @@ class CopyRunner {
   const std::vector<model::RemoteCluster> remotes_;
   std::map<std::string, std::shared_ptr<Link>> links_;  // by follower
   std::shared_ptr<const CopyTallies> tallies_ = std::make_shared<const CopyTallies>();
-  std::map<std::pair<model::CopyStage, bool>, store::WorkPool> pools_;  // by stage, and whether they may be slow
+  std::map<std::pair<model::CopyStage, std::string>, store::WorkPool> pools_;  // by stage and tenant; "": shared
 };
 
 }  // namespace esaas::loop
