@@ -63,6 +63,8 @@ def configure(esaas, story):
     if story == "changes":
         plugin = fetched_tool("plugin", esaas.version)
         more = f'[[elasticsearch.plugins]]\nname = "delete-by-query"\nuri = "file://{plugin}"\n' + esaas.artifact("2.4.6")
+    if story == "campaigns":
+        more = "[monitoring]\ninterval_s = 2\n" + esaas.artifact("2.4.6")
     if story == "engines":
         more = esaas.artifact("8.19.0") + esaas.artifact("opensearch 2.19.1")
     if story == "monitoring":

@@ -61,11 +61,15 @@ export function get<R extends Route>(route: R, params: Params<R>, signal?: Abort
   return request(urlOf(route, params), { signal });
 }
 
-function writing(route: Route, body: unknown, key?: string): RequestInit {
+/** A header takes one byte for each character, and the server reads them as UTF-8. */
+const asBytes = (text: string) => String.fromCharCode(...new TextEncoder().encode(text));
+
+function writing(route: Route, body: unknown, emergency?: string, key?: string): RequestInit {
   const headers = new Headers();
   const csrfToken = session.peek()?.csrf_token;
   if (csrfToken) headers.set("X-CSRF-Token", csrfToken);
   if (key && routes[route].takesKey) headers.set("Idempotency-Key", key);
+  if (emergency) headers.set("X-Emergency", asBytes(emergency));
   if (body !== undefined) headers.set("Content-Type", "application/json");
   return { method: routes[route].method, headers, body: JSON.stringify(body) };
 }
@@ -76,13 +80,19 @@ const randomKey = () => crypto.getRandomValues(new Uint32Array(4)).join("-");
 /** The last change whose outcome is unknown. Repeating it uses the same key, so it is not applied twice. */
 let unanswered: { change: string; key: string } | undefined;
 
-export async function send<R extends Route>(route: R, params: Params<R>, body?: Body<R>): Promise<Answer<R>> {
+/** `emergency` is why an administrator overrides a freeze. */
+export async function send<R extends Route>(
+  route: R,
+  params: Params<R>,
+  body?: Body<R>,
+  emergency?: string,
+): Promise<Answer<R>> {
   const url = urlOf(route, params);
-  const change = JSON.stringify([route, url, body]);
+  const change = JSON.stringify([route, url, body, emergency]);
   const key = unanswered?.change === change ? unanswered.key : randomKey();
   unanswered = undefined;
   try {
-    return await request(url, writing(route, body, key));
+    return await request(url, writing(route, body, emergency, key));
   } catch (error) {
     const { status } = ApiError.from(error);
     if (routes[route].takesKey && (status === 0 || status >= 500)) unanswered = { change, key };
@@ -95,8 +105,14 @@ export function ask<R extends Route>(route: R, params: Params<R>, body: Body<R>,
   return request<Answer<R>>(urlOf(route, params), { ...writing(route, body), signal });
 }
 
-export function dryRun<R extends Route>(route: R, params: Params<R>, body: Body<R>, signal: AbortSignal) {
-  return request<Preview>(urlOf(route, { ...params, dry_run: true }), { ...writing(route, body), signal });
+export function dryRun<R extends Route, T = Preview>(
+  route: R,
+  params: Params<R>,
+  body: Body<R>,
+  signal: AbortSignal,
+  emergency?: string,
+) {
+  return request<T>(urlOf(route, { ...params, dry_run: true }), { ...writing(route, body, emergency), signal });
 }
 
 /** Saves an answer as a file. Unlike a link, it shows a refusal instead of saving it. */

@@ -1,7 +1,7 @@
 // Engines as the API names them: "8.19.0" is Elasticsearch, and "opensearch 2.19.4" is OpenSearch.
 export const productOf = (engine: string) => (engine.startsWith("opensearch ") ? "OpenSearch" : "Elasticsearch");
 
-const numberOf = (engine: string) => engine.slice(engine.indexOf(" ") + 1);
+export const numberOf = (engine: string) => engine.slice(engine.indexOf(" ") + 1);
 
 export const engineTitle = (engine = "") => engine && `${productOf(engine)} ${numberOf(engine)}`;
 

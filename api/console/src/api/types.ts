@@ -18,6 +18,7 @@ export type Body<R extends Route> = Json<operations[R]["requestBody"]>;
 export type Answer<R extends Route> = Json<Responses<R>[keyof Responses<R> & Status<R>]>;
 export type Item<R extends Route> = Answer<R> extends { items?: (infer One)[] } ? One : never;
 
+export type Campaign = Schema<"model.Campaign">;
 export type Cluster = Answer<"get_cluster">;
 export type ClusterNode = Schema<"state.Node">;
 export type NodeGroup = Schema<"model.NodeGroup">;

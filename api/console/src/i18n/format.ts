@@ -80,6 +80,8 @@ export const day = dateFormat({ month: "short", day: "numeric" });
 export const longDay = dateFormat({ dateStyle: "full" });
 export const date = dateFormat({ dateStyle: "medium" });
 export const utcDay = dateFormat({ month: "short", day: "numeric", timeZone: "UTC" });
+export const utcDate = dateFormat({ dateStyle: "medium", timeZone: "UTC" });
+export const utcWeekday = dateFormat({ weekday: "short", timeZone: "UTC" });
 export const monthName = dateFormat({ year: "numeric", month: "long", timeZone: "UTC" });
 
 /** The value of an <input type="datetime-local">. */

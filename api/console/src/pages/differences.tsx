@@ -11,6 +11,7 @@ import { Table } from "../ui/table";
 const OBJECTS: Record<string, Label> = {
   cluster: "Cluster",
   operation: "Operation",
+  campaign: "Campaign",
   tenant: "Tenant",
   token: "Token",
   price_list: "Price list",

@@ -1,4 +1,5 @@
 // The first page: what needs attention, and all clusters by tenant. The server filters and pages.
+import { useState } from "preact/hooks";
 import { may } from "../api/access";
 import { engineOptions, engineTitle } from "../api/engines";
 import { useQuery } from "../api/query";
@@ -121,7 +122,33 @@ function NoClusters() {
   );
 }
 
+function SelectionBar({ names, onClear }: { names: string[]; onClear: () => void }) {
+  return (
+    <div class="row">
+      <a
+        class={names.length > 0 ? "button primary" : "button"}
+        href={href("/campaigns/new", { clusters: names.join() })}
+      >
+        {t("Start campaign")}
+      </a>
+      <span class="quiet" role="status">
+        {names.length > 0
+          ? t("{count} {cluster|clusters} selected", { count: names.length })
+          : t("Select clusters to change them in waves.")}
+      </span>
+      {names.length > 0 && (
+        <button class="plain" onClick={onClear}>
+          {t("Clear selection")}
+        </button>
+      )}
+    </div>
+  );
+}
+
 export function FleetPage() {
+  // It outlasts filters and pages, so that clusters can be gathered from several.
+  const [selected, select] = useState<string[]>([]);
+  const selection = may("start_campaign") ? { value: selected, onValue: select } : undefined;
   const filters = {
     text: param("text"),
     tenant: param("tenant"),
@@ -140,6 +167,11 @@ export function FleetPage() {
         {may("list_alerts") && (
           <a class="button" href={href("/alerts")}>
             {t("Alerts and silences")}
+          </a>
+        )}
+        {may("list_versions") && (
+          <a class="button" href={href("/campaigns/versions")}>
+            {t("Versions")}
           </a>
         )}
         {may("list_fleet_kept") && (
@@ -176,15 +208,19 @@ export function FleetPage() {
               {!filtered && alerts.data && alerts.data.firing > 0 && (
                 <Alerts alerts={alerts.data} today={alerts.today} />
               )}
-              <Table
-                label={t("Clusters")}
-                columns={columns()}
-                rows={fleet.items}
-                id={(line) => line.name}
-                today={today?.items}
-                partial={filtered || Boolean(fleet.next_cursor || today?.next_cursor)}
-                empty={t("Nothing matches these filters.")}
-              />
+              <div class="stack tight">
+                {selection && <SelectionBar names={selected} onClear={() => select([])} />}
+                <Table
+                  selection={selection}
+                  label={t("Clusters")}
+                  columns={columns()}
+                  rows={fleet.items}
+                  id={(line) => line.name}
+                  today={today?.items}
+                  partial={filtered || Boolean(fleet.next_cursor || today?.next_cursor)}
+                  empty={t("Nothing matches these filters.")}
+                />
+              </div>
               <Pager next={fleet.next_cursor} />
             </>
           )

@@ -15,6 +15,7 @@ import { PastBanner } from "./time_travel";
 const AccountPage = lazy(() => import("../pages/account"));
 const AdminPage = lazy(() => import("../pages/admin"));
 const AlertsPage = lazy(() => import("../pages/monitoring/alerts_page"));
+const CampaignsPage = lazy(() => import("../pages/campaigns"));
 const CapacityPage = lazy(() => import("../pages/capacity"));
 const ClusterPage = lazy(() => import("../pages/cluster"));
 const CostPage = lazy(() => import("../pages/cost"));
@@ -33,6 +34,8 @@ function pageOf([area = "clusters", name, tab, part]: string[]) {
       return name ? <ClusterPage name={name} tab={tab} part={part} /> : <FleetPage />;
     case "alerts":
       return may("list_alerts") && <AlertsPage />;
+    case "campaigns":
+      return may("list_campaigns") && <CampaignsPage name={name} part={tab} />;
     case "capacity":
       return may("get_capacity") && <CapacityPage />;
     case "kept":

@@ -13,6 +13,7 @@ export function Header() {
   const areas: (Tab | false)[] = [
     { id: "clusters", label: "Clusters" },
     may("list_operations") && { id: "operations", label: "Operations" },
+    may("list_campaigns") && { id: "campaigns", label: "Campaigns" },
     may("get_capacity") && { id: "capacity", label: "Capacity" },
     { id: "cost", label: "Cost" },
     { id: "log", label: "Audit" },

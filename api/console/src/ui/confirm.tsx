@@ -27,7 +27,7 @@ function Question<R extends Route>(props: Props<R>) {
       action={props.label}
       danger={props.danger || props.irreversible}
       disabled={props.irreversible && typed !== props.subject}
-      onSubmit={() => send(props.route, props.params, props.body?.(reason))}
+      onSubmit={(emergency) => send(props.route, props.params, props.body?.(reason), emergency)}
     >
       <p>{props.consequence}</p>
       {props.irreversible && <NameCheck expected={props.subject} {...bind("typed")} />}

@@ -5,6 +5,7 @@ import { ApiError } from "../api/client";
 import { refresh } from "../api/events";
 import { t } from "../i18n";
 import { CloseDialog } from "./dialog";
+import { useEmergency } from "./emergency";
 import { Problem } from "./feedback";
 import { FormError, isAbout } from "./fields";
 
@@ -32,7 +33,8 @@ export function unclaimed(error: ApiError | undefined, form: HTMLFormElement | n
 interface FormProps {
   /** The text of the button, which says what it does. */
   action: string;
-  onSubmit: () => Promise<unknown>;
+  /** A request that a freeze can refuse has to pass `emergency` on. */
+  onSubmit: (emergency?: string) => Promise<unknown>;
   danger?: boolean;
   disabled?: boolean;
   /** Keeps the surrounding dialog open, to show a result. */
@@ -44,10 +46,11 @@ export function Form({ action, onSubmit, danger, disabled, stay, children }: For
   const form = useRef<HTMLFormElement>(null);
   const close = useContext(CloseDialog);
   const { busy, error, run, clear } = useAction();
+  const emergency = useEmergency();
   const submit = (event: Event) => {
     event.preventDefault();
     void run(async () => {
-      await onSubmit();
+      await onSubmit(emergency.reason);
       if (!stay) close?.();
     });
   };
@@ -55,6 +58,7 @@ export function Form({ action, onSubmit, danger, disabled, stay, children }: For
     <form ref={form} class="stack" onSubmit={submit} onInput={() => error && clear()}>
       <FormError.Provider value={error}>{children}</FormError.Provider>
       <Problem error={unclaimed(error, form.current)} />
+      {emergency.inputAfter(error)}
       <div class="row">
         <button class={danger ? "danger" : "primary"} disabled={busy || disabled}>
           {action}

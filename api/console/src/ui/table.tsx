@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { t } from "../i18n";
 import { NONE } from "../i18n/format";
 import { Empty } from "./feedback";
+import { SelectAll, SelectOne, type Selection } from "./selection";
 
 export interface Column<Row> {
   label: string;
@@ -46,10 +47,12 @@ export interface TableProps<Row> {
   /** The rows are a selection, so one that is missing from `today` may still exist. */
   partial?: boolean;
   actions?: (row: Row) => ComponentChildren;
+  /** Puts a checkbox in front of each row. */
+  selection?: Selection;
   empty?: string;
 }
 
-export function Table<Row>({ label, columns, rows, id, today, partial, actions, empty }: TableProps<Row>) {
+export function Table<Row>({ label, columns, rows, id, today, partial, actions, selection, empty }: TableProps<Row>) {
   const todayById = new Map(today?.map((row) => [id(row), row]));
   const comparable = today !== undefined && !partial;
   const added = comparable ? todayById.size - rows.filter((row) => todayById.has(id(row))).length : 0;
@@ -68,6 +71,11 @@ export function Table<Row>({ label, columns, rows, id, today, partial, actions, 
         <table aria-label={label}>
           <thead>
             <tr>
+              {selection && (
+                <th scope="col" class="select">
+                  <SelectAll names={rows.map((row) => String(id(row)))} {...selection} />
+                </th>
+              )}
               {columns.map((column) => (
                 <th scope="col" class={classOf(column)}>
                   {column.label}
@@ -83,6 +91,11 @@ export function Table<Row>({ label, columns, rows, id, today, partial, actions, 
           <tbody>
             {rows.map((row) => (
               <tr key={id(row)}>
+                {selection && (
+                  <td class="select">
+                    <SelectOne name={String(id(row))} {...selection} />
+                  </td>
+                )}
                 {columns.map((column, index) => (
                   <td class={classOf(column)} data-label={column.label}>
                     <Value column={column} row={row} today={todayById.get(id(row))} />{" "}

@@ -1,4 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
+import { may } from "../../api/access";
 import { ApiError, dryRun, send } from "../../api/client";
 import { useQuery, type Query } from "../../api/query";
 import type { Preview, Schema } from "../../api/types";
@@ -16,11 +17,19 @@ import { pageCursor } from "../../ui/pager";
 import { Sentences } from "../../ui/sentences";
 import { Status } from "../../ui/status";
 import type { Column } from "../../ui/table";
+import { Downtime, stageText } from "../campaigns/downtime";
+import { CampaignLink } from "../campaigns/link";
 import { Fit } from "../change/fit";
+import { RebootForm } from "./reboot_form";
 
 type Agent = Schema<"agent">;
 
-function stateOf({ evacuations, nodes }: Agent): string {
+const downtimeOf = ({ evacuations }: Agent) => evacuations.find(({ downtime }) => downtime)?.downtime;
+
+function stateOf(agent: Agent): string {
+  const { evacuations, nodes } = agent;
+  const downtime = downtimeOf(agent);
+  if (downtime) return stageText(downtime);
   if (evacuations.length === 0) return t("In use");
   if (evacuations.some(({ cause }) => cause === "maintenance")) return t("Maintenance");
   return nodes.length > 0 ? t("Evacuating") : t("Evacuated");
@@ -40,18 +49,28 @@ function gapsOf({ not_enforced = [], limits_unknown }: Agent): string {
   return gaps.length > 0 ? list(gaps) : NONE;
 }
 
+function AgentState({ agent }: { agent: Agent }) {
+  const downtime = downtimeOf(agent);
+  return (
+    <>
+      {downtime ? (
+        <Downtime of={downtime} />
+      ) : (
+        <Status tone={agent.evacuations.length > 0 ? "warn" : "good"}>{stateOf(agent)}</Status>
+      )}
+      {downtime?.campaign && (
+        <p>
+          <CampaignLink id={downtime.campaign} />
+        </p>
+      )}
+      {agent.evacuations.map(({ reason }) => reason && <q>{reason}</q>)}
+    </>
+  );
+}
+
 const columns = (): Column<Agent>[] => [
   { label: t("Agent"), view: (agent) => <strong title={agent.agent_id}>{agent.hostname}</strong> },
-  {
-    label: t("State"),
-    text: stateOf,
-    view: (agent) => (
-      <>
-        <Status tone={agent.evacuations.length > 0 ? "warn" : "good"}>{stateOf(agent)}</Status>
-        {agent.evacuations.map(({ reason }) => reason && <q>{reason}</q>)}
-      </>
-    ),
-  },
+  { label: t("State"), wrap: true, text: stateOf, view: (agent) => <AgentState agent={agent} /> },
   {
     label: t("Nodes"),
     wrap: true,
@@ -101,17 +120,28 @@ function Evacuation({ agent }: { agent: string }) {
   );
 }
 
-function actions({ agent_id, hostname, evacuations, nodes }: Agent) {
+function actions(agent: Agent) {
+  const { agent_id, hostname, evacuations, nodes } = agent;
+  const downtime = downtimeOf(agent);
   const target = { subject: hostname, params: { agent: agent_id }, body: (reason: string) => ({ reason }) };
   return (
     <>
-      {evacuations.some(({ cause }) => cause === "requested") ? (
+      {!downtime && (
+        <DialogButton label={t("Reboot")} title={`${t("Reboot")} · ${hostname}`} needs="reboot_agent">
+          <RebootForm agent={agent_id} />
+        </DialogButton>
+      )}
+      {downtime || evacuations.some(({ cause }) => cause === "requested") ? (
         <ConfirmButton
           key="return"
           label={t("Return to service")}
           route="return_agent"
           {...target}
-          consequence={t("New nodes may be placed on this agent again.")}
+          consequence={
+            downtime
+              ? t("Its nodes start again, so the machine must not be stopped any more.")
+              : t("New nodes may be placed on this agent again.")
+          }
         />
       ) : (
         <DialogButton
@@ -142,7 +172,16 @@ export function Agents() {
     <Section
       title={t("Agents")}
       hint={t("The Mesos agents that hold nodes or are being evacuated.")}
-      actions={<a href={href("/capacity")}>{t("All agents, with what is free")}</a>}
+      actions={
+        <>
+          <a href={href("/capacity")}>{t("All agents, with what is free")}</a>
+          {may("reboot_agent") && (
+            <a class="button" href={href("/campaigns/agents")}>
+              {t("Maintain agents")}
+            </a>
+          )}
+        </>
+      }
     >
       <PagedTable
         query={query}

@@ -2,11 +2,11 @@
 import { ApiError, send } from "../../api/client";
 import type { Schema } from "../../api/types";
 import { t } from "../../i18n";
-import { Input, Segments, Select, TextArea, useFields, type Binding } from "../../ui/fields";
+import { Input, Segments, Select, splitList, TextArea, useFields, type Binding } from "../../ui/fields";
 import { TenantScope } from "../../ui/filters";
 import { Form } from "../../ui/form";
 
-type Sink = Schema<"sink_status">;
+export type Sink = Schema<"sink_status"> & Pick<Schema<"sink">, "kinds">;
 type Webhook = Required<NonNullable<Schema<"sink">["webhook"]>>;
 type Kafka = Required<NonNullable<Schema<"sink">["kafka"]>>;
 
@@ -88,9 +88,10 @@ function useKafka(known: Sink["kafka"] = {}) {
 }
 
 export function SinkForm({ sink, taken }: { sink?: Sink; taken?: string[] }) {
-  const [{ name, kind, ...scope }, bind] = useFields({
+  const [{ name, kind, kinds, ...scope }, bind] = useFields({
     name: sink?.name ?? "",
     kind: sink?.kafka ? "kafka" : "webhook",
+    kinds: sink?.kinds?.join(", ") ?? "",
     tenant: sink?.tenant ?? "",
     cluster: sink?.cluster ?? "",
   });
@@ -100,7 +101,7 @@ export function SinkForm({ sink, taken }: { sink?: Sink; taken?: string[] }) {
   const save = async () => {
     // The request would replace the other sink without a word.
     if (taken?.includes(name)) throw new ApiError(t("This name is taken."), 409, "name");
-    await send("put_sink", { sink: name }, { ...scope, ...body });
+    await send("put_sink", { sink: name }, { ...scope, kinds: splitList(kinds), ...body });
   };
   return (
     <Form action={t("Save sink")} onSubmit={save}>
@@ -118,6 +119,12 @@ export function SinkForm({ sink, taken }: { sink?: Sink; taken?: string[] }) {
         <TenantScope {...bind("tenant")} />
         <Input label={t("Cluster")} placeholder={t("All")} {...bind("cluster")} />
       </div>
+      <Input
+        label={t("Kinds of events")}
+        placeholder={t("All")}
+        hint={t("Separated by commas, such as agent_ready.")}
+        {...bind("kinds")}
+      />
     </Form>
   );
 }

@@ -1,5 +1,4 @@
 import { useQuery } from "../../api/query";
-import type { Schema } from "../../api/types";
 import { t } from "../../i18n";
 import { list, number } from "../../i18n/format";
 import { ConfirmButton } from "../../ui/confirm";
@@ -10,9 +9,7 @@ import { pageCursor } from "../../ui/pager";
 import { Said } from "../../ui/sentences";
 import { Status } from "../../ui/status";
 import type { Column } from "../../ui/table";
-import { SinkForm } from "./sink_form";
-
-type Sink = Schema<"sink_status">;
+import { SinkForm, type Sink } from "./sink_form";
 
 function delivery({ stalled, failures, last_error, lag_events }: Sink) {
   if (!stalled && !failures) {
@@ -37,7 +34,12 @@ const columns = (): Column<Sink>[] => [
     wrap: true,
     text: ({ webhook, kafka }) => webhook?.url ?? `Kafka ${kafka?.brokers} · ${kafka?.topic}`,
   },
-  { label: t("Events of"), minor: true, text: ({ tenant, cluster }) => list([tenant || t("All tenants"), cluster]) },
+  {
+    label: t("Events of"),
+    minor: true,
+    wrap: true,
+    text: ({ tenant, cluster, kinds = [] }) => list([tenant || t("All tenants"), cluster, ...kinds]),
+  },
   { label: t("State"), wrap: true, view: delivery },
   { label: t("Events behind"), numeric: true, text: (sink) => number(sink.lag_events) },
 ];

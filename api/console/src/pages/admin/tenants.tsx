@@ -26,6 +26,7 @@ function Links({ tenant }: { tenant: string }) {
       <a href={href("/clusters", { tenant })}>{t("Clusters")}</a>
       {may("get_quota") && <a href={href("/admin/quotas", { tenant })}>{t("Quota")}</a>}
       {may("get_retention") && <a href={href("/admin/retention", { tenant })}>{t("Retention")}</a>}
+      {may("list_freezes") && <a href={href("/campaigns/calendar", { tenant })}>{t("Calendar")}</a>}
       <a href={href("/cost", { tenant })}>{t("Cost")}</a>
       <a href={href("/log", { tenant })}>{t("Audit")}</a>
     </div>

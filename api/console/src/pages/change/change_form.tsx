@@ -5,6 +5,7 @@ import { ApiError, dryRun, send } from "../../api/client";
 import type { Answer, Body, Params, Preview, Route, Schema } from "../../api/types";
 import { language, t } from "../../i18n";
 import { go, href } from "../../router";
+import { useEmergency } from "../../ui/emergency";
 import { Problem } from "../../ui/feedback";
 import { FormError, NameCheck, ReasonInput, useFields } from "../../ui/fields";
 import { TYPING_PAUSE_MS } from "../../ui/filters";
@@ -34,8 +35,12 @@ interface Outlook {
   confirm?: boolean;
 }
 
-function useDryRun<R extends ChangeRoute>({ route, params, body, cluster, confirm }: Change<R>, attempt: number) {
-  const key = JSON.stringify([route, params, body, cluster.revision, attempt, language.value]);
+function useDryRun<R extends ChangeRoute>(
+  { route, params, body, cluster, confirm }: Change<R>,
+  attempt: number,
+  emergency: string,
+) {
+  const key = JSON.stringify([route, params, body, cluster.revision, attempt, emergency, language.value]);
   const [outlook, setOutlook] = useState<Outlook>({});
   useEffect(() => {
     if (!body) return setOutlook({});
@@ -43,7 +48,8 @@ function useDryRun<R extends ChangeRoute>({ route, params, body, cluster, confir
     // The dry run confirms by itself: people should see the consequences before they type the name.
     const ask = async (confirm?: boolean): Promise<Outlook> => {
       try {
-        const preview = await dryRun(route, params, confirm ? { ...body, confirm: cluster.name } : body, stop.signal);
+        const asked = confirm ? { ...body, confirm: cluster.name } : body;
+        const preview = await dryRun(route, params, asked, stop.signal, emergency);
         return { key, confirm, preview };
       } catch (thrown) {
         const error = ApiError.from(thrown);
@@ -81,12 +87,13 @@ export function ChangeForm<R extends ChangeRoute>(props: Props<R>) {
   const [{ reason, typed }, bind] = useFields({ reason: "", typed: "" });
   const [attempt, setAttempt] = useState(0);
   const [rehearsal, setRehearsal] = useState<string>();
-  const outlook = useDryRun(props, attempt);
+  const emergency = useEmergency();
+  const outlook = useDryRun(props, attempt, emergency.reason);
   const sending = useAction();
   useEffect(() => {
     sending.clear();
     setRehearsal(undefined);
-  }, [JSON.stringify(body)]);
+  }, [JSON.stringify(body), emergency.reason]);
 
   const confirm = props.confirm || outlook.confirm;
   const ready = body && outlook.preview && !outlook.pending && !sending.busy;
@@ -95,7 +102,12 @@ export function ChangeForm<R extends ChangeRoute>(props: Props<R>) {
 
   const start = async (rehearse?: "only") => {
     const complete = body && { ...body, reason, confirm: confirm ? cluster.name : undefined };
-    const { operation_id } = (await send(route, { ...params, rehearse }, complete)) as Schema<"accepted">;
+    const { operation_id } = (await send(
+      route,
+      { ...params, rehearse },
+      complete,
+      emergency.reason,
+    )) as Schema<"accepted">;
     if (rehearse) setRehearsal(operation_id);
     else go(href(`/operations/${operation_id}`));
   };
@@ -133,6 +145,7 @@ export function ChangeForm<R extends ChangeRoute>(props: Props<R>) {
       </section>
       <div class="stack">
         <ReasonInput {...bind("reason")} />
+        {emergency.inputAfter(error)}
         {confirm && <NameCheck expected={cluster.name} {...bind("typed")} />}
         <div class="row">
           <button

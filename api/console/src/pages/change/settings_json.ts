@@ -39,7 +39,11 @@ function editsIn(object: object, scope: string, opened: SettingValues): Edits {
   return edits;
 }
 
-export function fromJson(text: string, scope: string, opened: SettingValues): { values?: SettingValues; error?: string } {
+export function fromJson(
+  text: string,
+  scope: string,
+  opened: SettingValues,
+): { values?: SettingValues; error?: string } {
   try {
     const parsed: unknown = JSON.parse(text);
     if (!isObject(parsed)) return { error: t("The settings have to be a JSON object.") };

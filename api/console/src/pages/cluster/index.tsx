@@ -90,6 +90,13 @@ const TABS: (Tab & { needs: Route; View: FunctionComponent<ClusterProps & { part
     needs: "get_autoscaling",
     View: lazy(() => import("../monitoring/autoscaling")),
   },
+  {
+    id: "calendar",
+    label: "Calendar",
+    group: "Manage",
+    needs: "list_calendars",
+    View: lazy(() => import("../calendar/of_cluster")),
+  },
   { id: "security", label: "Security", group: "Manage", needs: "get_security", View: lazy(() => import("./security")) },
   {
     id: "cost",

@@ -10,6 +10,7 @@ import { bindParam, ChoiceFilter } from "../../ui/filters";
 import { pageCursor, Pager } from "../../ui/pager";
 import { Said } from "../../ui/sentences";
 import { Status, type Tone } from "../../ui/status";
+import { CampaignLink, isCampaign } from "../campaigns/link";
 import { sentenceOf } from "../operations/sentences";
 import type { ClusterProps } from "./model";
 
@@ -27,6 +28,7 @@ const TONES: Record<Entry["severity"], Tone> = { info: "idle", warning: "warn", 
 
 function Link({ cluster, entry: { node, task_id, operation_id } }: { cluster: string; entry: Entry }) {
   if (task_id) return <a href={href(`/clusters/${cluster}/nodes`, { node, task: task_id })}>{t("Read its log")}</a>;
+  if (isCampaign(operation_id)) return <CampaignLink id={operation_id} />;
   return operation_id ? <a href={href(`/operations/${operation_id}`)}>{operation_id}</a> : null;
 }
 

@@ -15,6 +15,7 @@ import { pageCursor, Pager } from "../../ui/pager";
 import { Said } from "../../ui/sentences";
 import { OUTCOMES, State, stateText } from "../../ui/status";
 import { Table, type Column } from "../../ui/table";
+import { campaignAddress, isCampaign } from "../campaigns/link";
 import { actionOf, ACTIONS, sentenceOf } from "../operations/sentences";
 
 type Entry = Schema<"audit_entry">;
@@ -34,15 +35,21 @@ function Values({ entry: { action, tenant, request, before, after } }: { entry: 
   return <>{`${tenant}: ${text(request?.keep_s_before)} → ${text(request?.keep_s_after)}`}</>;
 }
 
+function addressOf({ operation_id, seq }: Entry): string | undefined {
+  if (!may("get_trace")) return undefined;
+  if (isCampaign(operation_id)) return campaignAddress(operation_id);
+  return href(operation_id ? `/operations/${operation_id}` : `/log/${seq}`);
+}
+
 function Change({ entry }: { entry: Entry }) {
   const request = entry.request as Schema<"model.Request"> | undefined;
   const isOperation = Boolean(entry.operation_id) && actionOf(request) === entry.action;
   const sentence = isOperation ? sentenceOf(request) : labelOf(ACTIONS, entry.action);
-  const trace = href(entry.operation_id ? `/operations/${entry.operation_id}` : `/log/${entry.seq}`);
+  const trace = addressOf(entry);
   const wentWrong = ["failed", "refused", "rejected"].includes(entry.outcome ?? "");
   return (
     <>
-      {may("get_trace") ? (
+      {trace ? (
         <a class="name" href={trace} title={entry.url && `${entry.method} ${entry.url}`}>
           {sentence}
         </a>

@@ -22,10 +22,13 @@ const columns = (): Column<Operation>[] => [
   {
     label: t("Change"),
     wrap: true,
-    view: ({ id, request }) => (
-      <a class="name" href={href(`/operations/${id}`)}>
-        {sentenceOf(request)}
-      </a>
+    view: ({ id, request, campaign }) => (
+      <>
+        <a class="name" href={href(`/operations/${id}`)}>
+          {sentenceOf(request)}
+        </a>{" "}
+        {campaign && <span class="tag">{campaign}</span>}
+      </>
     ),
   },
   { label: t("Cluster"), view: ({ cluster }) => <a href={href(`/clusters/${cluster}`)}>{cluster}</a> },

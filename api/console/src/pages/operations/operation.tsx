@@ -7,6 +7,7 @@ import { Loaded } from "../../ui/feedback";
 import { PageHead, Section, Time } from "../../ui/layout";
 import { State, stateText } from "../../ui/status";
 import { Facts, Since } from "../../ui/table";
+import { CampaignLink } from "../campaigns/link";
 import { Timeline } from "../log/timeline";
 import { durationOf } from ".";
 import { Controls } from "./controls";
@@ -15,7 +16,7 @@ import { isOpen, Progress, stateOf } from "./progress";
 import { sentenceOf } from "./sentences";
 
 function Details({ operation, today }: { operation: Operation; today?: Operation }) {
-  const { id, cluster, request } = operation;
+  const { id, cluster, request, campaign } = operation;
 
   const why = useQuery("why_operation", { operation: id }, { cluster }).data;
   const trace = useQuery("get_trace", { operation: id }, { cluster });
@@ -57,6 +58,7 @@ function Details({ operation, today }: { operation: Operation; today?: Operation
                   </a>
                 ),
               },
+              ...(campaign ? [{ label: t("Campaign"), view: () => <CampaignLink id={campaign} /> }] : []),
               { label: t("Person"), text: (one) => one.requested_by_name || one.requested_by },
               { label: t("Time"), view: (one) => <Time at={one.requested_at} /> },
               { label: t("Duration"), text: durationOf },

@@ -5,6 +5,7 @@ import { labelOf, t, type Label } from "../../i18n";
 import { href } from "../../router";
 import { Said, Sentences, splitLines } from "../../ui/sentences";
 import { State } from "../../ui/status";
+import { CampaignLink } from "../campaigns/link";
 import { sentenceOf } from "./sentences";
 
 const STEPS: Record<string, Label> = {
@@ -65,6 +66,11 @@ export function OperationLine({ id }: { id: string }) {
         </a>
         {operation && <State of={stateOf(operation)} />}
       </div>
+      {operation?.campaign && (
+        <p class="quiet">
+          {t("Campaign")} <CampaignLink id={operation.campaign} />
+        </p>
+      )}
       {operation && <Progress operation={operation} />}
     </div>
   );

@@ -86,6 +86,16 @@ export const ACTIONS: Record<Action, Label> = {
   evacuate_agent: "Evacuate agent",
   return_agent: "Return agent to service",
   declare_lost: "Declare lost",
+  reboot_agent: "Reboot agent",
+  set_windows: "Set maintenance windows",
+  freeze: "Declare freeze",
+  lift_freeze: "Lift freeze",
+  start_campaign: "Start campaign",
+  pause_campaign: "Pause campaign",
+  continue_campaign: "Continue campaign",
+  skip_in_campaign: "Skip in campaign",
+  cancel_campaign: "Cancel campaign",
+  override_campaign: "Override windows and freezes",
 };
 
 export const actionOf = (request?: Request) => Object.keys(request ?? {}).find((key): key is Action => key in ACTIONS);
