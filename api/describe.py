@@ -19,7 +19,7 @@ from routes.declarations import handlers_header, load, operations_of, read_paths
 
 TOP = Path(__file__).resolve().parent.parent
 PROTOS = ["core/model/model.proto", "core/model/billing.proto", "core/model/sink.proto", "core/events/event.proto",
-          "core/events/values.proto", "core/state/state.proto", "core/model/monitoring.proto"]
+          "core/events/values.proto", "core/state/state.proto", "core/model/monitoring.proto", "core/model/campaign.proto"]
 Schema = dict[str, Any]
 
 SCALARS: dict[str, Schema] = {
@@ -31,7 +31,7 @@ SCALARS: dict[str, Schema] = {
 ASKED = "asked."
 # What no answer shows (api/routes/present.cc).
 HIDDEN = {"state.Cluster": {"next_ordinals", "restart_seqs"}, "state.Token": {"hash"}, "event.TokenIssued": {"hash"},
-          "event.SignedIn": {"hash"}, "state.Session": {"hash"}}
+          "event.SignedIn": {"hash"}, "state.Session": {"hash"}, "model.Campaign": {"waiting"}}
 
 
 def enumerator(type_name: str, name: str) -> str:

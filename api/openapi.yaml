@@ -39,8 +39,10 @@ components:
     IdempotencyKey: {name: Idempotency-Key, in: header, description: 'A repeated request with the same key returns the first response, for 7 days; another request with it is 422. White space between JSON''s tokens makes no difference', schema: {type: string, minLength: 1, maxLength: 255}}
     IfMatch: {name: If-Match, in: header, description: 'ETag from a previous response; 412 if the cluster has changed since', schema: {type: string}}
     Reason: {name: X-Reason, in: header, description: 'Reason for the change, kept in the audit log; can also be sent as "reason" in the body', schema: {type: string, maxLength: 500}}
+    Emergency: {name: X-Emergency, in: header, description: 'Why an administrator overrides freezes, and for a campaign windows too; kept in the audit log', schema: {type: string, maxLength: 500}}
+    Campaign: {name: campaign, in: path, required: true, schema: {type: string}}
     LastEventId: {name: Last-Event-ID, in: header, description: 'Number of the last event received', schema: {type: integer}}
-    action: {name: action, in: query, schema: {type: string, enum: [create, scale, resize, delete, suspend, resume, label, restart, upgrade, configure, settings, replicas, open_indices, close_indices, index_settings, install_plugin, remove_plugin, register_repository, take_snapshot, delete_snapshot, restore_snapshot, policies, lifecycle, content, keystore, read_documents, proxies, install_kibana, remove_kibana, set_companion, remove_companion, security, set_user, remove_user, copy, limit_copy, switch_over, release, undelete, protect, restore_kept, purge_kept, reinstate, set_retention, pause, continue, cancel, override, create_tenant, delete_tenant, set_quota, set_policies, issue_token, revoke_token, use_token, request, configure_sink, remove_sink, publish_price_list, close_invoice, set_budget, set_billing_terms, name_seller, silence_alert, end_silence, set_autoscaling, book, sign_digest, set_account, remove_account, set_password, sign_in, sign_out, take_backup, take_over_installation, evacuate_agent, return_agent, declare_lost]}}
+    action: {name: action, in: query, schema: {type: string, enum: [create, scale, resize, delete, suspend, resume, label, restart, upgrade, configure, settings, replicas, open_indices, close_indices, index_settings, install_plugin, remove_plugin, register_repository, take_snapshot, delete_snapshot, restore_snapshot, policies, lifecycle, content, keystore, read_documents, proxies, install_kibana, remove_kibana, set_companion, remove_companion, security, set_user, remove_user, copy, limit_copy, switch_over, release, undelete, protect, restore_kept, purge_kept, reinstate, set_retention, pause, continue, cancel, override, create_tenant, delete_tenant, set_quota, set_policies, issue_token, revoke_token, use_token, request, configure_sink, remove_sink, publish_price_list, close_invoice, set_budget, set_billing_terms, name_seller, silence_alert, end_silence, set_autoscaling, book, sign_digest, set_account, remove_account, set_password, sign_in, sign_out, take_backup, take_over_installation, evacuate_agent, return_agent, declare_lost, set_windows, freeze, lift_freeze, start_campaign, pause_campaign, continue_campaign, skip_in_campaign, cancel_campaign, override_campaign, reboot_agent]}}
     in_force: {name: in_force, in: query, description: The agent has loaded its rules; only then does it count as having a firewall, schema: {type: boolean}}
     agent_address: {name: address, in: query, description: Only clusters with a node on the agent of this address, schema: {type: string}}
     at: {name: at, in: query, description: 'Point in time: an event number or an RFC 3339 time between the first and the newest event. The response header ESaaS-Seq has the number of the last event before it', schema: {type: string}}
@@ -106,6 +108,8 @@ components:
     iss: {name: iss, in: query, description: Issuer, schema: {type: string}}
     signal: {name: by, in: query, description: 'Sort by this signal, highest first; default: cpu', schema: {$ref: '#/components/schemas/signal_name'}}
     with_clusters: {name: clusters, in: query, description: "Whether the clusters' metrics are included; auto: up to monitoring.clusters_in_metrics_max clusters", schema: {type: string, enum: [auto, all, none]}}
+    planned: {name: planned, in: query, description: Only clusters that a campaign has yet to finish, schema: {type: boolean, default: false}}
+    step_status: {name: status, in: query, schema: {type: string, enum: [any, waiting, running, stuck, watched, succeeded, regressed, failed, skipped, refused], default: any}}
     wide_limit: {name: limit, in: query, description: 'Items per page', schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
   requestBodies:
     reason: {content: {application/json: {schema: {type: object, properties: {reason: {type: string}}}, example: {reason: Its machine is replaced}}}}
@@ -247,6 +251,7 @@ components:
         name: {type: string}
         tenant: {type: string, description: 'Only its events; empty, all'}
         cluster: {type: string}
+        kinds: {type: array, items: {type: string}, description: 'Only events of these kinds; none: all'}
         from_seq: {type: integer}
         configured_seq: {type: integer}
         webhook:
@@ -293,7 +298,159 @@ components:
               since: {type: string, format: date-time}
               begins_at: {type: string, format: date-time}
               lasts_s: {type: integer}
+              downtime: {$ref: '#/components/schemas/model.AgentDowntime'}
               reason: {type: string}
+    reboot_request:
+      type: object
+      additionalProperties: false
+      required: [deadline_s]
+      properties:
+        deadline_s: {type: integer, minimum: 10, maximum: 3600, description: From the moment at which it is safe to stop}
+        manual_return: {type: boolean, description: 'It is back when it is returned, and not when it registers again'}
+        reason: {type: string}
+    version_use:
+      type: object
+      required: [version, engine, clusters, nodes, tenants, is_end_of_life]
+      properties:
+        version: {type: string}
+        engine: {type: string}
+        clusters: {type: integer, description: One that is being upgraded counts for both versions}
+        nodes: {type: integer}
+        tenants: {type: integer}
+        is_end_of_life: {type: boolean}
+        end_of_life: {type: string, format: date, description: 'Absent: none is announced, or it is long past'}
+    campaign_request:
+      type: object
+      additionalProperties: false
+      description: Has either request or agents
+      properties:
+        selector: {$ref: '#/components/schemas/asked.Selector'}
+        request: {$ref: '#/components/schemas/asked.Request'}
+        agents: {$ref: '#/components/schemas/asked.AgentWork'}
+        waves: {$ref: '#/components/schemas/asked.Waves'}
+        confirm: {type: integer, minimum: 0, description: 'The number of targets. It stands for each cluster''s name where a request needs that; another number is refused'}
+        reason: {type: string}
+    campaign_undo:
+      type: object
+      additionalProperties: false
+      properties:
+        waves: {$ref: '#/components/schemas/asked.Waves'}
+        confirm: {type: integer, minimum: 0, description: As when a campaign starts}
+        reason: {type: string}
+    campaign_skip:
+      type: object
+      additionalProperties: false
+      required: [target]
+      properties:
+        target: {type: string, description: 'A cluster, or an agent''s id or host name'}
+        reason: {type: string}
+    campaign_accepted:
+      type: object
+      required: [campaign_id, seq, left_out]
+      properties:
+        campaign_id: {type: string}
+        seq: {type: integer}
+        left_out: {type: integer, description: 'Clusters that an undo leaves as they are; its dry run says why'}
+    campaign:
+      type: object
+      required: [campaign, work, waiting, agents]
+      properties:
+        campaign: {$ref: '#/components/schemas/model.Campaign'}
+        work: {type: string, description: 'What it does, in words'}
+        waiting: {type: integer, description: Targets that an open campaign has yet to reach}
+        agents:
+          type: array
+          description: That are being made safe to stop, or are down
+          items: {type: object, required: [agent_id, hostname, downtime], properties: {agent_id: {type: string}, hostname: {type: string}, downtime: {$ref: '#/components/schemas/model.AgentDowntime'}}}
+    campaign_preview:
+      type: object
+      required: [dry_run, work, plan, total, needs_confirmation, waves, takes_s, ends_at, changed, skipped, refused, would_fail, monthly_cost, items]
+      properties:
+        dry_run: {type: boolean}
+        work: {type: string}
+        plan: {$ref: '#/components/schemas/model.CampaignPlan'}
+        total: {type: integer, description: The number of targets}
+        needs_confirmation: {type: boolean, description: 'It is shown as with confirm; without, some clusters refuse'}
+        waves: {type: integer}
+        takes_s: {type: integer, description: 'An estimate, with all waits for windows and freezes'}
+        ends_at: {type: string, format: date-time}
+        changed: {type: integer}
+        skipped: {type: integer}
+        refused: {type: integer}
+        would_fail: {type: integer}
+        monthly_cost:
+          type: array
+          description: Of the clusters that change, for each currency
+          items: {type: object, required: [currency, before, after], properties: {currency: {type: string}, before: {type: string}, after: {type: string}}}
+        items:
+          type: array
+          items:
+            type: object
+            required: [target, outcome]
+            properties:
+              target: {type: string}
+              tenant: {type: string}
+              version: {type: string}
+              hostname: {type: string}
+              group: {type: string}
+              outcome: {type: string, enum: [changed, skipped, refused, would_fail]}
+              why: {type: string}
+              nodes: {type: object, required: [restarted, added, removed, all_at_once], properties: {restarted: {type: integer}, added: {type: integer}, removed: {type: integer}, all_at_once: {type: boolean}}}
+              wave: {type: integer}
+              begins_at: {type: string, format: date-time}
+              takes_s: {type: integer}
+              waits_for_calendar: {type: boolean}
+    windows_request:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/asked.WeeklyWindow'}}
+        time_zone: {type: string, description: 'Such as Europe/Berlin; default: UTC'}
+        reason: {type: string}
+    calendar:
+      type: object
+      required: [cluster, tenant, freezes, is_open, planned]
+      properties:
+        cluster: {type: string}
+        tenant: {type: string}
+        windows: {$ref: '#/components/schemas/model.Windows'}
+        windows_of: {type: string, enum: [cluster, tenant]}
+        freezes: {type: array, items: {$ref: '#/components/schemas/model.Freeze'}}
+        is_open: {type: boolean, description: Campaigns and automatic restarts may change it now}
+        opens_at: {type: string, format: date-time}
+        planned:
+          type: array
+          items:
+            type: object
+            required: [campaign, work, status, by_platform, is_emergency, reason]
+            properties:
+              campaign: {type: string}
+              work: {type: string}
+              node: {type: string, description: Whose agent is to be maintained}
+              status: {type: string, enum: [waiting, paused, begun]}
+              by_platform: {type: boolean}
+              is_emergency: {type: boolean}
+              reason: {type: string}
+    freeze:
+      type: object
+      required: [freeze, tenant, cluster]
+      properties:
+        freeze: {$ref: '#/components/schemas/model.Freeze'}
+        tenant: {type: string, description: 'Empty: of the fleet'}
+        cluster: {type: string, description: 'Empty: of the whole tenant'}
+    freeze_request:
+      type: object
+      additionalProperties: false
+      description: Has one of cluster, tenant and fleet, one of expires_at and lasts_s, and a reason
+      properties:
+        cluster: {type: string}
+        tenant: {type: string}
+        fleet: {type: boolean}
+        begins_at: {type: string, format: date-time, description: 'Default: now'}
+        expires_at: {type: string, format: date-time}
+        lasts_s: {type: integer, minimum: 1}
+        reason: {type: string}
     rate:
       type: object
       required: [currency, tenant]
@@ -760,6 +917,7 @@ components:
       additionalProperties: false
       description: 'Has either webhook or kafka. Read-only fields are in responses only.'
       properties:
+        kinds: {type: array, items: {type: string}, description: 'Only events of these kinds, such as agent_ready; none: all'}
         name: {type: string, description: As in the path}
         webhook:
           type: object

@@ -82,30 +82,40 @@ std::string progress_text(const json::object& before, const json::object& now) {
   return text;
 }
 
-int wait_for_operation(const Session& session, const std::string& operation, std::uint32_t timeout_s) {
+int look_until(std::optional<std::chrono::seconds> timeout, const std::string& unfinished,
+               const std::function<Result<std::optional<int>>()>& look) {
   const auto begin = std::chrono::steady_clock::now();
   auto last_answer = begin;
-  json::object before;
   while (true) {
-    auto now = session.get(operation_path(operation));
+    const auto outcome = look();
     const auto time = std::chrono::steady_clock::now();
-    if (now) {
+    if (outcome && *outcome) return **outcome;
+    if (outcome) {
       last_answer = time;
-      leave_out_brief_holds(*now);
-      std::cerr << progress_text(before, *now);
-      const auto status = cell(*now, "status");
-      if (status == "succeeded" || status == "failed" || status == "cancelled") return finish(session, *now);
-      before = std::move(*now);
-    } else if (now.error().code != ErrorCode::kUnavailable || time - last_answer > kAbsenceMax) {
-      return print_error(now.error());
+    } else if (outcome.error().code != ErrorCode::kUnavailable || time - last_answer > kAbsenceMax) {
+      return print_error(outcome.error());
     }
-    if (time - begin > std::chrono::seconds(timeout_s)) {
-      std::cerr << "esaas: " << operation << " has not finished after " << timeout_s
-                << " s and continues; to keep waiting: esaas operation wait " << operation << "\n";
+    if (timeout && time - begin > *timeout) {
+      std::cerr << "esaas: " << unfinished << "\n";
       return kWaitEnded;
     }
     std::this_thread::sleep_for(kLookInterval);
   }
+}
+
+int wait_for_operation(const Session& session, const std::string& operation, std::uint32_t timeout_s) {
+  const std::string unfinished = operation + " has not finished after " + std::to_string(timeout_s) +
+                                 " s and continues; to keep waiting: esaas operation wait " + operation;
+  json::object before;
+  return look_until(std::chrono::seconds(timeout_s), unfinished, [&]() -> Result<std::optional<int>> {
+    ESAAS_TRY(json::object now, session.get(operation_path(operation)));
+    leave_out_brief_holds(now);
+    std::cerr << progress_text(before, now);
+    const auto status = cell(now, "status");
+    if (status == "succeeded" || status == "failed" || status == "cancelled") return finish(session, now);
+    before = std::move(now);
+    return std::nullopt;
+  });
 }
 
 Result<json::object> read_body(const std::string& path, ChangeOptions& options) {
@@ -118,6 +128,7 @@ FileMistakes::Check dry_run_of(const Session& session, const ChangeOptions& opti
                                const std::string& target) {
   ChangeOptions look;
   look.reason = options.reason;
+  look.emergency = options.emergency;
   look.dry_run = true;
   return [&session, look, method, target](const json::object& body) -> Result<void> {
     ESAAS_CHECK(send_change(session, look, method, target, body));
@@ -133,6 +144,7 @@ Result<json::object> send_change(const Session& session, const ChangeOptions& op
   Query query{.method = method, .target = target, .body = body.empty() ? "" : json::serialize(body)};
   if (options.dry_run) query.target += query.target.find('?') == std::string::npos ? "?dry_run=true" : "&dry_run=true";
   if (!options.reason.empty()) query.headers.emplace_back("X-Reason", options.reason);
+  if (!options.emergency.empty()) query.headers.emplace_back("X-Emergency", options.emergency);
   if (!options.idempotency_key.empty()) query.headers.emplace_back("Idempotency-Key", options.idempotency_key);
   if (!options.if_match.empty()) query.headers.emplace_back("If-Match", "\"" + options.if_match + "\"");
   ESAAS_TRY(const auto client, session.connect());

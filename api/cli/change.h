@@ -4,8 +4,11 @@
 
 #include <boost/json/object.hpp>
 
+#include <chrono>
 #include <cstdint>
+#include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -24,6 +27,7 @@ struct ChangeOptions {
   /// Where the body was read from: a refusal then lists all mistakes of that file.
   std::shared_ptr<const DataFile> file = {};
   PlaceInFile place = {};
+  std::string emergency = {};
 };
 
 /// Reads a file that holds an object, and notes it in the options.
@@ -44,6 +48,11 @@ int run_change(const Session& session, const ChangeOptions& options, std::string
 /// The same for a change that is no operation, and is `done` once it is logged.
 int run_logged_change(const Session& session, const ChangeOptions& options, std::string_view method,
                       const std::string& target, const boost::json::object& body, const std::string& done);
+
+/// Calls `look` until it gives an exit code, and waits a while for a server that restarts. `unfinished` is printed
+/// when the timeout expires.
+int look_until(std::optional<std::chrono::seconds> timeout, const std::string& unfinished,
+               const std::function<Result<std::optional<int>>()>& look);
 
 /// Follows an operation to its end: each new step and each hold on standard error, the outcome on standard output.
 /// kSuccess, kOperationFailed, or kWaitEnded.

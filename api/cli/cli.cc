@@ -62,6 +62,9 @@ void add_client_commands(CLI::App& app, Session& session, Action& action) {
   add_apply_command(app, session, action);
   add_operation_commands(app, session, action);
   add_batch_command(*app.get_subcommand("operation"), session, action);
+  add_campaign_commands(app, session, action);
+  add_calendar_commands(app, session, action);
+  add_versions_command(app, session, action);
   add_report_commands(app, session, action);
   add_billing_commands(app, session, action);
   add_export_commands(app, session, action);
@@ -156,6 +159,7 @@ void add_change_options(CLI::App& command, ChangeOptions& change) {
   command.add_option("--idempotency-key", change.idempotency_key,
                      "A repeated request with the same key returns the first answer, for 7 days");
   command.add_option("--if-match", change.if_match, "Change only if the cluster has this revision");
+  command.add_option("--emergency", change.emergency, "Why a freeze is overridden, kept in the audit log");
   command.add_option("--timeout", change.timeout_s, "Timeout of --wait in seconds")->capture_default_str();
   command.add_flag("--wait,-w", change.wait,
                    "Wait until the operation has ended and show its progress; the exit code is its result");

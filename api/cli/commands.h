@@ -47,6 +47,9 @@ void add_backup_commands(CLI::App& app, Session& session, Action& action);
 /// esaas log export and import, below `log`.
 void add_log_file_commands(CLI::App& log, const Session& session, Action& action);
 void add_agent_commands(CLI::App& app, Session& session, Action& action);
+void add_campaign_commands(CLI::App& app, Session& session, Action& action);
+void add_calendar_commands(CLI::App& app, Session& session, Action& action);
+void add_versions_command(CLI::App& app, const Session& session, Action& action);
 /// Below `esaas cluster`.
 void add_node_lost_command(CLI::App& cluster, Session& session, Action& action);
 void add_apply_command(CLI::App& app, Session& session, Action& action);

@@ -29,6 +29,7 @@ struct Request {
   std::string csrf_token;       ///< X-CSRF-Token
   std::string fetch_site;       ///< Sec-Fetch-Site
   std::string reason;           ///< X-Reason
+  std::string emergency;        ///< X-Emergency
   std::string messages;         ///< ESaaS-Messages
   std::string peer;             ///< ESaaS-Peer: another controller sends it
   std::string forwarded_for;    ///< X-Forwarded-For

@@ -51,6 +51,7 @@ void take_headers(const Message& message, Request& request) {
                      {"If-Match", &Request::if_match},
                      {"Last-Event-ID", &Request::last_event_id},
                      {"X-Reason", &Request::reason},
+                     {"X-Emergency", &Request::emergency},
                      {"ESaaS-Messages", &Request::messages},
                      {"Accept-Encoding", &Request::accept_encoding, ", "},
                      {"Cookie", &Request::cookie, "; "},

@@ -74,6 +74,8 @@ Result<void> refuse_rest(const json::object& object, std::string_view known) {
               name.substr(0, 64), "known_field");
 }
 
+std::string emergency_of(const http::Request& request) { return without_secrets(to_valid_utf8(request.emergency)); }
+
 Result<std::string> take_reason(const http::Request& request, json::object& object) {
   ESAAS_TRY(std::string reason, take_text(object, "reason", kReasonLengthMax));
   if (request.reason.empty()) return without_secrets(reason);

@@ -31,6 +31,9 @@ Result<void> refuse_rest(const boost::json::object& object, std::string_view kno
 /// The reason: of the header X-Reason, or of the member "reason" (taken out). kInvalidArgument when both differ.
 Result<std::string> take_reason(const http::Request& request, boost::json::object& object);
 
+/// The header X-Emergency, fit to be logged.
+std::string emergency_of(const http::Request& request);
+
 /// The Idempotency-Key header, checked: 1 to 255 printable ASCII characters. Empty when absent.
 Result<std::string> idempotency_key_of(const http::Request& request);
 Result<void> check_idempotency_key(std::string_view key, std::string_view field);

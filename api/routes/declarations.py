@@ -36,6 +36,9 @@ def read_paths() -> Schema:
             spell_out_parameters(item)
             paths[path] = item
     for path, verb, operation in operations_of(paths):
+        # Whatever is refused because its cluster has changed may be refused because it is frozen.
+        if "IfMatch" in operation.get("parameters", []) or operation["operationId"] == "submit_batch":
+            operation["parameters"] = [*operation["parameters"], "Emergency"]
         spell_out_parameters(operation)
         operation["responses"].setdefault("default", {"$ref": "#/components/responses/problem"})
         if verb == "get" and takes(operation, "at") == ("x-no-at" in operation):

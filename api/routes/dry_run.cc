@@ -23,16 +23,6 @@ namespace {
 namespace asio = boost::asio;
 namespace json = boost::json;
 
-asio::awaitable<Result<loop::Preview>> preview(const Call& call, loop::Submission submission) {
-  using Previewed = Result<loop::Preview>;
-  std::function<void(std::function<void(Previewed)>)> start = [&front = call.foundation.front,
-                                                               &submission](std::function<void(Previewed)> answer) {
-    front.preview(std::move(submission), std::move(answer));
-  };
-  co_return co_await ask_in_share(call.exchange, call.foundation.shares->previews, std::move(start),
-                                  "the controller did not answer in time; a preview changes nothing");
-}
-
 bool is_queued(const loop::Preview& previewed) {
   return previewed.cluster != nullptr &&
          std::ranges::count(previewed.cluster->queued_operations(), previewed.events.front().operation_id()) > 0;
@@ -96,11 +86,21 @@ Result<void> add_figures(const Call& call, const state::Cluster* before, const l
 
 }  // namespace
 
+asio::awaitable<Result<loop::Preview>> ask_for_preview(const Call& call, loop::Submission submission) {
+  using Previewed = Result<loop::Preview>;
+  std::function<void(std::function<void(Previewed)>)> start = [&front = call.foundation.front,
+                                                               &submission](std::function<void(Previewed)> answer) {
+    front.preview(std::move(submission), std::move(answer));
+  };
+  co_return co_await ask_in_share(call.exchange, call.foundation.shares->previews, std::move(start),
+                                  "the controller did not answer in time; a preview changes nothing");
+}
+
 asio::awaitable<Result<json::object>> preview_operation(const Call& call, loop::Submission submission) {
   const std::string name = std::get<command::SubmitOperation>(submission.command).cluster;
   model::Request request = std::get<command::SubmitOperation>(submission.command).request;
   const auto before = call.foundation.front.cluster(name);
-  auto previewed = co_await preview(call, std::move(submission));
+  auto previewed = co_await ask_for_preview(call, std::move(submission));
   // The new version may refuse what is there.
   std::optional<reconcile::Observation> seen;
   if (before != nullptr && request.has_upgrade() && (previewed || reconcile::is_of_plugins(previewed.error()))) {
@@ -162,9 +162,10 @@ json::object to_json(const loop::Preview& preview) {
 }
 
 asio::awaitable<Result<http::Response>> answer_preview(const Call& call, loop::Submission submission) {
-  ESAAS_CO_TRY(const auto previewed, co_await preview(call, std::move(submission)));
+  ESAAS_CO_TRY(const auto previewed, co_await ask_for_preview(call, std::move(submission)));
   json::object object = to_json(previewed);
-  if (!previewed.events.empty() && previewed.events.front().has_evacuation_began())
+  if (!previewed.events.empty() &&
+      previewed.events.front().evacuation_began().cause() == model::EVACUATION_CAUSE_REQUESTED)
     co_await add_evacuation(call, previewed.events.front().evacuation_began().agent_id(), object);
   co_return http::json_response(object);
 }

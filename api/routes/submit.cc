@@ -92,6 +92,7 @@ loop::Submission make_submission(const Call& call, command::Command command, con
   submission.caller = call.caller;
   submission.caller.method = call.request().method;
   submission.caller.url = call.request().target;
+  submission.caller.emergency = emergency_of(call.request());
   submission.idempotency_key = options.idempotency_key;
   if (!options.idempotency_key.empty()) {
     const std::string& body = call.request().body;

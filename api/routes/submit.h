@@ -46,7 +46,10 @@ boost::asio::awaitable<Result<std::vector<Result<loop::Accepted>>>> submit_all(
 boost::asio::awaitable<Result<http::Response>> submit_operation(const Call& call, ChangeOptions options,
                                                                 command::SubmitOperation operation);
 
-/// That preview, of a submission of a SubmitOperation.
+/// What the controller would do, within the caller's share of previews.
+boost::asio::awaitable<Result<loop::Preview>> ask_for_preview(const Call& call, loop::Submission submission);
+
+/// The preview of a submission of a SubmitOperation.
 boost::asio::awaitable<Result<boost::json::object>> preview_operation(const Call& call, loop::Submission submission);
 
 /// For a cluster's route whose operation removes its own grounds: a repeated Idempotency-Key still gets the first

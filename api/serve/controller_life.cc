@@ -145,6 +145,8 @@ Result<loop::HostConfig> ControllerLife::host_config(const state::FleetState& fl
   host.controller.settings.haproxy.controller_certificate = identity.certificate;
   host.proxy_tls = proxy_tls_.get();
   host.secrets = kept_secrets_;
+  host.loads = &loads_;
+  host.controller.load_patience = 3 * config_.monitoring.interval;
   host.controller.incarnation = model::incarnation_of(clock_->now());
   host.controller.installation = model::installation_name(randombytes_random());
   if (config_.mesos.embedded) {
@@ -206,7 +208,7 @@ Result<void> ControllerLife::serve_http(loop::ControllerHost& controller) {
                                                       .check_room = [this] { return check_backup_room(); }});
   monitor_ = monitor::start_fleet_monitor({config_.monitoring, config_.data_dir, config_.free_space_reserve_mib,
                                            std::chrono::seconds(config_.certificate_lifetime_s), config_.kafkas,
-                                           controller, *stores_->log, kept_secrets_, now});
+                                           controller, *stores_->log, kept_secrets_, now, &loads_});
   http_.emplace(HttpGround{.config = config_,
                            .version = version_,
                            .controller = controller,

@@ -85,6 +85,7 @@ class ControllerLife {
   const PeerGround* peers_ = nullptr;
   std::atomic<bool> has_ended_ = false;
   SecretFiles secret_files_;
+  loop::RecentLoads loads_;
   std::optional<loop::ControllerHost> host_;
   std::optional<jobs::BackupKeeper> backups_;
   std::optional<jobs::BudgetWatch> budgets_;

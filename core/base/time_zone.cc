@@ -1,6 +1,8 @@
 #include "core/base/time_zone.h"
 
+#include <unicode/basictz.h>
 #include <unicode/timezone.h>
+#include <unicode/tztrans.h>
 #include <unicode/unistr.h>
 
 #include <cstdint>
@@ -44,6 +46,14 @@ Duration TimeZone::offset_at(Time time) const {
   UErrorCode status = U_ZERO_ERROR;
   rules_->zone->getOffset(static_cast<double>(ms.count()), 0, raw, summer, status);
   return std::chrono::milliseconds(raw + summer);
+}
+
+std::optional<Time> TimeZone::next_transition(Time after) const {
+  const auto* zone = dynamic_cast<const icu::BasicTimeZone*>(rules_->zone.get());
+  const auto ms = std::chrono::floor<std::chrono::milliseconds>(after.time_since_epoch());
+  icu::TimeZoneTransition next;
+  if (zone == nullptr || zone->getNextTransition(static_cast<double>(ms.count()), 0, next) == 0) return std::nullopt;
+  return Time{std::chrono::milliseconds{static_cast<std::int64_t>(next.getTime())}};
 }
 
 std::string TimeZone::clock_text(Time time) const {

@@ -2,6 +2,7 @@
 // TimeZone: the clock that people of a place live by, from the IANA database that ICU brings. Immutable; thread-safe.
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -19,6 +20,8 @@ class TimeZone {
   [[nodiscard]] const std::string& name() const { return name_; }
   /// How much later than UTC its clocks are at that moment.
   [[nodiscard]] Duration offset_at(Time time) const;
+  /// When that offset changes next; nothing: never.
+  [[nodiscard]] std::optional<Time> next_transition(Time after) const;
   /// What its clocks show, to the second, as spreadsheets read it: 2026-12-22 13:40:12.
   [[nodiscard]] std::string clock_text(Time time) const;
 

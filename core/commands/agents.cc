@@ -5,9 +5,11 @@
 
 #include "core/commands/attribution.h"
 #include "core/commands/begin.h"
+#include "core/commands/calendars.h"
 #include "core/commands/checks.h"
 #include "core/commands/validate.h"
 #include "core/events/event.pb.h"
+#include "core/state/timetable.h"
 
 namespace esaas::command {
 namespace {
@@ -127,22 +129,69 @@ Result<Events> decide(const state::FleetState& state, const EvacuateAgent& comma
   return Events{std::move(event)};
 }
 
+Result<Events> decide(const state::FleetState& state, const RebootAgent& command, const Context& context) {
+  ESAAS_CHECK(check_administrator(context));
+  ESAAS_CHECK(check_reason(command.reason));
+  ESAAS_CHECK(in_range(command.deadline_s, kRebootSMin, kRebootSMax, "deadline_s"));
+  ESAAS_TRY(const Agent agent, find_agent(state, command.agent));
+  if (state::find_downtime(state.head, agent.id) != nullptr) {
+    return fail(ErrorCode::kConflict, "agent " + agent.id + " is already being made safe to stop", "agent",
+                "asked_once");
+  }
+  Events events(1);
+  event::EvacuationBegan& payload = *events.front().mutable_evacuation_began();
+  payload.set_agent_id(agent.id);
+  payload.set_hostname(agent.hostname);
+  payload.set_cause(model::EVACUATION_CAUSE_DOWNTIME);
+  payload.set_reason(command.reason);
+  payload.mutable_downtime()->set_stage(model::AGENT_STAGE_PREPARING);
+  payload.mutable_downtime()->set_reboot_s(static_cast<std::uint32_t>(command.deadline_s));
+  payload.mutable_downtime()->set_manual_return(command.manual_return);
+  const auto is_there = [&](const Node& node) { return has_place(node) && node.place().agent_id() == agent.id; };
+  for (const auto& [name, cluster] : state.clusters) {
+    if (std::ranges::none_of(cluster.nodes(), is_there)) continue;
+    ESAAS_TRY(const bool is_overridden, pass_freeze(state, cluster, context));
+    if (!is_overridden) continue;
+    event::Event& event = events.emplace_back();
+    event.mutable_rule_overridden()->set_rule(std::string(state::kFrozen));
+    event.mutable_rule_overridden()->set_why(context.caller.emergency);
+    event.set_cluster(name);
+    event.set_tenant(cluster.tenant());
+    event.set_cause_seq(context.next_seq);
+  }
+  for (event::Event& event : events) attribute_with_request(event, context);
+  return events;
+}
+
 Result<Events> decide(const state::FleetState& state, const ReturnAgent& command, const Context& context) {
   ESAAS_CHECK(check_administrator(context));
   ESAAS_CHECK(check_reason(command.reason));
   ESAAS_TRY(const Agent agent, find_agent(state, command.agent));
-  if (find_evacuation(state, agent.id, model::EVACUATION_CAUSE_REQUESTED) == nullptr) {
-    return fail(ErrorCode::kConflict,
-                "no evacuation of agent " + agent.id + " was requested; end a maintenance or drain in Mesos", "agent",
-                "is_left");
+  Events events;
+  for (const auto cause : {model::EVACUATION_CAUSE_REQUESTED, model::EVACUATION_CAUSE_DOWNTIME}) {
+    const state::Evacuation* evacuation = find_evacuation(state, agent.id, cause);
+    if (evacuation == nullptr) continue;
+    event::Event& event = events.emplace_back();
+    event::EvacuationEnded& payload = *event.mutable_evacuation_ended();
+    payload.set_agent_id(agent.id);
+    payload.set_cause(cause);
+    payload.set_why(command.reason);
+    attribute_with_request(event, context);
+    if (!evacuation->has_downtime()) continue;
+    event.set_operation_id(evacuation->downtime().campaign());
+    event.set_cause_seq(evacuation->seq());
+    // The campaign would take the agent for maintained.
+    if (evacuation->downtime().stage() < model::AGENT_STAGE_READY && !event.operation_id().empty()) {
+      return fail(ErrorCode::kConflict,
+                  "agent " + agent.id + " is not safe to stop yet; to leave it out: esaas campaign skip " +
+                      event.operation_id() + " " + agent.id,
+                  "agent", "is_ready");
+    }
   }
-  event::Event event;
-  event::EvacuationEnded& payload = *event.mutable_evacuation_ended();
-  payload.set_agent_id(agent.id);
-  payload.set_cause(model::EVACUATION_CAUSE_REQUESTED);
-  payload.set_why(command.reason);
-  attribute_with_request(event, context);
-  return Events{std::move(event)};
+  if (!events.empty()) return events;
+  return fail(ErrorCode::kConflict,
+              "no evacuation of agent " + agent.id + " was requested; end a maintenance or drain in Mesos", "agent",
+              "is_left");
 }
 
 Result<Events> decide(const state::FleetState& state, const DeclareLost& command, const Context& context) {

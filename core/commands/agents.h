@@ -9,7 +9,11 @@ namespace esaas::command {
 Result<std::vector<event::Event>> decide(const state::FleetState& state, const EvacuateAgent& command,
                                          const Context& context);
 
-/// EvacuationEnded, of one that a person asked for. What the master plans ends there.
+/// EvacuationBegan with a downtime. kConflict while a cluster with a node there is frozen.
+Result<std::vector<event::Event>> decide(const state::FleetState& state, const RebootAgent& command,
+                                         const Context& context);
+
+/// EvacuationEnded, of one that a person or a campaign asked for. What the master plans ends there.
 Result<std::vector<event::Event>> decide(const state::FleetState& state, const ReturnAgent& command,
                                          const Context& context);
 

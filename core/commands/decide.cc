@@ -10,10 +10,13 @@
 #include "core/commands/autoscaling.h"
 #include "core/commands/billing_terms.h"
 #include "core/commands/books.h"
+#include "core/commands/calendars.h"
+#include "core/commands/campaigns.h"
 #include "core/commands/checks.h"
 #include "core/commands/contents.h"
 #include "core/commands/decide_operation.h"
 #include "core/commands/drills.h"
+#include "core/commands/revoked_campaigns.h"
 #include "core/commands/second_chance.h"
 #include "core/commands/set_aside.h"
 #include "core/commands/set_policies.h"
@@ -181,7 +184,9 @@ Result<Events> decide(const state::FleetState& state, const NotePlanDifference& 
 }  // namespace
 
 Result<Events> decide(const state::FleetState& state, const Command& command, const Context& context) {
-  return std::visit([&](const auto& one) { return decide(state, one, context); }, command);
+  auto events = std::visit([&](const auto& one) { return decide(state, one, context); }, command);
+  if (events) pause_revoked_campaigns(state, *events);
+  return events;
 }
 
 }  // namespace esaas::command

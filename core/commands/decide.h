@@ -16,6 +16,7 @@
 #include "core/base/time.h"
 #include "core/events/fwd.h"
 #include "core/model/billing.pb.h"
+#include "core/model/campaign.pb.h"
 #include "core/model/model.pb.h"
 #include "core/model/sink.pb.h"
 #include "core/state/fleet_state.h"
@@ -36,9 +37,10 @@ struct Caller {
   std::string address;
   std::string method = {};  ///< of the request that it asks by
   std::string url = {};
-  std::string person = {};    ///< empty for a service
-  std::uint64_t session = 0;  ///< 0 with a token
-  bool is_searcher = false;   ///< a person who has that role in the tenant too
+  std::string person = {};     ///< empty for a service
+  std::uint64_t session = 0;   ///< 0 with a token
+  bool is_searcher = false;    ///< a person who has that role in the tenant too
+  std::string emergency = {};  ///< why the request overrides freezes; empty: it does not
 
   /// The name under which the log records the caller's actions.
   [[nodiscard]] const std::string& actor() const { return person.empty() ? token_id : person; }
@@ -53,7 +55,8 @@ struct SubmitOperation {
   std::string url;
   std::string reason;
   std::optional<std::uint64_t> if_match;  ///< the revision that the caller saw
-  std::uint64_t cause_seq = 0;            ///< of the scaling decision that it carries out
+  std::uint64_t cause_seq = 0;            ///< of the scaling decision or the step that it carries out
+  std::string campaign = {};              ///< that it is a step of
 };
 
 /// `kOverride` puts one rule out of force for the operation; `kForce` every rule that holds its cluster now.
@@ -253,6 +256,13 @@ struct ReturnAgent {
   std::string agent;
   std::string reason;
 };
+/// Its nodes stop, and wait for so long before they are replaced. Those that cannot be missed move first.
+struct RebootAgent {
+  std::string agent;
+  std::string reason;
+  std::uint64_t deadline_s = 0;
+  bool manual_return = false;
+};
 /// The agent never comes back, or not with what was kept there: each node on it starts anew elsewhere. With `cluster`
 /// and `node` only that one, whatever is said of its agent.
 struct DeclareLost {
@@ -325,13 +335,51 @@ struct EndDrill {
   std::uint64_t documents = 0;
 };
 
+/// A cluster; else a tenant; else the fleet.
+struct CalendarOwner {
+  std::string tenant = {};
+  std::string cluster = {};
+};
+/// In place of those that it had; without items it has none.
+struct SetWindows {
+  CalendarOwner owner;
+  model::Windows windows;
+  std::string reason;
+};
+struct DeclareFreeze {
+  CalendarOwner owner;
+  std::optional<Time> begins_at;  ///< nothing: now
+  Time expires_at;
+  std::string reason;
+};
+struct LiftFreeze {
+  std::uint64_t freeze = 0;
+  std::string reason;
+};
+
+struct StartCampaign {
+  model::CampaignPlan plan;
+  /// The agents, or the clusters of an undo, which the state alone cannot tell. Else `decide` selects the clusters.
+  std::vector<model::Target> targets = {};
+  std::optional<std::uint64_t> confirm = {};  ///< the number of targets, for a request that needs a confirmation
+  std::string reason = {};
+};
+enum class CampaignVerb : std::uint8_t { kPause, kContinue, kSkip, kCancel, kOverride };
+struct ControlCampaign {
+  std::string campaign;
+  CampaignVerb verb = CampaignVerb::kPause;
+  std::string target = {};  ///< of a skip
+  std::string reason = {};
+};
+
 using Command =
     std::variant<SubmitOperation, ControlOperation, CreateTenant, SetTenantQuota, SetTenantPolicies, PublishPriceList,
                  CloseInvoice, SetBudget, IssueToken, RevokeToken, NoteTokenUse, NoteRefusal, BeginBackup, NoteBackup,
                  AlertBudget, ConfigureSink, RemoveSink, ReportSink, TakeOverInstallation, DeleteTenant, EvacuateAgent,
                  ReturnAgent, DeclareLost, SetBillingTerms, NameSeller, MakeBooking, CreateAccount, ChangeAccount,
                  RemoveAccount, SignIn, SignOut, ReportAlert, SilenceAlert, SetAutoscaling, DecideScaling,
-                 NotePlanDifference, SetTenantRetention, ReinstateCluster, NoteDocumentsRead, BeginDrill, EndDrill>;
+                 NotePlanDifference, SetTenantRetention, ReinstateCluster, NoteDocumentsRead, BeginDrill, EndDrill,
+                 RebootAgent, SetWindows, DeclareFreeze, LiftFreeze, StartCampaign, ControlCampaign>;
 
 /// By version of Kibana: the version of Elasticsearch that it is the default for, empty for none.
 using Kibanas = std::map<std::string, std::string, std::less<>>;

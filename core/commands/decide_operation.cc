@@ -2,6 +2,7 @@
 
 #include "core/commands/admission.h"
 #include "core/commands/attribution.h"
+#include "core/commands/calendars.h"
 #include "core/commands/checks.h"
 #include "core/commands/cluster_security.h"
 #include "core/commands/companion_catalogue.h"
@@ -19,6 +20,7 @@
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "core/model/request.h"
+#include "core/state/timetable.h"
 
 namespace esaas::command {
 namespace {
@@ -28,18 +30,6 @@ Result<void> check_version(const std::string& version, const std::string& field,
   const std::string known = joined(*context.versions);
   return refuse(field, "the catalogue has " + (known.empty() ? "no version" : known) + ", not " + version,
                 "version_in_catalogue");
-}
-
-Result<void> validate_request(const model::Request& request, const Context& context) {
-  // As much as the body of a single request; an item of a batch could have more.
-  constexpr std::size_t kRequestBytesMax = 1U << 20U;
-  if (request.ByteSizeLong() > kRequestBytesMax) return refuse("request", "has more than 1 MiB", "length");
-  const auto kind = find_kind(request);
-  if (!kind) return refuse("request", "must contain one of " + model::kind_names(), "required");
-  if (kind->validate != nullptr) ESAAS_CHECK(kind->validate(request));
-  if (request.has_create()) return check_version(request.create().spec().version(), "spec.version", context);
-  if (request.has_upgrade()) return check_version(request.upgrade().version(), "version", context);
-  return {};
 }
 
 /// A cluster uses no other cluster's passwords: their ids name it.
@@ -128,8 +118,22 @@ event::Event requested(const SubmitOperation& command, const std::string& id) {
   payload.set_method(command.method);
   payload.set_url(command.url);
   payload.set_reason(command.reason);
+  if (!command.campaign.empty()) payload.set_campaign(command.campaign);
   event.set_cause_seq(command.cause_seq);
   return event;
+}
+
+/// What the audit shows of a request that passes a freeze.
+Result<void> add_freeze_override(const state::FleetState& state, const state::Cluster& cluster, const std::string& id,
+                                 const Context& context, Events& events) {
+  ESAAS_TRY(const bool is_overridden, pass_freeze(state, cluster, context));
+  if (!is_overridden) return {};
+  event::RuleOverridden& payload = *events.emplace_back().mutable_rule_overridden();
+  payload.set_id(id);
+  payload.set_rule(std::string(state::kFrozen));
+  payload.set_why(context.caller.emergency);
+  attribute_with_request(events.back(), context);
+  return {};
 }
 
 Result<Events> decide_settled(const state::FleetState& state, const SubmitOperation& command, const Context& context) {
@@ -165,6 +169,8 @@ Result<Events> decide_settled(const state::FleetState& state, const SubmitOperat
     attribute(events, id, cluster->tenant(), cluster->name(), context);
     return events;
   }
+  if (cluster != nullptr && !goes_on_in_a_freeze(*cluster, command))
+    ESAAS_CHECK(add_freeze_override(state, *cluster, id, context, events));
   ESAAS_CHECK(admit(state, cluster, command.request));
   const bool waits = cluster != nullptr && must_wait(state, *cluster, command.request);
   if (!waits) {
@@ -185,6 +191,26 @@ Result<const state::Cluster*> find_visible(const state::FleetState& state, const
   const state::Cluster* cluster = state.find_cluster(name);
   if (cluster != nullptr && may_see(context.caller, cluster->tenant())) return cluster;
   return fail(ErrorCode::kNotFound, "there is no cluster " + name);
+}
+
+Result<void> validate_request(const model::Request& request, const Context& context) {
+  // As much as the body of a single request; an item of a batch could have more.
+  constexpr std::size_t kRequestBytesMax = 1U << 20U;
+  if (request.ByteSizeLong() > kRequestBytesMax) return refuse("request", "has more than 1 MiB", "length");
+  const auto kind = find_kind(request);
+  if (!kind) return refuse("request", "must contain one of " + model::kind_names(), "required");
+  if (kind->validate != nullptr) ESAAS_CHECK(kind->validate(request));
+  if (request.has_create()) return check_version(request.create().spec().version(), "spec.version", context);
+  if (request.has_upgrade()) return check_version(request.upgrade().version(), "version", context);
+  return {};
+}
+
+std::vector<const state::Cluster*> visible_clusters(const state::FleetState& state, const Caller& caller) {
+  if (!caller.tenant.empty()) return state.clusters_of_tenant(caller.tenant);
+  std::vector<const state::Cluster*> all;
+  all.reserve(state.clusters.size());
+  for (const auto& [name, cluster] : state.clusters) all.push_back(&cluster);
+  return all;
 }
 
 Result<void> check_revision(const state::Cluster& cluster, std::optional<std::uint64_t> if_match) {

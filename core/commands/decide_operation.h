@@ -12,6 +12,10 @@ bool may_see(const Caller& caller, std::string_view tenant);
 Result<const state::Cluster*> find_visible(const state::FleetState& state, const std::string& name,
                                            const Context& context);
 Result<void> check_revision(const state::Cluster& cluster, std::optional<std::uint64_t> if_match);
+/// In the order of their names.
+std::vector<const state::Cluster*> visible_clusters(const state::FleetState& state, const Caller& caller);
+/// What a request must be, whatever its cluster.
+Result<void> validate_request(const model::Request& request, const Context& context);
 
 /// Fills in whom and what the events are about. Their cause is the request, which has `context.next_seq`.
 void attribute(Events& events, const std::string& operation_id, const std::string& tenant, const std::string& cluster,

@@ -24,9 +24,13 @@ constexpr std::string_view kRefused =
     "Elasticsearch itself refuses the request: fix the cause in its error message, and the next retry will succeed";
 constexpr std::string_view kBeside =
     "it only reports what a side operation is waiting for: cancel the operation to stop waiting";
+constexpr std::string_view kCalendar = "it holds a whole campaign: use esaas campaign override instead";
 constexpr std::string_view kNoRule = "it only reports what the operation is waiting for, which cannot be skipped";
 
 constexpr std::array kBinding{
+    Binding{"frozen", kCalendar},
+    Binding{"waits_for_window", kCalendar},
+    Binding{"waits_for_downtime", "the machine may stop at any moment: return the agent instead"},
     Binding{"operation_paused", kPaused},
     Binding{"side_operation_paused", kPaused},
     Binding{"side_operation_waits_for_health", kBeside},

@@ -4,11 +4,13 @@
 #include <array>
 #include <string_view>
 
+#include "core/base/text.h"
 #include "core/commands/attribution.h"
 #include "core/commands/checks.h"
 #include "core/commands/kafka_sink.h"
 #include "core/commands/validate.h"
 #include "core/events/event.pb.h"
+#include "core/events/event_kind.h"
 #include "core/model/web_url.h"
 #include "core/state/isolation.h"
 
@@ -68,6 +70,10 @@ Result<void> check_filter(const state::FleetState& state, const model::Sink& sin
   }
   // It may be deleted, or not be there yet.
   if (!sink.cluster().empty()) ESAAS_CHECK(validate_name(sink.cluster(), "cluster"));
+  if (sink.kinds_size() > 256) return refuse("kinds", "has too many entries", "length");
+  for (const std::string& kind : sink.kinds()) {
+    if (!event::is_kind(kind)) return refuse("kinds", "there is no kind of event " + abridged(kind, 100), "known_kind");
+  }
   return {};
 }
 

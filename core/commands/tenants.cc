@@ -37,6 +37,10 @@ Result<std::vector<event::Event>> decide(const state::FleetState& state, const D
                 "tenant " + command.name + " still has clusters; delete them first: " + joined(clusters), "name",
                 "no_clusters");
   }
+  const auto campaign = std::ranges::find(state.head.campaigns(), command.name, &model::Campaign::tenant);
+  if (campaign != state.head.campaigns().end()) {
+    return fail(ErrorCode::kConflict, campaign->id() + " is still open: cancel it first", "name", "no_campaigns");
+  }
   if (has_amounts(tenant->quota()) || tenant->has_quota_intended()) {
     return fail(ErrorCode::kConflict,
                 "the Mesos master still has a quota for tenant " + command.name +

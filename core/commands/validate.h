@@ -37,6 +37,9 @@ inline constexpr std::uint32_t kShardsPerNodeMax = 100'000;
 inline constexpr std::uint32_t kSnapshotEverySMin = 10;
 inline constexpr std::uint32_t kSnapshotEverySMax = 366U * 24 * 3600;
 inline constexpr std::uint32_t kSnapshotsKeptMax = 1000;
+inline constexpr std::uint32_t kRebootSMin = 10;
+/// No replica is allocated while a node waits for its machine.
+inline constexpr std::uint32_t kRebootSMax = 3600;
 
 /// The node groups of the companions: by these names they are asked for and found.
 inline constexpr std::string_view kProxyGroup = "proxy";

@@ -169,6 +169,21 @@ void visit(const Event& event, Visitor&& visitor) {
     case Event::kDocumentsRead: return std::forward<Visitor>(visitor)(event.documents_read());
     case Event::kKeystoreChanged: return std::forward<Visitor>(visitor)(event.keystore_changed());
     case Event::kDrillChanged: return std::forward<Visitor>(visitor)(event.drill_changed());
+    case Event::kWindowsSet: return std::forward<Visitor>(visitor)(event.windows_set());
+    case Event::kFreezeDeclared: return std::forward<Visitor>(visitor)(event.freeze_declared());
+    case Event::kFreezeLifted: return std::forward<Visitor>(visitor)(event.freeze_lifted());
+    case Event::kCampaignRequested: return std::forward<Visitor>(visitor)(event.campaign_requested());
+    case Event::kCampaignTargetsAdded: return std::forward<Visitor>(visitor)(event.campaign_targets_added());
+    case Event::kCampaignStepBegan: return std::forward<Visitor>(visitor)(event.campaign_step_began());
+    case Event::kCampaignStepChanged: return std::forward<Visitor>(visitor)(event.campaign_step_changed());
+    case Event::kCampaignWatchBegan: return std::forward<Visitor>(visitor)(event.campaign_watch_began());
+    case Event::kCampaignWaitChanged: return std::forward<Visitor>(visitor)(event.campaign_wait_changed());
+    case Event::kCampaignPaused: return std::forward<Visitor>(visitor)(event.campaign_paused());
+    case Event::kCampaignContinued: return std::forward<Visitor>(visitor)(event.campaign_continued());
+    case Event::kCampaignOverridden: return std::forward<Visitor>(visitor)(event.campaign_overridden());
+    case Event::kCampaignFinished: return std::forward<Visitor>(visitor)(event.campaign_finished());
+    case Event::kAgentStageChanged: return std::forward<Visitor>(visitor)(event.agent_stage_changed());
+    case Event::kAgentReady: return std::forward<Visitor>(visitor)(event.agent_ready());
     case Event::PAYLOAD_NOT_SET: return;
   }
 }

@@ -23,6 +23,10 @@ std::string make(std::string_view cluster, std::string_view node, std::string_vi
 
 std::string operation_id(std::uint64_t requested_seq) { return "op-" + std::to_string(requested_seq); }
 
+std::string campaign_id(std::uint64_t requested_seq) { return "campaign-" + std::to_string(requested_seq); }
+
+bool is_campaign_id(std::string_view id) { return id.starts_with("campaign-"); }
+
 std::optional<std::uint64_t> requested_seq(std::string_view operation_id) {
   constexpr std::string_view kPrefix = "op-";
   if (!operation_id.starts_with(kPrefix)) return std::nullopt;

@@ -15,6 +15,10 @@ namespace esaas::model {
 /// "op-1234": the operation that the event with this seq requested.
 std::string operation_id(std::uint64_t requested_seq);
 
+/// "campaign-1234": likewise.
+std::string campaign_id(std::uint64_t requested_seq);
+bool is_campaign_id(std::string_view id);
+
 /// The seq in an operation's id; nothing when it is no such id.
 std::optional<std::uint64_t> requested_seq(std::string_view operation_id);
 

@@ -2,13 +2,16 @@
 
 #include <algorithm>
 #include <tuple>
+#include <type_traits>
 
 #include "core/base/assert.h"
 #include "core/events/visit.h"
 #include "core/model/mesos_operation_state.h"
+#include "core/state/campaigns.h"
 #include "core/state/contents.h"
 #include "core/state/evolve_agents.h"
 #include "core/state/evolve_books.h"
+#include "core/state/evolve_calendar.h"
 #include "core/state/evolve_clock.h"
 #include "core/state/evolve_cluster.h"
 #include "core/state/evolve_elasticsearch.h"
@@ -289,9 +292,19 @@ void apply(Cluster& cluster, const event::ClusterKeysReplaced&, const event::Eve
   subjects.erase(std::remove_if(subjects.begin(), subjects.end(), is_user), subjects.end());
 }
 
+template <typename Payload, typename... Of>
+constexpr bool kIsOneOf = (std::is_same_v<Payload, Of> || ...);
+template <typename Payload>
+constexpr bool kIsOfACampaign =
+    kIsOneOf<Payload, event::CampaignRequested, event::CampaignTargetsAdded, event::CampaignStepBegan,
+             event::CampaignStepChanged, event::CampaignWatchBegan, event::CampaignWaitChanged, event::CampaignPaused,
+             event::CampaignContinued, event::CampaignOverridden, event::CampaignFinished>;
+
 template <typename Payload>
 void route(FleetState& state, const Payload& payload, const event::Event& event) {
-  if constexpr (requires { apply(state, payload, event); }) {
+  if constexpr (kIsOfACampaign<Payload>) {
+    evolve_campaigns(state.head, event);
+  } else if constexpr (requires { apply(state, payload, event); }) {
     apply(state, payload, event);
   } else {
     const auto cluster = state.clusters.find(event.cluster());

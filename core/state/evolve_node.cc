@@ -282,6 +282,7 @@ void apply(Node& node, const event::NodeRestartBegan& payload, const event::Even
   restart.set_seq(event.seq());
   restart.set_since_at_us(event.time_at_us());
   restart.set_why(payload.why());
+  if (payload.has_away_s()) restart.set_away_s(payload.away_s());
   *node.mutable_restart() = std::move(restart);
 }
 

@@ -4,6 +4,7 @@
 
 #include "core/model/labels.h"
 #include "core/model/request.h"
+#include "core/state/campaigns.h"
 #include "core/state/evolve_elasticsearch.h"
 #include "core/state/evolve_rehearsal.h"
 #include "core/state/launch_inputs.h"
@@ -71,6 +72,7 @@ void apply(Operation& operation, const event::OperationRequested& payload, const
   operation.set_requested_at_us(event.time_at_us());
   operation.set_requested_seq(event.seq());
   operation.set_undoes(payload.request().undoes());
+  if (payload.has_campaign()) operation.set_campaign(payload.campaign());
   if (!payload.has_fulfilment()) return;
   operation.set_status(model::OPERATION_STATUS_SUCCEEDED);
   operation.set_finished_at_us(event.time_at_us());
@@ -112,6 +114,7 @@ void apply(Operation& operation, const event::RuleOverridden& payload, const eve
 }
 
 void apply(FleetState& state, const event::OperationRequested& payload, const event::Event& event) {
+  if (Campaign* campaign = find_campaign(state.head, payload.campaign())) apply(*campaign, payload, event);
   if (payload.has_fulfilment()) {
     fulfil(state, payload.request(), event);
     return;
@@ -152,6 +155,8 @@ void apply(FleetState& state, const event::OperationFinished& payload, const eve
   const Operation* ended = state.find_operation(payload.id());
   Cluster* of_restart = is_withdrawn_restart(ended, payload, event) ? cluster_of(state, event) : nullptr;
   if (of_restart != nullptr) withdraw_restarts(*of_restart, ended->started_seq());
+  if (Campaign* campaign = ended == nullptr ? nullptr : find_campaign(state.head, ended->campaign()))
+    apply(*campaign, payload, event);
   state.operations.erase(payload.id());
   if (Cluster* cluster = cluster_of(state, event)) {
     remove_from(*cluster->mutable_queued_operations(), payload.id());

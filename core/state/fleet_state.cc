@@ -97,4 +97,10 @@ bool is_proxy(const model::NodeGroup& group) { return has_role(group, model::NOD
 
 bool is_kibana(const model::NodeGroup& group) { return has_role(group, model::NODE_ROLE_KIBANA); }
 
+const Evacuation* find_downtime(const Fleet& head, std::string_view agent_id) {
+  const auto found = std::ranges::find_if(
+      head.evacuations(), [&](const Evacuation& one) { return one.agent_id() == agent_id && one.has_downtime(); });
+  return found == head.evacuations().end() ? nullptr : &*found;
+}
+
 }  // namespace esaas::state

@@ -36,6 +36,9 @@ struct FleetState {
 /// The operations that run beside the cluster's active one, in the order of their start.
 std::vector<const Operation*> side_operations_of(const FleetState& state, const Cluster& cluster);
 
+/// Null: the agent is not being made safe to stop.
+const Evacuation* find_downtime(const Fleet& head, std::string_view agent_id);
+
 /// The node with this name, also one of a rehearsal, or null.
 const Node* find_node(const Cluster& cluster, std::string_view name);
 Node* find_node(Cluster& cluster, std::string_view name);

@@ -24,6 +24,20 @@ bool has_expired_certificate(const View& view) {
   return expiry && *expiry <= view.now();
 }
 
+bool has_expiring_certificate(const View& view) {
+  if (!view.cluster().spec().security()) return false;
+  const Duration lifetime = view.settings().certificate_lifetime;
+  return std::ranges::any_of(view.cluster().nodes(), [&](const state::Node& node) {
+    if (view.is_companion(node) || !may_run(node)) return false;
+    const state::Task& task = node.task();
+    const Time launched = from_us(task.launched_at_us());
+    // An adopted task's certificate is of unknown age, but has at least a third left.
+    const Duration valid =
+        task.inputs().has_renew_at_us() ? (from_us(task.inputs().renew_at_us()) - launched) * 3 / 2 : lifetime / 3;
+    return view.now() + std::min<Duration>(valid / 6, std::chrono::weeks{2}) >= launched + valid;
+  });
+}
+
 bool has_plain_node(const View& view) {
   return std::ranges::any_of(view.cluster().nodes(), [&](const state::Node& node) {
     return state::may_run(node) && !view.is_companion(node) && !state::runs_secured(view.cluster(), node);

@@ -15,6 +15,8 @@ inline constexpr std::string_view kKeysAreMissing = "keys_are_missing";
 /// When the first certificate of a running node expires; nothing without one.
 std::optional<Time> first_expiry(const View& view);
 bool has_expired_certificate(const View& view);
+/// One expires within two weeks, or a sixth of its lifetime if that is less: its renewal waits for no calendar.
+bool has_expiring_certificate(const View& view);
 
 /// A node runs without security, so the engine's API for users may not be there.
 bool has_plain_node(const View& view);

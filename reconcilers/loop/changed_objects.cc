@@ -1,8 +1,11 @@
 #include "reconcilers/loop/changed_objects.h"
 
+#include <algorithm>
 #include <memory>
 
 #include "core/events/event.pb.h"
+#include "core/model/ids.h"
+#include "core/state/campaigns.h"
 #include "store/log/clock_corrections.h"
 
 namespace esaas::loop {
@@ -31,13 +34,21 @@ const std::string* operation_changed_by(const event::Event& event) {
   }
 }
 
+bool changes_a_campaign(const event::Event& event, const state::Fleet& head) {
+  if (model::is_campaign_id(event.operation_id()) || event.operation_requested().has_campaign()) return true;
+  return event.has_operation_finished() && std::ranges::any_of(head.campaigns(), [&](const model::Campaign& campaign) {
+           return state::find_step(campaign, event.cluster()) != nullptr;
+         });
+}
+
 }  // namespace
 
 void ChangedObjects::note(const event::Event& event, const state::FleetState& state) {
   if (!event.cluster().empty()) clusters_.insert(event.cluster());
   if (event.has_cluster_created()) clusters_.insert(event.cluster_created().name());
   if (const std::string* id = operation_changed_by(event)) operations_.insert(*id);
-  if (event.cluster().empty() || event.has_orphan_release_intended()) head_ = true;
+  if (event.cluster().empty() || event.has_orphan_release_intended() || changes_a_campaign(event, state.head))
+    head_ = true;
   if (!store::sets_clock(event)) return;
   // The moments of all of them have moved.
   for (const auto& [name, cluster] : state.clusters) clusters_.insert(name);

@@ -82,12 +82,24 @@ Controller::Controller(ControllerOptions options, state::FleetState state, const
       companions_(options_.settings, journal_, schedule_, ports),
       copies_(journal_, schedule_, ports),
       failures_(journal_, ports),
-      platform_(make_platform({options_, conditions_, log, journal_, schedule_, failures_, ports,
-                               [this](const state::Cluster& cluster, Time now) {
-                                 return input_of(journal_.state(), cluster, false, now);
-                               }})),
+      platform_(make_platform(platform_context(log))),
       effects_(options_, conditions_, journal_, repeats_, requests_, companions_, *platform_, ports),
-      digests_(options_.digest_period, conditions_, journal_, ports) {}
+      digests_(options_.digest_period, conditions_, journal_, ports),
+      campaigns_(
+          platform_context(log), *platform_, polls_,
+          {.decide = [this](const Submission& one, std::size_t before, Time now) { return decide(one, now, before); },
+           .changed = [this](const std::string& cluster, Time now) { changed(cluster, now); }}) {}
+
+PlatformContext Controller::platform_context(const store::EventLog& log) {
+  return {options_,
+          conditions_,
+          log,
+          journal_,
+          schedule_,
+          failures_,
+          ports_,
+          [this](const state::Cluster& cluster, Time now) { return input_of(journal_.state(), cluster, false, now); }};
+}
 
 void Controller::start(Time now) {
   const Time before = from_us(state().head.time_at_us());
@@ -110,6 +122,7 @@ void Controller::start(Time now) {
   prolong_what_is_kept(now);
   look_at_all(state(), schedule_, now);
   polls_.begin(now);
+  campaigns_.look_at_all(now);
   journal_.when_durable([this] {
     if (conditions_.stopped_reason.empty()) platform_->connect();
   });
@@ -143,6 +156,7 @@ void Controller::prolong_what_is_kept(Time now) {
 }
 
 std::optional<Time> Controller::turn(Time now) {
+  campaigns_.settle(now);
   if (schedule_.take_all_marked()) look_at_all(state(), schedule_, now);
   for (const std::string& name : schedule_.checks.take_due(now)) schedule_.mark_dirty(name);
   platform_->before_plans(now);
@@ -152,13 +166,14 @@ std::optional<Time> Controller::turn(Time now) {
   polls_.ask_due(now);
   journal_.flush();
 
-  return earliest({schedule_.checks.next(), polls_.next(), digests_.next(), platform_->next()});
+  return earliest({schedule_.checks.next(), polls_.next(), digests_.next(), platform_->next(), campaigns_.next()});
 }
 
 void Controller::changed(const std::string& cluster_name, Time now) {
   schedule_.mark_dirty(cluster_name);
   polls_.changed(cluster_name);
   copies_.changed(cluster_name);
+  campaigns_.changed(cluster_name, now);
   if (const state::Cluster* cluster = state().find_cluster(cluster_name)) {
     (void)start_queued(*cluster, now);  // a fault shows when the cluster is planned
     return;

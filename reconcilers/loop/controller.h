@@ -37,6 +37,7 @@
 #include "reconcilers/loop/cluster_schedule.h"
 #include "reconcilers/loop/controller_options.h"
 #include "reconcilers/loop/front.h"
+#include "reconcilers/loop/parts/campaigns.h"
 #include "reconcilers/loop/parts/cluster_polls.h"
 #include "reconcilers/loop/parts/companions.h"
 #include "reconcilers/loop/parts/conditions.h"
@@ -75,6 +76,7 @@ class Controller {
   // ---- Commands ----
   void submit(std::vector<Submission> submissions, Front::Answers answers, Time now);
   void preview(const Submission& submission, std::function<void(Result<Preview>)> answer, Time now);
+  Front::Trials try_each(const std::vector<Submission>& operations, Time now);
   /// False: below the reserve of free space; commands are refused until it is true again.
   void set_writable(bool writable) { conditions_.writable = writable; }
 
@@ -101,6 +103,7 @@ class Controller {
 
  private:
   // controller.cc
+  [[nodiscard]] PlatformContext platform_context(const store::EventLog& log);
   /// Something was appended about the cluster, which may be gone.
   void changed(const std::string& cluster_name, Time now);
   /// Of the queued operations those that may begin now. True when one did. An error sets the cluster aside.
@@ -120,7 +123,7 @@ class Controller {
   // controller_commands.cc
   [[nodiscard]] command::Context context_of(const command::Caller& caller, Time now) const;
   /// The events of a command that nothing forbids now.
-  Result<std::vector<event::Event>> decide(const Submission& submission, Time now);
+  Result<std::vector<event::Event>> decide(const Submission& submission, Time now, std::size_t events_before = 0);
   Result<Accepted> accept(const Submission& submission, Time now);
   [[nodiscard]] Preview imagine(std::vector<event::Event> events, Time now) const;
 
@@ -145,6 +148,7 @@ class Controller {
   std::unique_ptr<Platform> platform_;
   Effects effects_;
   Digests digests_;
+  Campaigns campaigns_;
 };
 
 }  // namespace esaas::loop

@@ -5,11 +5,13 @@
 #include <utility>
 
 #include "core/events/event.pb.h"
+#include "core/model/ids.h"
 #include "core/model/request.h"
 #include "reconcilers/loop/admission.h"
 #include "reconcilers/loop/controller.h"
 #include "reconcilers/loop/working_on.h"
 #include "reconcilers/reconcile.h"
+#include "reconcilers/rollout/upgrade_obstacles.h"
 
 namespace esaas::loop {
 namespace {
@@ -44,8 +46,11 @@ command::Context Controller::context_of(const command::Caller& caller, Time now)
           .remotes = &options_.settings.remotes};
 }
 
-Result<std::vector<event::Event>> Controller::decide(const Submission& submission, Time now) {
-  ESAAS_TRY(auto events, command::decide(state(), submission.command, context_of(submission.caller, now)));
+Result<std::vector<event::Event>> Controller::decide(const Submission& submission, Time now,
+                                                     std::size_t events_before) {
+  command::Context context = context_of(submission.caller, now);
+  context.next_seq += events_before;
+  ESAAS_TRY(auto events, command::decide(state(), submission.command, context));
   ESAAS_CHECK(admit_events(state(), {}, events));
   ESAAS_CHECK(polls_.check(submission.command, now));
   ESAAS_CHECK(platform_->check(submission.command, events));
@@ -68,14 +73,18 @@ Result<Accepted> Controller::accept(const Submission& submission, Time now) {
   const std::string cluster_name = events.front().cluster();
   bool tenants_changed = false;
   bool agents_changed = false;
+  bool campaigns_changed = false;
   std::set<std::string> others;  // the loss of an agent, say, is about all its clusters
   for (event::Event& event : events) {
     tenants_changed = tenants_changed || event.has_tenant_created() || event.has_tenant_deleted();
     agents_changed = agents_changed || event.has_evacuation_began() || event.has_evacuation_ended();
+    campaigns_changed = campaigns_changed || model::is_campaign_id(event.operation_id()) || event.has_windows_set() ||
+                        event.has_freeze_lifted();
     if (!event.cluster().empty() && event.cluster() != cluster_name) others.insert(event.cluster());
     journal_.sequence(std::move(event), now);
   }
   if (agents_changed) schedule_.mark_all();
+  if (agents_changed || campaigns_changed) campaigns_.look_at_all(now);
   for (const std::string& other : others) changed(other, now);
   if (!cluster_name.empty()) changed(cluster_name, now);  // which may change the revision
   if (const state::Cluster* cluster = state().find_cluster(cluster_name)) accepted.revision = cluster->revision();
@@ -93,6 +102,24 @@ void Controller::preview(const Submission& submission, std::function<void(Result
   // It shows, and rests upon, what may not be on disk yet.
   journal_.when_durable(
       [answer = std::move(answer), preview = std::move(preview)]() mutable { answer(std::move(preview)); });
+}
+
+Front::Trials Controller::try_each(const std::vector<Submission>& operations, Time now) {
+  Front::Trials trials;
+  trials.reserve(operations.size());
+  for (const Submission& submission : operations) {
+    auto events = decide(submission, now);
+    Result<Trial>& trial =
+        trials.emplace_back(events ? Result<Trial>(Trial{std::move(*events)}) : std::unexpected(events.error()));
+    if (!trial) continue;
+    const event::Event& requested = trial->events.front();
+    const model::Request& request = requested.operation_requested().request();
+    const reconcile::Observation* seen = request.has_upgrade() ? polls_.newest(requested.cluster()) : nullptr;
+    if (seen != nullptr)
+      trial->obstacles =
+          reconcile::upgrade_obstacles(*state().find_cluster(requested.cluster()), *seen, request.upgrade().version());
+  }
+  return trials;
 }
 
 /// What the events would do to a copy of what a decision on one cluster reads: the head, that cluster, its operations.

@@ -59,6 +59,12 @@ struct Preview {
   std::shared_ptr<const state::Cluster> cluster = {};  ///< after the events; null when they are about none
 };
 
+/// An operation that was decided and not logged.
+struct Trial {
+  std::vector<event::Event> events;
+  std::vector<std::string> obstacles = {};  ///< to an upgrade, by the cluster's last answer
+};
+
 /// A consistent picture at one durable seq. Cheap to copy; immutable.
 struct FleetView {
   std::uint64_t seq = 0;
@@ -151,6 +157,11 @@ class Front {
 
   /// Decides without appending.
   virtual void preview(Submission submission, std::function<void(Result<Preview>)> answer) = 0;
+
+  /// Decides each operation as if it were the only one, without planning. Commands wait meanwhile, so give it a few
+  /// hundred at most. The answers may rest on what is not durable yet: `submit` with nothing waits for that.
+  using Trials = std::vector<Result<Trial>>;
+  virtual void try_each(std::vector<Submission> operations, std::function<void(Result<Trials>)> answer);
 
   /// The ledger of reservations, compared with the master's books that are asked for now. kUnavailable: the master
   /// cannot be asked.

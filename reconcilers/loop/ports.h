@@ -4,6 +4,7 @@
 // back into the controller before it has returned.
 
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -12,6 +13,7 @@
 #include "core/base/time.h"
 #include "core/events/fwd.h"
 #include "core/model/health_check.h"
+#include "core/state/state.pb.h"
 #include "reconcilers/plan/copying.h"
 #include "reconcilers/plan/observation.h"
 
@@ -114,6 +116,8 @@ class Ports {
   virtual void digest_sign(event::DigestSigned asked) = 0;
 
   // ---- The rest ----
+  /// Of the cluster's newest samples that began at `since` or later; nothing: there is none.
+  virtual std::optional<model::Load> load_of(const state::Cluster& /*cluster*/, Time /*since*/) { return std::nullopt; }
   /// Reads the end of what the task wrote; it, or why it cannot be had, comes to Failures::read.
   virtual void read_failure(FailedTask task) = 0;
   /// Runs `function` on the controller's thread, soon, and then Controller::turn. May be called from any thread.

@@ -7,7 +7,6 @@
 #include "core/model/ids.h"
 #include "core/state/companions.h"
 #include "core/state/fleet_state.h"
-#include "reconcilers/facts/drained.h"
 #include "reconcilers/facts/group_members.h"
 #include "reconcilers/facts/master_count.h"
 #include "reconcilers/nodes/growth.h"
@@ -15,6 +14,7 @@
 #include "reconcilers/placement/placement.h"
 #include "reconcilers/reservations/evacuation.h"
 #include "reconcilers/reservations/release.h"
+#include "reconcilers/rules/calendar_rules.h"
 #include "reconcilers/rules/operation_rules.h"
 #include "reconcilers/rules/stop_rules.h"
 
@@ -131,7 +131,7 @@ bool begin_move(const View& view, Draft& draft, const Node& node, int index, con
   RefusalTally tally;
   if (has_room_for_replacement(view, draft, node, tally)) {
     if (is_stopped_by_drain(view, node)) {
-      give_up_lost_place(view, draft, node, std::string(kDrained));
+      give_up_lost_place(view, draft, node, why_it_stays_stopped(view, node));
     } else {
       add_replacement(view.cluster(), index, node, draft);
     }
@@ -162,7 +162,7 @@ bool move_stopped_companion(const View& view, Draft& draft) {
       wait_for_another_agent(view, draft, node, *reason_to_move(view, draft, node), tally);
       return false;
     }
-    give_up_lost_place(view, draft, node, std::string(kDrained));
+    give_up_lost_place(view, draft, node, why_it_stays_stopped(view, node));
     return true;
   });
 }
@@ -182,6 +182,7 @@ void begin_resize(const View& view, Draft& draft) {
       const state::Evacuation* evacuation = reason_to_move(view, draft, node);
       if (evacuation != nullptr && begin_move(view, draft, node, index, *evacuation)) return;
       if (evacuation != nullptr || !state::needs_replacement(group, node)) continue;
+      if (step_waits_for_calendar(view, draft)) continue;
       if (!begin_growth(view, draft, node, group)) add_replacement(cluster, index, node, draft);
       return;
     }

@@ -373,7 +373,7 @@ void reconcile_recovery(const View& view, Draft& draft) {
     if (lost_its_agent(node)) give_up_lost_place(view, draft, node, why_agent_is_lost(node));
     // Until its place is given back it would count as a master that may come back.
     if (node.removing() && is_stopped_by_drain(view, node)) {
-      give_up_lost_place(view, draft, node, std::string(kDrained));
+      give_up_lost_place(view, draft, node, why_it_stays_stopped(view, node));
     }
     reconcile_reservation(view, draft, node);
     hold_unreachable(view, draft, node);

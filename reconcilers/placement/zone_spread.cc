@@ -56,8 +56,10 @@ std::uint64_t ZoneSpread::refused_on_hand() const {
 std::optional<Time> ZoneSpread::patience_for(const Node& node) const {
   Time until = view_.now() + kZonePatience;
   for (const state::Hold& hold : view_.cluster().holds()) {
-    if (hold.rule() == kWaitsForOffer && hold.node() == node.name())
-      until = from_us(hold.since_at_us()) + kZonePatience;
+    // A replacement is added only when there is room for it. Until then the node that has to move waits in its place.
+    const bool is_its_wait = node.name().empty() ? !node.replaces().empty() && hold.node() == node.replaces()
+                                                 : hold.rule() == kWaitsForOffer && hold.node() == node.name();
+    if (is_its_wait) until = std::min(until, from_us(hold.since_at_us()) + kZonePatience);
   }
   if (until <= view_.now()) return std::nullopt;
   return until;

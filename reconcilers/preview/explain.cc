@@ -139,6 +139,10 @@ void add_moves(const WhyInput& input, std::string_view only, std::vector<std::st
     if (!only.empty() && node.name() != only) continue;
     for (const state::Evacuation& one : input.head->evacuations()) {
       if (!node.has_place() || one.agent_id() != node.place().agent_id()) continue;
+      if (one.downtime().reboot_s() != 0 && one.downtime().stage() != model::AGENT_STAGE_OVERDUE) {
+        doing.push_back(fmt::format("{} is on {}, which is to reboot.", title_of(node), node.place().hostname()));
+        continue;
+      }
       doing.push_back(fmt::format("{} is to leave its agent, {}: {}.", title_of(node), node.place().hostname(),
                                   why_it_is_left(one)));
     }

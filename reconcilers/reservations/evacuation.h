@@ -23,8 +23,16 @@ const state::Evacuation* reason_to_move(const View& view, Draft& draft, const st
 bool is_left(const View& view, std::string_view agent_id);
 
 /// An operator has drained the agent, which has ended the node's task. Nothing starts there until he uses it again, and
-/// that may take days.
+/// that may take days. The same holds for one that is not back from a reboot in time.
 bool is_stopped_by_drain(const View& view, const state::Node& node);
+/// Which of the two.
+std::string why_it_stays_stopped(const View& view, const state::Node& node);
+
+/// Before its agent reboots: the cluster is as well as it can be, and would still lack a shard or its quorum without
+/// it.
+bool cannot_be_missed(const View& view, const state::Node& node);
+/// Another node is to take its place, or it leaves.
+bool is_moving(const View& view, const state::Node& node);
 
 /// "A person asked for it", "Maintenance begins at ...".
 std::string why_it_is_left(const state::Evacuation& evacuation);

@@ -21,12 +21,6 @@ std::uint64_t seconds_of(Duration duration) {
       std::max<std::int64_t>(std::chrono::duration_cast<std::chrono::seconds>(duration).count(), 0));
 }
 
-bool is_moving(const View& view, const Node& node) {
-  return node.removing() || std::ranges::any_of(view.cluster().nodes(), [&](const Node& other) {
-           return !other.removing() && other.replaces() == node.name();
-         });
-}
-
 /// The node's last started copies have to be moved away first, and what moves already is waited for.
 std::optional<NamedRefusal> refuse_before_it_moved(const View& view, const Node& node,
                                                    const MaintenanceWindow& window) {

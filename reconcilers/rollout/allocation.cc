@@ -4,6 +4,7 @@
 
 #include "core/events/event.pb.h"
 #include "reconcilers/facts/allocation_setting.h"
+#include "reconcilers/facts/downtime.h"
 #include "reconcilers/requests/owners_settings.h"
 #include "reconcilers/requests/requests.h"
 #include "reconcilers/requests/setting_defaults.h"
@@ -28,7 +29,7 @@ bool is_wanted(const View& view) {
   }
   return std::ranges::any_of(cluster.nodes(), [&](const Node& node) {
     return node.has_restart() && !node.removing() && view.holds_data(node) &&
-           is_recent(view, node.restart().since_at_us()) && !is_stop_lost(view, node);
+           is_recent(view, expected_back_at_us(node.restart())) && !is_stop_lost(view, node);
   });
 }
 

@@ -12,6 +12,7 @@
 #include "reconcilers/rollout/rehearsal.h"
 #include "reconcilers/rollout/rollout.h"
 #include "reconcilers/rollout/write_stop.h"
+#include "reconcilers/rules/calendar_rules.h"
 #include "reconcilers/rules/operation_rules.h"
 #include "reconcilers/rules/rollout_rules.h"
 #include "reconcilers/rules/stop_rules.h"
@@ -71,6 +72,7 @@ bool is_tried(const View& view) {
 
 void prepare(const View& view, Draft& draft) {
   if (view.is_paused()) return hold_paused(view, draft);
+  if (!is_stopped_in_part(view) && step_waits_for_calendar(view, draft)) return;
   if (!is_tried(view)) return draft.check_soon();  // rehearsal.h holds it
   if (auto refusal = refusal_of(view)) return draft.hold(refusal->rule, "", std::move(refusal->refusal));
   // Another version may not know what was set for restarts of single nodes.
@@ -155,6 +157,7 @@ void wait_for_all(const View& view, Draft& draft) {
 void begin_if_needed(const View& view, Draft& draft) {
   if (!is_needed(view)) return;
   if (view.is_paused()) return hold_paused(view, draft);
+  if (!is_stopped_in_part(view) && step_waits_for_calendar(view, draft)) return;
   if (!is_tried(view) || draft.has_action("take_back")) return draft.check_soon();
   if (auto refusal = refusal_of(view)) return draft.hold(refusal->rule, "", std::move(refusal->refusal));
   // In place of the guard: a copy that has caught up is not stale.

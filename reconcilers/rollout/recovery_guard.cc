@@ -14,6 +14,7 @@
 
 #include "core/state/launch_inputs.h"
 #include "reconcilers/engines/rest/requests.h"
+#include "reconcilers/facts/downtime.h"
 #include "reconcilers/facts/growing.h"
 #include "reconcilers/facts/shard_facts.h"
 #include "reconcilers/plan/held.h"
@@ -61,7 +62,7 @@ bool is_to_stop(const Node& node) { return node.task().kill_intended() && is_joi
 /// Between the beginning and the end of a restart, or of a growth that stops it or has stopped it.
 bool is_in_step(const View& view, const Node& node) {
   if (node.removing() || !view.holds_data(node)) return false;
-  if (node.has_restart()) return is_recent(view, node.restart().since_at_us()) || is_to_stop(node);
+  if (node.has_restart()) return is_recent(view, expected_back_at_us(node.restart())) || is_to_stop(node);
   if (!node.has_growth()) return false;
   if (is_stopped(node)) return is_recent(view, node.task().state_since_at_us());
   if (node.task().kill_intended()) return true;
@@ -104,8 +105,8 @@ bool is_long_ago(const View& view) {
   std::int64_t last_at_us = 0;
   for (const Node& node : view.cluster().nodes()) {
     if (!view.holds_data(node)) continue;
-    last_at_us = std::max(
-        {last_at_us, node.restart().since_at_us(), node.task().kill_intended_at_us(), node.task().launched_at_us()});
+    last_at_us = std::max({last_at_us, expected_back_at_us(node.restart()), node.task().kill_intended_at_us(),
+                           node.task().launched_at_us()});
   }
   return !is_recent(view, last_at_us);
 }

@@ -8,6 +8,7 @@
 #include "core/state/launch_inputs.h"
 #include "reconcilers/facts/certificates.h"
 #include "reconcilers/rollout/full_restart.h"
+#include "reconcilers/rules/calendar_rules.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -65,7 +66,8 @@ void reconcile_renewal(const View& view, Draft& draft) {
     if (due > view.now()) draft.check_at(due);
     is_due = is_due || due <= view.now();
   }
-  if (is_due) draft.act("renew_certificates", restart_of_all(cluster, "Their certificates are due for renewal."));
+  if (!is_due || (!has_expiring_certificate(view) && waits_for_calendar(view, draft, ""))) return;
+  draft.act("renew_certificates", restart_of_all(cluster, "Their certificates are due for renewal."));
 }
 
 }  // namespace esaas::reconcile

@@ -1,6 +1,6 @@
 #pragma once
 // Certificates are renewed by a rolling restart: each launch gets a new one. Proxies get theirs with each list of
-// servers, which that restart changes.
+// servers, which that restart changes. It waits for a maintenance window, unless they are about to expire.
 
 #include "reconcilers/plan/draft.h"
 

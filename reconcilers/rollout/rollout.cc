@@ -11,6 +11,8 @@
 #include "core/state/node_files.h"
 #include "core/state/security.h"
 #include "reconcilers/facts/allocation_setting.h"
+#include "reconcilers/facts/certificates.h"
+#include "reconcilers/facts/downtime.h"
 #include "reconcilers/facts/growing.h"
 #include "reconcilers/plan/held.h"
 #include "reconcilers/proxies/shielding.h"
@@ -19,6 +21,7 @@
 #include "reconcilers/rollout/recovery_guard.h"
 #include "reconcilers/rollout/rehearsal.h"
 #include "reconcilers/rollout/write_stop.h"
+#include "reconcilers/rules/calendar_rules.h"
 #include "reconcilers/rules/operation_rules.h"
 #include "reconcilers/rules/rollout_rules.h"
 #include "reconcilers/rules/stop_rules.h"
@@ -35,7 +38,9 @@ bool is_up_to_date(const View& view, const Node& node) {
 }
 
 bool is_outdated(const View& view, const Node& node) {
-  if (!may_run(node) || node.removing() || is_up_to_date(view, node)) return false;
+  if (!may_run(node) || node.removing()) return false;
+  if (stops_for_reboot(view, node)) return true;
+  if (is_up_to_date(view, node)) return false;
   // node_set.h starts another one beside it.
   return !view.has_kind(node) ||
          !state::needs_replacement(*state::find_group(view.cluster().spec(), node.group()), node);
@@ -54,6 +59,7 @@ bool has_waited_enough(const View& view, std::int64_t since_at_us) {
 // ---- Why, and by which figures ----
 
 std::string why_outdated(const View& view, const Node& node) {
+  if (stops_for_reboot(view, node)) return "Its agent reboots.";
   const model::LaunchInputs wanted = state::wanted_inputs(view.cluster(), node);
   const model::LaunchInputs& runs = node.task().inputs();
   if (runs.version() != wanted.version()) {
@@ -179,6 +185,8 @@ void go_on(const View& view, Draft& draft, const Node& node) {
   if (view.cluster().phase() != state::CLUSTER_PHASE_RUNNING) return end(draft, node, "The cluster is suspended.");
   if (view.cluster().has_full_restart() && !view.is_companion(node))
     return end(draft, node, "All nodes are restarted.");
+  if (downtime_of(view, node).stage() == model::AGENT_STAGE_OVERDUE)
+    return end(draft, node, "Its agent is not back in time.");
   // What keeps nothing loses its place with its task, and waits for another for as long as nobody offers one.
   if (is_stopped(node) && !has_place(node)) return end(draft, node, "It is being placed again.");
   if (node.task().launch_seq() > node.restart().seq()) return wait_for_return(view, draft, node);
@@ -199,7 +207,7 @@ auto rank(const View& view, const Node& node) {
   const bool holds_data = view.holds_data(node);
   const bool is_elected = view.fresh() != nullptr && view.fresh()->master == node.name();
   const int kind = is_master ? (holds_data ? 2 : 3) : (holds_data ? 0 : 1);
-  return std::tuple(is_joined(node), is_elected, kind);
+  return std::tuple(!stops_for_reboot(view, node), is_joined(node), is_elected, kind);
 }
 
 /// Nothing else of this plan takes a node away, or gives one a reason to go.
@@ -210,8 +218,19 @@ bool is_quiet(const Draft& draft) {
   return std::ranges::none_of(kOthers, [&](std::string_view name) { return draft.has_action(name); });
 }
 
+/// What takes a change back, or mends a node that does not work, waits for no calendar.
+bool restart_waits_for_calendar(const View& view, Draft& draft, const Node& node) {
+  if (stops_for_reboot(view, node) || !is_joined(node) || state::runs_as_wanted(view.cluster(), node)) return false;
+  if (view.input().operation != nullptr) return step_waits_for_calendar(view, draft);
+  const bool is_renewal =
+      view.cluster().spec().security() && !view.is_companion(node) &&
+      node.task().inputs().restart_seq() != state::wanted_inputs(view.cluster(), node).restart_seq();
+  return is_renewal && !has_expiring_certificate(view) && waits_for_calendar(view, draft, "");
+}
+
 void begin_node_restart(const View& view, Draft& draft, const Node& node) {
   if (view.is_paused()) return hold_paused(view, draft);
+  if (restart_waits_for_calendar(view, draft, node)) return;
   if (!is_rehearsed(view, node.group())) return draft.check_soon();  // rehearsal.h holds it
   // Nodes change their security all at once, and proxies follow when that has begun.
   const auto is_unchanged = [&](const Node& other) {
@@ -228,6 +247,7 @@ void begin_node_restart(const View& view, Draft& draft, const Node& node) {
   event::NodeRestartBegan& payload = *event.mutable_node_restart_began();
   payload.set_node(node.name());
   payload.set_why(why_outdated(view, node));
+  if (stops_for_reboot(view, node)) payload.set_away_s(downtime_of(view, node).reboot_s());
   for (model::Figure& one : basis_of(view, node, rules)) *payload.add_basis() = std::move(one);
   draft.act("begin_restart", std::move(event));
 }

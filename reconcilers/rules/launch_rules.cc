@@ -11,6 +11,7 @@
 #include "core/model/task_state.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/facts/certificates.h"
+#include "reconcilers/facts/downtime.h"
 #include "reconcilers/facts/drained.h"
 #include "reconcilers/facts/master_count.h"
 #include "reconcilers/facts/votes.h"
@@ -182,7 +183,16 @@ std::optional<Refusal> keys_are_there(const View& view, const LaunchSubject& sub
   return refuse_lost_keys(view);
 }
 
+std::optional<Refusal> agent_stays_up(const View& view, const LaunchSubject& subject) {
+  if (downtime_of(view, subject.node).stage() < model::AGENT_STAGE_STOPPING) return std::nullopt;
+  const model::Place& place = subject.node.place();
+  return Refusal{
+      "Agent " + place.hostname() + " is down for maintenance. If it is back: esaas agent return " + place.agent_id(),
+      {}};
+}
+
 constexpr std::array kRules{
+    LaunchRule{"waits_for_downtime", "A machine that was called safe to stop may stop at any moment.", agent_stays_up},
     LaunchRule{"version_in_the_catalogue", "Only versions in the catalogue can be fetched.", version_is_known},
     LaunchRule{kKeysAreMissing, "A node with a certificate of a new authority could not join the others.",
                keys_are_there},

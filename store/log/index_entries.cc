@@ -42,6 +42,7 @@ std::string_view book_of(const event::Event& event) {
     case event::Event::kBillingTermsSet:
     case event::Event::kSellerNamed: return "billing_terms";
     case event::Event::kBookingMade: return "booking";
+    case event::Event::kCampaignRequested: return "campaign";
     case event::Event::kTenantCreated: return event.tenant_created().has_predecessor() ? "predecessor" : "";
     case event::Event::kControllerStarted: return sets_clock(event) ? "clock" : "";
     case event::Event::kTaskStatusChanged: return event.task_status_changed().ended_at_us() != 0 ? "late_end" : "";

@@ -43,6 +43,12 @@ bool is_user_action(const event::Event& event) {
     case event::Event::kAlertSilenced:
     case event::Event::kSilenceEnded:
     case event::Event::kAutoscalingSet:
+    case event::Event::kWindowsSet:
+    case event::Event::kFreezeDeclared:
+    case event::Event::kFreezeLifted:
+    case event::Event::kCampaignRequested:
+    case event::Event::kCampaignContinued:
+    case event::Event::kCampaignOverridden:
     case event::Event::kOperationRequested:
     case event::Event::kOperationPaused:
     case event::Event::kOperationContinued: return true;
@@ -51,6 +57,10 @@ bool is_user_action(const event::Event& event) {
     case event::Event::kBackupTaken:
     case event::Event::kDigestSigned:
     case event::Event::kHoldEnded:
+    // A campaign also pauses, skips and ends by itself.
+    case event::Event::kCampaignPaused:
+    case event::Event::kCampaignStepChanged:
+    case event::Event::kCampaignFinished:
     // Mesos plans maintenance, too.
     case event::Event::kEvacuationBegan:
     case event::Event::kEvacuationEnded: return event.actor().kind() == event::ACTOR_KIND_USER;
@@ -86,7 +96,8 @@ std::string_view action_of(const event::Event& event) {
     case event::Event::kBudgetSet: return "set_budget";
     case event::Event::kInstallationTakenOver: return "take_over_installation";
     case event::Event::kTenantDeleted: return "delete_tenant";
-    case event::Event::kEvacuationBegan: return "evacuate_agent";
+    case event::Event::kEvacuationBegan:
+      return event.evacuation_began().has_downtime() ? "reboot_agent" : "evacuate_agent";
     case event::Event::kEvacuationEnded: return "return_agent";
     case event::Event::kNodeDeclaredLost: return "declare_lost";
     case event::Event::kRequestRefused: return "request";
@@ -96,6 +107,15 @@ std::string_view action_of(const event::Event& event) {
     case event::Event::kAlertSilenced: return "silence_alert";
     case event::Event::kSilenceEnded: return "end_silence";
     case event::Event::kAutoscalingSet: return "set_autoscaling";
+    case event::Event::kWindowsSet: return "set_windows";
+    case event::Event::kFreezeDeclared: return "freeze";
+    case event::Event::kFreezeLifted: return "lift_freeze";
+    case event::Event::kCampaignRequested: return "start_campaign";
+    case event::Event::kCampaignPaused: return "pause_campaign";
+    case event::Event::kCampaignContinued: return "continue_campaign";
+    case event::Event::kCampaignStepChanged: return "skip_in_campaign";
+    case event::Event::kCampaignFinished: return "cancel_campaign";
+    case event::Event::kCampaignOverridden: return "override_campaign";
     case event::Event::kBackupIntended:
     case event::Event::kBackupTaken: return "take_backup";
     case event::Event::kDigestSigned: return "sign_digest";

@@ -56,6 +56,30 @@ void fill_monitoring_request(const event::Event& event, AuditEntry& entry) {
   if (event.has_autoscaling_set()) fill(event.autoscaling_set());
 }
 
+/// False: the event is of neither a calendar nor a campaign.
+bool fill_campaign_request(const event::Event& event, AuditEntry& entry) {
+  const auto fill = [&](const auto& asked, const std::string& reason) {
+    entry.reason = reason;
+    entry.request = to_json(asked);
+    return true;
+  };
+  switch (event.payload_case()) {
+    case event::Event::kWindowsSet: return fill(event.windows_set(), event.windows_set().reason());
+    case event::Event::kFreezeDeclared:
+      return fill(event.freeze_declared().freeze(), event.freeze_declared().freeze().reason());
+    case event::Event::kFreezeLifted: return fill(event.freeze_lifted(), event.freeze_lifted().reason());
+    case event::Event::kCampaignRequested: return fill(event.campaign_requested(), event.campaign_requested().reason());
+    case event::Event::kCampaignPaused: return fill(event.campaign_paused(), event.campaign_paused().why());
+    case event::Event::kCampaignContinued: return fill(event.campaign_continued(), event.campaign_continued().reason());
+    case event::Event::kCampaignStepChanged:
+      return fill(event.campaign_step_changed(), event.campaign_step_changed().why());
+    case event::Event::kCampaignFinished: return fill(event.campaign_finished(), event.campaign_finished().why());
+    case event::Event::kCampaignOverridden:
+      return fill(event.campaign_overridden(), event.campaign_overridden().emergency().reason());
+    default: return false;
+  }
+}
+
 void fill_request(const event::Event& event, AuditEntry& entry) {
   entry.method = event.actor().method();
   entry.url = event.actor().url();
@@ -119,7 +143,8 @@ void fill_request(const event::Event& event, AuditEntry& entry) {
     case event::Event::kAlertSilenced:
     case event::Event::kSilenceEnded:
     case event::Event::kAutoscalingSet: fill_monitoring_request(event, entry); break;
-    default: fill_access_request(event, entry);
+    default:
+      if (!fill_campaign_request(event, entry)) fill_access_request(event, entry);
   }
 }
 

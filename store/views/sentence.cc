@@ -8,6 +8,7 @@
 #include "core/model/rule_names.h"
 #include "core/model/task_state.h"
 #include "core/state/security.h"
+#include "store/views/campaign_sentences.h"
 #include "store/views/operation_view.h"
 
 namespace esaas::store {

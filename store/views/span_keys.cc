@@ -42,6 +42,22 @@ Keys keys_of(const event::OperationFinished& e) {
 Keys keys_of(const event::OperationPaused& e) { return begin(key("paused", e.id())); }
 Keys keys_of(const event::OperationContinued& e) { return end(key("paused", e.id())); }
 
+// Campaigns.
+Keys keys_of(const event::CampaignRequested&) { return begin("campaign"); }
+Keys keys_of(const event::CampaignFinished&) {
+  Keys keys = end("campaign");
+  keys.ends.emplace_back("campaign paused");
+  return keys;
+}
+Keys keys_of(const event::CampaignPaused&) { return begin("campaign paused"); }
+Keys keys_of(const event::CampaignContinued&) { return end("campaign paused"); }
+Keys keys_of(const event::CampaignStepBegan& e) { return begin(key("step", e.target())); }
+Keys keys_of(const event::CampaignStepChanged& e) {
+  if (e.status() == model::STEP_STATUS_STUCK || e.status() == model::STEP_STATUS_WATCHED) return {};
+  return end(key("step", e.target()),
+             e.status() == model::STEP_STATUS_FAILED || e.status() == model::STEP_STATUS_REGRESSED);
+}
+
 // Alerts.
 Keys keys_of(const event::AlertFired& e) { return begin(key("alert", e.alert().fingerprint())); }
 Keys keys_of(const event::AlertResolved& e) { return end(key("alert", e.fingerprint())); }

@@ -260,6 +260,7 @@ class FleetDiff {
       fleet->clear_people();
       fleet->clear_price_lists();
       fleet->clear_sinks();
+      for (model::Campaign& campaign : *fleet->mutable_campaigns()) campaign.clear_waiting();  // its counts tell that
     }
     compare(&left, &right, subject, result_.differences);
     cut();

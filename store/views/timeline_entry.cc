@@ -173,6 +173,15 @@ Entry in_usual_words(const Event& event) {
       return entry("change", kInfo);
     case Event::kFollowingChanged:
       return entry("change", event.following_changed().after().forced() ? kWarning : kInfo);
+    case Event::kCampaignStepChanged: {
+      const model::StepStatus status = event.campaign_step_changed().status();
+      return entry("change",
+                   status == model::STEP_STATUS_SUCCEEDED || status == model::STEP_STATUS_SKIPPED ? kInfo : kWarning);
+    }
+    case Event::kCampaignStepBegan:
+    case Event::kWindowsSet:
+    case Event::kFreezeDeclared:
+    case Event::kFreezeLifted:
     case Event::kAutoscalingSet:
     case Event::kKeptBegan: return entry("change", kInfo);
     default: return std::nullopt;

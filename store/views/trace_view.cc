@@ -1,11 +1,13 @@
 #include "store/views/trace_view.h"
 
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <optional>
 
 #include "core/base/time.h"
 #include "core/events/visit.h"
+#include "core/model/ids.h"
 #include "store/views/index_walk.h"
 #include "store/views/operation_walk.h"
 #include "store/views/span_keys.h"
@@ -151,10 +153,51 @@ std::string duration_text(const TraceNode& node) {
   return text + ")";
 }
 
+/// Adds the operation's events, or with `is_brief` only its request and its end.
+Result<void> gather(const EventLog& log, const std::string& id, bool is_brief,
+                    std::map<std::uint64_t, event::Event>& events) {
+  OperationWalk walk(log, id);
+  while (events.size() < 2 * kTraceNodesMax) {
+    ESAAS_TRY(const event::Event* event, walk.next());
+    if (event == nullptr) break;
+    if (!is_brief || event->has_operation_requested() || event->has_operation_finished())
+      events.emplace(event->seq(), *event);
+  }
+  return {};
+}
+
+/// With the operations of its steps. Of a large campaign, only those that did not go well are told in full.
+Result<Trace> trace_of_campaign(const EventLog& log, const std::string& id) {
+  constexpr std::size_t kToldInFull = 16;
+  std::map<std::uint64_t, event::Event> events;
+  ESAAS_CHECK(gather(log, id, false, events));
+  if (events.empty()) return fail(ErrorCode::kNotFound, "there is no operation " + id);
+  std::map<std::uint64_t, std::pair<std::string, bool>> operations;  // by step, and whether it went well
+  for (const auto& [seq, event] : events) {
+    if (!event.campaign_step_began().operation().empty())
+      operations[seq] = {event.campaign_step_began().operation(), false};
+    const auto step = operations.find(event.cause_seq());
+    if (step != operations.end())
+      step->second.second = event.campaign_step_changed().status() == model::STEP_STATUS_SUCCEEDED;
+  }
+  for (const auto& [seq, step] : operations) {
+    const bool is_brief = step.second && operations.size() > kToldInFull;
+    ESAAS_CHECK(gather(log, step.first, is_brief, events));
+  }
+  TraceTree tree;
+  for (auto event = events.begin(); event != events.end() && tree.size() < kTraceNodesMax; ++event)
+    tree.add(event->second);
+  Trace trace = tree.finish(log.last_time_at_us());
+  trace.operation_id = id;
+  trace.truncated = events.size() > kTraceNodesMax;
+  return trace;
+}
+
 }  // namespace
 
 Result<Trace> TraceView::trace(std::string_view operation_id) const {
   const std::string id(operation_id);
+  if (model::is_campaign_id(id)) return trace_of_campaign(log_, id);
   TraceTree tree;
   bool truncated = false;
   std::uint64_t last_seq = 0;

@@ -80,7 +80,14 @@ struct Fixture {
     sink.sink.mutable_webhook()->set_url("http://127.0.0.1:9/shop");
     api.front.must(sink);
     std::ignore = api.connect_as("shop-viewer", TOKEN_ROLE_VIEWER, "shop");
-    values = {{"{person}", "shop-viewer"},
+    command::StartCampaign start;
+    start.plan.mutable_request()->mutable_restart();
+    const auto campaign = api.front.must(start);
+    const auto freeze = api.front.must(command::DeclareFreeze{
+        {.tenant = "shop"}, kTestNow + std::chrono::days{7}, kTestNow + std::chrono::days{8}, "sales"});
+    values = {{"{campaign}", campaign.operation_id},
+              {"{freeze}", std::to_string(freeze.seq)},
+              {"{person}", "shop-viewer"},
               {"{file}", "none.js"},
               {"{ticket}", "none"},
               {"{alert}", "CpuHigh"},
@@ -227,11 +234,14 @@ std::string good_body(const Route& route) {
       {"/lifecycle", R"({"rules":[]})"},
       {"/content", R"({"items":[]})"},
       {"/keystore", R"({"values":{"a.b":"c"}})"},
+      {"/windows", R"({"items":[]})"},
+      {"/skip", R"({"target":"search"})"},
       {"/force", R"({"why":"x"})"},
   };
   if (route.verb == http::Verb::kGet) return {};
   if (route.verb == http::Verb::kPut && route.path.ends_with("{alert}")) return R"({"for_s":60,"reason":"x"})";
   if (route.verb == http::Verb::kPut && route.path.ends_with("{group}")) return R"({"policy":{}})";
+  if (route.path.ends_with("{campaign}/override")) return R"({"reason":"x"})";
   for (const auto& [end, body] : bodies) {
     if (route.path.ends_with(end)) return body;
   }

@@ -176,6 +176,9 @@ TEST(OpenApi, DocumentsTheLargestPageOfEachList) {
   auto client = api.connect();
   api.front.books.emplace();  // the ledger is a list too
   api.create_cluster("search");
+  command::StartCampaign start;
+  start.plan.mutable_request()->mutable_restart();
+  const std::string campaign = api.front.must(start).operation_id;
   int lists = 0;
   for (const auto& [key, components] : contract.references) {
     for (const auto& component : components) {
@@ -184,6 +187,7 @@ TEST(OpenApi, DocumentsTheLargestPageOfEachList) {
       ++lists;
       auto target = key.substr(key.find(' ') + 1) + "?" + contract.query_parameters.at(component) + "=";
       if (const auto at = target.find("{cluster}"); at != std::string::npos) target.replace(at, 9, "search");
+      if (const auto at = target.find("{campaign}"); at != std::string::npos) target.replace(at, 10, campaign);
       EXPECT_EQ(client->request("GET", target + std::to_string(most->second)).status, 200U) << key;
       EXPECT_EQ(client->request("GET", target + std::to_string(most->second + 1)).problem_rule(), "range") << key;
     }

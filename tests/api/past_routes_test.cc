@@ -130,7 +130,10 @@ TEST_F(PastRoutes, ATokenOfOneTenantSeesItsOwnThenToo) {
       continue;
     }
     ASSERT_EQ(response.status, 200U) << route.path << response.body;
-    EXPECT_EQ(response.body.find("search"), std::string::npos) << route.path << response.body;
+    std::string body = response.body;
+    if (const auto engine = body.find(R"("engine":"elasticsearch")"); engine != std::string::npos)
+      body.erase(engine, 24);
+    EXPECT_EQ(body.find("search"), std::string::npos) << route.path << response.body;
     EXPECT_EQ(response.body.find("shop"), std::string::npos) << route.path << response.body;
   }
   // Rights are of now: the token did not exist yet at the first event.

@@ -8,6 +8,7 @@ import json
 import sys
 import urllib.error
 import urllib.request
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import yaml
@@ -48,6 +49,49 @@ class Recorder:
                 self.ask("GET", path.format(**self.names))
 
 
+def tell_campaigns(esaas, api):
+    """One that ends and is undone, and one that waits for a freeze; an agent's reboot, and a campaign that waits for that."""
+    def start(plan):
+        api.ask("POST", "/v1/campaigns?dry_run=true", plan, 200)
+        api.names["campaign"] = api.ask("POST", "/v1/campaigns", plan, 202)["campaign_id"]
+        return f"/v1/campaigns/{api.names['campaign']}"
+
+    def change(method, target, body=None):
+        api.ask(method, f"{target}?dry_run=true", body, 200)
+        return api.ask(method, target, body, 202)
+
+    def wait_for(path, what):
+        esaas.wait(f"the campaign has {what}", lambda: what in json.dumps(api.ask("GET", path, expected=200)))
+        api.read_all()
+
+    done = start({"selector": {"version": "2"}, "request": {"label": {"labels": [{"key": "patched", "value": "yes"}]}}, "waves": {"watch_s": 1}})
+    wait_for(done, '"finished"')
+    windows = {"items": [{"days": ["sat", "sun"], "from": "02:00", "until": "06:00"}], "time_zone": "Europe/Berlin"}
+    for owner in ("tenants/shop", "clusters/search"):
+        change("PUT", f"/v1/{owner}/windows", windows)
+    tomorrow = (datetime.now(UTC) + timedelta(days=1)).isoformat()
+    freeze = change("POST", "/v1/freezes", {"tenant": "shop", "expires_at": tomorrow, "reason": "sales week"})["seq"]
+    api.ask("POST", "/v1/price-lists", {"currency": "EUR", "minor_digits": 2, "prices": {"cpu_hour_nanos": 50_000_000}})
+    api.ask("POST", "/v1/campaigns?dry_run=true", {"request": {"scale": {"group": "data", "count": 3}}}, 200)
+    undo = "/v1/campaigns/" + change("POST", f"{done}/undo", {"waves": {"watch_s": 0}})["campaign_id"]
+    api.names["campaign"] = undo.rpartition("/")[2]
+    wait_for(undo, "sales week")
+    for verb, body in (("pause", {}), ("continue", {}), ("pause", {}), ("override", {}), ("skip", {"target": "search"})):
+        change("POST", f"{undo}/{verb}", {**body, "reason": "test"})
+    api.read_all()
+    change("POST", f"{undo}/cancel", {"reason": "test"})
+    change("DELETE", f"/v1/freezes/{freeze}")
+    for owner in ("tenants/shop", "clusters/search"):
+        change("PUT", f"/v1/{owner}/windows", {"items": []})
+    agents = start({"agents": {"reboot_s": 600}, "waves": {"watch_s": 0}})
+    wait_for(agents, '"preparing"')
+    change("POST", f"{agents}/cancel", {"reason": "test"})
+    esaas.wait("the agent is used again", lambda: not api.ask("GET", "/v1/agents", expected=200)["items"][0].get("evacuations"))
+    agent = esaas.nodes("search")["data-0"]["place"]["agent_id"]
+    change("POST", f"/v1/agents/{agent}/reboot", {"deadline_s": 600, "reason": "a new kernel"})
+    api.ask("POST", f"/v1/agents/{agent}/return", {"reason": "test"}, 202)
+
+
 def tell(esaas, api):
     esaas.run("tenant", "create", "shop")
     cluster = Side(esaas, "search").create_of(esaas.version, 1)
@@ -63,6 +107,7 @@ def tell(esaas, api):
     api.ask("POST", f"/v1/agents/{agent}/evacuate", {"reason": "test"}, 202)
     api.read_all()
     api.ask("POST", f"/v1/agents/{agent}/return", {"reason": "test"}, 202)
+    tell_campaigns(esaas, api)
     api.names["operation"] = esaas.json("cluster", "configure", "search", "indices.fielddata.cache.size=much", "--no-rehearsal")["operation_id"]
     esaas.wait("the node fails", lambda: api.ask("GET", "/v1/clusters/search/why", expected=200)["failed"])
     api.read_all()

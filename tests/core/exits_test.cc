@@ -153,6 +153,7 @@ std::set<std::string> all_rules() {
                            "companion_does_not_answer",
                            "companion_waits_for_cluster",
                            "copy_is_stalled",
+                           "frozen",
                            "source_is_down",
                            "standby_is_behind",
                            "writers_are_not_stopped",
@@ -179,6 +180,7 @@ std::set<std::string> all_rules() {
                            "waits_for_rescue",
                            "waits_for_restarted_node",
                            "waits_for_snapshot",
+                           "waits_for_window",
                            "waits_for_writes_to_end",
                            "write_stop_is_refused"}) {
     names.emplace(name);

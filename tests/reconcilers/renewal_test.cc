@@ -25,6 +25,20 @@ TEST(Renewal, ALongerLifetimeDoesNotPostponeIt) {
   EXPECT_TRUE(scene.plans("renew_certificates"));
 }
 
+TEST(Renewal, WaitsForTheEndOfAFreezeUnlessTheCertificateIsAboutToExpire) {
+  Scene scene = secured_scene();
+  scene.cluster.mutable_calendar()->add_freezes()->set_expires_at_us(to_us(scene.now + std::chrono::days{365}));
+  const state::FleetState fleet;
+  const auto renews_after = [&](int days) {
+    reconcile::Input input = scene.input();
+    input.fleet = &fleet;
+    input.now += std::chrono::days{days};
+    return std::ranges::count(reconcile::reconcile(input).actions, "renew_certificates", &reconcile::Action::name) == 1;
+  };
+  EXPECT_FALSE(renews_after(100));
+  EXPECT_TRUE(renews_after(137)) << "it expires after 150 days";
+}
+
 TEST(Renewal, ASuspendDoesNotWaitForNodesWhoseCertificatesHaveExpired) {
   Scene scene = secured_scene();
   scene.cluster.set_phase(state::CLUSTER_PHASE_SUSPENDED);

@@ -60,6 +60,7 @@ int main(int argc, char** argv) {
   app.add_flag("--isolation", range.options.has_isolation,
                "confinement and the firewall are turned on, and the names of tenants are used again");
   app.add_flag("--lifecycle", range.options.has_lifecycle, "rules roll indices over, and snapshot and delete them");
+  app.add_flag("--campaigns", range.options.has_campaigns, "waves of restarts and reboots, windows and freezes");
   app.add_flag("--replicated", range.options.is_replicated,
                "two controllers share a log in a model of Kafka; 3 minutes unless told");
   app.add_flag("--verbose", verbose, "prints every event, fault and request");

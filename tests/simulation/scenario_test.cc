@@ -24,6 +24,11 @@ class Scenario : public testing::Test {
     for (const std::string& violation : simulation.report().violations) ADD_FAILURE() << violation;
     if (!HasFailure()) return;
     for (const std::string& note : simulation.report().notes) std::printf("%s\n", note.c_str());
+    for (const auto& [name, cluster] : simulation.state().clusters) {
+      for (const state::Hold& hold : cluster.holds()) std::printf("%s\n", hold.ShortDebugString().c_str());
+    }
+    for (const auto& agent : simulation.state().head.evacuations())
+      std::printf("%s\n", agent.ShortDebugString().c_str());
   }
 
   static model::Request create(const std::string& name, std::uint32_t count, const std::string& version = "2.3.3") {
@@ -436,6 +441,98 @@ TEST_F(Scenario, SuspendAndResumeKeepDocuments) {
   ASSERT_TRUE(settles());
   simulation.pass(1min);
   EXPECT_EQ(simulation.elasticsearch().led_cluster("c")->document_count("books"), 30U);
+}
+
+TEST_F(Scenario, AMasterIsEvacuatedAlthoughThereIsOnlyOneZone) {
+  make_cluster(3);
+  const std::string agent = cluster().nodes(0).place().agent_id();
+  simulation.workload().ask(command::EvacuateAgent{.agent = agent, .reason = "a new disk"});
+  const auto is_there = [&](const state::Node& node) { return node.place().agent_id() == agent; };
+  EXPECT_TRUE(simulation.until([&] { return std::ranges::none_of(cluster().nodes(), is_there); }, 10min));
+}
+
+/// The first node's agent, made safe to stop and powered off.
+class Reboot : public Scenario {
+ protected:
+  void power_off(std::uint32_t replicas) {
+    make_cluster(3);
+    ASSERT_NO_FATAL_FAILURE(fill_index(3, replicas));
+    agent = agent_of(cluster().nodes(0));
+    volume = cluster().nodes(0).place().volume_id();
+    simulation.workload().ask(command::RebootAgent{cluster().nodes(0).place().agent_id(), "a new kernel", 600});
+    ASSERT_TRUE(simulation.until([&] { return count_of("agent_ready") == 1; }, 10min));
+    simulation.mesos().lose_agent(agent);
+    simulation.mesos().stop_agent(agent);
+  }
+  bool uses_the_volume() {
+    return std::ranges::any_of(cluster().nodes(), [&](const state::Node& node) {
+      return !node.removing() && node.place().volume_id() == volume;
+    });
+  }
+  void expect_whole() {
+    ASSERT_TRUE(simulation.until([&] { return processes() == 3 && simulation.settled(); }, 10min));
+    simulation.pass(1min);
+    EXPECT_EQ(cluster().health().status(), model::HEALTH_STATUS_GREEN);
+    EXPECT_EQ(simulation.elasticsearch().led_cluster("c")->document_count("books"), 30U);
+  }
+
+  std::string agent;
+  std::string volume;
+};
+
+TEST_F(Reboot, MovesNoDataWhenEveryShardHasAnotherCopy) {
+  ASSERT_NO_FATAL_FAILURE(power_off(1));
+  simulation.process().crash("killed", 5s);
+  simulation.pass(9min);
+  EXPECT_EQ(cluster().health().status(), model::HEALTH_STATUS_YELLOW) << "green would mean that copies were made";
+  simulation.mesos().return_agent(agent);
+  expect_whole();
+  EXPECT_TRUE(uses_the_volume());
+  EXPECT_EQ(count_of("place_intended"), 3U);
+  EXPECT_TRUE(simulation.state().head.evacuations().empty());
+}
+
+TEST_F(Reboot, MovesTheLastCopyOfAShardAwayFirst) {
+  ASSERT_NO_FATAL_FAILURE(power_off(0));
+  EXPECT_FALSE(uses_the_volume());
+  expect_whole();
+}
+
+TEST_F(Reboot, ReplacesTheNodeAfterTheDeadlineAlsoInAFreeze) {
+  ASSERT_NO_FATAL_FAILURE(power_off(1));
+  simulation.workload().ask(command::DeclareFreeze{{}, {}, simulation.clock().now() + 24h, "sales week"});
+  EXPECT_TRUE(simulation.until([&] { return !uses_the_volume(); }, 13min));
+  expect_whole();
+}
+
+TEST_F(Scenario, AFreezeOfTheFleetHoldsAnAgentWithoutNodes) {
+  simulation.workload().ask(command::DeclareFreeze{{}, {}, simulation.clock().now() + 10min, "sales week"});
+  command::StartCampaign start;
+  start.plan.mutable_agents();
+  start.targets.emplace_back().set_name("embedded-S0");
+  simulation.workload().ask(start);
+  EXPECT_FALSE(simulation.until([&] { return count_of("agent_ready") == 1; }, 9min));
+  EXPECT_TRUE(simulation.until([&] { return count_of("agent_ready") == 1; }, 2min));
+}
+
+TEST_F(Scenario, AFreezeStopsACampaignBetweenTwoNodesAndNotTheHealing) {
+  make_cluster(3);
+  ASSERT_NO_FATAL_FAILURE(fill_index(3, 1));
+  command::StartCampaign start;
+  start.plan.mutable_request()->mutable_restart();
+  simulation.workload().ask(start);
+  ASSERT_TRUE(simulation.until([&] { return count_of("node_restart_began") == 1; }, 10min));
+  simulation.workload().ask(
+      command::DeclareFreeze{{.tenant = "team"}, {}, simulation.clock().now() + 1h, "sales week"});
+  simulation.pass(10min);
+  EXPECT_TRUE(holds("frozen"));
+  simulation.mesos().stop_agent(agent_of(last_node()));
+  simulation.pass(45min);
+  EXPECT_EQ(count_of("node_restart_began"), 1U);
+  EXPECT_EQ(cluster().health().status(), model::HEALTH_STATUS_GREEN);
+  EXPECT_EQ(processes(), 3U);
+  EXPECT_TRUE(simulation.until([&] { return count_of("campaign_finished") == 1; }, 30min));
+  EXPECT_EQ(count_of("campaign_paused"), 0U);
 }
 
 }  // namespace

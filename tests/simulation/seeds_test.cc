@@ -44,6 +44,9 @@ TEST(FewSeeds, Isolation) {
                        {"firewall_on", "confined_launch", "restarted_into_confinement", "name_reused"});
 }
 TEST(FewSeeds, Lifecycle) { expect_feature_holds(1, 2, {.has_lifecycle = true}, {"rolled_over", "index_expired"}); }
+TEST(FewSeeds, Campaigns) {
+  expect_feature_holds(1, 3, {.has_campaigns = true}, {"campaign_step_began", "freeze_declared", "powered_off"});
+}
 TEST(FewSeeds, SecondChance) { expect_invariants_hold(2, {.has_second_chance = true}); }
 
 TEST(Seeds, RareCoincidencesHold) {

@@ -123,7 +123,7 @@ SimulationOptions replicated(SimulationOptions options) {
 }
 
 SimulationOptions with_time_for_features(SimulationOptions options) {
-  if (!options.has_copies && !options.has_security && !options.has_lifecycle) return options;
+  if (!options.has_copies && !options.has_security && !options.has_lifecycle && !options.has_campaigns) return options;
   options.active = minutes{10};
   options.quiet = minutes{2};
   return options;

@@ -68,6 +68,7 @@ struct SimulationOptions {
   bool has_second_chance = false;
   bool has_isolation = false;
   bool has_lifecycle = false;
+  bool has_campaigns = false;
   bool verbose = false;
   bool is_replicated = false;  ///< two controllers on a model of Kafka
   Flaw flaw = Flaw::kNone;     ///< of those

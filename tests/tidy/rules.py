@@ -42,7 +42,8 @@ BANNED_CALLS = [
 QUESTIONS = ["requests", "facts", "rules", "confinement", "placement", "proxies", "masters", "rollout", "reservations", "nodes",
              "policies", "operations", "following"]
 DECIDING = [f"reconcilers/{name}" for name in ("scaling", "engines/launch", "companions/", "offers", "plan", "engines/rest",
-                                               "engines/copy", *QUESTIONS)] + ["reconcilers", "reconcilers/advice", "reconcilers/preview"]
+                                               "engines/copy", *QUESTIONS)] + ["reconcilers", "reconcilers/advice", "reconcilers/preview",
+                                                                                   "reconcilers/campaigns"]
 LAYERS = [
     "core/", *DECIDING, "store/os", "store/", "reconcilers/loop/", "reconcilers/reports",
     "reconcilers/mesos", *(f"reconcilers/mesos/{name}" for name in ("wire", "protocol", "scheduler", "embedded/model")),
@@ -82,7 +83,8 @@ MESOS_INTERFACES = [MESOS + name for name in ("config.h", "master_address.h", "c
 
 # Routes read requests and write answers. Of what decides they include only previews, and these headers for what they show.
 ROUTES = "api/routes/"
-ROUTES_MAY_INCLUDE = ["reconcilers/preview/", "reconcilers/companions/haproxy/launch.h", "reconcilers/companions/haproxy/runtime.h",
+ROUTES_MAY_INCLUDE = ["reconcilers/preview/", "reconcilers/campaigns/forecast.h",
+                      "reconcilers/companions/haproxy/launch.h", "reconcilers/companions/haproxy/runtime.h",
                       "reconcilers/companions/values.h", "reconcilers/engines/launch/shell_text.h",
                       "reconcilers/engines/rest/error_lines.h", "reconcilers/engines/rest/security.h",
                       "reconcilers/placement/waiting.h", "reconcilers/plan/observation.h", "reconcilers/policies/policies.h"]

@@ -332,6 +332,18 @@ def users(world, service, dice):
         world.change("user set", cluster, "guest", "--role", dice.choice(["reader", "writer"]), "--password-file", world.password_file)
 
 
+# --- campaigns ---
+
+def campaign(world, service, dice):
+    selector = [word for cluster in world.members(service) for word in ("--cluster", cluster["name"])]
+    request = dice.choice([{"restart": {}}, {"label": {"labels": [{"key": "campaign", "value": str(next(world.numbers))}]}}])
+    world.request("campaign", "start", json.dumps(request), *selector, "--watch", "0")
+
+
+def freeze(world, service, dice):
+    world.request("freeze", "add", "--cluster", some_cluster(world, service, dice)["name"], "--for", "5s", "--reason", "a release")
+
+
 # --- operations ---
 
 def some_open_operation(world, service, dice):

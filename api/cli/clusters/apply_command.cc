@@ -138,7 +138,7 @@ bool lacks_what_comes_first(const Error& refusal, const DesiredChange& change, c
 
 /// The steps for one cluster, each with what it comes to.
 Result<json::array> planned(const Session& session, const json::object& wanted,
-                            const std::vector<std::string>& full_restarts) {
+                            const std::vector<std::string>& full_restarts, const std::string& emergency) {
   const std::string name = cell(wanted, "name");
   if (name == "-") return fail(ErrorCode::kInvalidArgument, "a cluster needs a name", "name", "required");
   const auto now = session.get(cluster_path(name));
@@ -152,6 +152,7 @@ Result<json::array> planned(const Session& session, const json::object& wanted,
   ESAAS_TRY(auto changes, desired_changes(wanted, now ? &*now : nullptr));
   ChangeOptions look;
   look.dry_run = true;
+  look.emergency = emergency;
   json::array steps;
   const bool may_stop = std::ranges::find(full_restarts, name) != full_restarts.end();
   for (DesiredChange& change : changes) {
@@ -181,7 +182,7 @@ Result<json::array> plan(const Session& session, const ApplyOptions& options) {
   std::vector<ClusterInFile> clusters;
   ESAAS_CHECK(add_clusters(file, file.value, "", mistakes, clusters));
   const auto check = [&](const json::object& mended) -> Result<void> {
-    ESAAS_CHECK(planned(session, mended, options.full_restarts));
+    ESAAS_CHECK(planned(session, mended, options.full_restarts, options.change.emergency));
     return {};
   };
   json::array all;
@@ -189,7 +190,7 @@ Result<json::array> plan(const Session& session, const ApplyOptions& options) {
     json::object cluster = value.is_object() ? std::move(value.get_object()) : json::object();
     if (is_shown_whole(cluster)) ESAAS_CHECK(take_definition(cluster));
     ESAAS_CHECK(make_lists(cluster));
-    auto operations = planned(session, cluster, options.full_restarts);
+    auto operations = planned(session, cluster, options.full_restarts, options.change.emergency);
     if (operations) {
       all.insert(all.end(), operations->begin(), operations->end());
       continue;
@@ -286,6 +287,7 @@ int edit(const Session& session, const std::string& cluster, ApplyOptions& optio
 
 void add_apply_options(CLI::App& command, ApplyOptions& options) {
   command.add_option("--reason", options.change.reason, "Reason for the change, kept in the audit log");
+  command.add_option("--emergency", options.change.emergency, "Why a freeze is overridden, kept in the audit log");
   command.add_option("--timeout", options.change.timeout_s, "Timeout of --wait for each operation, in seconds")
       ->capture_default_str();
   command.add_flag("--wait,-w", options.change.wait, "Wait until all operations have ended and show their progress");

@@ -7,8 +7,10 @@
 #include <iostream>
 #include <memory>
 
+#include "api/cli/campaigns/campaign_wait.h"
 #include "api/cli/commands.h"
 #include "core/base/json_reading.h"
+#include "core/base/units.h"
 #include "core/base/url.h"
 
 namespace esaas::api::cli {
@@ -21,6 +23,8 @@ struct AgentOptions {
   std::string cluster;
   std::string node;
   bool confirm = false;
+  std::string deadline = "10m";
+  bool manual_return = false;
   ChangeOptions change;
 };
 using Options = std::shared_ptr<AgentOptions>;
@@ -50,6 +54,13 @@ std::string evacuations_of(const json::object& agent) {
   std::string text;
   for (const json::value& each : agent.at("evacuations").as_array()) {
     const json::object& one = each.as_object();
+    if (one.contains("downtime")) {
+      const std::string why = text_at(one, {"downtime", "why"});
+      const std::string stage = text_at(one, {"downtime", "stage"});
+      text += fmt::format("  {}: {}{}\n", number_at(one, {"downtime", "reboot_s"}) == 0 ? "service" : "reboot",
+                          stage == "ready" ? "safe to stop" : stage, why.empty() ? "" : ": " + why);
+      continue;
+    }
     const std::string begins = std::string(string_at(one, {"begins_at"}));
     const std::string reason = std::string(string_at(one, {"reason"}));
     text += fmt::format("  being evacuated: {}{}{}\n", std::string(string_at(one, {"cause"})),
@@ -137,12 +148,36 @@ int declare_node_lost(const Session& session, const AgentOptions& options) {
   return change_agent(session, options, target, "node " + name + " is lost: it will be recreated on another agent");
 }
 
+int reboot(const Session& session, const AgentOptions& options) {
+  const auto deadline = parse_in(Unit::kSeconds, options.deadline);
+  if (!deadline) return print_error(deadline.error());
+  const json::object body{{"deadline_s", *deadline}, {"manual_return", options.manual_return}};
+  if (!options.change.wait || options.change.dry_run) {
+    return run_logged_change(
+        session, options.change, "POST", path_of(options, "reboot"), body,
+        "agent " + options.agent + " is being prepared; before you stop it: esaas agent wait " + options.agent);
+  }
+  const auto accepted = send_change(session, options.change, "POST", path_of(options, "reboot"), body);
+  return accepted ? wait_for_agent(session, options.agent, options.change.timeout_s) : print_error(accepted.error());
+}
+
 Options add(CLI::App& parent, const std::string& name, const std::string& what, Session& session, Action& action,
             int (*run)(const Session&, const AgentOptions&)) {
   const auto options = std::make_shared<AgentOptions>();
   auto* command = parent.add_subcommand(name, what);
   command->add_option("agent", options->agent, "Agent id or host name, as `esaas agent list` shows them")->required();
-  command->add_option("--reason", options->change.reason, "Reason for the change, kept in the audit log");
+  if (name == "reboot") {
+    command->add_option("--deadline", options->deadline, "How long its nodes wait before they are replaced")
+        ->capture_default_str();
+    command->add_flag("--manual-return", options->manual_return, "It is back only with `esaas agent return`");
+    add_change_options(*command, options->change);
+    command->remove_option(command->get_option("--if-match"));
+    command->get_option("--wait")->description("Wait until it is safe to stop");
+  } else if (name == "wait") {
+    command->add_option("--timeout", options->change.timeout_s, "Seconds; 0: none")->capture_default_str();
+  } else {
+    command->add_option("--reason", options->change.reason, "Reason for the change, kept in the audit log");
+  }
   if (name == "evacuate")
     command->add_flag("--dry-run,-n", options->change.dry_run,
                       "Show where its nodes would go, without changing anything");
@@ -156,7 +191,8 @@ Options add(CLI::App& parent, const std::string& name, const std::string& what, 
 }  // namespace
 
 void add_agent_commands(CLI::App& app, Session& session, Action& action) {
-  auto* agent = app.add_subcommand("agent", "List agents, evacuate them, return them to use, or give them up");
+  auto* agent =
+      app.add_subcommand("agent", "List agents, evacuate or reboot them, return them to use, or give them up");
   agent->require_subcommand(1);
   agent->add_subcommand("list", "List agents with their nodes and evacuations")->callback([&session, &action] {
     action = [&session] { return print_agents(session, ""); };
@@ -166,7 +202,13 @@ void add_agent_commands(CLI::App& app, Session& session, Action& action) {
         return change_agent(of, options, path_of(options, "evacuate"),
                             "agent " + options.agent + " is being evacuated");
       });
-  add(*agent, "return", "Use an agent again after an evacuation", session, action,
+  add(*agent, "reboot", "Stop its nodes safely for a short reboot, without moving their data", session, action,
+      &reboot);
+  add(*agent, "wait", "Wait until a reboot or a campaign has made it safe to stop", session, action,
+      [](const Session& of, const AgentOptions& options) {
+        return wait_for_agent(of, options.agent, options.change.timeout_s);
+      });
+  add(*agent, "return", "Use an agent again after an evacuation, a reboot or a service", session, action,
       [](const Session& of, const AgentOptions& options) {
         return change_agent(of, options, path_of(options, "return"), "agent " + options.agent + " is back in use");
       });

@@ -22,6 +22,7 @@ struct SinkOptions {
   std::string name, webhook, secret_file, format, brokers, topic, tenant, cluster;
   std::string protocol, ca_file, mechanism, user, password_file;
   std::uint64_t from_seq = 0;
+  std::vector<std::string> kinds;
   bool no_secret = false;
   bool is_bearer = false;
   ChangeOptions change;
@@ -73,6 +74,7 @@ Result<json::object> body_of(const SinkOptions& options) {
   }
   if (!options.tenant.empty()) body["tenant"] = options.tenant;
   if (!options.cluster.empty()) body["cluster"] = options.cluster;
+  if (!options.kinds.empty()) body["kinds"] = json::array(options.kinds.begin(), options.kinds.end());
   if (options.from_seq != 0) body["from_seq"] = options.from_seq;
   return body;
 }
@@ -135,6 +137,8 @@ void add_set(CLI::App& sink, Session& session, Action& action) {
   add_security(*command, *brokers, *options);
   command->add_option("--tenant", options->tenant, "Only events of this tenant");
   command->add_option("--cluster", options->cluster, "Only events of this cluster");
+  command->add_option("--kind", options->kinds, "Only events of this kind, such as agent_ready; repeatable")
+      ->allow_extra_args(false);
   command->add_option("--from-seq", options->from_seq,
                       "First event number, 1 for all; default: a new sink starts with the next event, an existing one "
                       "keeps its position");
@@ -180,6 +184,7 @@ void add_sink_commands(CLI::App& app, Session& session, Action& action) {
                                                            {"has password", "kafka.has_password"},
                                                            {"tenant", "tenant"},
                                                            {"cluster", "cluster"},
+                                                           {"kinds", "kinds"},
                                                            {"from seq", "from_seq"},
                                                            {"through seq", "through_seq"},
                                                            {"lag", "lag_events"},

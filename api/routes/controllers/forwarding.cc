@@ -98,6 +98,7 @@ http_client::Request request_for(const http::Exchange& exchange, const ha::PeerL
                                                                          {"If-Match", &from.if_match},
                                                                          {"Last-Event-ID", &from.last_event_id},
                                                                          {"X-Reason", &from.reason},
+                                                                         {"X-Emergency", &from.emergency},
                                                                          {"ESaaS-Messages", &from.messages},
                                                                          {"Accept-Encoding", &from.accept_encoding},
                                                                          {"Cookie", &from.cookie},

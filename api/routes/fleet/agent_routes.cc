@@ -32,6 +32,7 @@ std::string_view name_of_cause(model::EvacuationCause cause) {
   switch (cause) {
     case model::EVACUATION_CAUSE_MAINTENANCE: return "maintenance";
     case model::EVACUATION_CAUSE_DRAINED: return "drained";
+    case model::EVACUATION_CAUSE_DOWNTIME: return "downtime";
     default: return "requested";
   }
 }
@@ -42,6 +43,7 @@ json::object present(const state::Evacuation& one) {
   if (one.lasts_us() != 0) {
     object["lasts_s"] = std::chrono::duration_cast<std::chrono::seconds>(Duration{one.lasts_us()}).count();
   }
+  if (one.has_downtime()) object["downtime"] = esaas::to_json(one.downtime());
   if (!one.reason().empty()) object["reason"] = one.reason();
   return object;
 }
@@ -167,6 +169,23 @@ Answer evacuate_agent(Call& call) {
   command::EvacuateAgent command;
   command.agent = call.parameters[0];
   return say(call, std::move(command));
+}
+
+Answer reboot_agent(Call& call) {
+  ESAAS_CO_TRY(const auto options, read_change_options(call));
+  ESAAS_CO_TRY(auto body, read_object(call.request()));
+  command::RebootAgent command;
+  command.agent = call.parameters[0];
+  ESAAS_CO_TRY(command.reason, take_reason(call.request(), body));
+  ESAAS_CO_TRY(const auto deadline_s, take_number(body, "deadline_s"));
+  command.deadline_s = deadline_s.value_or(0);
+  if (const json::value* manual = body.if_contains("manual_return"); manual != nullptr && manual->is_bool()) {
+    command.manual_return = manual->get_bool();
+    body.erase("manual_return");
+  }
+  ESAAS_CO_CHECK(refuse_rest(body, "deadline_s, manual_return (true or false), reason"));
+  json::object nothing;
+  co_return co_await answer_change(call, std::move(command), options, std::move(nothing));
 }
 
 Answer return_agent(Call& call) {

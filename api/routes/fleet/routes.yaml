@@ -53,11 +53,23 @@
     responses:
       '200': {$ref: '#/components/responses/preview'}
       '202': {$ref: '#/components/responses/logged'}
+/v1/agents/{agent}/reboot:
+  parameters: [Agent]
+  post:
+    operationId: reboot_agent
+    summary: "Make an agent safe for a short reboot: its nodes stop and wait, and are replaced after the deadline"
+    description: 'A node with a last copy or a needed vote moves first. The event `agent_ready` says when the machine may stop'
+    x-roles: a
+    parameters: [dry_run, rehearse, IdempotencyKey, Reason, Emergency]
+    requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/reboot_request'}}}}
+    responses:
+      '200': {$ref: '#/components/responses/preview'}
+      '202': {$ref: '#/components/responses/logged'}
 /v1/agents/{agent}/return:
   parameters: [Agent]
   post:
     operationId: return_agent
-    summary: Use an agent again after an evacuation
+    summary: Use an agent again after an evacuation, a reboot or a service
     x-roles: a
     parameters: [dry_run, rehearse, IdempotencyKey, Reason]
     requestBody: {$ref: '#/components/requestBodies/reason'}
@@ -136,3 +148,12 @@
     parameters: [text, at]
     responses:
       '200': {description: What the caller may see, content: {application/json: {schema: {$ref: '#/components/schemas/found'}}}}
+/v1/versions:
+  get:
+    operationId: list_versions
+    summary: List the versions that clusters run, oldest first, and which have reached their end of life
+    x-roles: VOA
+    x-sync: true
+    parameters: [tenant, at]
+    responses:
+      '200': {description: The versions, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/version_use'}}}}}}}

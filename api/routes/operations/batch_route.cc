@@ -58,6 +58,7 @@ Result<loop::Submission> read_item(const Call& call, json::value& value) {
   operation.url = call.request().target;
   submission.command = std::move(operation);
   submission.caller = call.caller;
+  submission.caller.emergency = emergency_of(call.request());
   return submission;
 }
 

@@ -1,5 +1,6 @@
 #include "reconcilers/mesos/scheduler/agent_books.h"
 
+#include <algorithm>
 #include <charconv>
 #include <utility>
 
@@ -57,6 +58,9 @@ reconcile::AgentStock stock_of(const wire::master::Response::GetAgents::Agent& a
   reconcile::AgentStock stock{.room = view, .total = reconcile::free_of(to_view(total, {}, {}))};
   stock.room.reserved.clear();
   stock.room.is_evacuated = agent.deactivated();
+  if (agent.active())
+    stock.registered_at =
+        from_us(std::max(agent.registered_time().nanoseconds(), agent.reregistered_time().nanoseconds()) / 1'000);
   reconcile::add_free(stock.room, to_view(used_by_others, {}, {}), -1);
   for (const auto& [tenant, fixed] : by_tenant) stock.by_tenant.emplace(tenant, to_view(fixed, {}, {}));
   return stock;

@@ -132,6 +132,8 @@ void Evacuations::compare(const std::map<std::string, bool, std::less<>>& is_dra
   }
   const auto known = journal_.state().head.evacuations();
   for (const state::Evacuation& one : known) {
+    // It is expected to be away.
+    if (one.has_downtime() && one.downtime().stage() != model::AGENT_STAGE_OVERDUE) continue;
     const auto agent = is_drained.find(one.agent_id());
     // Each answer holds for a while, and then the master asks again, until the window is taken back or nothing is
     // there.

@@ -188,6 +188,10 @@ class ControllerHost::Impl final : public Ports {
 
   bool has_keys(const std::string& keys) override { return keys_.has(keys); }
 
+  std::optional<model::Load> load_of(const state::Cluster& cluster, Time since) override {
+    return config_.loads == nullptr ? std::nullopt : config_.loads->since(cluster.created_seq(), since);
+  }
+
   void works_on(const std::string& cluster) override { watchdog_.works_on(cluster); }
 
   void copy_start(CopyJob job) override {
@@ -276,6 +280,12 @@ class ControllerHost::Impl final : public Ports {
   void preview(Submission submission, std::function<void(Result<Preview>)> answer) {
     asio::post(io_, [this, submission = std::move(submission), answer = std::move(answer)] {
       controller_.preview(submission, answer, config_.now());
+    });
+  }
+
+  void try_each(std::vector<Submission> operations, std::function<void(Result<Trials>)> answer) {
+    asio::post(io_, [this, operations = std::move(operations), answer = std::move(answer)] {
+      answer(controller_.try_each(operations, config_.now()));
     });
   }
 
@@ -503,6 +513,9 @@ void ControllerHost::submit(std::vector<Submission> submissions, Answers answers
 }
 void ControllerHost::preview(Submission submission, std::function<void(Result<Preview>)> answer) {
   if (auto owed = impl_->owe(std::move(answer))) impl_->preview(std::move(submission), std::move(owed));
+}
+void ControllerHost::try_each(std::vector<Submission> operations, std::function<void(Result<Trials>)> answer) {
+  if (auto owed = impl_->owe(std::move(answer))) impl_->try_each(std::move(operations), std::move(owed));
 }
 void ControllerHost::observe(std::string cluster, reconcile::Questions questions,
                              std::function<void(Result<reconcile::Observation>)> answer) {

@@ -20,6 +20,7 @@
 #include "reconcilers/loop/controller.h"
 #include "reconcilers/loop/published_front.h"
 #include "reconcilers/mesos/config.h"
+#include "reconcilers/runtime/host/recent_loads.h"
 #include "store/log/event_log.h"
 #include "store/log/free_space.h"
 #include "store/secrets/secret_store.h"
@@ -50,6 +51,8 @@ struct HostConfig {
   boost::asio::ssl::context* proxy_tls = nullptr;
   /// What the events only refer to; null: nothing. What nothing refers to any more is erased. Outlives the host.
   store::SecretStore* secrets = nullptr;
+  /// Filled by the monitor; null: campaigns compare no load. Outlives the host.
+  const RecentLoads* loads = nullptr;
   /// Gets each launch that secrets were added to, and may take them out for another way to the task.
   std::function<void(model::LaunchSpec&)> withhold_secrets = [](model::LaunchSpec&) {};
   /// For the program's log; any thread. May be null.
@@ -83,6 +86,7 @@ class ControllerHost final : public PublishedFront {
 
   void submit(std::vector<Submission> submissions, Answers answers) override;
   void preview(Submission submission, std::function<void(Result<Preview>)> answer) override;
+  void try_each(std::vector<Submission> operations, std::function<void(Result<Trials>)> answer) override;
   void ledger(std::function<void(Result<reconcile::Ledger>)> answer) override;
   void observe(std::string cluster, reconcile::Questions questions,
                std::function<void(Result<reconcile::Observation>)> answer) override;

@@ -129,6 +129,7 @@ class FleetMonitor final : public Monitor {
     const std::lock_guard lock(mutex_);
     for (const auto& [seq, deleted] : before) {
       readings_.erase(seq);
+      if (ground_.loads != nullptr) ground_.loads->forget(seq);
       keys_.forget(state::keys_id(*deleted->cluster));
     }
   }
@@ -179,6 +180,7 @@ class FleetMonitor final : public Monitor {
       const std::lock_guard lock(mutex_);
       readings_[cluster.created_seq()] = std::make_shared<const ClusterReading>(reading);
     }
+    if (ground_.loads != nullptr) ground_.loads->add(cluster.created_seq(), reading.sample);
     if (history_ != nullptr) history_trouble_.note(keep_and_scale(cluster, reading.sample, previous));
   }
 

@@ -8,6 +8,7 @@
 
 #include "core/model/kafka_cluster.h"
 #include "reconcilers/loop/front.h"
+#include "reconcilers/runtime/host/recent_loads.h"
 #include "reconcilers/runtime/monitor/monitor.h"
 #include "store/log/event_log.h"
 #include "store/secrets/secret_store.h"
@@ -25,6 +26,7 @@ struct MonitorGround {
   const store::EventLog& log;
   store::SecretStore* secrets = nullptr;
   std::function<Time()> now;
+  loop::RecentLoads* loads = nullptr;  ///< gets each sample
 };
 
 /// Runs until it is destroyed. Answers that are still awaited then never come.

@@ -1,8 +1,10 @@
 #include "reconcilers/runtime/sinks/piece.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "core/events/event.pb.h"
+#include "core/events/event_kind.h"
 #include "store/views/event_reader.h"
 
 namespace esaas::sinks {
@@ -11,7 +13,8 @@ bool is_position(const event::Event& event) { return event.has_sink_advanced() |
 
 bool is_wanted(const model::Sink& sink, const event::Event& event) {
   return !is_position(event) && (sink.tenant().empty() || sink.tenant() == event.tenant()) &&
-         (sink.cluster().empty() || sink.cluster() == event.cluster());
+         (sink.cluster().empty() || sink.cluster() == event.cluster()) &&
+         (sink.kinds().empty() || std::ranges::count(sink.kinds(), event::kind_of(event)) > 0);
 }
 
 Result<Piece> read_piece(const store::EventLog& log, const model::Sink& sink, std::uint64_t after_seq,

@@ -1,6 +1,7 @@
 #include "tests/simulation/features/features.h"
 
 #include "tests/simulation/copies/copies.h"
+#include "tests/simulation/features/campaigns.h"
 #include "tests/simulation/features/companions.h"
 #include "tests/simulation/features/drains.h"
 #include "tests/simulation/features/isolation.h"
@@ -21,6 +22,7 @@ std::vector<std::unique_ptr<Feature>> make_features(const SimulationOptions& opt
   if (options.has_second_chance) features.push_back(std::make_unique<SecondChance>(installation, prng(5)));
   if (options.has_isolation) features.push_back(std::make_unique<Isolation>(installation, prng(6)));
   if (options.has_lifecycle) features.push_back(std::make_unique<Lifecycle>(installation, prng(7)));
+  if (options.has_campaigns) features.push_back(std::make_unique<Campaigns>(installation, prng(8)));
   return features;
 }
 
@@ -28,7 +30,7 @@ std::string feature_flags(const SimulationOptions& options) {
   return std::string(options.has_drains ? " --drains" : "") + (options.has_copies ? " --copies" : "") +
          (options.has_security ? " --security" : "") + (options.has_companions ? " --companions" : "") +
          (options.has_second_chance ? " --second-chance" : "") + (options.has_isolation ? " --isolation" : "") +
-         (options.has_lifecycle ? " --lifecycle" : "");
+         (options.has_lifecycle ? " --lifecycle" : "") + (options.has_campaigns ? " --campaigns" : "");
 }
 
 }  // namespace esaas::simulation

@@ -128,6 +128,7 @@ void return_agent(World& world, const std::string& agent_id, Time now) {
   if (place == world.agents.end() || place->second.registered()) return;
   Agent& agent = place->second;
   const AgentCondition before = std::exchange(agent.condition, AgentCondition::kRegistered);
+  agent.reregistered_at = now;
   agent.record.set_unreachable_at_us(0);
   agent.record.set_unknown_to_master(false);
   world.changed();

@@ -119,6 +119,8 @@ Response get_agents(const World& world, const std::optional<std::string>& princi
     *entry->mutable_agent_info() = describe(world, agent);
     entry->set_active(agent.registered());
     entry->set_deactivated(false);
+    if (agent.reregistered_at)
+      entry->mutable_reregistered_time()->set_nanoseconds(to_us(*agent.reregistered_at) * 1'000);
     entry->set_version("1.11.0");
     // As in Offer.url. The front answers there too.
     entry->set_pid(agent.record.name() + "@" + agent.address() + ":" + std::to_string(world.options.port));

@@ -29,6 +29,7 @@ struct Agent {
   Resources used;
   AgentCondition condition = AgentCondition::kRegistered;
   Time unreachable_due;  ///< while kDisconnected or kRecovering
+  std::optional<Time> reregistered_at = {};
 
   [[nodiscard]] const std::string& id() const { return record.id(); }
   [[nodiscard]] bool registered() const { return condition == AgentCondition::kRegistered; }

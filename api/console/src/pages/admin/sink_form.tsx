@@ -6,7 +6,7 @@ import { Input, Segments, Select, splitList, TextArea, useFields, type Binding }
 import { TenantScope } from "../../ui/filters";
 import { Form } from "../../ui/form";
 
-export type Sink = Schema<"sink_status"> & Pick<Schema<"sink">, "kinds">;
+export type Sink = Schema<"sink_status">;
 type Webhook = Required<NonNullable<Schema<"sink">["webhook"]>>;
 type Kafka = Required<NonNullable<Schema<"sink">["kafka"]>>;
 

@@ -1,0 +1,155 @@
+#include "reconcilers/loop/parts/campaigns.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/commands/campaigns.h"
+#include "core/events/event.pb.h"
+#include "core/state/campaigns.h"
+#include "reconcilers/campaigns/downtime.h"
+
+namespace esaas::loop {
+namespace {
+
+/// A plan may look at every waiting target, so a large campaign rests between two: it takes a tenth of the thread at
+/// most.
+constexpr Duration kRestForEachTarget = std::chrono::microseconds{10};
+constexpr Duration kAgentsLookEvery = std::chrono::seconds{1};
+constexpr Duration kAgentsRestForEachCluster = std::chrono::microseconds{200};
+/// While an agent is expected back. The list of a large fleet has many megabytes.
+constexpr Duration kBooksEvery = std::chrono::seconds{3};
+constexpr Duration kBooksRestForEachCluster = std::chrono::milliseconds{2};
+
+}  // namespace
+
+void Campaigns::look_at_all(Time now) {
+  const state::Fleet& head = context_.journal.state().head;
+  for (const model::Campaign& campaign : head.campaigns())
+    due_.set(campaign.id(), std::max(now, rests_until_[campaign.id()]));
+  if (!head.evacuations().empty()) agents_due_ = now;
+}
+
+void Campaigns::changed(const std::string& cluster, Time now) {
+  for (const model::Campaign& campaign : context_.journal.state().head.campaigns()) {
+    const model::CampaignStep* step = state::find_step(campaign, cluster);
+    if (step != nullptr && step->open_operations() == 0 && campaign.watched_until_at_us() == 0)
+      due_.set(campaign.id(), std::max(now, rests_until_[campaign.id()]));
+  }
+}
+
+void Campaigns::settle(Time now) {
+  const bool may_act = context_.conditions.stopped_reason.empty() && context_.conditions.writable;
+  for (const std::string& id : due_.take_due(now)) {
+    const model::Campaign* campaign = state::find_campaign(context_.journal.state().head, id);
+    if (campaign == nullptr) {
+      rests_until_.erase(id);
+    } else if (may_act) {
+      advance(*campaign, now);
+    } else {
+      due_.set(id, now + kAgentsLookEvery);
+    }
+  }
+  if (!agents_due_ || now < *agents_due_) return;
+  agents_due_ = now + kAgentsLookEvery + kAgentsRestForEachCluster * std::ssize(context_.journal.state().clusters);
+  if (context_.conditions.stopped_reason.empty()) advance_agents(now);
+}
+
+void Campaigns::advance(const model::Campaign& campaign, Time now) {
+  const campaigns::Ground ground{
+      .fleet = context_.journal.state(),
+      .now = now,
+      .load_of = [this](const state::Cluster& cluster, Time since) { return context_.ports.load_of(cluster, since); },
+      .load_patience = context_.options.load_patience,
+      .started_at = context_.conditions.started_at,
+      .check = [&](const command::SubmitOperation& operation, const command::Caller& caller) -> Result<void> {
+        ESAAS_CHECK(controller_.decide({operation, caller, {}, {}}, 0, now));
+        return {};
+      }};
+  campaigns::Plan plan = campaigns::plan(campaign, ground);
+  const std::string id = campaign.id();  // the events may end it
+  const command::Caller caller = command::caller_of(campaign);
+  const Time rested = now + std::chrono::milliseconds{1} + kRestForEachTarget * campaign.waiting_size();
+  const bool has_acted = !plan.events.empty() || !plan.starts.empty();
+  for (event::Event& event : plan.events) context_.journal.sequence(std::move(event), now);
+  for (campaigns::Start& step : plan.starts) {
+    if (!start(std::move(step), caller, now)) break;
+  }
+  rests_until_[id] = rested;
+  due_.set(id, has_acted ? rested : std::max(rested, plan.next_check));
+}
+
+bool Campaigns::start(campaigns::Start step, const command::Caller& caller, Time now) {
+  Journal& journal = context_.journal;
+  const std::uint64_t step_seq = journal.next_seq();
+  const auto begin = [&] {
+    for (event::Event& event : std::exchange(step.events, {})) {
+      if (journal.next_seq() != step_seq) event.set_cause_seq(step_seq);
+      journal.sequence(std::move(event), now);
+    }
+  };
+  if (step.operations.empty()) {
+    begin();
+    context_.schedule.mark_all();
+    agents_due_ = now;
+  }
+  for (command::SubmitOperation& operation : step.operations) {
+    operation.cause_seq = step_seq;
+    auto events = controller_.decide({operation, caller, {}, {}}, step.events.size(), now);
+    if (!events) {
+      if (step.events.empty()) refuse_rest(operation, events.error(), step_seq, now);
+      return false;
+    }
+    if (!step.events.empty())
+      step.events.front().mutable_campaign_step_began()->set_operation(events->front().operation_id());
+    begin();
+    for (event::Event& event : *events) {
+      event.mutable_actor()->set_kind(event::ACTOR_KIND_CONTROLLER);
+      journal.sequence(std::move(event), now);
+    }
+    controller_.changed(operation.cluster, now);
+  }
+  return true;
+}
+
+/// An undo of several operations, of which the cluster has taken only some.
+void Campaigns::refuse_rest(const command::SubmitOperation& operation, const Error& error, std::uint64_t step_seq,
+                            Time now) {
+  const state::FleetState& fleet = context_.journal.state();
+  event::Event event =
+      command::event_of(*state::find_campaign(fleet.head, operation.campaign), fleet.find_cluster(operation.cluster));
+  event.set_cause_seq(step_seq);
+  event.mutable_campaign_step_changed()->set_target(operation.cluster);
+  event.mutable_campaign_step_changed()->set_status(model::STEP_STATUS_REFUSED);
+  event.mutable_campaign_step_changed()->set_why("Only a part of the undo was accepted: " + error.detail);
+  context_.journal.sequence(std::move(event), now);
+}
+
+void Campaigns::advance_agents(Time now) {
+  const state::FleetState& fleet = context_.journal.state();
+  std::vector<state::Evacuation> agents;  // copies, since each event changes the list
+  std::ranges::copy_if(fleet.head.evacuations(), std::back_inserter(agents), &state::Evacuation::has_downtime);
+  if (agents.empty()) return agents_due_.reset();
+  const campaigns::Tenancy tenancy = campaigns::tenancy_of(command::visible_clusters(fleet, {}));
+  bool is_awaited = false;
+  for (const state::Evacuation& agent : agents) {
+    const bool is_down = agent.downtime().stage() >= model::AGENT_STAGE_READY;
+    is_awaited = is_awaited || (is_down && !agent.downtime().manual_return());
+    const auto there = campaigns::clusters_on(tenancy, agent.agent_id());
+    std::vector<reconcile::Input> inputs;
+    for (const state::Cluster* cluster : there) {
+      inputs.push_back(context_.input_of(*cluster, now));
+      if (is_down) continue;
+      polls_.ask_at_once(cluster->name(), now);
+      context_.schedule.mark_dirty(cluster->name());
+    }
+    auto event = campaigns::next_stage(agent, fleet.head, inputs, platform_.status().ledger.stock.get(), now);
+    if (!event) continue;
+    context_.journal.append_fleet(std::move(*event), event::ACTOR_KIND_CONTROLLER, now);
+    for (const state::Cluster* cluster : there) context_.schedule.mark_dirty(cluster->name());
+  }
+  if (!is_awaited || now < books_due_) return;
+  books_due_ = now + kBooksEvery + kBooksRestForEachCluster * std::ssize(fleet.clusters);
+  platform_.compare([](const auto&) {}, now);
+}
+
+}  // namespace esaas::loop
