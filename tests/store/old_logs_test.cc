@@ -214,6 +214,21 @@ TEST(OldLogs, KeepEveryKindOfEventOfTheFirstFormat) {
                                             "silence_ended",
                                             "autoscaling_set",
                                             "scaling_decided",
+                                            "agent_ready",
+                                            "agent_stage_changed",
+                                            "campaign_continued",
+                                            "campaign_finished",
+                                            "campaign_overridden",
+                                            "campaign_paused",
+                                            "campaign_requested",
+                                            "campaign_step_began",
+                                            "campaign_step_changed",
+                                            "campaign_targets_added",
+                                            "campaign_wait_changed",
+                                            "campaign_watch_began",
+                                            "freeze_declared",
+                                            "freeze_lifted",
+                                            "windows_set",
                                             "servers_applied",
                                             "servers_intended",
                                             "signing_key_created",
@@ -251,6 +266,14 @@ TEST(OldLogs, KeepTheEventsOfTheLogPlatform) {
   const std::set<std::string> kinds = kinds_below("format-1-logs/");
   for (const char* kind : {"content_changed", "documents_read", "indices_spared", "lifecycle_changed",
                            "keystore_changed", "drill_changed"})
+    EXPECT_TRUE(kinds.contains(kind)) << kind;
+}
+
+TEST(OldLogs, KeepTheEventsOfCampaigns) {
+  const std::set<std::string> kinds = kinds_below("format-1-campaigns/");
+  for (const char* kind :
+       {"agent_ready", "agent_stage_changed", "campaign_finished", "campaign_requested", "campaign_step_began",
+        "campaign_step_changed", "campaign_targets_added", "campaign_watch_began", "freeze_declared", "windows_set"})
     EXPECT_TRUE(kinds.contains(kind)) << kind;
 }
 
