@@ -24,8 +24,8 @@ std::string say(const event::WindowsSet& e) {
          because(e.reason());
 }
 std::string say(const event::FreezeDeclared& e) {
-  return fmt::format("Changes are frozen from {} until {}: {}", moment(e.freeze().begins_at_us()),
-                     moment(e.freeze().expires_at_us()), e.freeze().reason());
+  return fmt::format("Changes are frozen from {} until {}{}", moment(e.freeze().begins_at_us()),
+                     moment(e.freeze().expires_at_us()), because(e.freeze().reason()));
 }
 std::string say(const event::FreezeLifted& e) {
   return fmt::format("Freeze {} was lifted{}", e.freeze(), because(e.reason()));
