@@ -32,7 +32,7 @@ class Reboots(ClusterStory):
 
     def reboot_all(self):
         places, shards = self.places(), self.shards()
-        campaign = self.esaas.json("campaign", "agents", "--all", "--by", "rack", "--reboot", "5m", "--watch", "0")["campaign_id"]
+        campaign = self.esaas.json("campaign", "agents", "--all", "--by", "rack", "--reboot", "5m", "--watch", "15s")["campaign_id"]
         environment = dict(os.environ, ESAAS_SERVER=f"http://127.0.0.1:{self.esaas.port}",
                            ESAAS_TOKEN_FILE=str(self.esaas.data / "admin-token"))
         rebooted = []
