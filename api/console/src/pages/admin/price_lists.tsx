@@ -99,7 +99,7 @@ function PriceListForm({ last }: { last?: PriceList }) {
       </Rows>
       <Input
         label={t("Effective from")}
-        hint={t("Leave empty for now.")}
+        hint={t("Leave empty to begin at once.")}
         type="datetime-local"
         {...bind("effective_at")}
       />

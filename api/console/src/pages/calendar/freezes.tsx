@@ -64,7 +64,7 @@ function FreezeForm(given: { cluster?: string; tenant?: string }) {
       {scope === "cluster" && <Input label={t("Cluster name")} required {...bind("cluster")} />}
       {scope === "tenant" && <Select label={t("Tenant")} options={tenants} {...bind("tenant")} />}
       <div class="field-row">
-        <Input type="datetime-local" label={t("Begins")} hint={t("Leave empty for now.")} {...bind("begins_at")} />
+        <Input type="datetime-local" label={t("Begins")} hint={t("Leave empty to begin at once.")} {...bind("begins_at")} />
         <Input type="datetime-local" label={t("Ends")} hint={t("At most 90 days.")} required {...bind("expires_at")} />
       </div>
       <ReasonInput required {...bind("reason")} />
