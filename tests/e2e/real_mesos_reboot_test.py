@@ -32,7 +32,9 @@ class Reboots(ClusterStory):
 
     def reboot_all(self):
         places, shards = self.places(), self.shards()
-        campaign = self.esaas.json("campaign", "agents", "--all", "--by", "rack", "--reboot", "5m", "--watch", "15s")["campaign_id"]
+        # Without a canary an empty agent of any rack goes first, while the others wait for the cluster's first sample.
+        campaign = self.esaas.json("campaign", "agents", "--all", "--by", "rack", "--reboot", "5m", "--watch", "15s",
+                                   "--canary", self.lab.agents[0].address)["campaign_id"]
         environment = dict(os.environ, ESAAS_SERVER=f"http://127.0.0.1:{self.esaas.port}",
                            ESAAS_TOKEN_FILE=str(self.esaas.data / "admin-token"))
         rebooted = []
