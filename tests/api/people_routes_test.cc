@@ -218,6 +218,16 @@ TEST_F(PeopleRoutes, WrongAccountsAreRefusedByField) {
     EXPECT_EQ(admin_->request("POST", "/v1/people", body).problem_field(), field) << body;
 }
 
+TEST_F(PeopleRoutes, TheAuditsFiltersKnowCalendarsCampaignsAndReboots) {
+  ASSERT_EQ(admin_->request("POST", "/v1/freezes", R"({"fleet":true,"lasts_s":60,"reason":"sales week"})").status,
+            202U);
+  EXPECT_THAT(admin_->request("GET", "/v1/audit?changes_only=true").body, HasSubstr("sales week"));
+  EXPECT_EQ(admin_->request("GET", "/v1/audit?action=freeze").json().at("count"), 1);
+  for (const std::string action :
+       {"start_campaign", "override_campaign", "reboot_agent", "evacuate_agent", "reinstate"})
+    EXPECT_EQ(admin_->request("GET", "/v1/audit?action=" + action).status, 200U) << action;
+}
+
 TEST_F(PeopleRoutes, ReportsShowNamesAndNoSecret) {
   api_.front.notes_refusals = true;
   attempt(kPassword, "operator");  // in each other's field

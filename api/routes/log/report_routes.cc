@@ -2,6 +2,10 @@
 
 #include <boost/json/array.hpp>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
 #include <ranges>
 #include <set>
 
@@ -14,6 +18,8 @@
 #include "api/routes/query.h"
 #include "api/routes/read_pool.h"
 #include "api/routes/visible.h"
+#include "core/events/event.pb.h"
+#include "store/log/user_actions.h"
 #include "store/views/audit_details.h"
 #include "store/views/audit_view.h"
 #include "store/views/operation_view.h"
@@ -29,16 +35,24 @@ namespace json = boost::json;
 /// What store::action_of can say, with bars between: every kind of operation, and what else a user does.
 const std::string& audit_actions() {
   static const std::string actions = [] {
-    std::string text;
+    std::vector<std::string_view> names;
     const auto* kinds = model::Request::descriptor()->FindOneofByName("kind");
-    for (int i = 0; i < kinds->field_count(); ++i) text += kinds->field(i)->name() + "|";
-    return text +
-           "reinstate|set_retention|read_documents|"
-           "pause|continue|cancel|override|create_tenant|delete_tenant|set_quota|set_policies|issue_token|revoke_token|"
-           "use_token|request|configure_sink|remove_sink|publish_price_list|close_invoice|set_budget|set_billing_terms|"
-           "name_seller|silence_alert|end_silence|set_autoscaling|book|sign_digest|set_account|remove_account|set_"
-           "password|sign_in|sign_out|"
-           "take_backup|take_over_installation|evacuate_agent|return_agent|declare_lost";
+    for (int i = 0; i < kinds->field_count(); ++i) names.emplace_back(kinds->field(i)->name());
+    event::Event event;
+    event.mutable_actor()->set_kind(event::ACTOR_KIND_USER);
+    const auto add = [&] {
+      const std::string_view name = store::action_of(event);
+      if (!name.empty() && !event.has_operation_requested() && std::ranges::count(names, name) == 0)
+        names.push_back(name);
+    };
+    const auto* payloads = event::Event::descriptor()->FindOneofByName("payload");
+    for (int i = 0; i < payloads->field_count(); ++i) {
+      event::Event::GetReflection()->MutableMessage(&event, payloads->field(i));
+      add();
+    }
+    event.mutable_evacuation_began()->mutable_downtime();  // the one kind of event with two actions
+    add();
+    return fmt::format("{}", fmt::join(names, "|"));
   }();
   return actions;
 }
