@@ -16,7 +16,7 @@ def output_of(*command):
 def labels_that_run():
     scripts = (CI / "test").read_text() + (CI / "full").read_text()
     named = re.findall(r"run_(?:real_)?tests \w+ '?([\w|-]+)", scripts)
-    parts = re.search(r"^real_parts=\((.+)\)", scripts, re.MULTILINE)[1].split()
+    parts = re.search(r"^real_parts=\(([^)]+)\)", scripts, re.MULTILINE)[1].split()
     return {label for labels in named for label in labels.split("|")} | set(parts)
 
 
