@@ -410,6 +410,7 @@ void read_monitoring(const toml::table* table, monitor::MonitoringConfig& monito
     if (!value.empty() && !parsed) reader.mistake(key, parsed.error().detail);
   };
   seconds("interval_s", monitoring.interval, 1, 300);
+  seconds("health_interval_s", monitoring.health_interval, 0, 300);
   seconds("inspection_interval_s", monitoring.inspection_interval, 1, 86'400);
   seconds("retention_s", monitoring.retention, 604'800, 34'560'000);
   monitoring.clusters_in_metrics_max =

@@ -147,6 +147,8 @@ Result<loop::HostConfig> ControllerLife::host_config(const state::FleetState& fl
   host.secrets = kept_secrets_;
   host.loads = &loads_;
   host.controller.load_patience = 3 * config_.monitoring.interval;
+  if (config_.monitoring.health_interval.count() != 0)
+    host.controller.poll_at_rest = config_.monitoring.health_interval;
   host.controller.incarnation = model::incarnation_of(clock_->now());
   host.controller.installation = model::installation_name(randombytes_random());
   if (config_.mesos.embedded) {

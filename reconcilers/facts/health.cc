@@ -6,10 +6,14 @@
 #include <set>
 #include <utility>
 
+#include "core/model/health.h"
+
 namespace esaas::reconcile {
 
 std::optional<Refusal> refuse_unknown_health(const View& view) {
   if (view.fresh() != nullptr) return std::nullopt;
+  if (const Observation* last = view.input().observation; last != nullptr && model::is_known(last->health))
+    return Refusal{"Elasticsearch's last answer is too old, and it is being asked again.", {}};
   return Refusal{"Elasticsearch does not answer, so the cluster's health is unknown.", {}};
 }
 

@@ -147,8 +147,16 @@ Preview Controller::imagine(std::vector<event::Event> events, Time now) const {
   if (const state::Cluster* cluster = imagined.find_cluster(name)) {
     preview.cluster = std::make_shared<const state::Cluster>(*cluster);
     const WorkingOn working(ports_, name);
-    const reconcile::Plan plan =
-        reconcile::reconcile_guarded(input_of(imagined, *cluster, true, now), options_.planner);
+    reconcile::Input input = input_of(imagined, *cluster, true, now);
+    // A cluster at rest may be asked too rarely to act on its answer. The real request would have it asked first.
+    reconcile::Observation renewed;
+    if (options_.poll_at_rest && input.observation != nullptr &&
+        input.observation->observed_at + options_.settings.observation_age_max < now) {
+      renewed = *input.observation;
+      renewed.observed_at = now;
+      input.observation = &renewed;
+    }
+    const reconcile::Plan plan = reconcile::reconcile_guarded(input, options_.planner);
     for (const auto& action : plan.actions) {
       for (event::Event event : action.events) {
         journal_.attribute(event, *cluster, event::ACTOR_KIND_CONTROLLER, 0);

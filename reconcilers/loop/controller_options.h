@@ -32,6 +32,7 @@ struct ControllerOptions {
   bool private_cluster_names = false;                   ///< see command::Context
   Duration poll_fast = std::chrono::milliseconds{100};  ///< while Elasticsearch's answer decides what happens next
   Duration poll_idle = std::chrono::seconds{10};        ///< else; below settings.observation_age_max
+  std::optional<Duration> poll_at_rest;                 ///< absent: poll_idle, and up to twice that in a large fleet
   Duration digest_period = Duration{0};                 ///< the log is signed this often when it grows; 0: when asked
   Duration load_patience = Duration{0};                 ///< how long a campaign waits for a cluster's sample
 };

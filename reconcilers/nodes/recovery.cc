@@ -7,6 +7,7 @@
 #include "core/state/following.h"
 #include "core/state/kept.h"
 #include "reconcilers/facts/answer_age.h"
+#include "reconcilers/facts/downtime.h"
 #include "reconcilers/facts/drained.h"
 #include "reconcilers/facts/returning.h"
 #include "reconcilers/facts/warrants.h"
@@ -66,8 +67,10 @@ std::optional<NamedRefusal> refuse_loss(const View& view, const Node& node) {
   const bool is_only_red = refusal && refusal->rule != kHealthKnown && !view.holds_data(node);
   if (!refusal || is_only_red) return std::nullopt;
   if (is_stopped_by_drain(view, node)) {
+    const bool is_overdue = downtime_of(view, node).stage() == model::AGENT_STAGE_OVERDUE;
     refusal->refusal.why += " Node " + node.name() + " keeps its volume on " + node.place().hostname() +
-                            ", and starts again when that agent is reactivated in Mesos.";
+                            (is_overdue ? ", and starts again when that agent is back."
+                                        : ", and starts again when that agent is reactivated in Mesos.");
     return refusal;
   }
   refusal->refusal.why +=

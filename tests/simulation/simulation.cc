@@ -189,11 +189,12 @@ std::unique_ptr<Controllers> Simulation::make_controllers() {
   AppendHooks hooks{.fault = [this](const store::Batch& batch) { return append_fault_(batch); },
                     .delay = [this] { return faults_.append_delay(); },
                     .durable = [this](const event::Event& event) { check_event(event); }};
-  if (!options_.is_replicated) {
-    return std::make_unique<ControllerProcess>(around_, log_, controller_options(), std::move(hooks));
-  }
-  // These two are most of the work of a life in which a cluster waits.
   loop::OptionsOnMesos options = controller_options();
+  // As a large fleet may be configured: what was seen of a cluster at rest is mostly too old to act on.
+  if (options_.has_campaigns && options_.seed % 3 == 0) options.poll_at_rest = minutes{3};
+  if (!options_.is_replicated)
+    return std::make_unique<ControllerProcess>(around_, log_, std::move(options), std::move(hooks));
+  // These two are most of the work of a life in which a cluster waits.
   options.poll_fast = seconds{1};
   options.ledger_period = minutes{1};
   auto pair =

@@ -87,6 +87,15 @@ bool has_health_to_forget(const state::Cluster& cluster) {
          model::is_known(cluster.health());
 }
 
+bool is_in_a_wave(const state::Fleet& head, const std::string& cluster) {
+  for (const model::Campaign& campaign : head.campaigns()) {
+    for (const model::CampaignStep& step : campaign.steps()) {
+      if (std::ranges::count(step.before(), cluster, &model::Vitals::cluster) != 0) return true;
+    }
+  }
+  return false;
+}
+
 }  // namespace
 
 ClusterAddress address_of(const state::Cluster& cluster) {
@@ -116,16 +125,20 @@ void ClusterPolls::ask_at_once(const std::string& cluster, Time now) {
 void ClusterPolls::begin(Time now) {
   std::int64_t place = -kAskedAtOnce;
   const auto& clusters = journal_.state().clusters;
-  const Duration pace = std::min(kIdlePace, idle_interval() / (std::ssize(clusters) + 1));
+  const Duration even = idle_interval() / (std::ssize(clusters) + 1);
+  Time at = now;
   for (const bool is_busy : {true, false}) {
+    const Duration pace = !is_busy && options_.poll_at_rest ? even : std::min(kIdlePace, even);
     for (const auto& [name, cluster] : clusters) {
-      if (reconcile::wants_observation(cluster) == is_busy)
-        due_.set(name, now + pace * std::max<std::int64_t>(++place, 0));
+      if (reconcile::wants_observation(cluster) != is_busy) continue;
+      if (++place > 0) at += pace;
+      due_.set(name, at);
     }
   }
 }
 
 Duration ClusterPolls::idle_interval() const {
+  if (options_.poll_at_rest) return *options_.poll_at_rest;
   const Duration paced = kIdlePace * std::ssize(journal_.state().clusters);
   return std::max(options_.poll_idle, std::min(paced, options_.settings.observation_age_max * 2 / 3));
 }
@@ -163,7 +176,10 @@ bool ClusterPolls::is_overtaken(const std::string& cluster, const reconcile::Obs
 }
 
 Duration ClusterPolls::interval_of(const state::Cluster& cluster) const {
-  if (!reconcile::wants_observation(cluster)) return idle_interval();
+  if (!reconcile::wants_observation(cluster)) {
+    const bool is_watched = options_.poll_at_rest && is_in_a_wave(journal_.state().head, cluster.name());
+    return is_watched ? std::min(idle_interval(), options_.poll_idle) : idle_interval();
+  }
   const auto newest = observations_.find(cluster.name());
   if (newest != observations_.end() && is_overtaken(cluster.name(), newest->second)) return kMoment;
   const auto beyond_patience = [&](const std::map<std::string, std::uint32_t>& polls) {
@@ -179,29 +195,41 @@ Duration ClusterPolls::interval_of(const state::Cluster& cluster) const {
 }
 
 void ClusterPolls::ask_due(Time now) {
-  for (const std::string& name : due_.take_due(now)) {
+  for (std::string& name : due_.take_due(now)) {
     const state::Cluster* cluster = journal_.state().find_cluster(name);
-    if (cluster == nullptr) continue;
-    ClusterAddress address = address_of(*cluster);
-    if (address.nodes.empty()) {
-      reconcile::Observation silence;
-      silence.observed_at = now;
-      silence.health.set_status(model::HEALTH_STATUS_UNKNOWN);
-      if (has_health_to_forget(*cluster)) answered(name, std::move(silence), now);
-      continue;
-    }
-    under_way_.insert_or_assign(name, now);
-    auto operations = state::side_operations_of(journal_.state(), *cluster);
-    if (const auto* active = journal_.state().find_operation(cluster->active_operation())) operations.push_back(active);
-    const auto known = observations_.find(name);
-    const auto repositories = known == observations_.end() ? std::vector<std::string>{} : known->second.repositories;
-    reconcile::Questions questions = reconcile::questions_for(*cluster, operations, now, repositories);
-    if (const auto due = upkeep_due(*cluster); due && *due <= now) {
-      reconcile::ask_for_upkeep(*cluster, questions);
-      upkeep_.insert_or_assign(name, Upkeep{now, cluster->revision()});
-    }
-    ports_.elasticsearch_observe(std::move(address), std::move(questions));
+    if (cluster == nullptr || !under_way_.try_emplace(name, now).second) continue;
+    (reconcile::wants_observation(*cluster) ? busy_ : resting_).waiting.push_back(std::move(name));
   }
+  for (Lane* lane : {&busy_, &resting_}) {
+    for (; !lane->waiting.empty() && lane->sent.size() < lane->sent_max; lane->waiting.pop_front())
+      ask(lane->waiting.front(), *lane, now);
+  }
+}
+
+void ClusterPolls::ask(const std::string& name, Lane& lane, Time now) {
+  under_way_.erase(name);
+  const state::Cluster* cluster = journal_.state().find_cluster(name);
+  if (cluster == nullptr) return;
+  ClusterAddress address = address_of(*cluster);
+  if (address.nodes.empty()) {
+    reconcile::Observation silence;
+    silence.observed_at = now;
+    silence.health.set_status(model::HEALTH_STATUS_UNKNOWN);
+    if (has_health_to_forget(*cluster)) answered(name, std::move(silence), now);
+    return;
+  }
+  under_way_.insert_or_assign(name, now);
+  lane.sent.insert(name);
+  auto operations = state::side_operations_of(journal_.state(), *cluster);
+  if (const auto* active = journal_.state().find_operation(cluster->active_operation())) operations.push_back(active);
+  const auto known = observations_.find(name);
+  const auto repositories = known == observations_.end() ? std::vector<std::string>{} : known->second.repositories;
+  reconcile::Questions questions = reconcile::questions_for(*cluster, operations, now, repositories);
+  if (const auto due = upkeep_due(*cluster); due && *due <= now) {
+    reconcile::ask_for_upkeep(*cluster, questions);
+    upkeep_.insert_or_assign(name, Upkeep{now, cluster->revision()});
+  }
+  ports_.elasticsearch_observe(std::move(address), std::move(questions));
 }
 
 /// An answer that cannot be read, or that the log cannot take, counts as silence (law 10).
@@ -230,6 +258,7 @@ std::pair<std::vector<event::Event>, bool> ClusterPolls::read(const state::Clust
 
 void ClusterPolls::answered(const std::string& cluster_name, reconcile::Observation observation, Time now) {
   const auto asked = under_way_.extract(cluster_name);
+  for (Lane* lane : {&busy_, &resting_}) lane->sent.erase(cluster_name);
   const state::Cluster* cluster = journal_.state().find_cluster(cluster_name);
   if (cluster == nullptr || command::hang_of(*cluster) != nullptr) return;
   if (!asked.empty() && asked.mapped() == kOfADeletedCluster) return plan(cluster_name, now);

@@ -2,6 +2,7 @@
 // ClusterPolls: when each cluster's Elasticsearch is asked how it is, and what it said last. One thread.
 
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <optional>
 #include <set>
@@ -34,7 +35,7 @@ class ClusterPolls {
   void ask_at_once(const std::string& cluster, Time now);
   /// Asks again as soon as what happens with the cluster needs it.
   void plan(const std::string& name, Time now);
-  /// Asks those whose time has come.
+  /// Asks those whose time has come, as far as there is room; an answer makes room.
   void ask_due(Time now);
   [[nodiscard]] std::optional<Time> next() const { return due_.next(); }
   /// What came of Ports::elasticsearch_observe.
@@ -50,6 +51,14 @@ class ClusterPolls {
   Result<void> check(const command::Command& command, Time now);
 
  private:
+  /// Each poll needs a socket, and a controller that falls behind would open one for every cluster (law 9).
+  struct Lane {
+    std::size_t sent_max = 0;
+    std::set<std::string, std::less<>> sent = {};
+    std::deque<std::string> waiting = {};
+  };
+
+  void ask(const std::string& name, Lane& lane, Time now);
   /// The new facts, and whether the answer shows settings of ours.
   std::pair<std::vector<event::Event>, bool> read(const state::Cluster& cluster, reconcile::Observation& observation,
                                                   Time now);
@@ -70,7 +79,9 @@ class ClusterPolls {
   };
   std::map<std::string, Upkeep, std::less<>> upkeep_;
   Alarms due_;
-  std::map<std::string, Time> under_way_;           // and when they were asked
+  Lane busy_{.sent_max = 2'048};
+  Lane resting_{.sent_max = 512};
+  std::map<std::string, Time> under_way_;           // sent or waiting, and since when
   std::map<std::string, Duration> took_;            // the last one; a slow cluster is left alone for as long
   std::map<std::string, std::uint32_t> silent_;     // polls in a row that nobody answered
   std::map<std::string, std::uint32_t> unchanged_;  // polls since anything of the cluster was logged

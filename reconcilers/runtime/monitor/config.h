@@ -9,7 +9,8 @@
 namespace esaas::monitor {
 
 struct MonitoringConfig {
-  std::chrono::seconds interval{30};  ///< between two samples of a cluster
+  std::chrono::seconds interval{30};        ///< between two samples of a cluster
+  std::chrono::seconds health_interval{0};  ///< between two polls of a cluster at rest; 0: by the size of the fleet
   std::chrono::seconds inspection_interval{6 * 3600};
   std::chrono::seconds retention{35 * 24 * 3600};
   std::uint64_t clusters_in_metrics_max = 500;  ///< a larger fleet is scraped cluster by cluster

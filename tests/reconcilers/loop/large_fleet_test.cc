@@ -36,6 +36,19 @@ class LargeFleet : public ControllerFixture {
   [[nodiscard]] std::size_t polls_of(const std::string& cluster) const {
     return static_cast<std::size_t>(std::ranges::count(ports_.observed, cluster, &ClusterAddress::cluster));
   }
+  /// Each as it was.
+  void answer_all() {
+    for (const std::size_t end = ports_.observed.size(); answered_ < end; ++answered_) {
+      const std::string name = ports_.observed[answered_].cluster;
+      reconcile::Observation seen;
+      seen.observed_at = now_;
+      seen.health = controller_->state().find_cluster(name)->health();
+      seen.nodes = {"data-0"};
+      controller_->polls().answered(name, seen, now_);
+    }
+  }
+
+  std::size_t answered_ = 0;
 };
 
 TEST_F(LargeFleet, AStartAsksTheTroubledFirstAndTheOthersByAndBy) {
@@ -44,23 +57,59 @@ TEST_F(LargeFleet, AStartAsksTheTroubledFirstAndTheOthersByAndBy) {
   begin(std::move(fleet));
   EXPECT_EQ(polls_of("c999"), 1U);
   EXPECT_LT(ports_.observed.size(), 200U);
+  for (int i = 0; i < 20; ++i) {
+    answer_all();
+    pass(100ms);
+  }
+  EXPECT_EQ(ports_.observed.size() - polls_of("c999"), 1'999U);
+}
+
+TEST_F(LargeFleet, PollsThatAreNotAnsweredDoNotTakeASocketForEveryCluster) {
+  begin(fleet_of(2'000));
   pass(2s);
-  EXPECT_EQ(ports_.observed.size(), 2'000U);
+  EXPECT_EQ(ports_.observed.size(), 512U);
+  answer_all();
+  pass(1ms);
+  EXPECT_EQ(ports_.observed.size(), 1'024U);
+}
+
+TEST_F(LargeFleet, AConfiguredIntervalSpreadsThePollsOverItself) {
+  options_.poll_at_rest = 100s;
+  begin(fleet_of(1'000));
+  answer_all();
+  const std::size_t at_once = ports_.observed.size();
+  pass(30s);
+  EXPECT_NEAR(static_cast<double>(ports_.observed.size() - at_once), 300, 2);
+  EXPECT_EQ(polls_of("c0"), 1U);
 }
 
 TEST_F(LargeFleet, AtRestItIsAskedLessOftenButBeforeObservationsAreTooOld) {
   options_.poll_idle = 100ms;
   options_.settings.observation_age_max = 900ms;
   begin(fleet_of(1'000));
-  reconcile::Observation seen;
-  seen.observed_at = now_;
-  seen.health = controller_->state().find_cluster("c0")->health();
-  seen.nodes = {"data-0"};
-  controller_->polls().answered("c0", seen, now_);
-  pass(500ms);
+  answer_all();
+  pass(300ms);
+  answer_all();
+  pass(200ms);
+  answer_all();
   EXPECT_EQ(polls_of("c0"), 1U);
   pass(100ms);
   EXPECT_EQ(polls_of("c0"), 2U);
+}
+
+TEST_F(LargeFleet, ADryRunGoesByTheLastAnswerOfAClusterThatIsAskedRarely) {
+  options_.poll_at_rest = 100s;
+  begin(fleet_of(1));
+  answer_all();
+  pass(60s);
+  command::SubmitOperation restart;
+  restart.cluster = "c0";
+  restart.request.mutable_restart();
+  Result<Preview> shown = fail(ErrorCode::kInternal, "no answer");
+  controller_->preview(by_admin(restart), [&](const Result<Preview>& preview) { shown = preview; }, now_);
+  settle();
+  ASSERT_TRUE(shown) << shown.error().detail;
+  EXPECT_EQ(std::ranges::count(shown->holds, "health_unknown", &state::Hold::rule), 0);
 }
 
 TEST_F(LargeFleet, AStartLooksAtEveryClusterThoughNotInOneTurn) {
