@@ -15,7 +15,7 @@ struct AgentStock {
   Quantities total;  ///< of the machine, with all its disks
   /// Besides `room`, what an operator has reserved statically for one tenant.
   std::map<std::string, Offer, std::less<>> by_tenant = {};
-  Time registered_at = {};  ///< the last time, by the master's clock
+  Time registered_at = {};  ///< the last time; in a Stock by the controller's clock
 };
 
 struct Stock {

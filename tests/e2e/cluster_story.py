@@ -86,9 +86,9 @@ class ClusterStory:
         self.wait_whole(3, "created")
         self.learn_addresses()
 
-    def begin_writing(self):
+    def begin_writing(self, **pace):
         """A writer, and from the moment that its index is whole a watch on the health."""
-        self.writer, self.watch = Writer(self.addresses, kind=self.kind), HealthWatch(self.addresses)
+        self.writer, self.watch = Writer(self.addresses, kind=self.kind, **pace), HealthWatch(self.addresses)
         self.writer.start()
         self.esaas.wait("documents are written", lambda: self.writer.acknowledged > 100)
         self.wait_whole(3, "with an index")

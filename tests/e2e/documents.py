@@ -26,11 +26,11 @@ class Secured(str):
 
 
 def ask(address, path, body=None, method=None, timeout=5):
-    """OSError when there is no whole answer, or one of another status than 2xx."""
+    """OSError when there is no whole answer, or one of another status than 2xx. A body of bytes is sent as it is."""
     tls = getattr(address, "tls", None)
     request = urllib.request.Request(f"{'https' if tls else 'http'}://{address}{path}", method=method,
                                      headers={"Content-Type": "application/json", **getattr(address, "headers", {})},
-                                     data=None if body is None else json.dumps(body).encode())
+                                     data=body if body is None or isinstance(body, bytes) else json.dumps(body).encode())
     try:
         with urllib.request.urlopen(request, timeout=timeout, context=tls) as answer:
             return json.loads(answer.read() or b"{}")

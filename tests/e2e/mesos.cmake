@@ -1,9 +1,11 @@
 # On a real Mesos.
 story(real_mesos e2e real_mesos)
-foreach(name operators proxy placement machines fixed_volumes agents static_reservations disk_alone kept_volume rescue secrets reboot)
+foreach(name operators proxy placement machines fixed_volumes agents static_reservations disk_alone kept_volume rescue secrets)
   story(real_mesos_${name} mesos real_mesos_${name})
 endforeach()
 set_tests_properties(real_mesos_agents_test PROPERTIES TIMEOUT 1500)
+story(real_mesos_reboot mesos real_mesos_reboot ${clock})
+set_tests_properties(real_mesos_reboot_test PROPERTIES TIMEOUT 1500)
 story(real_mesos_isolation mesos isolation real)
 story(real_mesos_limits mesos real_mesos_limits)
 story(real_mesos_docker_containerizer mesos containers docker)

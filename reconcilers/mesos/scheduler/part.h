@@ -16,6 +16,7 @@ struct Subscription {
   bool connected = false;          ///< a master has the framework subscribed
   wire::DomainInfo master_domain;  ///< of the newest subscription
   bool ends_are_known = true;      ///< Mesos has told which tasks ended while no controller ran
+  Duration clock_ahead = {};       ///< the master's of ours, by what it told last
   // What the master is to be asked, while it has the framework subscribed.
   std::optional<Time> books_due = {};  ///< what is reserved for us
   bool asks_for_tasks = false;         ///< about all tasks and operations, in the next turn

@@ -45,9 +45,12 @@ bool has_owner(const state::FleetState& state, const reconcile::ReservedPart& pa
 }
 
 std::shared_ptr<const reconcile::Stock> take_stock(AgentBooks& books, const state::FleetState& state,
-                                                   const std::set<std::string>& known, Time asked_at) {
+                                                   const std::set<std::string>& known, Time asked_at,
+                                                   Duration masters_clock_ahead) {
   reconcile::Stock stock{asked_at, std::move(books.stock)};
   for (std::size_t i = 0; i < stock.agents.size(); ++i) {
+    if (Time& registered_at = stock.agents[i].registered_at; registered_at != Time{})
+      registered_at -= masters_clock_ahead;
     for (const reconcile::ReservedPart& part : books.agents[i].reserved) {
       if (!known.contains(part.place) && !has_owner(state, part)) continue;
       const auto source = books.sources.find(part.place);
@@ -145,7 +148,7 @@ void ReservationAudit::answered(Result<AgentBooks> agents, Time now) {
     return;
   }
   const std::size_t imbalances_before = ledger_.imbalances;
-  auto stock = take_stock(*agents, journal_.state(), check->known, check->asked_at);
+  auto stock = take_stock(*agents, journal_.state(), check->known, check->asked_at, subscription_.clock_ahead);
   const auto books = take_in(std::move(*agents), *check, now);
   ledger_ = reconcile::balance(journal_.state(), books, check->asked_about, options_.orphans);
   ledger_.stock = std::move(stock);

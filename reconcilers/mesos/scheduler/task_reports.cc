@@ -59,14 +59,14 @@ bool TaskReports::is_end_without_time(const state::Node* node, const wire::TaskS
 
 void TaskReports::note_end_while_away(const wire::TaskStatus& status, event::TaskStatusChanged& change) const {
   if (subscription_.ends_are_known || !model::is_terminal(change.state()) || !status.has_timestamp()) return;
-  const Time told = time_of(status) - mesos_clock_ahead_;
+  const Time told = time_of(status) - subscription_.clock_ahead;
   if (told < started_at_) change.set_ended_at_us(to_us(std::max(told, away_since_)));
 }
 
 void TaskReports::take(const wire::TaskStatus& status, Time now) {
   const std::string& task_id = status.task_id().value();
   const bool is_of_now = status.reason() == wire::TaskStatus::REASON_RECONCILIATION && status.has_timestamp();
-  if (is_of_now) mesos_clock_ahead_ = time_of(status) - now;
+  if (is_of_now) subscription_.clock_ahead = time_of(status) - now;
   if (subscription_.connected && status.reason() == wire::TaskStatus::REASON_AGENT_DRAINING)
     subscription_.books_due = now;
   const auto id = model::parse_id(task_id);

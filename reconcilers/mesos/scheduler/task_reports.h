@@ -45,7 +45,6 @@ class TaskReports : Part {
   std::set<std::string> strays_killed_;      // those that it tells are to be killed
   Time away_since_;
   Time started_at_;
-  Duration mesos_clock_ahead_{};  // of ours, by what the master told last
 };
 
 }  // namespace esaas::mesos
