@@ -39,7 +39,7 @@ constexpr auto kSentenceMembers = std::to_array<std::string_view>({"answer",    
                                                                    "summary",      "text",
                                                                    "title",        "unknown",
                                                                    "warning",      "what_can_be_done",
-                                                                   "why"});
+                                                                   "why",          "work"});
 
 /// One id. Its expression is compiled when a text first has its longest fixed words.
 class Pattern {

@@ -26,11 +26,6 @@ Result<void> check_administrator(const Context& context) {
   return fail(ErrorCode::kPermissionDenied, "agents are shared: only an administrator of all tenants can manage them");
 }
 
-Result<void> check_reason(const std::string& reason) {
-  if (reason.size() <= kReasonLengthMax) return {};
-  return refuse("reason", "has more than " + std::to_string(kReasonLengthMax) + " characters", "length");
-}
-
 bool has_place(const Node& node) { return node.place_status() != state::PLACE_STATUS_NONE; }
 
 /// By its id; or by its host name, when one agent alone has it.

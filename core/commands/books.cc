@@ -29,11 +29,6 @@ void attribute_to(const Context& context, const std::string& tenant, event::Even
   attribute(event, context);
 }
 
-Result<void> check_reason(const std::string& reason) {
-  if (reason.size() <= kReasonLengthMax) return {};
-  return refuse("reason", "has more than " + std::to_string(kReasonLengthMax) + " characters", "length");
-}
-
 Result<void> check_administrator(const Context& context, const std::string& what) {
   if (context.caller.tenant.empty()) return {};
   return fail(ErrorCode::kPermissionDenied, "only an administrator of all tenants " + what);

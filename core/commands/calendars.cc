@@ -44,16 +44,15 @@ Result<Owned> find_calendar(const state::FleetState& state, const CalendarOwner&
   return Owned{tenant->calendar(), std::move(event)};
 }
 
-Result<void> check_reason(const std::string& reason, std::string_view field, bool is_required) {
-  if (is_required && trimmed(reason).empty()) return refuse(field, "is required", "required");
-  if (reason.size() <= kReasonLengthMax) return {};
-  return refuse(field, "has more than " + std::to_string(kReasonLengthMax) + " characters", "length");
+Result<void> require_reason(const std::string& reason, std::string_view field) {
+  if (trimmed(reason).empty()) return refuse(field, "is required", "required");
+  return check_reason(reason, field);
 }
 
 }  // namespace
 
 Result<Events> decide(const state::FleetState& state, const SetWindows& command, const Context& context) {
-  ESAAS_CHECK(check_reason(command.reason, "reason", false));
+  ESAAS_CHECK(check_reason(command.reason));
   if (command.owner.cluster.empty() && command.owner.tenant.empty()) return refuse("tenant", "is required", "required");
   ESAAS_TRY(Owned owned, find_calendar(state, command.owner, context));
   event::WindowsSet& payload = *owned.event.mutable_windows_set();
@@ -66,7 +65,7 @@ Result<Events> decide(const state::FleetState& state, const SetWindows& command,
 }
 
 Result<Events> decide(const state::FleetState& state, const DeclareFreeze& command, const Context& context) {
-  ESAAS_CHECK(check_reason(command.reason, "reason", true));
+  ESAAS_CHECK(require_reason(command.reason, "reason"));
   ESAAS_TRY(Owned owned, find_calendar(state, command.owner, context));
   const Time begins = std::max(command.begins_at.value_or(context.now), context.now);
   if (command.expires_at <= begins)
@@ -92,7 +91,7 @@ Result<Events> decide(const state::FleetState& state, const DeclareFreeze& comma
 }
 
 Result<Events> decide(const state::FleetState& state, const LiftFreeze& command, const Context& context) {
-  ESAAS_CHECK(check_reason(command.reason, "reason", false));
+  ESAAS_CHECK(check_reason(command.reason));
   const auto is_meant = [&](const model::Freeze& one) {
     return one.id() == command.freeze && from_us(one.expires_at_us()) > context.now;
   };
@@ -119,7 +118,7 @@ Result<model::Emergency> check_emergency(const std::string& reason, const Contex
   if (context.caller.role != model::TOKEN_ROLE_ADMIN)
     return fail(ErrorCode::kPermissionDenied, "only an administrator can declare an emergency", "",
                 "administrator_overrides");
-  ESAAS_CHECK(check_reason(reason, "emergency", true));
+  ESAAS_CHECK(require_reason(reason, "emergency"));
   model::Emergency emergency;
   emergency.set_reason(reason);
   emergency.set_by_platform(context.caller.tenant.empty());

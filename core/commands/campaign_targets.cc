@@ -189,6 +189,10 @@ Result<std::vector<model::Target>> select_agents(const model::CampaignPlan& plan
   ESAAS_CHECK(canaries_first(targets, plan.waves(), [](const model::Target& one, std::string_view name) {
     return one.name() == name || one.hostname() == name;
   }));
+  // The rest of the canary's rack comes next.
+  const auto canaries = std::ssize(set_of(plan.waves().canaries()));
+  std::stable_partition(targets.begin() + canaries, targets.end(),
+                        [group = targets.front().group()](const model::Target& one) { return one.group() == group; });
   return targets;
 }
 

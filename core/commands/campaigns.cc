@@ -25,11 +25,6 @@ std::unexpected<Error> conflict(std::string what, std::string rule) {
   return fail(ErrorCode::kConflict, std::move(what), "", std::move(rule));
 }
 
-Result<void> check_reason(const std::string& reason) {
-  if (reason.size() <= kReasonLengthMax) return {};
-  return refuse("reason", "has more than " + std::to_string(kReasonLengthMax) + " characters", "length");
-}
-
 Result<void> check_room(const state::FleetState& state, const model::CampaignPlan& plan, const Caller& caller) {
   const auto& open = state.head.campaigns();
   const std::ptrdiff_t most = caller.tenant.empty() ? kOpenOfPlatformMax : kOpenOfTenantMax;

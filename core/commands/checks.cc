@@ -10,6 +10,11 @@ std::unexpected<Error> refuse(std::string_view field, const std::string& what, s
   return fail(ErrorCode::kInvalidArgument, std::string(field) + ": " + what, std::string(field), std::string(rule));
 }
 
+Result<void> check_reason(const std::string& reason, std::string_view field) {
+  if (reason.size() <= kReasonLengthMax) return {};
+  return refuse(field, "has more than " + std::to_string(kReasonLengthMax) + " characters", "length");
+}
+
 Result<void> in_range(std::uint64_t value, std::uint64_t least, std::uint64_t most, const std::string& field) {
   if (value >= least && value <= most) return {};
   return refuse(field,

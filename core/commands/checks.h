@@ -16,6 +16,9 @@ std::unexpected<Error> refuse(std::string_view field, const std::string& what, s
 
 Result<void> in_range(std::uint64_t value, std::uint64_t least, std::uint64_t most, const std::string& field);
 
+/// What a person writes for the audit log.
+Result<void> check_reason(const std::string& reason, std::string_view field = "reason");
+
 inline bool is_lower(char c) { return c >= 'a' && c <= 'z'; }
 inline bool is_upper(char c) { return c >= 'A' && c <= 'Z'; }
 inline bool is_digit(char c) { return c >= '0' && c <= '9'; }

@@ -1,7 +1,10 @@
 #include "core/commands/decide_operation.h"
 
+#include <algorithm>
+
 #include "core/commands/admission.h"
 #include "core/commands/attribution.h"
+#include "core/commands/begin.h"
 #include "core/commands/calendars.h"
 #include "core/commands/checks.h"
 #include "core/commands/cluster_security.h"
@@ -20,6 +23,7 @@
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "core/model/request.h"
+#include "core/model/upgrade_path.h"
 #include "core/state/timetable.h"
 
 namespace esaas::command {
@@ -110,6 +114,21 @@ Result<void> check_existing(const state::Cluster& cluster, const SubmitOperation
   return {};
 }
 
+/// A campaign skips these clusters. A single request for labels that are there already is accepted, and one for a
+/// cluster that does not run is refused for that.
+Result<void> check_campaign_changes(const state::Cluster& cluster, const model::Request& request) {
+  const std::string& version = cluster.spec().version();
+  if (request.has_upgrade() && request.upgrade().version() == version && !must_run(cluster))
+    return refuse("version", model::upgrade_path(version, version).why, "changes_something");
+  const auto is_there = [&](const model::Label& wanted) {
+    const auto found = std::ranges::find(cluster.labels(), wanted.key(), &model::Label::key);
+    return found == cluster.labels().end() ? wanted.value().empty() : found->value() == wanted.value();
+  };
+  if (request.has_label() && std::ranges::all_of(request.label().labels(), is_there))
+    return refuse("labels", "cluster " + cluster.name() + " already has these values", "changes_something");
+  return {};
+}
+
 event::Event requested(const SubmitOperation& command, const std::string& id) {
   event::Event event;
   auto& payload = *event.mutable_operation_requested();
@@ -138,10 +157,7 @@ Result<void> add_freeze_override(const state::FleetState& state, const state::Cl
 
 Result<Events> decide_settled(const state::FleetState& state, const SubmitOperation& command, const Context& context) {
   ESAAS_CHECK(validate_request(command.request, context));
-  if (command.reason.size() > kReasonLengthMax) {
-    return fail(ErrorCode::kInvalidArgument,
-                "reason: has more than " + std::to_string(kReasonLengthMax) + " characters", "reason", "length");
-  }
+  ESAAS_CHECK(check_reason(command.reason));
   const bool create = command.request.has_create();
   const state::Cluster* cluster = nullptr;
   if (create) {
@@ -149,6 +165,7 @@ Result<Events> decide_settled(const state::FleetState& state, const SubmitOperat
   } else {
     ESAAS_TRY(cluster, find_visible(state, command.cluster, context));
     ESAAS_CHECK(check_existing(*cluster, command));
+    if (!command.campaign.empty()) ESAAS_CHECK(check_campaign_changes(*cluster, command.request));
     ESAAS_CHECK(check_keeping(*cluster, command.request));
     ESAAS_CHECK(check_following(state, *cluster, command.request));
     ESAAS_CHECK(check_remote(*cluster, command.request, context));

@@ -77,11 +77,6 @@ Result<void> check_filter(const state::FleetState& state, const model::Sink& sin
   return {};
 }
 
-Result<void> check_reason(const std::string& reason) {
-  if (reason.size() <= kReasonLengthMax) return {};
-  return refuse("reason", "has more than " + std::to_string(kReasonLengthMax) + " characters", "length");
-}
-
 event::Event by_the_controller(const state::SinkState& sink) {
   event::Event event;
   event.set_tenant(sink.sink().tenant());

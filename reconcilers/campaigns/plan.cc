@@ -107,7 +107,7 @@ void review_agent_step(Review& review, const CampaignStep& step) {
       why = "Node " + away + " has not joined again.";
   } else if (const model::AgentDowntime& downtime = evacuation->downtime();
              downtime.stage() == model::AGENT_STAGE_OVERDUE) {
-    why = "It is not back in time, and its nodes are replaced.";
+    why = "It is not back in time; any nodes on it are replaced.";
   } else if (downtime.until_at_us() != 0 && downtime.stage() == model::AGENT_STAGE_PREPARING) {
     why = downtime.why();  // its nodes did not stop
   }

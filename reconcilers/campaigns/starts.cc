@@ -4,6 +4,7 @@
 #include <set>
 
 #include "core/commands/campaigns.h"
+#include "core/commands/corrections.h"
 #include "core/commands/decide_operation.h"
 #include "core/events/event.pb.h"
 #include "core/state/campaigns.h"
@@ -22,6 +23,8 @@ using model::Target;
 /// Commands wait while a plan is made.
 constexpr std::size_t kEndsAtOnce = 256;
 constexpr std::chrono::seconds kWaitingLooksEvery{10};
+/// With a cluster that is red or silent.
+constexpr std::chrono::hours kPatience{1};
 
 /// The wave that steps may join, and what keeps them out.
 class Wave {
@@ -53,8 +56,11 @@ class Wave {
     why_ = describe();
   }
   [[nodiscard]] std::string why() const {
-    return waiting_ <= 1 ? why_ : why_ + "\n" + std::to_string(waiting_ - 1) + " more wait too.";
+    return waiting_ <= 1 ? why_ : why_ + "\nOthers that wait: " + std::to_string(waiting_ - 1) + ".";
   }
+  /// Beside `wait`: only a person can end that one.
+  void wait_in_vain() { ++waiting_in_vain_; }
+  [[nodiscard]] bool all_wait_in_vain() const { return waiting_ > 0 && waiting_in_vain_ == waiting_; }
   [[nodiscard]] Time first_until() const { return first_until_; }
 
   void end(const Target& target, model::StepStatus status, std::string why) {
@@ -85,6 +91,7 @@ class Wave {
   std::uint32_t size_ = 0;
   bool is_of_canaries_ = false;
   std::size_t waiting_ = 0;
+  std::size_t waiting_in_vain_ = 0;
   Time first_until_ = Time::max();
   std::string why_;
 };
@@ -178,13 +185,24 @@ bool note_wait(const Campaign& campaign, const Ground& ground, const Target& tar
     wave.wait(until, [&] { return "Cluster " + cluster.name() + " waits: " + why(); });
     return true;
   };
+  const auto is_long_after = [&](std::int64_t at_us) {
+    return ground.now >= from_us(std::max(at_us, campaign.requested_at_us())) + kPatience;
+  };
   const model::Request& request = request_of(campaign, target);
   if (const auto closure = wave.timetable().closure(cluster, ground.now, time_for(cluster, request)))
     return because(closure->until, [&] { return closure->why(); });
   // An undo takes the place of the operation that it takes back.
-  if (is_busy(cluster) && (request.undoes().empty() || request.undoes() != cluster.active_operation()))
-    return because(ground.now, [] { return "Another operation is in progress."; });
-  if (is_too_ill(cluster, request)) return because(ground.now, [] { return "It is red, or does not answer."; });
+  if (is_busy(cluster) && (request.undoes().empty() || request.undoes() != cluster.active_operation())) {
+    const state::Operation* active = ground.fleet.find_operation(cluster.active_operation());
+    const std::string stuck = active == nullptr ? "" : command::why_stuck(cluster, *active, ground.now);
+    if (stuck.empty()) return because(ground.now, [] { return "Another operation is in progress."; });
+    if (is_long_after(0)) wave.wait_in_vain();
+    return because(ground.now, [&] { return "Operation " + active->id() + " is stuck " + stuck + "."; });
+  }
+  if (is_too_ill(cluster, request)) {
+    if (is_long_after(cluster.health_since_at_us())) wave.wait_in_vain();
+    return because(ground.now, [] { return "It is red, or does not answer."; });
+  }
   if (awaits_samples(campaign, ground, cluster))
     return because(ground.now, [] { return "Its load has not been measured yet."; });
   return false;
@@ -243,12 +261,13 @@ event::Event downtime_began(const Campaign& campaign, const Target& target, bool
   return event;
 }
 
-/// True when it has to wait. Nodes that move do so in their own windows; a reboot needs those of all at once.
-bool note_agent_wait(const Campaign& campaign, const Ground& ground, const Target& target,
-                     std::span<const state::Cluster* const> clusters, bool reboots, Wave& wave) {
+/// Until when it has to wait; now, if that is not known. Nodes that move do so in their own windows; a reboot needs
+/// those of all at once.
+std::optional<Time> note_agent_wait(const Campaign& campaign, const Ground& ground, const Target& target,
+                                    std::span<const state::Cluster* const> clusters, bool reboots, Wave& wave) {
   const auto because = [&](Time until, const std::string& why) {
     wave.wait(until, [&] { return "Agent " + target.hostname() + " waits: " + why; });
-    return true;
+    return until;
   };
   if (state::find_downtime(ground.fleet.head, target.name()) != nullptr)
     return because(ground.now, "It is down for maintenance already.");
@@ -265,7 +284,8 @@ bool note_agent_wait(const Campaign& campaign, const Ground& ground, const Targe
     ++closed;
     if (!first || closure->until < first->until) first = closure;
   }
-  return first && (reboots || closed == clusters.size()) && because(first->until, first->why());
+  if (!first || (!reboots && closed < clusters.size())) return std::nullopt;
+  return because(first->until, first->why());
 }
 
 void choose_agents(const Campaign& campaign, const Ground& ground, Wave& wave) {
@@ -288,7 +308,10 @@ void choose_agents(const Campaign& campaign, const Ground& ground, Wave& wave) {
     const bool reboots =
         campaign.plan().agents().has_reboot_s() &&
         wave.timetable().share_a_window(clusters, ground.now, time_to_vacate(clusters, target.name(), true));
-    if (note_agent_wait(campaign, ground, target, clusters, reboots, wave)) continue;
+    if (const auto until = note_agent_wait(campaign, ground, target, clusters, reboots, wave)) {
+      if (*until <= ground.now) group = target.group();  // only a closed calendar lets another rack pass
+      continue;
+    }
     wave.begin(target, clusters).events.push_back(downtime_began(campaign, target, reboots));
     group = target.group();
     for (const state::Cluster* cluster : clusters) changing.insert(cluster->name());
@@ -302,6 +325,8 @@ std::string choose_starts(const Campaign& campaign, const Ground& ground, Plan& 
   (campaign.plan().has_agents() ? choose_agents : choose_clusters)(campaign, ground, wave);
   if (!campaign.steps().empty() || !plan.starts.empty() || !plan.events.empty()) return {};
   if (!campaign.plan().has_agents()) end_needless_waits(campaign, ground, wave);
+  if (plan.events.empty() && wave.all_wait_in_vain())
+    plan.events.emplace_back(command::event_of(campaign)).mutable_campaign_paused()->set_why(wave.why());
   if (wave.first_until() > ground.now) plan.next_check = std::min(wave.first_until(), ground.now + kWaitingLooksEvery);
   return wave.why();
 }

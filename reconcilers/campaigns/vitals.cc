@@ -32,16 +32,16 @@ void compare(const model::Load& before, const model::Load& after, const model::W
   const auto ms = [](std::uint64_t us) { return static_cast<double>(us) / 1'000; };
   if (before.has_search_latency_us() &&
       is_slower(before.search_latency_us(), after.search_latency_us(), kSearchNoiseUs, limits))
-    worse.push_back(fmt::format("A search takes {:.1f} ms, and took {:.1f} ms.", ms(after.search_latency_us()),
-                                ms(before.search_latency_us())));
+    worse.push_back(fmt::format("Search latency rose from {:.1f} ms to {:.1f} ms.", ms(before.search_latency_us()),
+                                ms(after.search_latency_us())));
   if (before.has_index_latency_us() &&
       is_slower(before.index_latency_us(), after.index_latency_us(), kIndexNoiseUs, limits))
-    worse.push_back(fmt::format("A write takes {:.1f} ms, and took {:.1f} ms.", ms(after.index_latency_us()),
-                                ms(before.index_latency_us())));
+    worse.push_back(fmt::format("Write latency rose from {:.1f} ms to {:.1f} ms.", ms(before.index_latency_us()),
+                                ms(after.index_latency_us())));
   if (after.rejections_per_hour() >
       2 * before.rejections_per_hour() + std::uint64_t{60} * limits.rejections_per_minute_max())
-    worse.push_back(fmt::format("It rejects {} requests a minute, and rejected {}.", after.rejections_per_hour() / 60,
-                                before.rejections_per_hour() / 60));
+    worse.push_back(fmt::format("Rejections rose from {} to {} a minute.", before.rejections_per_hour() / 60,
+                                after.rejections_per_hour() / 60));
 }
 
 }  // namespace
@@ -63,7 +63,7 @@ std::string regression(const model::Vitals& before, const model::Vitals& after, 
   if (after.health() == model::HEALTH_STATUS_UNSPECIFIED) return {};  // it is meant not to run
   std::vector<std::string> worse;
   if (after.health() < before.health())
-    worse.push_back(fmt::format("Its health is {}, and was {}.", name_of(after.health()), name_of(before.health())));
+    worse.push_back(fmt::format("Its health fell from {} to {}.", name_of(before.health()), name_of(after.health())));
   for (const std::string& alert : after.alerts()) {
     if (std::ranges::count(before.alerts(), alert) == 0) worse.push_back("Alert " + alert + " has begun to fire.");
   }

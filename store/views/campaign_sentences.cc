@@ -49,7 +49,7 @@ std::string say(const event::CampaignStepChanged& e) {
   switch (e.status()) {
     case model::STEP_STATUS_STUCK: return told("The campaign is stuck at {}");
     case model::STEP_STATUS_WATCHED: return told("The campaign has finished {}, and watches it");
-    case model::STEP_STATUS_SUCCEEDED: return told("The campaign finds {} as well as before");
+    case model::STEP_STATUS_SUCCEEDED: return told("The campaign finds {} no worse than before");
     case model::STEP_STATUS_REGRESSED: return told("The campaign finds {} worse than before");
     case model::STEP_STATUS_FAILED: return told("The campaign has failed at {}");
     case model::STEP_STATUS_REFUSED: return told("The campaign cannot change {}");
@@ -60,7 +60,7 @@ std::string say(const event::CampaignWatchBegan& e) {
   return fmt::format("Wave {} is watched until {}.", e.wave(), moment(e.until_at_us()));
 }
 std::string say(const event::CampaignWaitChanged& e) {
-  return e.why().empty() ? "The campaign waits no longer." : "The campaign waits: " + e.why();
+  return e.why().empty() ? "The campaign has stopped waiting." : "The campaign waits: " + e.why();
 }
 std::string say(const event::CampaignPaused& e) { return "The campaign was paused" + because(e.why()); }
 std::string say(const event::CampaignContinued& e) { return "The campaign was continued" + because(e.reason()); }

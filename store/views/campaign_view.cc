@@ -86,6 +86,11 @@ Result<std::vector<model::CampaignStep>> CampaignView::steps(std::string_view id
       *steps.emplace_back().mutable_target() = target;
       steps.back().set_status(model::STEP_STATUS_WAITING);
     }
+    if (event->campaign_finished().status() == model::CAMPAIGN_STATUS_CANCELLED) {
+      for (model::CampaignStep& step : steps) {
+        if (step.status() <= model::STEP_STATUS_WATCHED) step.set_why("The campaign was cancelled.");
+      }
+    }
     const bool begins = event->has_campaign_step_began();
     const auto found =
         positions.find(begins ? event->campaign_step_began().target() : event->campaign_step_changed().target());

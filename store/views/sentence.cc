@@ -350,6 +350,9 @@ std::string say(const event::InstallationTakenOver& e) {
 }
 std::string say(const event::TenantDeleted& e) { return "Tenant " + e.name() + " was deleted" + because(e.reason()); }
 std::string say(const event::EvacuationBegan& e) {
+  if (const std::uint32_t seconds = e.downtime().reboot_s(); seconds != 0)
+    return fmt::format("Agent {} is being prepared for a reboot of at most {} s{}", e.hostname(), seconds,
+                       because(e.reason()));
   const std::string agent = "Agent " + e.agent_id() + " (" + e.hostname() + ") is being evacuated";
   switch (e.cause()) {
     case model::EVACUATION_CAUSE_MAINTENANCE:

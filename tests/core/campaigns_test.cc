@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 
 #include "core/base/proto_json.h"
+#include "core/commands/campaign_targets.h"
 #include "core/state/timetable.h"
 #include "tests/core/requests.h"
 #include "tests/core/story.h"
@@ -118,6 +119,36 @@ TEST_F(Campaigns, AConfirmationIsTheNumberOfClusters) {
   story.accept(command);
   EXPECT_EQ(story.state.head.campaigns(0).plan().request().delete_().confirm(), "")
       << "a name does not confirm for all";
+}
+
+TEST_F(Campaigns, AStepThatChangesNothingIsToldFromOneThatIsRefused) {
+  const auto in_campaign = [](command::SubmitOperation operation) {
+    operation.campaign = "campaign-1";
+    return operation;
+  };
+  story.accept(submit_label("stage", "test"));
+  EXPECT_TRUE(story.when(submit_label("stage", "test")));
+  EXPECT_EQ(story.refusal(in_campaign(submit_label("stage", "test"))).rule, "changes_something");
+  EXPECT_EQ(story.refusal(in_campaign(submit_label("owner", ""))).rule, "changes_something");
+  EXPECT_TRUE(story.when(in_campaign(submit_label("stage", "live"))));
+
+  story.state.clusters.at("search").set_phase(state::CLUSTER_PHASE_SUSPENDED);
+  EXPECT_EQ(story.refusal(in_campaign(submit_json(R"({"upgrade": {"version": "2.3.3"}})"))).rule, "changes_something");
+  EXPECT_NE(story.refusal(in_campaign(submit_json(R"({"upgrade": {"version": "2.4.6"}})"))).rule, "changes_something");
+}
+
+TEST_F(Campaigns, TheCanarysRackIsFinishedFirst) {
+  std::vector<command::ListedAgent> listed;
+  for (const std::string name : {"a1", "a2", "b1", "b2", "c1"}) {
+    model::Label& rack = listed.emplace_back(name, name).attributes.emplace_back();
+    rack.set_key("rack");
+    rack.set_value(name.substr(0, 1));
+  }
+  const auto targets =
+      command::select_agents(start(R"({"agents": {"by": "rack"}, "waves": {"canaries": ["b2"]}})").plan, listed);
+  std::vector<std::string> order;
+  for (const model::Target& target : targets.value()) order.push_back(target.name());
+  EXPECT_THAT(order, ElementsAre("b2", "b1", "a1", "a2", "c1"));
 }
 
 TEST_F(Campaigns, AFreezeRefusesChangesOfWhatItCoversUntilItEnds) {

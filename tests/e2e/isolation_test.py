@@ -4,6 +4,7 @@ It all happens in a network of its own, so that the firewall's rules touch nothi
 
 import contextlib
 import hashlib
+import json
 import os
 import pathlib
 import re
@@ -59,6 +60,7 @@ class Story:
         self.rehearsal_is_confined_too()
         self.own_things_still_work()
         self.files_cannot_be_named()
+        self.campaigns_stay_in_their_tenant()
 
     def attempts(self):
         """By attempt, what came of it in a new companion and on a new start of a's node."""
@@ -135,6 +137,25 @@ class Story:
                             (("plugin install", "other", "--uri", self.esaas.data / "admin-token", "--sha256", "0" * 64), "readable_file")):
             refused = self.esaas.run("cluster", *words[0].split(), "ant", *words[1:], check=False)
             assert refused.returncode == 3 and rule in refused.stderr, refused
+
+    def campaigns_stay_in_their_tenant(self):
+        token = self.esaas.root / "token-of-a"
+        self.esaas.run("token", "issue", "admin", "--tenant", "a", "--out", token)
+
+        def start(request, *words):
+            return self.esaas.run("campaign", "start", json.dumps(request), *words, "--watch", "0", "--wait", token_file=token, check=False)
+        label = {"label": {"labels": [{"key": "reached", "value": "yes"}]}}
+        assert start(label, "--all").returncode == 0
+        says(start(label, "--cluster", "bee").stderr, "there is no cluster bee")
+        says(start(label, "--tenant", "b").stderr, "no cluster matches")
+        assert [name for name in ("ant", "bee") if self.esaas.cluster(name).get("labels")] == ["ant"]
+        plugin = {"name": "other", "uri": (self.esaas.data / "admin-token").as_uri(), "sha256": "0" * 64}
+        repository = {"repository": "theirs", "location": str(self.esaas.repositories / "b")}
+        for request in ({"install_plugin": {"plugin": plugin}}, {"register_repository": repository}):
+            revision = self.esaas.cluster("ant")["revision"]
+            refused = start(request, "--all")
+            print(refused.stderr)
+            assert refused.returncode != 0 and self.esaas.cluster("ant")["revision"] == revision, refused
 
 
 def main():

@@ -515,6 +515,18 @@ TEST_F(Scenario, AFreezeOfTheFleetHoldsAnAgentWithoutNodes) {
   EXPECT_TRUE(simulation.until([&] { return count_of("agent_ready") == 1; }, 2min));
 }
 
+TEST_F(Scenario, ACampaignPausesWhenOnlyASilentClusterIsLeft) {
+  make_cluster(1);
+  simulation.elasticsearch().set_silent("c", true);
+  ASSERT_TRUE(simulation.until([&] { return cluster().health().status() == model::HEALTH_STATUS_UNKNOWN; }, 5min));
+  command::StartCampaign start;
+  start.plan.mutable_request()->mutable_restart();
+  simulation.workload().ask(start);
+  EXPECT_FALSE(simulation.until([&] { return count_of("campaign_paused") == 1; }, 59min));
+  ASSERT_TRUE(simulation.until([&] { return count_of("campaign_paused") == 1; }, 2min));
+  EXPECT_EQ(simulation.state().head.campaigns(0).why(), "Cluster c waits: It is red, or does not answer.");
+}
+
 TEST_F(Scenario, AFreezeStopsACampaignBetweenTwoNodesAndNotTheHealing) {
   make_cluster(3);
   ASSERT_NO_FATAL_FAILURE(fill_index(3, 1));

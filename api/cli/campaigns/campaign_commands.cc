@@ -269,13 +269,16 @@ void add_controls(CLI::App& campaign, const Options& options, Session& session, 
         Control{"override", "Pass windows and freezes in an emergency",
                 " passes windows, and the freezes that you could lift"}}) {
     const std::string verb = control.verb;
-    auto* command = add(campaign, verb, control.what, options, session, action,
-                        [verb, control](const Session& of, const CampaignOptions& asked) {
-                          const json::object body =
-                              verb == "skip" ? json::object{{"target", asked.target}} : json::object{};
-                          return run_logged_change(of, asked.change, "POST", campaign_path(asked.campaign, "/" + verb),
+    auto* command =
+        add(campaign, verb, control.what, options, session, action,
+            [verb, control](const Session& of, const CampaignOptions& asked) {
+              const json::object body = verb == "skip" ? json::object{{"target", asked.target}} : json::object{};
+              const int result = run_logged_change(of, asked.change, "POST", campaign_path(asked.campaign, "/" + verb),
                                                    body, asked.campaign + control.done);
-                        });
+              if (result == kSuccess && (verb == "cancel" || verb == "skip"))
+                tell_agents_that_stay_out(of, asked.campaign);
+              return result;
+            });
     command->add_option("campaign", options->campaign, "The campaign's id, such as campaign-17")->required();
     if (verb == "skip")
       command->add_option("target", options->target, "A cluster, or an agent's id or host name")->required();

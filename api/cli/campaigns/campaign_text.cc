@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
+
 #include "core/base/json_reading.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
@@ -45,6 +47,8 @@ std::string compared(const json::value& before, const json::value& after) {
 
 }  // namespace
 
+std::string to_the_second(const std::string& time) { return time.size() > 20 ? time.substr(0, 19) + "Z" : time; }
+
 void describe_outlook(json::array& items) {
   for (json::value& value : items) {
     json::object& item = value.as_object();
@@ -64,7 +68,8 @@ std::string outlook_summary(const json::object& preview) {
   if (const std::int64_t failing = number_at(preview, {"would_fail"}); failing > 0)
     text += fmt::format(", and {} would fail and pause the campaign", failing);
   text += fmt::format(".\nIt takes {} and about {}, until {}.\n", counted(number_at(preview, {"waves"}), "wave"),
-                      to_text(std::chrono::seconds{number_at(preview, {"takes_s"})}), text_at(preview, {"ends_at"}));
+                      to_text(std::chrono::seconds{std::max<std::int64_t>(number_at(preview, {"takes_s"}), 1)}),
+                      to_the_second(text_at(preview, {"ends_at"})));
   for (const json::value& cost : array_at(preview, {"monthly_cost"})) {
     const std::string before = text_at(cost, {"before"});
     const std::string after = text_at(cost, {"after"});
@@ -116,7 +121,8 @@ std::vector<std::string> standing_lines(const json::object& shown) {
                                 stage == "ready" ? "safe to stop" : stage, why.empty() ? "" : ": " + why));
   }
   if (campaign.contains("watched_until_at"))
-    lines.push_back(fmt::format("wave {} is watched until {}", wave, text_at(campaign, {"watched_until_at"})));
+    lines.push_back(
+        fmt::format("wave {} is watched until {}", wave, to_the_second(text_at(campaign, {"watched_until_at"}))));
   const std::string waits = text_at(campaign, {"waits"});
   for (const std::string_view line : split(waits, '\n')) {
     if (!line.empty()) lines.emplace_back(line);

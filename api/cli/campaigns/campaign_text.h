@@ -9,6 +9,9 @@
 
 namespace esaas::api::cli {
 
+/// A time of the API without its fraction of a second.
+std::string to_the_second(const std::string& time);
+
 /// Gives each item of a dry run the members `name` and `what`.
 void describe_outlook(boost::json::array& items);
 /// The totals of a dry run, a sentence to a line.

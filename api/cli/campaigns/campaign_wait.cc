@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iostream>
 #include <set>
+#include <utility>
 
 #include "api/cli/campaigns/campaign_text.h"
 #include "api/cli/change.h"
@@ -30,6 +31,25 @@ class News {
   std::vector<std::string> before_;
 };
 
+void tell_refusals(const Session& session, const std::string& campaign, std::int64_t count) {
+  constexpr std::size_t kTold = 10;
+  const auto steps = session.list(campaign_path(campaign, "/steps?status=refused"), kTold);
+  bool lacks_confirmation = false;
+  for (const json::value& step : steps.value_or(json::array{})) {
+    const std::string why = text_at(step, {"why"});
+    std::cerr << session.prose(text_at(step, {"target", "name"}) + " refused: " + why);
+    lacks_confirmation = lacks_confirmation || why.starts_with("confirm:");
+  }
+  if (lacks_confirmation) std::cerr << "A campaign is confirmed with the number of its clusters: --confirm NUMBER\n";
+  if (std::cmp_greater(count, kTold))
+    std::cerr << "All of them: esaas campaign steps " << campaign << " --status refused\n";
+}
+
+std::string way_on(const std::string& campaign) {
+  return "Correct the cause, or leave a target out with `esaas campaign skip`. Then: esaas campaign continue " +
+         campaign;
+}
+
 int tell_end(const Session& session, const json::object& shown, std::ostream& out) {
   const json::object& campaign = object_at(shown, {"campaign"});
   const std::string id = text_at(campaign, {"id"});
@@ -40,8 +60,25 @@ int tell_end(const Session& session, const json::object& shown, std::ostream& ou
   } else {
     out << session.prose(id + " " + status + (why.empty() ? "" : ": " + why));
   }
-  if (status == "paused") std::cerr << "Correct the cause, then: esaas campaign continue " << id << "\n";
-  return status == "finished" && number_at(campaign, {"counts", "refused"}) == 0 ? kSuccess : kOperationFailed;
+  const std::int64_t refused = number_at(campaign, {"counts", "refused"});
+  if (refused > 0) tell_refusals(session, id, refused);
+  if (status == "paused") std::cerr << session.prose(way_on(id));
+  return status == "finished" && refused == 0 ? kSuccess : kOperationFailed;
+}
+
+/// The exit code of a wait for the agent; nothing: it is not safe to stop yet.
+std::optional<int> tell_if_over(const Session& session, const std::string& agent, const json::object& downtime) {
+  const std::string stage = text_at(downtime, {"stage"});
+  if (stage == "overdue") {
+    std::cerr << session.prose("agent " + agent + " has missed its deadline; to use it again: esaas agent return " +
+                               agent);
+    return kOperationFailed;
+  }
+  if (stage != "ready") return std::nullopt;
+  const std::string deadline = to_the_second(text_at(downtime, {"until_at"}));
+  std::cout << session.prose("agent " + agent + " is safe to stop" +
+                             (deadline.empty() ? "" : ", and must be back by " + deadline));
+  return kSuccess;
 }
 
 std::optional<std::chrono::seconds> timeout_of(std::uint32_t seconds) {
@@ -78,7 +115,7 @@ int print_ready_agents(const Session& session, const std::string& campaign, std:
       return fail(ErrorCode::kConflict, campaign + " is not for agents");
     if (status != "running" && status != "paused") return tell_end(session, shown, std::cerr);
     std::vector<std::string> lines = standing_lines(shown);
-    if (status == "paused") lines.push_back("paused: " + text_at(shown, {"campaign", "why"}));
+    if (status == "paused") lines.push_back("paused: " + text_at(shown, {"campaign", "why"}) + "\n" + way_on(campaign));
     news.tell(std::move(lines));
     for (const json::value& agent : array_at(shown, {"agents"})) {
       if (string_at(agent, {"downtime", "stage"}) == "ready" && printed.insert(text_at(agent, {"agent_id"})).second)
@@ -88,31 +125,40 @@ int print_ready_agents(const Session& session, const std::string& campaign, std:
   });
 }
 
+void tell_agents_that_stay_out(const Session& session, const std::string& campaign) {
+  const auto shown = session.get(campaign_path(campaign));
+  if (!shown) return;
+  for (const json::value& agent : array_at(*shown, {"agents"})) {
+    const std::string stage = text_at(agent, {"downtime", "stage"});
+    if (stage != "ready" && stage != "overdue") continue;
+    const std::string host = text_at(agent, {"hostname"});
+    std::cerr << session.prose(
+        "agent " + host +
+        " was called safe to stop, and stays out of use until it is back; to use it now: esaas agent return " + host);
+  }
+}
+
 int wait_for_agent(const Session& session, const std::string& agent, std::uint32_t timeout_s) {
   News news(session);
-  return look_until(
-      timeout_of(timeout_s), "agent " + agent + " is not safe to stop yet", [&]() -> Result<std::optional<int>> {
-        ESAAS_TRY(const json::array agents, session.list("/v1/agents", 0));
-        for (const json::value& one : agents) {
-          if (string_at(one, {"agent_id"}) != agent && string_at(one, {"hostname"}) != agent) continue;
-          for (const json::value& evacuation : array_at(one, {"evacuations"})) {
-            const std::string stage = text_at(evacuation, {"downtime", "stage"});
-            const std::string why = text_at(evacuation, {"downtime", "why"});
-            if (stage == "preparing" || stage == "stopping") news.tell({stage + (why.empty() ? "" : ": " + why)});
-            if (stage == "overdue") {
-              std::cerr << session.prose("agent " + agent +
-                                         " has missed its deadline; to use it again: esaas agent return " + agent);
-              return kOperationFailed;
-            }
-            if (stage != "ready") continue;
-            const std::string deadline = text_at(evacuation, {"downtime", "until_at"});
-            std::cout << session.prose("agent " + agent + " is safe to stop" +
-                                       (deadline.empty() ? "" : ", and must be back by " + deadline));
-            return kSuccess;
-          }
-        }
-        return std::nullopt;
-      });
+  return look_until(timeout_of(timeout_s), "agent " + agent + " is not safe to stop yet",
+                    [&]() -> Result<std::optional<int>> {
+                      ESAAS_TRY(const json::array agents, session.list("/v1/agents", 0));
+                      // An agent without nodes is listed only from its turn on, so an unknown name need not be wrong.
+                      std::string standing = "no node is on an agent of this name; waiting for a campaign to reach one";
+                      for (const json::value& one : agents) {
+                        if (string_at(one, {"agent_id"}) != agent && string_at(one, {"hostname"}) != agent) continue;
+                        standing = "waiting for a reboot or a campaign to reach it";
+                        for (const json::value& evacuation : array_at(one, {"evacuations"})) {
+                          const json::object& downtime = object_at(evacuation, {"downtime"});
+                          if (const auto result = tell_if_over(session, agent, downtime)) return result;
+                          const std::string why = text_at(downtime, {"why"});
+                          if (!downtime.empty())
+                            standing = text_at(downtime, {"stage"}) + (why.empty() ? "" : ": " + why);
+                        }
+                      }
+                      news.tell({standing});
+                      return std::nullopt;
+                    });
 }
 
 }  // namespace esaas::api::cli

@@ -20,4 +20,7 @@ int print_ready_agents(const Session& session, const std::string& campaign, std:
 /// kSuccess when it is safe to stop.
 int wait_for_agent(const Session& session, const std::string& agent, std::uint32_t timeout_s);
 
+/// After a cancel or a skip.
+void tell_agents_that_stay_out(const Session& session, const std::string& campaign);
+
 }  // namespace esaas::api::cli

@@ -68,6 +68,9 @@ void add_why_commands(CLI::App& app, Session& session, Action& action) {
   add_change_options(*undo, options->change);
   undo->callback([options, &session, &action] {
     action = [options, &session] {
+      if (options->name.starts_with("campaign-"))
+        return print_error(
+            {ErrorCode::kInvalidArgument, "that is a campaign: use esaas campaign undo " + options->name});
       boost::json::object body;
       if (!options->confirm.empty()) body["confirm"] = options->confirm;
       return run_change(session, options->change, "POST", operation_path(options->name, "/undo"), body);

@@ -149,7 +149,7 @@ Result<http::Response> list_calendars(Call& call) {
     is_known = true;
     if (!builder.is_after_cursor(cluster->name())) continue;
     json::array work = planned.of(*cluster);
-    if (only_planned && work.empty()) continue;
+    if (work.empty() && (only_planned || (name.empty() && cluster->has_deleted()))) continue;
     if (!builder.add(cluster->name(), calendar_of(*head, *cluster, std::move(work), timetable, call.foundation.now())))
       break;
   }

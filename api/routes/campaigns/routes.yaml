@@ -167,6 +167,7 @@
     summary: End a freeze before its time
     x-roles: A
     parameters: [dry_run, rehearse, IdempotencyKey, Reason]
+    requestBody: {$ref: '#/components/requestBodies/reason'}
     responses:
       '200': {$ref: '#/components/responses/preview'}
       '202': {$ref: '#/components/responses/logged'}

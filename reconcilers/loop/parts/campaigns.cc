@@ -14,6 +14,8 @@ namespace {
 /// A plan may look at every waiting target, so a large campaign rests between two: it takes a tenth of the thread at
 /// most.
 constexpr Duration kRestForEachTarget = std::chrono::microseconds{10};
+/// Steps that take no time, such as labels, would otherwise fill the log and the streams as fast as they can.
+constexpr Duration kRestForEachChange = std::chrono::milliseconds{10};
 constexpr Duration kAgentsLookEvery = std::chrono::seconds{1};
 constexpr Duration kAgentsRestForEachCluster = std::chrono::microseconds{200};
 /// While an agent is expected back. The list of a large fleet has many megabytes.
@@ -68,14 +70,15 @@ void Campaigns::advance(const model::Campaign& campaign, Time now) {
   campaigns::Plan plan = campaigns::plan(campaign, ground);
   const std::string id = campaign.id();  // the events may end it
   const command::Caller caller = command::caller_of(campaign);
-  const Time rested = now + std::chrono::milliseconds{1} + kRestForEachTarget * campaign.waiting_size();
-  const bool has_acted = !plan.events.empty() || !plan.starts.empty();
+  const std::int64_t changes = std::ssize(plan.events) + std::ssize(plan.starts);
+  const Time rested =
+      now + std::chrono::milliseconds{1} + kRestForEachTarget * campaign.waiting_size() + kRestForEachChange * changes;
   for (event::Event& event : plan.events) context_.journal.sequence(std::move(event), now);
   for (campaigns::Start& step : plan.starts) {
     if (!start(std::move(step), caller, now)) break;
   }
   rests_until_[id] = rested;
-  due_.set(id, has_acted ? rested : std::max(rested, plan.next_check));
+  due_.set(id, changes > 0 ? rested : std::max(rested, plan.next_check));
 }
 
 bool Campaigns::start(campaigns::Start step, const command::Caller& caller, Time now) {

@@ -191,8 +191,9 @@ export default {
     await admin.submit("Return to service");
     await admin.open("Campaigns", "Calendar");
     await admin.press("Lift freeze");
-    await admin.submit("Lift freeze");
+    await admin.submit("Lift freeze", { "Reason (optional)": "The sale is over" });
     await admin.sees("No freezes.");
+    assert.equal((await api("GET", "/v1/audit?limit=1")).items[0].reason, "The sale is over");
   },
 
   async "take an agent through maintenance, and cancel the campaign"() {

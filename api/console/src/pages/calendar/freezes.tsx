@@ -37,6 +37,7 @@ export const liftButton = ({ freeze }: Line) =>
       subject={freeze.reason}
       route="lift_freeze"
       params={{ freeze: freeze.id }}
+      body={(reason) => ({ reason })}
       consequence={t("The freeze ends now for all clusters that it covers, and campaigns that wait for it go on.")}
     />
   );
