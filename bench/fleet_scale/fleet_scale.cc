@@ -1,11 +1,13 @@
 // How does the real program do with 20,000 clusters, 60,000 tasks, 50 million events and 200 readers, its log in Kafka?
 //
 // Measured, one after the other: the move of a generated log into Kafka; the start of a leader; a new standby; both at
-// idle; the leader under the readers; kill -9 of the leader; its return. Brokers, controllers, stand-ins and readers
-// share the cores. Limit: a new leader acts within 10 s.
+// idle; the leader under the readers; the same beside a campaign; kill -9 of the leader, which the campaign outlives;
+// its return. Brokers, controllers, stand-ins and readers share the cores. Limits: a new leader acts within 10 s, a
+// campaign's preview takes 2 s, and other tenants' p99 at most doubles.
 //
-// Usage: with_kafka.py BROKERS fleet_scale PATH-OF-esaas [clusters=N] [events=N] [readers=N] [seconds=N] [keep=FOLDER]
-// `seconds` is the length of each phase that is observed. Below `keep` the generated log stays for the next run.
+// Usage: with_kafka.py BROKERS fleet_scale PATH-OF-esaas [clusters=N] [events=N] [readers=N] [seconds=N] [rest=N]
+// [keep=FOLDER] `seconds` is the length of each phase that is observed. `rest` sets the seconds between polls and
+// between samples, and ends the run after the idle phase. Below `keep` the generated log stays for the next run.
 
 #include <fmt/format.h>
 #include <sys/wait.h>
@@ -17,6 +19,7 @@
 #include <fstream>
 #include <span>
 
+#include "bench/fleet_scale/campaign.h"
 #include "bench/fleet_scale/generator.h"
 #include "bench/fleet_scale/readers.h"
 #include "bench/fleet_scale/slots.h"
@@ -42,6 +45,7 @@ struct Options {
   std::size_t events = size_of_run(50'000'000, 10'000);
   std::size_t readers = size_of_run(200, 16);
   std::chrono::seconds phase{size_of_run(30, 1)};
+  std::size_t rest_s = 0;
   fs::path keep = {};
 };
 
@@ -124,8 +128,12 @@ class Scenario {
     ESAAS_CHECK(start_standby(second_));
     fmt::print("idle, {} s\n", options_.phase.count());
     observe([&] { std::this_thread::sleep_for(options_.phase); });
-    ESAAS_CHECK(serve_readers());
+    if (options_.rest_s != 0) return {};
+    Timings alone;
+    ESAAS_CHECK(serve_readers(1, alone));
+    ESAAS_TRY(const std::string campaign, serve_beside_campaign(alone));
     ESAAS_CHECK(fail_over());
+    ESAAS_CHECK(finish(campaign));
     fmt::print("the killed controller returns as a standby\n");
     return start_standby(first_);
   }
@@ -139,6 +147,9 @@ class Scenario {
         "[mesos]\nmaster = \"http://127.0.0.1:{}\"\n[[elasticsearch]]\nversion = \"{}\"\nuri = \"{}\"\n{}",
         (folder_ / instance.name).string(), instance.port, options_.readers, master_port_, kEngineVersion,
         kEngineArchive, ha_table(instance.name, instance.port, folder_));
+    if (options_.rest_s != 0)
+      std::ofstream(config_of(instance), std::ios::app)
+          << fmt::format("[monitoring]\ninterval_s = {0}\nhealth_interval_s = {0}\n", options_.rest_s);
   }
 
   Result<void> start(Instance& instance) const {
@@ -231,22 +242,53 @@ class Scenario {
     timings.add("from that POST to its ACCEPT at Mesos", seconds_between(begin, master_.arrivals().accept));
   }
 
-  Result<void> serve_readers() const {
+  /// The readers are of every `step`th tenant.
+  Result<void> serve_readers(std::size_t step, Timings& timings) {
     fmt::print("{} readers at the leader, 100 changes a second and new clusters, {} s\n", options_.readers,
                options_.phase.count());
-    Timings timings;
     observe([&] {
-      const Readers readers({first_.port, headers_}, options_.readers, options_.clusters, timings);
+      const Readers readers({first_.port, headers_}, options_.readers, {options_.clusters, step}, timings);
       // A role is revived once a second at most, which is not what is asked here.
       const auto pause = tenants_of(options_.clusters) > 4 ? kCreateEvery : 5 * kCreateEvery;
       const auto end = Steady::now() + options_.phase;
-      for (std::size_t cluster = options_.clusters; Steady::now() < end; ++cluster) {
+      while (Steady::now() < end) {
         std::this_thread::sleep_for(pause);
-        create(cluster, timings);
+        create(next_cluster_++, timings);
       }
     });
     tell("highest RSS of the leader so far", memory_mib(first_.process->pid(), "VmHWM:"), "MiB");
     return timings.print();
+  }
+
+  /// Returns the campaign's id.
+  Result<std::string> serve_beside_campaign(const Timings& alone) {
+    fmt::print("a campaign\n");
+    const Api api{first_.port, headers_};
+    ESAAS_TRY(const double previewed, time_preview(api, options_.clusters));
+    tell("the preview of a restart of all clusters (limit 2 s)", previewed, "s");
+    ESAAS_TRY(const std::string campaign, start_campaign(api, options_.clusters));
+    Timings beside;
+    ESAAS_CHECK(serve_readers(2, beside));
+    ESAAS_TRY(const Progress progress, progress_of(api, campaign));
+    tell("it has changed", 100.0 * static_cast<double>(progress.succeeded) / static_cast<double>(progress.total),
+         "% of its clusters");
+    for (const char* what : {"GET", "PATCH"}) {
+      tell(fmt::format("p99 of other tenants' {} without it", what), alone.p99_of(what) * 1000, "ms");
+      tell("  beside it (limit: twice that)", beside.p99_of(what) * 1000, "ms");
+    }
+    return campaign;
+  }
+
+  Result<void> finish(const std::string& campaign) const {
+    Result<Progress> progress;
+    ESAAS_TRY(const double ended, second_.wait(Steady::now(), [&] {
+      progress = progress_of({second_.port, headers_}, campaign);
+      return progress && !progress->is_running;
+    }));
+    tell("the new leader ends the campaign after another", ended, "s");
+    if (progress->succeeded == progress->total) return {};
+    return fail(ErrorCode::kInternal,
+                fmt::format("the campaign changed {} of {} clusters", progress->succeeded, progress->total));
   }
 
   Result<void> fail_over() {
@@ -284,6 +326,7 @@ class Scenario {
   Instance first_{"first"};
   Instance second_{"second"};
   std::string headers_;
+  std::size_t next_cluster_ = options_.clusters;
 };
 
 Result<void> run(const Options& options, const fs::path& folder) {
@@ -324,6 +367,8 @@ std::optional<Options> read_options(std::span<char*> words) {
       options.events = number;
     } else if (word.starts_with("readers=") && number > 1) {
       options.readers = number;
+    } else if (word.starts_with("rest=") && number > 0) {
+      options.rest_s = number;
     } else if (word.starts_with("seconds=") && number > 0) {
       options.phase = std::chrono::seconds(number);
     } else {
@@ -340,7 +385,9 @@ int main(int argc, char** argv) {
   using namespace esaas::bench;
   const auto options = read_options({argv + 1, argv + argc});
   if (!options) {
-    fmt::print(stderr, "usage: fleet_scale PATH-OF-esaas [clusters=N] [events=N] [readers=N] [seconds=N] [keep=DIR]\n");
+    fmt::print(
+        stderr,
+        "usage: fleet_scale PATH-OF-esaas [clusters=N] [events=N] [readers=N] [seconds=N] [rest=N] [keep=DIR]\n");
     return EXIT_FAILURE;
   }
   return run_beside_kafka([&](const std::filesystem::path& folder) { return run(*options, folder); });

@@ -47,14 +47,24 @@ Result<void> Timings::print() const {
   return fail(ErrorCode::kUnavailable, failures_.begin()->first + ": " + failures_.begin()->second);
 }
 
+double Timings::p99_of(std::string_view prefix) const {
+  const std::lock_guard lock(mutex_);
+  std::vector<double> all;
+  for (const auto& [what, taken] : seconds_) {
+    if (what.starts_with(prefix)) all.insert(all.end(), taken.begin(), taken.end());
+  }
+  std::ranges::sort(all);
+  return all.empty() ? 0 : all[(all.size() - 1) * 99 / 100];
+}
+
 std::string label_change(const Api& api, std::size_t cluster) {
   const auto now = Steady::now().time_since_epoch().count();
   return http_request("PATCH", "/v1/clusters/" + cluster_name(cluster) + "/labels",
                       fmt::format(R"({{"labels":[{{"key":"sent","value":"{}{}"}}]}})", kMoment, now), api.headers);
 }
 
-Readers::Readers(Api api, std::size_t readers, std::size_t clusters, Timings& timings)
-    : api_(std::move(api)), clusters_(clusters), timings_(timings) {
+Readers::Readers(Api api, std::size_t readers, Population population, Timings& timings)
+    : api_(std::move(api)), population_(population), timings_(timings) {
   const auto start = [this](auto client, std::size_t number) {
     threads_.emplace_back([this, client, number] {
       Socket socket = Socket::connect(api_.port);
@@ -82,7 +92,8 @@ void Readers::ask(Socket& socket, const std::string& what, const std::string& re
 
 void Readers::follow(Socket& socket, std::size_t number) {
   const std::string what = "from a change to a reader of the stream";
-  const std::string filter = number % 2 == 0 ? "" : "?tenant=" + tenant_name(number / 2, clusters_);
+  const std::string filter =
+      number % 2 == 0 ? "" : "?tenant=" + tenant_name(population_.pick(number / 2), population_.clusters);
   socket.send(http_request("GET", "/v1/events" + filter, "", api_.headers));
   for (auto answer = socket.read_message(); answer && answer->is_success() && socket.receive();) {
     std::string& text = socket.received;
@@ -102,8 +113,8 @@ void Readers::poll(Socket& socket, std::size_t number, const std::stop_token& st
   auto due = Steady::now() + kReadEvery * static_cast<std::int64_t>(random() % 1000) / 1000;
   for (std::size_t n = number; std::this_thread::sleep_until(due), !stop.stop_requested(); due += kReadEvery) {
     const auto pattern = fmt::runtime(kReads[n++ % kReads.size()]);
-    const std::size_t cluster = random() % clusters_;
-    const std::string target = fmt::format(pattern, cluster_name(cluster), tenant_name(cluster, clusters_));
+    const std::size_t cluster = population_.pick(random());
+    const std::string target = fmt::format(pattern, cluster_name(cluster), tenant_name(cluster, population_.clusters));
     ask(socket, "GET " + fmt::format(pattern, "C", "T"), http_request("GET", target, "", api_.headers));
   }
 }
@@ -112,7 +123,7 @@ void Readers::write(Socket& socket, std::size_t number, const std::stop_token& s
   std::mt19937_64 random(number);
   auto due = Steady::now() + kChangeEvery * static_cast<std::int64_t>(number) / std::int64_t{kWriters};
   for (; std::this_thread::sleep_until(due), !stop.stop_requested(); due += kChangeEvery)
-    ask(socket, "PATCH /v1/clusters/C/labels", label_change(api_, random() % clusters_));
+    ask(socket, "PATCH /v1/clusters/C/labels", label_change(api_, population_.pick(random())));
 }
 
 }  // namespace esaas::bench

@@ -8,6 +8,7 @@
 #include <map>
 #include <mutex>
 #include <string>
+#include <string_view>
 #include <thread>
 #include <vector>
 
@@ -22,6 +23,8 @@ class Timings {
   void add_failure(const std::string& what, const std::string& why);
   /// A line for each, with count, p50, p99 and the longest. An error if anything failed.
   Result<void> print() const;
+  /// In seconds, of all whose name begins so.
+  double p99_of(std::string_view prefix) const;
 
  private:
   mutable std::mutex mutex_;
@@ -37,10 +40,18 @@ struct Api {
 /// The label's value is the present moment, by which a reader of the stream knows its delay.
 std::string label_change(const Api& api, std::size_t cluster);
 
+/// The clusters that are read and changed: all, or those of every `step`th tenant.
+struct Population {
+  std::size_t clusters = 0;
+  std::size_t step = 1;
+
+  [[nodiscard]] std::size_t pick(std::uint64_t random) const { return random % (clusters / step) * step; }
+};
+
 class Readers {
  public:
   /// They run until the destructor. `timings` outlives them.
-  Readers(Api api, std::size_t readers, std::size_t clusters, Timings& timings);
+  Readers(Api api, std::size_t readers, Population population, Timings& timings);
   ~Readers();
 
  private:
@@ -50,7 +61,7 @@ class Readers {
   void ask(Socket& socket, const std::string& what, const std::string& request);
 
   const Api api_;
-  const std::size_t clusters_;
+  const Population population_;
   Timings& timings_;
   std::stop_source stop_;
   std::list<Socket> streams_;
