@@ -218,10 +218,17 @@ bool is_quiet(const Draft& draft) {
   return std::ranges::none_of(kOthers, [&](std::string_view name) { return draft.has_action(name); });
 }
 
-/// What takes a change back, or mends a node that does not work, waits for no calendar.
+/// A person's change waits for no calendar. A campaign's does even for a node that is no member, which may only have
+/// lost touch for a moment; its undo mends such a node at once.
 bool restart_waits_for_calendar(const View& view, Draft& draft, const Node& node) {
-  if (stops_for_reboot(view, node) || !is_joined(node) || state::runs_as_wanted(view.cluster(), node)) return false;
-  if (view.input().operation != nullptr) return step_waits_for_calendar(view, draft);
+  if (stops_for_reboot(view, node)) {
+    const std::string& campaign = downtime_of(view, node).campaign();
+    return !campaign.empty() && waits_for_calendar(view, draft, campaign);
+  }
+  if (state::runs_as_wanted(view.cluster(), node)) return false;
+  if (const state::Operation* operation = view.input().operation)
+    return (is_joined(node) || operation->request().undoes().empty()) && step_waits_for_calendar(view, draft);
+  if (!is_joined(node)) return false;
   const bool is_renewal =
       view.cluster().spec().security() && !view.is_companion(node) &&
       node.task().inputs().restart_seq() != state::wanted_inputs(view.cluster(), node).restart_seq();

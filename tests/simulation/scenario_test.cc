@@ -538,8 +538,17 @@ TEST_F(Scenario, AFreezeStopsACampaignBetweenTwoNodesAndNotTheHealing) {
       command::DeclareFreeze{{.tenant = "team"}, {}, simulation.clock().now() + 1h, "sales week"});
   simulation.pass(10min);
   EXPECT_TRUE(holds("frozen"));
+  const std::uint64_t left = count_of("node_left");
+  for (int i = 0; i < 3; ++i) {
+    const std::string host = cluster().nodes(i).place().hostname();
+    simulation.elasticsearch().set_isolated(host, true);
+    simulation.pass(1min);
+    simulation.elasticsearch().set_isolated(host, false);
+    simulation.pass(1min);
+  }
+  EXPECT_GE(count_of("node_left"), left + 3) << "a node that loses touch for a moment is not restarted either";
   simulation.mesos().stop_agent(agent_of(last_node()));
-  simulation.pass(45min);
+  simulation.pass(39min);
   EXPECT_EQ(count_of("node_restart_began"), 1U);
   EXPECT_EQ(cluster().health().status(), model::HEALTH_STATUS_GREEN);
   EXPECT_EQ(processes(), 3U);

@@ -27,6 +27,15 @@ namespace wire = mesos::wire;
 
 /// What happened last may look settled until somebody could have seen it. Part of the time to settle, not beside it.
 constexpr Duration kSeenAfter = std::chrono::seconds{30};
+
+/// As a large fleet may be configured: what was seen of a cluster at rest is mostly too old to act on.
+std::optional<Duration> poll_at_rest(const SimulationOptions& options) {
+  if (!options.has_campaigns || options.seed % 3 != 0) return std::nullopt;
+  return std::chrono::minutes{3};
+}
+Duration seen_after(const SimulationOptions& options) {
+  return kSeenAfter + poll_at_rest(options).value_or(Duration{});
+}
 using std::chrono::minutes;
 using std::chrono::seconds;
 
@@ -190,8 +199,7 @@ std::unique_ptr<Controllers> Simulation::make_controllers() {
                     .delay = [this] { return faults_.append_delay(); },
                     .durable = [this](const event::Event& event) { check_event(event); }};
   loop::OptionsOnMesos options = controller_options();
-  // As a large fleet may be configured: what was seen of a cluster at rest is mostly too old to act on.
-  if (options_.has_campaigns && options_.seed % 3 == 0) options.poll_at_rest = minutes{3};
+  options.poll_at_rest = poll_at_rest(options_);
   if (!options_.is_replicated)
     return std::make_unique<ControllerProcess>(around_, log_, std::move(options), std::move(hooks));
   // These two are most of the work of a life in which a cluster waits.
@@ -254,7 +262,7 @@ SimulationReport Simulation::run() {
   if (journal_.violations().empty()) check_settled();
   if (replica_faults_ && journal_.violations().empty()) check_failovers();
   workload_.stop_documents();
-  pass(minutes{2});
+  pass(minutes{2} + poll_at_rest(options_).value_or(Duration{}));
   for (const auto& feature : features_) {
     if (journal_.violations().empty()) feature->check_at_rest();
   }
@@ -364,8 +372,8 @@ bool Simulation::is_empty() const { return ledger_.state().clusters.empty() && w
 
 void Simulation::settle(Duration limit) {
   settling_since_ = clock_.now();
-  pass(kSeenAfter);
-  until([this] { return settled() || stands_still(); }, limit - kSeenAfter);
+  pass(seen_after(options_));
+  until([this] { return settled() || stands_still(); }, limit - seen_after(options_));
 }
 
 /// Of every cluster that is not as wanted a rule says why.
@@ -505,7 +513,7 @@ void Simulation::check_quiet() {
 
 /// Its time is not over, a node is to start on it, or the cluster cannot show that it has every shard without it.
 bool Simulation::is_rightly_kept(const state::Cluster& cluster, const model::Kept& kept) const {
-  if (clock_.now() < from_us(kept.until_at_us()) + kSeenAfter) return true;
+  if (clock_.now() < from_us(kept.until_at_us()) + seen_after(options_)) return true;
   if (kept.purge_seq() != 0) return false;
   if (cluster.phase() != state::CLUSTER_PHASE_RUNNING || state::node_assigned_to(cluster, kept.name()) != nullptr)
     return true;

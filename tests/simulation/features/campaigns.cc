@@ -15,6 +15,22 @@ namespace esaas::simulation {
 using namespace std::chrono_literals;
 
 /// Without constraints, so that nodes can leave their agents.
+namespace {
+
+/// A reboot that a person asked for before a freeze goes on in it, whatever operation the cluster has.
+bool is_of_campaign(const state::FleetState& fleet, const state::Cluster& cluster,
+                    const event::NodeRestartBegan& restart) {
+  if (restart.has_away_s()) {
+    const state::Evacuation* agent =
+        state::find_downtime(fleet.head, state::find_node(cluster, restart.node())->place().agent_id());
+    return agent != nullptr && !agent->downtime().campaign().empty();
+  }
+  const state::Operation* operation = fleet.find_operation(cluster.active_operation());
+  return operation != nullptr && operation->has_campaign() && operation->request().has_restart();
+}
+
+}  // namespace
+
 void Campaigns::shape(Appetite& appetite) const {
   appetite.says_where = false;
   appetite.pause_max = 90s;
@@ -141,10 +157,9 @@ void Campaigns::check(const event::Event& event) {
       journal_.violate(
           fmt::format("{} is launched on {}, which was called safe to stop", node->name(), agent->hostname()));
   }
-  const state::Operation* operation = fleet().find_operation(cluster->active_operation());
-  const bool restarts_for_campaign = event.has_node_restart_began() && operation != nullptr &&
-                                     operation->has_campaign() && operation->request().has_restart();
-  if (restarts_for_campaign || event.operation_requested().has_campaign()) check_calendar(*cluster, event);
+  if (event.operation_requested().has_campaign() ||
+      (event.has_node_restart_began() && is_of_campaign(fleet(), *cluster, event.node_restart_began())))
+    check_calendar(*cluster, event);
 }
 
 void Campaigns::check_calendar(const state::Cluster& cluster, const event::Event& event) {
