@@ -11,7 +11,6 @@
 #include "core/model/task_state.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/facts/certificates.h"
-#include "reconcilers/facts/downtime.h"
 #include "reconcilers/facts/drained.h"
 #include "reconcilers/facts/master_count.h"
 #include "reconcilers/facts/votes.h"
@@ -184,10 +183,14 @@ std::optional<Refusal> keys_are_there(const View& view, const LaunchSubject& sub
 }
 
 std::optional<Refusal> agent_stays_up(const View& view, const LaunchSubject& subject) {
-  if (downtime_of(view, subject.node).stage() < model::AGENT_STAGE_STOPPING) return std::nullopt;
-  const model::Place& place = subject.node.place();
+  // A node that is resumed gets its place in the same plan as its launch.
+  const model::Place* place = place_of(subject.node, subject.planned);
+  const state::FleetState* fleet = view.input().fleet;
+  if (place == nullptr || fleet == nullptr) return std::nullopt;
+  const state::Evacuation* agent = state::find_downtime(fleet->head, place->agent_id());
+  if (agent == nullptr || agent->downtime().stage() < model::AGENT_STAGE_STOPPING) return std::nullopt;
   return Refusal{
-      "Agent " + place.hostname() + " is down for maintenance. If it is back: esaas agent return " + place.agent_id(),
+      "Agent " + place->hostname() + " is down for maintenance. If it is back: esaas agent return " + place->agent_id(),
       {}};
 }
 

@@ -505,6 +505,26 @@ TEST_F(Reboot, ReplacesTheNodeAfterTheDeadlineAlsoInAFreeze) {
   expect_whole();
 }
 
+TEST_F(Scenario, AResumeLaunchesNothingOnAnAgentThatIsSafeToStop) {
+  make_cluster(1);
+  const std::string agent = cluster().nodes(0).place().agent_id();
+  model::Request request;
+  request.mutable_suspend();
+  simulation.workload().ask("c", request);
+  ASSERT_TRUE(settles());
+  command::StartCampaign start;
+  start.plan.mutable_agents()->set_reboot_s(600);
+  start.targets.emplace_back().set_name(agent);
+  simulation.workload().ask(start);
+  ASSERT_TRUE(simulation.until([&] { return count_of("agent_ready") == 1; }, 5min));
+  request.mutable_resume();
+  simulation.workload().ask("c", request);
+  simulation.pass(2min);
+  EXPECT_EQ(processes(), 0U);
+  simulation.workload().ask(command::ReturnAgent{agent, {}});
+  EXPECT_TRUE(simulation.until([&] { return processes() == 1; }, 5min));
+}
+
 TEST_F(Scenario, AFreezeOfTheFleetHoldsAnAgentWithoutNodes) {
   simulation.workload().ask(command::DeclareFreeze{{}, {}, simulation.clock().now() + 10min, "sales week"});
   command::StartCampaign start;
