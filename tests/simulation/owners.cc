@@ -71,8 +71,9 @@ void Owners::hold_allocation(const std::string& cluster, ElectedCluster& led) {
   constexpr const char* kValues[] = {"none", "primaries", "new_primaries"};
   if (!led.put_setting(true, kAllocationSetting, kValues[prng_.below(std::size(kValues))])) return;
   journal_.note("the owner of " + cluster + " holds allocation");
-  clock_.after(prng_.between(seconds{1}, seconds{60}),
-               [this, cluster, uuid = led.metadata().uuid] { release_allocation(cluster, uuid); });
+  const Duration lasts = prng_.between(seconds{1}, seconds{60});
+  released_at_ = std::max(released_at_, clock_.now() + lasts);
+  clock_.after(lasts, [this, cluster, uuid = led.metadata().uuid] { release_allocation(cluster, uuid); });
 }
 
 /// A cluster that has formed anew does not have the setting, but a kept volume may bring it back.
@@ -83,8 +84,12 @@ void Owners::release_allocation(const std::string& cluster, std::uint64_t cluste
   const bool can_remove = answers && led->oldest_version().major >= 5;
   const bool is_released = answers && (can_remove ? led->remove_setting(true, kAllocationSetting)
                                                   : led->put_setting(true, kAllocationSetting, "all"));
-  if (!is_released)
+  if (!is_released) {
     clock_.after(seconds{5}, [this, cluster, cluster_uuid] { release_allocation(cluster, cluster_uuid); });
+    return;
+  }
+  journal_.note("the owner of " + cluster + " releases allocation");
+  released_at_ = std::max(released_at_, clock_.now());
 }
 
 void Owners::check(const std::string& cluster) {

@@ -26,6 +26,8 @@ class Owners {
   void start();
   /// No new wishes. What keeps shards from being assigned is taken back as soon as a master takes it.
   void stop() { acting_ = false; }
+  /// When the last hold of allocation was taken back, or is going to be.
+  [[nodiscard]] Time released_at() const { return released_at_; }
   /// Precondition: the cluster is at rest.
   void check(const std::string& cluster);
 
@@ -51,6 +53,7 @@ class Owners {
   Journal& journal_;
   std::map<std::string, Exclusion> exclusions_;  // by cluster
   std::uint64_t machines_ = 0;
+  Time released_at_;
   bool acting_ = false;
 };
 

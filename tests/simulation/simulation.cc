@@ -373,7 +373,9 @@ bool Simulation::is_empty() const { return ledger_.state().clusters.empty() && w
 void Simulation::settle(Duration limit) {
   settling_since_ = clock_.now();
   pass(seen_after(options_));
-  until([this] { return settled() || stands_still(); }, limit - seen_after(options_));
+  // On 2.x the controller repeats an owner's value as a transient one, and follows the owner at its next look.
+  const auto has_seen_owners = [this] { return clock_.now() >= owners_.released_at() + seen_after(options_); };
+  until([&] { return has_seen_owners() && (settled() || stands_still()); }, limit - seen_after(options_));
 }
 
 /// Of every cluster that is not as wanted a rule says why.

@@ -14,7 +14,6 @@ namespace esaas::simulation {
 
 using namespace std::chrono_literals;
 
-/// Without constraints, so that nodes can leave their agents.
 namespace {
 
 /// A reboot that a person asked for before a freeze goes on in it, whatever operation the cluster has.
@@ -31,6 +30,7 @@ bool is_of_campaign(const state::FleetState& fleet, const state::Cluster& cluste
 
 }  // namespace
 
+/// Without constraints, so that nodes can leave their agents.
 void Campaigns::shape(Appetite& appetite) const {
   appetite.says_where = false;
   appetite.pause_max = 90s;
@@ -150,6 +150,8 @@ void Campaigns::check(const event::Event& event) {
   const state::Cluster* cluster = fleet().find_cluster(event.cluster());
   if (cluster == nullptr) return;
   if (event.has_task_launch_intended()) {
+    if (const auto lifetime = installation_.around.certificate_lifetime; lifetime && cluster->spec().security())
+      expiring_from_[event.task_launch_intended().task_id()] = from_us(event.time_at_us()) + *lifetime * 5 / 6;
     const state::Node* node = state::find_node(*cluster, event.task_launch_intended().node());
     const state::Evacuation* agent =
         node == nullptr ? nullptr : state::find_downtime(fleet().head, node->place().agent_id());
@@ -157,9 +159,18 @@ void Campaigns::check(const event::Event& event) {
       journal_.violate(
           fmt::format("{} is launched on {}, which was called safe to stop", node->name(), agent->hostname()));
   }
-  if (event.operation_requested().has_campaign() ||
-      (event.has_node_restart_began() && is_of_campaign(fleet(), *cluster, event.node_restart_began())))
-    check_calendar(*cluster, event);
+  const bool is_restart =
+      event.has_node_restart_began() && is_of_campaign(fleet(), *cluster, event.node_restart_began());
+  // A certificate that is about to expire is renewed at any time, but not by a reboot.
+  const bool is_renewal = !event.node_restart_began().has_away_s() && has_expiring_certificate(*cluster);
+  if (event.operation_requested().has_campaign() || (is_restart && !is_renewal)) check_calendar(*cluster, event);
+}
+
+bool Campaigns::has_expiring_certificate(const state::Cluster& cluster) const {
+  return std::ranges::any_of(cluster.nodes(), [&](const state::Node& node) {
+    const auto found = expiring_from_.find(node.task().task_id());
+    return state::may_run(node) && found != expiring_from_.end() && clock_.now() >= found->second;
+  });
 }
 
 void Campaigns::check_calendar(const state::Cluster& cluster, const event::Event& event) {

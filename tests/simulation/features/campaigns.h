@@ -2,6 +2,7 @@
 // Campaigns: clusters are restarted and agents rebooted in waves, while windows close, freezes come and people pause,
 // skip and cancel. A script powers each agent off when it is called safe, and is sometimes late. One thread.
 
+#include <map>
 #include <string>
 
 #include "tests/simulation/features/feature.h"
@@ -27,6 +28,9 @@ class Campaigns final : public Feature {
   void check_calendar(const state::Cluster& cluster, const event::Event& event);
   void check_ready(const event::AgentReady& ready);
   void power_off(const std::string& hostname);
+  [[nodiscard]] bool has_expiring_certificate(const state::Cluster& cluster) const;
+
+  std::map<std::string, Time> expiring_from_;  // by task: when the last sixth of its certificate's life begins
 };
 
 }  // namespace esaas::simulation
