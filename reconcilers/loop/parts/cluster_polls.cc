@@ -198,28 +198,28 @@ void ClusterPolls::ask_due(Time now) {
   for (std::string& name : due_.take_due(now)) {
     const state::Cluster* cluster = journal_.state().find_cluster(name);
     if (cluster == nullptr || !under_way_.try_emplace(name, now).second) continue;
-    (reconcile::wants_observation(*cluster) ? busy_ : resting_).waiting.push_back(std::move(name));
+    (reconcile::wants_observation(*cluster) ? busy_ : resting_).add(cluster->tenant(), std::move(name));
   }
-  for (Lane* lane : {&busy_, &resting_}) {
-    for (; !lane->waiting.empty() && lane->sent.size() < lane->sent_max; lane->waiting.pop_front())
-      ask(lane->waiting.front(), *lane, now);
+  for (PollLane* lane : {&busy_, &resting_}) {
+    while (const auto name = lane->take()) {
+      if (!ask(*name, now)) lane->finish(*name);
+    }
   }
 }
 
-void ClusterPolls::ask(const std::string& name, Lane& lane, Time now) {
+bool ClusterPolls::ask(const std::string& name, Time now) {
   under_way_.erase(name);
   const state::Cluster* cluster = journal_.state().find_cluster(name);
-  if (cluster == nullptr) return;
+  if (cluster == nullptr) return false;
   ClusterAddress address = address_of(*cluster);
   if (address.nodes.empty()) {
     reconcile::Observation silence;
     silence.observed_at = now;
     silence.health.set_status(model::HEALTH_STATUS_UNKNOWN);
     if (has_health_to_forget(*cluster)) answered(name, std::move(silence), now);
-    return;
+    return false;
   }
   under_way_.insert_or_assign(name, now);
-  lane.sent.insert(name);
   auto operations = state::side_operations_of(journal_.state(), *cluster);
   if (const auto* active = journal_.state().find_operation(cluster->active_operation())) operations.push_back(active);
   const auto known = observations_.find(name);
@@ -230,6 +230,7 @@ void ClusterPolls::ask(const std::string& name, Lane& lane, Time now) {
     upkeep_.insert_or_assign(name, Upkeep{now, cluster->revision()});
   }
   ports_.elasticsearch_observe(std::move(address), std::move(questions));
+  return true;
 }
 
 /// An answer that cannot be read, or that the log cannot take, counts as silence (law 10).
@@ -258,7 +259,7 @@ std::pair<std::vector<event::Event>, bool> ClusterPolls::read(const state::Clust
 
 void ClusterPolls::answered(const std::string& cluster_name, reconcile::Observation observation, Time now) {
   const auto asked = under_way_.extract(cluster_name);
-  for (Lane* lane : {&busy_, &resting_}) lane->sent.erase(cluster_name);
+  for (PollLane* lane : {&busy_, &resting_}) lane->finish(cluster_name);
   const state::Cluster* cluster = journal_.state().find_cluster(cluster_name);
   if (cluster == nullptr || command::hang_of(*cluster) != nullptr) return;
   if (!asked.empty() && asked.mapped() == kOfADeletedCluster) return plan(cluster_name, now);

@@ -2,10 +2,8 @@
 // ClusterPolls: when each cluster's Elasticsearch is asked how it is, and what it said last. One thread.
 
 #include <cstdint>
-#include <deque>
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
 
 #include "core/base/result.h"
@@ -14,6 +12,7 @@
 #include "reconcilers/loop/cluster_schedule.h"
 #include "reconcilers/loop/controller_options.h"
 #include "reconcilers/loop/parts/journal.h"
+#include "reconcilers/loop/parts/poll_lane.h"
 #include "reconcilers/loop/ports.h"
 #include "reconcilers/plan/observation.h"
 
@@ -51,14 +50,8 @@ class ClusterPolls {
   Result<void> check(const command::Command& command, Time now);
 
  private:
-  /// Each poll needs a socket, and a controller that falls behind would open one for every cluster (law 9).
-  struct Lane {
-    std::size_t sent_max = 0;
-    std::set<std::string, std::less<>> sent = {};
-    std::deque<std::string> waiting = {};
-  };
-
-  void ask(const std::string& name, Lane& lane, Time now);
+  /// False when there is no node to ask.
+  bool ask(const std::string& name, Time now);
   /// The new facts, and whether the answer shows settings of ours.
   std::pair<std::vector<event::Event>, bool> read(const state::Cluster& cluster, reconcile::Observation& observation,
                                                   Time now);
@@ -79,8 +72,8 @@ class ClusterPolls {
   };
   std::map<std::string, Upkeep, std::less<>> upkeep_;
   Alarms due_;
-  Lane busy_{.sent_max = 2'048};
-  Lane resting_{.sent_max = 512};
+  PollLane busy_{2'048};
+  PollLane resting_{512};
   std::map<std::string, Time> under_way_;           // sent or waiting, and since when
   std::map<std::string, Duration> took_;            // the last one; a slow cluster is left alone for as long
   std::map<std::string, std::uint32_t> silent_;     // polls in a row that nobody answered

@@ -65,12 +65,23 @@ TEST_F(LargeFleet, AStartAsksTheTroubledFirstAndTheOthersByAndBy) {
 }
 
 TEST_F(LargeFleet, PollsThatAreNotAnsweredDoNotTakeASocketForEveryCluster) {
-  begin(fleet_of(2'000));
+  state::FleetState fleet = fleet_of(2'000);
+  for (auto& [name, cluster] : fleet.clusters) cluster.set_tenant("of-" + name);
+  begin(std::move(fleet));
   pass(2s);
   EXPECT_EQ(ports_.observed.size(), 512U);
   answer_all();
   pass(1ms);
   EXPECT_EQ(ports_.observed.size(), 1'024U);
+}
+
+TEST_F(LargeFleet, ATenantWhoseClustersDoNotAnswerLeavesRoomForTheOthers) {
+  state::FleetState fleet = fleet_of(2'000);
+  fleet.clusters.at("c999").set_tenant("games");  // the last to be due
+  begin(std::move(fleet));
+  pass(2s);
+  EXPECT_EQ(polls_of("c999"), 1U);
+  EXPECT_NEAR(static_cast<double>(ports_.observed.size()), 512 * 2 / 3.0, 2);
 }
 
 TEST_F(LargeFleet, AConfiguredIntervalSpreadsThePollsOverItself) {
