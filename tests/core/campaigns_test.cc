@@ -100,6 +100,30 @@ TEST_F(Campaigns, PausesWhenTheTokenThatStartedItIsRevoked) {
   EXPECT_EQ(story.state.head.campaigns(0).status(), model::CAMPAIGN_STATUS_PAUSED);
 }
 
+TEST_F(Campaigns, PausesWhenThePersonWhoStartedItLosesARole) {
+  const auto grants = [](std::initializer_list<const char*> tenants) {
+    std::vector<model::Grant> all;
+    for (const char* tenant : tenants) {
+      all.emplace_back().set_tenant(tenant);
+      all.back().set_role(model::TOKEN_ROLE_ADMIN);
+    }
+    return all;
+  };
+  command::CreateAccount zoe{.account = {}, .secret_version = 1};
+  zoe.account.set_name("zoe");
+  *zoe.account.add_grants() = grants({"shop"})[0];
+  story.accept(zoe);
+  auto events = story.when(start(R"({"request": {"restart": {}}})")).value();
+  for (event::Event& event : events) {
+    event.mutable_actor()->set_name("zoe");
+    story.fold(event);
+  }
+  story.accept(command::ChangeAccount{.name = "zoe", .grants = grants({"shop", "games"})});
+  EXPECT_EQ(story.state.head.campaigns(0).status(), model::CAMPAIGN_STATUS_RUNNING);
+  story.accept(command::ChangeAccount{.name = "zoe", .grants = grants({"games"})});
+  EXPECT_EQ(story.state.head.campaigns(0).status(), model::CAMPAIGN_STATUS_PAUSED);
+}
+
 TEST_F(Campaigns, ATenantsEmergencyDoesNotReplaceThePlatforms) {
   act_as(model::TOKEN_ROLE_ADMIN, "shop");
   story.accept(start(R"({"request": {"restart": {}}})"));
