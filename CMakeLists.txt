@@ -17,7 +17,7 @@ option(ESAAS_WARNINGS_ARE_ERRORS "Stop at a warning in our own code (dev, releas
 option(ESAAS_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
 option(ESAAS_UNITY_BUILD "Compile sources in groups: a cold build takes a fraction of the time, a small change more" OFF)
 set(ESAAS_UNITY_FOLDER unity CACHE STRING "Where the groups are written, below the build")
-set(ESAAS_CORE_FLAGS "" CACHE STRING "Further flags for the code that computes: core, store, reconcilers, loop, simulation")
+option(ESAAS_QUICK_SANITIZERS "Tune clang's sanitized build for the least time of compiling and testing together" OFF)
 
 if(NOT CMAKE_CXX_COMPILER_LAUNCHER)
   set(CMAKE_CXX_COMPILER_LAUNCHER ${PROJECT_SOURCE_DIR}/.ci/compile)
@@ -49,6 +49,17 @@ enable_testing()
 if(ESAAS_SANITIZE_ADDRESS)
   add_compile_options(-fsanitize=address,undefined -fno-omit-frame-pointer -fno-sanitize-recover=undefined)
   add_link_options(-fsanitize=address,undefined)
+endif()
+if(ESAAS_QUICK_SANITIZERS)
+  # Relative, so that the compiler cache serves another clone.
+  file(RELATIVE_PATH ignore_list ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR}/.ci/ubsan.ignore)
+  add_compile_options(-fsanitize-ignorelist=${ignore_list} -D_GLIBCXX_ASSERTIONS)
+  # Each inlined copy of a function is instrumented and compiled again, so only accessors are inlined.
+  foreach(option inline-threshold=25 inlinehint-threshold=25 fast-isel experimental-debug-variable-locations=false)
+    add_compile_options("SHELL:-mllvm -${option}")
+  endforeach()
+  # The tests start thousands of commands, and each would relocate the sanitizers' tables.
+  string(APPEND CMAKE_EXE_LINKER_FLAGS " -no-pie")
 endif()
 if(ESAAS_FUZZ)
   add_compile_options(-fsanitize=fuzzer-no-link)  # libFuzzer sees only what is compiled for it
@@ -140,9 +151,9 @@ function(esaas_program name)
   add_executable(${name})
   esaas_compile(${name} ${ARG_PRECOMPILED} ${ARG_SOURCES})
   target_link_libraries(${name} PRIVATE ${ARG_DEPS})
-  # The linker keeps the first copy of a template, and the optimised code would otherwise call the program's unoptimised ones.
-  if(ESAAS_CORE_FLAGS)
-    foreach(optimised esaas_core esaas_store esaas_reconcilers esaas_loop)
+  # The linker keeps the first copy of a template, and the product would otherwise call the tests' unoptimised ones.
+  if(ESAAS_QUICK_SANITIZERS AND ARG_PRECOMPILED STREQUAL test)
+    foreach(optimised esaas_core esaas_store esaas_reconcilers esaas_loop esaas_runtime esaas_server)
       target_link_options(${name} PRIVATE $<TARGET_FILE:${optimised}>)
       add_dependencies(${name} ${optimised})
     endforeach()
@@ -213,7 +224,7 @@ set(edge_headers ${common_headers} <fstream> <iostream> <thread>
     <boost/asio/awaitable.hpp> <boost/asio/co_spawn.hpp> <boost/asio/detached.hpp> <boost/asio/io_context.hpp>
     <boost/asio/ip/tcp.hpp> <boost/asio/post.hpp> <boost/asio/redirect_error.hpp> <boost/asio/steady_timer.hpp>
     <boost/asio/use_awaitable.hpp> <boost/asio/write.hpp>)
-esaas_precompile(common HEADERS ${common_headers} OPTIONS ${ESAAS_CORE_FLAGS})
+esaas_precompile(common HEADERS ${common_headers})
 esaas_precompile(edge HEADERS ${edge_headers})
 # A test runs each line once, so optimising it costs more than it saves.
 esaas_precompile(test HEADERS ${edge_headers} <core/events/event.pb.h> <reconcilers/mesos/wire/scheduler.pb.h>

@@ -69,9 +69,15 @@ def is_shell_script(name: str) -> bool:
         return re.match(rb"#!.*\b(ba)?sh\b", file.readline(100)) is not None
 
 
-def format_passes() -> bool:
-    # It exits with 1 when lines are to be changed, and prints the change.
-    return passes("git", "clang-format-19", "--binary", "clang-format-19", "--diff", "--extensions", "cc,h", BASE)
+def format_passes(files: list[str]) -> bool:
+    """git-clang-format knows which lines have changed, but starts three programs for each file. So it gets only those that
+    are not right as a whole. It exits with 1 when lines are to be changed, and prints the change."""
+    if not files:
+        return True
+    whole = subprocess.run(["clang-format-19", "--dry-run", "--ferror-limit=1", *files], cwd=TOP, capture_output=True, text=True,
+                           errors="replace", check=True)
+    suspects = sorted(set(re.findall(r"^(.+?):\d+:\d+: warning: ", whole.stderr, re.MULTILINE)))
+    return not suspects or passes("git", "clang-format-19", "--binary", "clang-format-19", "--diff", BASE, "--", *suspects)
 
 
 def ruff_passes(files: list[str]) -> bool:
@@ -99,7 +105,8 @@ def texts_pass(files: list[str]) -> bool:
     typed = [name for name in python if not name.startswith(UNTYPED)]
     shell = [name for name in files if is_shell_script(name)]
     sources = [name for name in output_of("git", "ls-files", "-co", "--exclude-standard", "*.cc").split() if (TOP / name).is_file()]
-    results = [format_passes(), usings_pass([name for name in sources if name.startswith(PRODUCT) or name in files])]
+    results = [format_passes([name for name in files if name.endswith((".cc", ".h"))]),
+               usings_pass([name for name in sources if name.startswith(PRODUCT) or name in files])]
     if python:
         results.append(ruff_passes(python))
     with tempfile.TemporaryDirectory() as cache:
