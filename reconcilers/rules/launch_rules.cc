@@ -161,9 +161,30 @@ bool has_no_primary_to_choose(const View& view, const Node& stopped) {
   });
 }
 
+/// A cluster that was never seen may have formed between two looks, of the nodes that it had before this master.
+const Node* find_first_node_away(const View& view, const Node& master) {
+  if (view.has_formed() || !view.is_master_eligible(master)) return nullptr;
+  const auto found = std::ranges::find_if(view.cluster().nodes(), [&](const Node& other) {
+    const std::uint64_t launch_seq = other.task().launch_seq();
+    return view.holds_data(other) && is_reserved(other) && !lost_its_agent(other) && other.place_seq() < launch_seq &&
+           launch_seq < master.added_seq() && (was_ended_by_drain(other) || is_out_of_sight(other));
+  });
+  return found == view.cluster().nodes().end() ? nullptr : &*found;
+}
+
+std::string how_to_give_up(const View& view, const Node& node) {
+  return " If it never comes back: esaas cluster node-lost " + view.cluster().name() + " " + node.name() + " --confirm";
+}
+
 /// A drain comes without warning, so no recovery guard was set (rollout/recovery_guard.h), and it may last for days.
 std::optional<Refusal> newer_copies_are_back(const View& view, const LaunchSubject& subject) {
   const Node& node = subject.node;
+  if (const Node* first = find_first_node_away(view, node)) {
+    return Refusal{"Node " + first->name() + " on " + first->place().hostname() +
+                       " has run and may have documents, and new masters would form an empty cluster without it." +
+                       how_to_give_up(view, *first),
+                   {}};
+  }
   if (!was_ended_by_drain(node) || !view.holds_data(node)) return std::nullopt;
   if (!can::kPromoteStaleCopies.contains(view.cluster().spec().version())) return std::nullopt;
   const auto& nodes = view.cluster().nodes();
@@ -171,9 +192,7 @@ std::optional<Refusal> newer_copies_are_back(const View& view, const LaunchSubje
       std::ranges::find_if(nodes, [&](const Node& other) { return may_have_newer_copies(view, other, node); });
   if (newer == nodes.end() || has_no_primary_to_choose(view, node)) return std::nullopt;
   return Refusal{"Node " + newer->name() + " on " + newer->place().hostname() +
-                     " stopped later and may have newer writes, so it starts first. If it never comes back: esaas "
-                     "cluster node-lost " +
-                     view.cluster().name() + " " + newer->name() + " --confirm",
+                     " stopped later and may have newer writes, so it starts first." + how_to_give_up(view, *newer),
                  {}};
 }
 

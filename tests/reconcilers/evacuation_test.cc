@@ -204,6 +204,37 @@ TEST_F(EvacuationTest, AProxyDoesNotWaitBehindTheOnlyCopyOfAShard) {
   EXPECT_TRUE(state::may_run(world_->node("proxy-0"))) << world_->show();
 }
 
+/// Clients may have reached its only node, although the controller never did.
+class DrainOfAnUnseenCluster : public EvacuationTest {
+ protected:
+  void SetUp() override {
+    world_.emplace(4);
+    world_->elasticsearch_is_silent = true;
+    world_->create({World::group("data", 1)});
+    let_pass(10);
+    drain(agent_of("data-0"), "data-0");
+    world_->give_up_operation();
+    world_->scale("data", 3);
+    world_->elasticsearch_is_silent = false;
+    let_pass(60);
+    ASSERT_TRUE(world_->has_hold("waits_for_newest_copy")) << world_->show();
+    ASSERT_TRUE(world_->joined().empty()) << world_->show();
+  }
+};
+
+TEST_F(DrainOfAnUnseenCluster, NewMastersWaitForItsFirstNode) {
+  reactivate(agent_of("data-0"));
+  ASSERT_TRUE(world_->settle()) << world_->show();
+  EXPECT_EQ(world_->joined().size(), 3U);
+  EXPECT_TRUE(world_->events_of(event::Event::kPlaceFailed).empty());
+}
+
+TEST_F(DrainOfAnUnseenCluster, TheyStartWhenThatIsDeclaredLost) {
+  world_->declare_lost("data-0");
+  ASSERT_TRUE(world_->settle()) << world_->show();
+  EXPECT_EQ(world_->joined().size(), 3U);
+}
+
 /// Elasticsearch 2 makes the first copy that it finds the primary.
 class TwoDrainsInTurn : public EvacuationTest {
  protected:
