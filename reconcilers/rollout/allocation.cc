@@ -98,7 +98,9 @@ void reconcile_allocation(const View& view, Draft& draft) {
   if (is_new) return draft.act("hold_allocation", wanted ? hold_primaries() : give_back(view));
   const bool is_seen = !view.fresh()->allocation_enable || (seen_allocation(view) == kPrimariesOnly) == wanted;
   if (is_confirmed && is_seen) return;
-  if (!wanted && !seen_allocation(view).empty() && seen_allocation(view) != kPrimariesOnly) {
+  const bool is_theirs = seen_allocation(view).empty() ? is_allocation_taken(view) && !cluster.has_allocation_left()
+                                                       : seen_allocation(view) != kPrimariesOnly;
+  if (!wanted && is_theirs) {
     event::Event event;  // somebody has put theirs in the place of ours
     event.mutable_allocation_applied();
     return draft.act("note_allocation", std::move(event));

@@ -389,6 +389,22 @@ TEST(OwnersSettings, WhatIsPutBackOnceMoreIsWhatTheOwnerWantsByThen) {
   EXPECT_EQ(owner.transient[kEnable], "all");
 }
 
+TEST(OwnersSettings, AllInThePlaceOfOursIsNotLoggedAgainAndAgainWhileNoAnswerComes) {
+  for (const char* version : {"2.3.3", "7.17.28"}) {
+    Owner owner(version);
+    owner.scene.node("data-1").mutable_restart()->set_since_at_us(to_us(owner.scene.now));
+    owner.settle();
+    owner.scene.node("data-1").clear_restart();
+    owner.persistent[kEnable] = "none";
+    owner.transient[kEnable] = "all";
+    owner.is_deaf = true;
+    const int intents = owner.intents;
+    for (int i = 0; i < 5; ++i) owner.settle();
+    EXPECT_EQ(owner.intents, intents + 1) << version;
+    EXPECT_EQ(owner.transient[kEnable], "all") << version;
+  }
+}
+
 TEST(OwnersSettings, ANewControllerLetsACopyOfTheOwnersValueArriveFirst) {
   Owner owner("2.3.3");
   owner.scene.node("data-1").mutable_restart()->set_since_at_us(to_us(owner.scene.now));

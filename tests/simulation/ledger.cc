@@ -46,12 +46,21 @@ void Ledger::take(const event::Event& event) {
     journal_.note(fmt::format("#{} {} {} {} {}", event.seq(), event.cluster(), event.operation_id(),
                               event::kind_of(event), text_of_payload(event).substr(0, 400)));
   }
+  check_loop(event);
   if (event.has_place_intended()) check_place(event);
   if (event.has_cluster_version_changed()) check_version(event);
   state::evolve(state_, event);
   newest_at_ = from_us(event.time_at_us());
   remember(event);
   check_usage(event);
+}
+
+/// A plan that its own event does not change would fill the log.
+void Ledger::check_loop(const event::Event& event) {
+  const bool is_same = event.payload_case() == newest_kind_ && from_us(event.time_at_us()) == newest_at_;
+  newest_kind_ = event.payload_case();
+  in_a_row_ = is_same ? in_a_row_ + 1 : 1;
+  if (in_a_row_ == 200) journal_.violate(fmt::format("{} is logged again and again", event::kind_of(event)));
 }
 
 /// Back only as long as no node has joined with a newer one.

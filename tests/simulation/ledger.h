@@ -59,6 +59,7 @@ class Ledger {
  private:
   void remember(const event::Event& event);
   void remember_kill(const event::Event& event);
+  void check_loop(const event::Event& event);
   void check_version(const event::Event& event);
   void check_place(const event::Event& event);
   void check_usage(const event::Event& event);
@@ -66,6 +67,8 @@ class Ledger {
   Journal& journal_;
   state::FleetState state_;
   Time newest_at_;
+  int newest_kind_ = 0;
+  int in_a_row_ = 0;  // events of that kind at that time
   store::UsageFold usage_;
   std::map<std::tuple<std::string, std::string, store::UsageKind>, std::int64_t> metered_until_;
   std::set<std::string> launches_;
