@@ -92,6 +92,8 @@ void ModelKafka::give_up(Flight& flight) {
 void ModelKafka::advance(const std::shared_ptr<Flight>& flight) {
   const bool needs_process = flight->arrived > 0;
   if (clock_.now() > flight->lost_at || (needs_process && flight->process != flight->client.process)) return;
+  // Brokers that start from old disks have nothing in their buffers: only a writer that still waits sends again.
+  if (flight->number <= writes_before_loss_ && (!flight->done || flight->process != flight->client.process)) return;
   if (!is_reached_by(flight->client) || (needs_process && flight->client.is_paused)) {
     clock_.after(kReconnect, [this, flight] { advance(flight); });
     return;
@@ -162,6 +164,7 @@ ModelKafka::Disks ModelKafka::copy_disks() const {
 }
 
 void ModelKafka::go_back(const Disks& disks, bool only_the_log) {
+  writes_before_loss_ = writes_;
   if (!only_the_log) epoch_ = disks.epoch;
   for (std::size_t index = 0; index < (only_the_log ? 1 : partitions_.size()); ++index) {
     Partition& one = partitions_[index];

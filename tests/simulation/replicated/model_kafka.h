@@ -121,6 +121,7 @@ class ModelKafka {
   std::array<Partition, 2> partitions_;
   std::uint64_t epoch_ = 0;
   std::uint64_t writes_ = 0;
+  std::uint64_t writes_before_loss_ = 0;
   std::map<const KafkaClient*, std::uint64_t> newest_unfenced_;  // of the writes that have arrived; only looked up
   Time down_until_;
   Time upset_at_;
