@@ -16,8 +16,13 @@ import sys
 from cluster_story import ClusterStory
 from documents import ask
 from real_mesos import AgentSpec, main
+from sinks_test import Receiver
 
 SHARDS, DOCUMENTS = 5, 30_000
+
+
+def host_of(event):
+    return event["agent_ready"]["hostname"]
 
 
 class Reboots(ClusterStory):
@@ -58,7 +63,11 @@ class Reboots(ClusterStory):
 
     def reboot_all(self):
         places, shards = self.places(), self.shards()
-        campaign = self.esaas.json("campaign", "agents", "--all", "--by", "rack", "--reboot", "5m", "--watch", "15s")["campaign_id"]
+        hook = Receiver(seed=1)
+        self.esaas.run("sink", "set", "machines", "--webhook", hook.url, "--kind", "agent_ready")
+        # Latencies on a shared processor say nothing; the simulation has those regressions.
+        campaign = self.esaas.json("campaign", "agents", "--all", "--by", "rack", "--reboot", "5m", "--watch", "15s",
+                                   "--latency-percent", "100000")["campaign_id"]
         environment = dict(os.environ, ESAAS_SERVER=f"http://127.0.0.1:{self.esaas.port}",
                            ESAAS_TOKEN_FILE=str(self.esaas.data / "admin-token"))
         rebooted = []
@@ -71,6 +80,7 @@ class Reboots(ClusterStory):
         print(self.esaas.run("campaign", "show", campaign).stdout)
         assert ready.returncode == 0
         assert sorted(rebooted) == sorted(agent.address for agent in self.lab.agents), rebooted
+        self.esaas.wait("a webhook is told the same", lambda: list(dict.fromkeys(map(host_of, hook.events()))) == rebooted)
         racks = [self.lab.agents.index(next(one for one in self.lab.agents if one.address == host)) // 2 for host in rebooted]
         assert racks[0] == racks[1], f"a rack was left half done: {rebooted}"
         self.wait_whole(3, "after all reboots")
