@@ -51,9 +51,7 @@ if(ESAAS_SANITIZE_ADDRESS)
   add_link_options(-fsanitize=address,undefined)
 endif()
 if(ESAAS_QUICK_SANITIZERS)
-  # Relative, so that the compiler cache serves another clone.
-  file(RELATIVE_PATH ignore_list ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR}/.ci/ubsan.ignore)
-  add_compile_options(-fsanitize-ignorelist=${ignore_list} -D_GLIBCXX_ASSERTIONS)
+  add_compile_options(-D_GLIBCXX_ASSERTIONS)
   # Each inlined copy of a function is instrumented and compiled again, so only accessors are inlined.
   foreach(option inline-threshold=25 inlinehint-threshold=25 fast-isel experimental-debug-variable-locations=false)
     add_compile_options("SHELL:-mllvm -${option}")
@@ -225,7 +223,8 @@ set(edge_headers ${common_headers} <fstream> <iostream> <thread>
     <boost/asio/ip/tcp.hpp> <boost/asio/post.hpp> <boost/asio/redirect_error.hpp> <boost/asio/steady_timer.hpp>
     <boost/asio/use_awaitable.hpp> <boost/asio/write.hpp>)
 esaas_precompile(common HEADERS ${common_headers})
-esaas_precompile(edge HEADERS ${edge_headers})
+# UBSan's check of object sizes only exists with optimisation, and has not been tried on the libraries of the edge.
+esaas_precompile(edge HEADERS ${edge_headers} OPTIONS $<$<BOOL:${ESAAS_QUICK_SANITIZERS}>:-fno-sanitize=object-size>)
 # A test runs each line once, so optimising it costs more than it saves.
 esaas_precompile(test HEADERS ${edge_headers} <core/events/event.pb.h> <reconcilers/mesos/wire/scheduler.pb.h>
                  <reconcilers/mesos/wire/master.pb.h> <gmock/gmock.h> <gtest/gtest.h>
