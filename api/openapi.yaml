@@ -42,7 +42,7 @@ components:
     Emergency: {name: X-Emergency, in: header, description: 'Why an administrator overrides freezes, and for a campaign windows too; kept in the audit log', schema: {type: string, maxLength: 500}}
     Campaign: {name: campaign, in: path, required: true, schema: {type: string}}
     LastEventId: {name: Last-Event-ID, in: header, description: 'Number of the last event received', schema: {type: integer}}
-    action: {name: action, in: query, schema: {type: string, enum: [create, scale, resize, delete, suspend, resume, label, restart, upgrade, configure, settings, replicas, open_indices, close_indices, index_settings, install_plugin, remove_plugin, register_repository, take_snapshot, delete_snapshot, restore_snapshot, policies, lifecycle, content, keystore, read_documents, proxies, install_kibana, remove_kibana, set_companion, remove_companion, security, set_user, remove_user, copy, limit_copy, switch_over, release, undelete, protect, restore_kept, purge_kept, reinstate, set_retention, pause, continue, cancel, override, create_tenant, delete_tenant, set_quota, set_policies, issue_token, revoke_token, use_token, request, configure_sink, remove_sink, publish_price_list, close_invoice, set_budget, set_billing_terms, name_seller, silence_alert, end_silence, set_autoscaling, book, sign_digest, set_account, remove_account, set_password, sign_in, sign_out, take_backup, take_over_installation, evacuate_agent, return_agent, declare_lost, set_windows, freeze, lift_freeze, start_campaign, pause_campaign, continue_campaign, skip_in_campaign, cancel_campaign, override_campaign, reboot_agent]}}
+    action: {name: action, in: query, schema: {type: string, enum: [create, scale, resize, delete, suspend, resume, label, restart, upgrade, configure, settings, replicas, open_indices, close_indices, index_settings, install_plugin, remove_plugin, register_repository, take_snapshot, delete_snapshot, restore_snapshot, policies, lifecycle, content, keystore, read_documents, proxies, install_kibana, remove_kibana, set_companion, remove_companion, security, set_user, remove_user, copy, limit_copy, move, switch_over, release, undelete, protect, restore_kept, purge_kept, reinstate, set_retention, pause, continue, cancel, override, create_tenant, delete_tenant, set_quota, set_policies, issue_token, revoke_token, use_token, request, configure_sink, remove_sink, publish_price_list, close_invoice, set_budget, set_billing_terms, name_seller, silence_alert, end_silence, set_autoscaling, book, sign_digest, set_account, remove_account, set_password, sign_in, sign_out, take_backup, take_over_installation, evacuate_agent, return_agent, declare_lost, set_windows, freeze, lift_freeze, start_campaign, pause_campaign, continue_campaign, skip_in_campaign, cancel_campaign, override_campaign, reboot_agent]}}
     in_force: {name: in_force, in: query, description: The agent has loaded its rules; only then does it count as having a firewall, schema: {type: boolean}}
     agent_address: {name: address, in: query, description: Only clusters with a node on the agent of this address, schema: {type: string}}
     at: {name: at, in: query, description: 'Point in time: an event number or an RFC 3339 time between the first and the newest event. The response header ESaaS-Seq has the number of the last event before it', schema: {type: string}}
@@ -308,6 +308,16 @@ components:
         deadline_s: {type: integer, minimum: 10, maximum: 3600, description: From the moment at which it is safe to stop}
         manual_return: {type: boolean, description: 'It is back when it is returned, and not when it registers again'}
         reason: {type: string}
+    platform:
+      type: object
+      required: [name, kind, is_default, connected, clusters]
+      properties:
+        name: {type: string}
+        kind: {type: string, enum: [mesos, kubernetes]}
+        is_default: {type: boolean, description: Of clusters that name none}
+        connected: {type: boolean}
+        problem: {type: string, description: 'Why it is not connected; only for tokens of all tenants'}
+        clusters: {type: integer, description: One that is being moved counts for both platforms}
     version_use:
       type: object
       required: [version, engine, clusters, nodes, tenants, is_end_of_life]
@@ -1714,6 +1724,7 @@ components:
         remove_user: {$ref: '#/components/schemas/asked.RemoveUser'}
         copy: {$ref: '#/components/schemas/copy'}
         limit_copy: {$ref: '#/components/schemas/asked.LimitCopy'}
+        move: {$ref: '#/components/schemas/move'}
         switch_over: {$ref: '#/components/schemas/switch_over'}
         release: {$ref: '#/components/schemas/release'}
         undelete: {$ref: '#/components/schemas/asked.UndeleteCluster'}
@@ -1754,6 +1765,13 @@ components:
       required: [rate_max_mib]
       properties:
         rate_max_mib: {type: integer, minimum: 0, maximum: 100000, description: 'MiB of the source that are read in a second; 0: no limit'}
+        reason: {type: string, maxLength: 500}
+    move:
+      type: object
+      additionalProperties: false
+      properties:
+        platform: {type: string, description: 'Empty, with release_proxies: the cluster stays where it is'}
+        release_proxies: {type: boolean, description: 'Those on other platforms stop, once the new ones serve'}
         reason: {type: string, maxLength: 500}
     switch_over:
       type: object

@@ -39,6 +39,7 @@
 #include "reconcilers/reservations/kept.h"
 #include "reconcilers/reservations/ledger.h"
 #include "reconcilers/reservations/release.h"
+#include "reconcilers/reservations/scheduled.h"
 #include "reconcilers/rollout/allocation.h"
 #include "reconcilers/rollout/full_restart.h"
 #include "reconcilers/rollout/plugins.h"
@@ -190,6 +191,7 @@ void hold_excess(const View& view, Draft& draft) {
 Plan reconcile(const Input& input) {
   const View view(input);
   Draft draft(input);
+  reconcile_scheduled(view, draft);
   switch (input.cluster.phase()) {
     case state::CLUSTER_PHASE_SUSPENDED:
       (input.cluster.has_deleted() ? reconcile_deleted : reconcile_suspended)(view, draft);

@@ -65,6 +65,7 @@ void add_client_commands(CLI::App& app, Session& session, Action& action) {
   add_campaign_commands(app, session, action);
   add_calendar_commands(app, session, action);
   add_versions_command(app, session, action);
+  add_platforms_command(app, session, action);
   add_report_commands(app, session, action);
   add_billing_commands(app, session, action);
   add_export_commands(app, session, action);

@@ -15,8 +15,10 @@
 #include "api/http/limits.h"
 #include "core/base/network.h"
 #include "core/model/kafka_cluster.h"
+#include "core/model/platforms.h"
 #include "core/model/remote_cluster.h"
 #include "core/state/isolation.h"
+#include "reconcilers/kubernetes/config.h"
 #include "reconcilers/mesos/master_address.h"
 #include "reconcilers/reservations/adoption.h"
 #include "reconcilers/runtime/ha/config.h"
@@ -55,7 +57,7 @@ struct EmbeddedMesosConfig {
   std::uint32_t first_port = 31'000;
   std::uint32_t ports = 1'000;
   std::uint32_t racks = 3;
-  std::uint32_t zones = 0;  ///< 0: agents have no fault domain
+  std::uint32_t zones = 0;          ///< 0: agents have no fault domain
   std::optional<bool> limits = {};  ///< tasks are held to their resources; absent: if the log has the safe defaults
 };
 
@@ -66,8 +68,8 @@ struct MesosConfig {
   EmbeddedMesosConfig embedded_mesos;
   store::SecretFile credentials_file;         ///< "PRINCIPAL SECRET" in one line
   store::SecretFile zookeeper_password_file;  ///< of the user in "zk://USER@..."; one line
-  bool tls = false;                    ///< to masters that are found through ZooKeeper
-  std::filesystem::path ca_file;       ///< for masters that speak TLS; empty: the system's
+  bool tls = false;                           ///< to masters that are found through ZooKeeper
+  std::filesystem::path ca_file;              ///< for masters that speak TLS; empty: the system's
   std::string framework_name = "esaas";
   std::string framework_id;  ///< of the framework that a start with an empty log takes over; empty: a new one
   reconcile::OrphanPolicy orphans = reconcile::OrphanPolicy::kAdopt;
@@ -120,7 +122,9 @@ struct Config {
   std::filesystem::path data_dir;
   HttpConfig http;
   auth::SignInSettings sign_in;
-  MesosConfig mesos;
+  model::Platforms platforms;
+  MesosConfig mesos;  ///< of meaning if the platforms have it
+  std::vector<kubernetes::Config> kubernetes;
   std::vector<ArtifactConfig> artifacts;
   std::string haproxy_program = "haproxy";  ///< on the agents
   std::string haproxy_image;
@@ -132,8 +136,8 @@ struct Config {
   LogConfig log;
   jobs::BackupConfig backup;
   monitor::MonitoringConfig monitoring;
-  std::optional<ha::HaConfig> ha;               ///< absent: the log is embedded
-  std::chrono::seconds digest_period{3600};     ///< the log is signed this often when it grows; 0: when asked
+  std::optional<ha::HaConfig> ha;              ///< absent: the log is embedded
+  std::chrono::seconds digest_period{3600};    ///< the log is signed this often when it grows; 0: when asked
   std::uint64_t snapshot_events = 100'000;     ///< a snapshot after this many events
   std::uint64_t free_space_reserve_mib = 512;  ///< below it changes are refused
   std::uint64_t cache_mib = 64;

@@ -9,6 +9,7 @@
 #include "api/config/companions.h"
 #include "api/config/ha.h"
 #include "api/config/isolation.h"
+#include "api/config/kubernetes.h"
 #include "api/config/remotes.h"
 #include "api/config/sign_in.h"
 #include "api/config/sources.h"
@@ -429,7 +430,8 @@ Config read_all(const toml::table& table, Reading& reading) {
   if (config.data_dir.empty()) reader.mistake("data_dir", "is missing: set the directory for the event log");
   read_http(reader.table("http"), config.http, reading);
   config.sign_in = read_sign_in(reader.table("sign_in"), config.http, reading.directory, reading.mistakes);
-  read_mesos(reader.table("mesos"), config.mesos, reading);
+  read_platforms(reader, reading.directory, reading.environment, config, reading.mistakes);
+  if (config.platforms.has_mesos) read_mesos(reader.table("mesos"), config.mesos, reading);
   for (const char* product : {"elasticsearch", "opensearch"})
     read_artifacts(reader.tables(product), product, config, reading);
   TableReader haproxy(reader.table("haproxy"), "haproxy.", reading.mistakes);
@@ -490,9 +492,13 @@ Environment read_environment() {
     if (text == nullptr || *text == '\0') return std::nullopt;
     return text;
   };
+  const auto host = value("KUBERNETES_SERVICE_HOST");
+  const auto port =
+      static_cast<std::uint16_t>(std::strtoul(value("KUBERNETES_SERVICE_PORT").value_or("443").c_str(), nullptr, 10));
   return {.mesos_principal = value("ESAAS_MESOS_PRINCIPAL"),
           .mesos_secret = value("ESAAS_MESOS_SECRET"),
-          .zookeeper_password = value("ESAAS_ZOOKEEPER_PASSWORD")};
+          .zookeeper_password = value("ESAAS_ZOOKEEPER_PASSWORD"),
+          .kubernetes_service = host ? std::optional(HostPort{*host, port}) : std::nullopt};
 }
 
 std::expected<Config, std::vector<Mistake>> parse(std::string_view text, const std::filesystem::path& directory,

@@ -23,11 +23,12 @@ struct Mistake {
 /// "esaas.toml:12: http.port: ..."; one line per mistake.
 std::string to_text(const std::vector<Mistake>& mistakes, std::string_view file);
 
-/// Secrets that may come by the environment instead of a file. One that is set and empty counts as not set.
+/// What may come by the environment instead of a file. One that is set and empty counts as not set.
 struct Environment {
-  std::optional<std::string> mesos_principal;     ///< ESAAS_MESOS_PRINCIPAL
-  std::optional<std::string> mesos_secret;        ///< ESAAS_MESOS_SECRET
-  std::optional<std::string> zookeeper_password;  ///< ESAAS_ZOOKEEPER_PASSWORD
+  std::optional<std::string> mesos_principal;       ///< ESAAS_MESOS_PRINCIPAL
+  std::optional<std::string> mesos_secret;          ///< ESAAS_MESOS_SECRET
+  std::optional<std::string> zookeeper_password;    ///< ESAAS_ZOOKEEPER_PASSWORD
+  std::optional<HostPort> kubernetes_service = {};  ///< KUBERNETES_SERVICE_HOST and _PORT, which every Pod has
 };
 
 /// Of this process. Not while another thread changes it.

@@ -16,7 +16,7 @@ install(FILES ${CMAKE_CURRENT_BINARY_DIR}/man.txt DESTINATION ${CMAKE_INSTALL_MA
 install(FILES ${PROJECT_BINARY_DIR}/api/openapi.yaml DESTINATION ${CMAKE_INSTALL_DOCDIR})
 install(FILES ${PROJECT_SOURCE_DIR}/api/config/esaas.example.toml DESTINATION ${CMAKE_INSTALL_DOCDIR}/config)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/api/manual DESTINATION ${CMAKE_INSTALL_DOCDIR})
-install(DIRECTORY monitoring DESTINATION ${CMAKE_INSTALL_DATADIR}/esaas)
+install(DIRECTORY monitoring chart DESTINATION ${CMAKE_INSTALL_DATADIR}/esaas)
 install(CODE "set(package_folder \"${CMAKE_CURRENT_SOURCE_DIR}\")")
 install(SCRIPT install_files.cmake)
 

@@ -116,6 +116,9 @@ void HttpSide::add_leader_gauges() {
   gauge("esaas_controller_leader_term", "Starts of a controller on this log",
         [](const Host& host) { return host.status().leader_term; });
   gauge("esaas_fleet_clusters", "Clusters that exist", [](const Host& host) { return host.fleet().clusters.size(); });
+  gauge("esaas_platforms_disconnected", "Platforms that do not answer", [](const Host& host) {
+    return std::ranges::count(host.status().platforms, false, &loop::PlatformState::connected);
+  });
   add_fleet_gauges(metrics_, ground_.controller);
   add_gap_gauges(metrics_, ground_.controller, [this] { return firewall_->current_at(ground_.now()); });
   add_sink_gauges(metrics_, ground_.controller, ground_.log, ground_.sink_progress);

@@ -17,6 +17,7 @@
 #include "api/serve/task_user.h"
 #include "api/serve/wiring.h"
 #include "core/base/backoff.h"
+#include "reconcilers/kubernetes/client/kubeconfig.h"
 #include "reconcilers/runtime/ha/keys.h"
 #include "reconcilers/runtime/host/life_clock.h"
 #include "reconcilers/runtime/host/remote_access.h"
@@ -184,6 +185,12 @@ int serve(const std::string& config_file, bool check_only, const std::string& ve
     const auto access = loop::read_access(one);
     if (access) continue;
     std::cerr << config_file << ": remote " << one.url << ": " << access.error().detail << "\n";
+    return kWrongConfig;
+  }
+  for (const kubernetes::Config& one : config->kubernetes) {
+    const auto access = kubernetes::read_access(one.access, false);
+    if (access) continue;
+    std::cerr << config_file << ": kubernetes " << one.options.name << ": " << access.error().detail << "\n";
     return kWrongConfig;
   }
   if (check_only) {

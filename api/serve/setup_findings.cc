@@ -38,7 +38,7 @@ reports::Setup setup_of(const config::Config& config) {
   reports::Setup setup{.isolation = isolation_of(config)};
   setup.lacks_confinement = setup.isolation.confine != config.isolation.confine;
   setup.is_embedded = config.mesos.embedded;
-  setup.has_images = names_an_image(config);
+  setup.has_images = config.platforms.has_mesos && names_an_image(config);
   setup.certificate_expires_at = expiry_of(config.http.certificate_file);
   for (const config::ArtifactConfig& artifact : config.artifacts) {
     if (artifact.security && can::kSecurity.contains(artifact.version)) setup.secured.insert(artifact.version);
@@ -47,16 +47,18 @@ reports::Setup setup_of(const config::Config& config) {
     if (is_so) setup.findings.push_back({check, "", problem, remedy});
   };
   const config::MesosConfig& mesos = config.mesos;
+  const bool has_masters = config.platforms.has_mesos && !mesos.embedded;
   const bool has_credentials = !mesos.credentials_file.path.empty() || config::read_environment().mesos_secret;
-  add_if(!mesos.embedded && !has_credentials, "mesos_credentials",
+  add_if(has_masters && !has_credentials, "mesos_credentials",
          "The masters ask for no credentials, so a task can start other tasks and destroy volumes.",
          "Turn on HTTP authentication on masters and agents, and set mesos.credentials_file.");
-  add_if(!mesos.embedded && !mesos.tls, "mesos_tls", "The keys of nodes travel to the masters without TLS.",
+  add_if(has_masters && !mesos.tls, "mesos_tls", "The keys of nodes travel to the masters without TLS.",
          "Turn on TLS in Mesos, and use https:// in mesos.master, or mesos.tls with ZooKeeper.");
-  add_if(!mesos.embedded && config.isolation.secrets_url.empty(), "task_secrets",
+  add_if(has_masters && config.isolation.secrets_url.empty(), "task_secrets",
          "Mesos passes the keys of nodes to its helper programs as arguments, which the agents' users can read.",
          "Set isolation.secrets_url to the address of this API as the agents reach it, and restart secured clusters.");
-  add_if(std::ranges::any_of(config.artifacts, [](const auto& one) { return one.repository_root.empty(); }),
+  add_if(config.platforms.has_mesos &&
+             std::ranges::any_of(config.artifacts, [](const auto& one) { return one.repository_root.empty(); }),
          "repositories", "Clusters of some engines of the catalogue cannot take snapshots.",
          "Set repository_root in each entry to an existing folder that all agents share and task_user can write.");
   add_if(config.http.allow_plain_remote && config.http.trusted_proxies.empty(), "trusted_proxies",

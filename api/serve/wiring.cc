@@ -132,6 +132,8 @@ loop::HostConfig host_config_of(const config::Config& config, const MesosSecrets
   host.controller.settings.kibana = kibanas_of(config);
   host.controller.settings.companions = config.companions;
   host.controller.settings.remotes = config.remotes;
+  host.controller.settings.platforms = config.platforms;
+  host.kubernetes = config.kubernetes;
   host.controller.settings.isolation = isolation_of(config);
   host.controller.safe_defaults = true;
   host.controller.version = version;

@@ -6,6 +6,7 @@
 #include "core/commands/begin.h"
 #include "core/commands/companions.h"
 #include "core/state/companions.h"
+#include "core/state/platforms.h"
 
 namespace esaas::command {
 namespace {
@@ -32,11 +33,17 @@ Amounts wanted_by(const state::Cluster& cluster, const model::NodeGroup& group) 
     if (node.group() != group.name()) continue;
     held = held + to_amounts(node.resources());
     ++nodes;
-    if (!state::needs_replacement(group, node)) continue;
+    if (!state::needs_replacement(cluster, group, node)) continue;
     outdated = true;
     largest_outdated = most_of(largest_outdated, to_amounts(node.resources()));
   }
   const Amounts steady = to_amounts(group.resources(), group.count());
+  // After a move its new proxies run beside all the old ones.
+  if (state::is_proxy(group) && cluster.keeps_former_proxies() && !outdated) {
+    const auto is_former = [&](const state::Node& node) { return state::is_former_proxy(cluster, node); };
+    const auto former = static_cast<std::uint64_t>(std::ranges::count_if(cluster.nodes(), is_former));
+    return most_of(held, steady + to_amounts(group.resources(), former));
+  }
   if (!outdated) return most_of(held, steady);
   // The first replacement comes beside all the old nodes, the last beside all the new ones.
   if (nodes <= group.count()) held = held + to_amounts(group.resources());
@@ -60,6 +67,10 @@ void change(model::NodeGroup& group, const model::Request& request) {
 /// The cluster as it would be told to be.
 state::Cluster changed_by(state::Cluster cluster, const model::Request& request) {
   if (request.has_undelete()) cluster.clear_deleted();
+  if (!request.move().platform().empty()) {
+    model::set_platform(*cluster.mutable_spec(), request.move().platform());
+    cluster.set_keeps_former_proxies(!request.move().release_proxies());
+  }
   bool has_proxies = false;
   bool has_kibana = false;
   for (model::NodeGroup& group : *cluster.mutable_spec()->mutable_node_groups()) {
@@ -149,7 +160,7 @@ std::string excess_over(const model::Quantities& limit, const Amounts& wanted) {
 Result<void> admit(const state::FleetState& state, const state::Cluster* cluster, const model::Request& request) {
   const bool grows = request.has_create() || request.has_scale() || request.has_resize() || request.has_resume() ||
                      request.has_proxies() || request.has_install_kibana() || request.has_set_companion() ||
-                     request.has_undelete();
+                     request.has_undelete() || request.has_move();
   if (!grows || (cluster == nullptr && !request.has_create())) return {};
   const std::string& name = request.has_create() ? request.create().tenant() : cluster->tenant();
   const state::Tenant* tenant = state.find_tenant(name);

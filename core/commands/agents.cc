@@ -39,7 +39,8 @@ Result<Agent> find_agent(const state::FleetState& state, const std::string& name
   };
   for (const auto& [cluster_name, cluster] : state.clusters) {
     for (const Node& node : cluster.nodes()) {
-      if (has_place(node)) look_at(node.place().agent_id(), node.place().hostname());
+      if (has_place(node) && model::has_machine(node.place()))
+        look_at(node.place().agent_id(), node.place().hostname());
     }
   }
   for (const state::Evacuation& one : state.head.evacuations()) look_at(one.agent_id(), one.hostname());
@@ -83,8 +84,9 @@ event::Event declared_lost(const state::Cluster& cluster, const Node& node, cons
 
 std::unexpected<Error> refuse_seen(const state::Cluster& cluster, const Node& node) {
   return fail(ErrorCode::kConflict,
-              "Mesos reports node " + node.name() + " of cluster " + cluster.name() + " running on " +
-                  node.place().hostname() + ": it is not lost. To move it, evacuate its agent",
+              (model::is_scheduled(node.place()) ? "Kubernetes reports node " : "Mesos reports node ") + node.name() +
+                  " of cluster " + cluster.name() + " running on " + node.place().hostname() +
+                  ": it is not lost. To move it, evacuate its agent",
               "agent", "task_is_seen");
 }
 

@@ -10,6 +10,7 @@
 #include "core/commands/corrections.h"
 #include "core/commands/keystore.h"
 #include "core/commands/operation_holds.h"
+#include "core/commands/platforms.h"
 #include "core/commands/second_chance.h"
 #include "core/events/event.pb.h"
 #include "core/model/request.h"
@@ -208,6 +209,8 @@ Events specification_back(const state::Cluster& cluster, const model::ClusterSpe
     events.push_back(keystore_changed(cluster, before.keystore()));
   if (now.security() != before.security())
     events.emplace_back().mutable_security_changed()->set_enabled(before.security());
+  if (now.platform() != before.platform())
+    events.push_back(platform_changed(cluster, model::platform_of(before), true));
   if (now.access().SerializeAsString() != before.access().SerializeAsString()) {
     event::ProxyAccessChanged& payload = *events.emplace_back().mutable_proxy_access_changed();
     *payload.mutable_before() = now.access();
@@ -249,6 +252,8 @@ std::string told(const event::Event& event) {
     case event::Event::kProxyAccessChanged: return "Access through the proxies is as it was before.";
     case event::Event::kKeystoreChanged: return "The keystore is as it was before.";
     case event::Event::kSecurityChanged: return "Security is as it was before.";
+    case event::Event::kClusterPlatformChanged:
+      return "Nodes that have moved return to platform " + event.cluster_platform_changed().after() + ".";
     case event::Event::kLifecycleChanged:
     case event::Event::kPoliciesChanged: return "The policies are as they were before.";
     case event::Event::kClusterVersionChanged:
@@ -336,7 +341,7 @@ Result<Events> cancel_upgrade(const state::FleetState& state, const state::Opera
 
 /// Its end would stop a master that may vote already.
 Result<void> check_no_master_joins(const state::Operation& operation, const state::Cluster& cluster, Time now) {
-  if (!operation.request().has_scale() && !operation.request().has_resize()) return {};
+  if (!model::may_add_masters(operation.request())) return {};
   const Node* joining = joining_master(cluster);
   if (joining == nullptr || !why_stuck(cluster, operation, now).empty()) return {};
   return fail(ErrorCode::kConflict,

@@ -18,6 +18,7 @@
 #include "core/model/billing.pb.h"
 #include "core/model/campaign.pb.h"
 #include "core/model/model.pb.h"
+#include "core/model/platforms.h"
 #include "core/model/sink.pb.h"
 #include "core/state/fleet_state.h"
 #include "core/state/isolation.h"
@@ -409,6 +410,7 @@ struct Context {
   const model::CompanionCatalogue* companions = nullptr;       ///< null: there are no kinds
   const state::Isolation* isolation = nullptr;                 ///< null: tenants may supply anything
   const std::vector<model::RemoteCluster>* remotes = nullptr;  ///< null: no URL may be copied
+  const model::Platforms* platforms = nullptr;                 ///< null: Mesos alone
 };
 
 /// The events that the command leads to: payload, actor, tenant, cluster, operation id and cause are set; seq, times,

@@ -16,6 +16,7 @@
 #include "core/commands/kibana_versions.h"
 #include "core/commands/kinds.h"
 #include "core/commands/operation_queue.h"
+#include "core/commands/platforms.h"
 #include "core/commands/repositories.h"
 #include "core/commands/second_chance.h"
 #include "core/commands/supplies.h"
@@ -175,6 +176,7 @@ Result<Events> decide_settled(const state::FleetState& state, const SubmitOperat
     ESAAS_CHECK(check_repository(state, *cluster, command.request, context));
   }
   ESAAS_CHECK(check_engine(cluster, command.request, context));
+  ESAAS_CHECK(check_platform(cluster, command.request, context));
   ESAAS_CHECK(check_keystore(state, cluster, command.request));
   ESAAS_CHECK(check_supplies(state, cluster, command.request, context));
   ESAAS_CHECK(check_plugins(cluster, command.request, context));
@@ -268,6 +270,7 @@ Result<Events> decide(const state::FleetState& state, const SubmitOperation& com
     return decide_settled(state, command, context);
   SubmitOperation settled = command;
   settle_engine(state.head, settled.request, context);
+  settle_platform(settled.request, context);
   return decide_settled(state, settled, context);
 }
 

@@ -42,6 +42,7 @@ void describe_twin(const state::Cluster& original, model::CreateCluster& create)
   model::ClusterSpec& spec = *create.mutable_spec();
   spec.set_version(original.spec().version());
   spec.set_security(original.spec().security());
+  spec.set_platform(std::string(model::platform_of(original.spec())));
   *spec.mutable_plugins() = original.spec().plugins();
   if (original.spec().has_keystore()) *spec.mutable_keystore() = original.spec().keystore();
   if (auto files = model::files_in(original.spec().content().items()); !files.empty())

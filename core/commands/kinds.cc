@@ -13,6 +13,7 @@
 #include "core/commands/contents.h"
 #include "core/commands/copies.h"
 #include "core/commands/keystore.h"
+#include "core/commands/platforms.h"
 #include "core/commands/second_chance.h"
 #include "core/commands/validate.h"
 #include "core/events/event.pb.h"
@@ -125,6 +126,7 @@ std::optional<Kind> find_kind(const Request& request) {
     case Request::kScale: return Kind{valid<&Request::scale>, begun<&Request::scale>};
     case Request::kResize: return Kind{valid<&Request::resize>, begun<&Request::resize>};
     case Request::kSuspend: return Kind{nullptr, begun<&Request::suspend>};
+    case Request::kMove: return Kind{valid<&Request::move>, begun<&Request::move>};
     case Request::kResume: return Kind{nullptr, begun<&Request::resume>};
     case Request::kLabel: return Kind{valid<&Request::label>};
     case Request::kRestart:

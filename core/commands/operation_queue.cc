@@ -26,7 +26,7 @@ const state::Operation* active_of(const state::FleetState& state, const state::C
 bool takes_place_of(const state::Cluster& cluster, const state::Operation& active, const model::Request& request) {
   if (model::runs_alongside(request)) return false;
   if (request.has_undelete()) return true;
-  if ((request.has_scale() || request.has_resize()) && joining_master(cluster) != nullptr) return false;
+  if (model::may_add_masters(request) && joining_master(cluster) != nullptr) return false;
   return request.undoes() == active.id() || !why_corrects(active, request).empty();
 }
 

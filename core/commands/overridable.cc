@@ -15,6 +15,7 @@ struct Binding {
 // the cluster is silent (design law 10; without it a cluster that a wrong setting made silent could never be mended).
 // It can not make Mesos give what it has not given, or let two masters be elected, which corrupts without a word.
 constexpr std::string_view kMesos = "it waits for Mesos, and the operation cannot proceed without that";
+constexpr std::string_view kPlatform = "it waits for a platform, and the operation cannot proceed without that";
 constexpr std::string_view kCatalogue = "a version that is not in the catalogue cannot be started";
 constexpr std::string_view kTwoMasters =
     "two elected masters would both accept writes, and those of one would be silently lost";
@@ -44,6 +45,8 @@ constexpr std::array kBinding{
     Binding{"elasticsearch_refuses_setting", kRefused},
     Binding{"waits_for_offer", kMesos},
     Binding{"waits_for_own_agent", kMesos},
+    Binding{"waits_for_platform", kPlatform},
+    Binding{"waits_for_other_network", kPlatform},
     Binding{"waits_for_kept_volume", kMesos},
     Binding{"waits_for_unreachable_task", kMesos},
     Binding{"waits_for_mesos_answer", kMesos},

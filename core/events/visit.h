@@ -184,6 +184,10 @@ void visit(const Event& event, Visitor&& visitor) {
     case Event::kCampaignFinished: return std::forward<Visitor>(visitor)(event.campaign_finished());
     case Event::kAgentStageChanged: return std::forward<Visitor>(visitor)(event.agent_stage_changed());
     case Event::kAgentReady: return std::forward<Visitor>(visitor)(event.agent_ready());
+    case Event::kClusterPlatformChanged: return std::forward<Visitor>(visitor)(event.cluster_platform_changed());
+    case Event::kPlaceScheduled: return std::forward<Visitor>(visitor)(event.place_scheduled());
+    case Event::kPlaceAddressed: return std::forward<Visitor>(visitor)(event.place_addressed());
+    case Event::kVolumeStatusChanged: return std::forward<Visitor>(visitor)(event.volume_status_changed());
     case Event::PAYLOAD_NOT_SET: return;
   }
 }

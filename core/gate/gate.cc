@@ -5,6 +5,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
+#include "core/model/platforms.h"
 #include "core/state/contents.h"
 #include "core/state/following.h"
 #include "core/state/kept.h"
@@ -108,6 +109,10 @@ bool shows_no_data(const state::Cluster* cluster, Act act, const Event& event) {
   if (event.has_orphan_release_intended()) return !state::may_hold_data(*cluster, volume.id);
   const state::Node* node = state::find_node(*cluster, volume.node);
   if (node == nullptr) return false;
+  // Nothing is launched on a scheduled place before it is confirmed.
+  if (model::is_scheduled(node->place()) && node->place_status() == state::PLACE_STATUS_INTENDED &&
+      !node->create_operation().empty())
+    return true;
   // A volume that is only given up is kept if it ever comes back.
   return !state::may_hold_data(*cluster, *node) || (act == Act::kGiveUpVolume && !state::has_formed(*cluster));
 }

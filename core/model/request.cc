@@ -36,6 +36,10 @@ bool is_about_following(const Request& request) {
   return request.has_copy() || request.has_switch_over() || request.has_release();
 }
 
+bool may_add_masters(const Request& request) {
+  return request.has_scale() || request.has_resize() || request.has_move();
+}
+
 std::optional<ActiveKind> active_kind_of(const Request& request) {
   switch (request.kind_case()) {
     case Request::kCreate: return ActiveKind::kCreate;
@@ -58,6 +62,7 @@ std::optional<ActiveKind> active_kind_of(const Request& request) {
     case Request::kRemoveCompanion: return ActiveKind::kRemoveCompanion;
     case Request::kUndelete: return ActiveKind::kUndelete;
     case Request::kKeystore: return ActiveKind::kKeystore;
+    case Request::kMove: return ActiveKind::kMove;
     case Request::kRestoreKept:
       return request.restore_kept().index() ? std::nullopt : std::optional(ActiveKind::kRestoreVolume);
     case Request::kProtect:
@@ -142,6 +147,7 @@ std::vector<std::string> things_of(const Request& request) {
     }
     case Request::kRemoveCompanion: return {count_of(request.remove_companion().name())};
     case Request::kSecurity: return {"security"};
+    case Request::kMove: return request.move().platform().empty() ? things : std::vector<std::string>{"platform"};
     case Request::kCreate:
     case Request::kDelete:
     case Request::kUndelete:

@@ -23,6 +23,9 @@ bool is_rehearsal_only(const Request& request);
 /// A copy, a switch or a release.
 bool is_about_following(const Request& request);
 
+/// A scale, a resize or a move.
+bool may_add_masters(const Request& request);
+
 /// Kinds of which one at a time has hold of a cluster: what they change, a running task may be made from.
 enum class ActiveKind : std::uint8_t {
   kCreate,
@@ -46,6 +49,7 @@ enum class ActiveKind : std::uint8_t {
   kUndelete,
   kRestoreVolume,
   kKeystore,
+  kMove,
 };
 /// Nothing: it runs beside those.
 std::optional<ActiveKind> active_kind_of(const Request& request);

@@ -4,6 +4,7 @@
 
 #include "core/model/resources.h"
 #include "core/state/node_facts.h"
+#include "core/state/platforms.h"
 
 namespace esaas::state {
 
@@ -23,7 +24,8 @@ bool is_same_definition(const model::NodeGroup& left, const model::NodeGroup& ri
          std::ranges::equal(left.constraints(), right.constraints(), is_alike);
 }
 
-bool needs_replacement(const model::NodeGroup& group, const Node& node) {
+bool needs_replacement(const Cluster& cluster, const model::NodeGroup& group, const Node& node) {
+  if (is_elsewhere(cluster, node)) return !is_former_proxy(cluster, node) && !is_unscheduled(node);
   if (!model::equal(node.resources(), group.resources())) return true;
   const model::LaunchInputs& inputs = node.task().inputs();
   return group.count() == 1 && inputs.has_definition() && is_joined(node) && !node.task().kill_intended() &&

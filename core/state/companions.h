@@ -13,7 +13,7 @@ bool is_same_definition(const model::NodeGroup& left, const model::NodeGroup& ri
 
 /// A restart does not bring the node up to date: it has another size, or it is the only instance of a companion, which
 /// keeps working until a second one has passed the health check with the new definition.
-bool needs_replacement(const model::NodeGroup& group, const Node& node);
+bool needs_replacement(const Cluster& cluster, const model::NodeGroup& group, const Node& node);
 
 /// The group with a kind that the request is about, or null.
 const model::NodeGroup* companion_of(const Cluster& cluster, const model::Request& request);

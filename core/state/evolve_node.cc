@@ -64,6 +64,7 @@ void clear_place(Node& node) {
   node.clear_release_not_before_at_us();
   node.clear_release_refusal();
   node.clear_declared_lost();
+  node.clear_volume_status();
 }
 
 void apply(Node& node, const event::NodeResized& payload, const event::Event&) {

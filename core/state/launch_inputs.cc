@@ -70,6 +70,7 @@ model::LaunchInputs wanted_inputs(const Cluster& cluster, const Node& node) {
 
 bool runs_as_wanted(const Cluster& cluster, const Node& node) {
   if (!node.has_task() || !node.task().has_inputs()) return true;
+  if (node.readdressed_seq() > node.task().launch_seq()) return false;
   const Wanted wanted = wanted_of(cluster, node);
   const model::LaunchInputs& inputs = node.task().inputs();
   if (wanted.group.has_companion() && !is_same_definition(inputs.definition(), wanted.group)) return false;

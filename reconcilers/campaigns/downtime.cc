@@ -10,6 +10,7 @@
 #include "reconcilers/reservations/evacuation.h"
 #include "reconcilers/rules/rollout_rules.h"
 #include "reconcilers/rules/stop_rules.h"
+#include "reconcilers/rules/way_off_agent.h"
 
 namespace esaas::campaigns {
 namespace {

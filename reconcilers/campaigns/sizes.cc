@@ -49,6 +49,12 @@ Duration time_for(const state::Cluster& cluster, const model::Request& request) 
     if (group == nullptr || (request.has_scale() && request.scale().count() >= group->count())) return kNodeStarts;
     return time_to_move(group->resources()) * (group->count() - request.scale().count());
   }
+  if (request.has_move()) {
+    Duration all{0};
+    for (const model::NodeGroup& group : cluster.spec().node_groups())
+      all += (state::holds_data(group) ? time_to_move(group.resources()) : kNodeStarts) * group.count();
+    return all;
+  }
   if (request.has_configure()) return kNodeStarts * nodes_of(cluster, request.configure().group());
   if (request.has_restart() && !request.restart().full())
     return kNodeStarts * nodes_of(cluster, request.restart().group());

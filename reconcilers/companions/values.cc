@@ -66,7 +66,7 @@ Values values_of(const model::CompanionKind& kind, const Instance& instance) {
   values["tenant"] = Value::text(instance.tenant);
   values["cluster"] = Value::text(instance.cluster);
   values["instance"] = Value::text(instance.node);
-  values["host"] = Value::text(model::address_of(instance.place));
+  values["host"] = Value::text(model::bound_address_of(instance.place));
   values["port"] = Value::text(std::to_string(instance.place.http_port()));
   values["second_port"] = Value::text(std::to_string(instance.place.transport_port()));
   values["mem_mib"] = Value::text(std::to_string(instance.place.resources().mem_mib()));

@@ -114,6 +114,10 @@ std::string confined_command(const std::string& command, const state::Isolation&
 }
 
 void confine(const View& view, bool is_engine, event::TaskLaunchIntended& launch) {
+  if (model::is_scheduled(launch.agent_id())) {
+    launch.mutable_launch()->set_in_pod(true);
+    return launch.mutable_inputs()->set_confined(true);
+  }
   if (!confines(view)) return;
   model::LaunchSpec& spec = *launch.mutable_launch();
   if (spec.has_container()) return confine_image(view, launch);

@@ -26,6 +26,7 @@ std::string confined_command(const std::string& command, const state::Isolation&
                              const std::string& snapshots, std::uint32_t network_group);
 
 /// Confines a rendered launch if the installation does, and says so in its inputs. Its containerizer is chosen already.
+/// A Pod needs nothing more.
 void confine(const View& view, bool is_engine, event::TaskLaunchIntended& launch);
 
 }  // namespace esaas::reconcile

@@ -9,6 +9,7 @@
 #include "core/model/resources.h"
 #include "core/state/fleet_state.h"
 #include "core/state/node_facts.h"
+#include "core/state/platforms.h"
 
 namespace esaas::reconcile {
 
@@ -38,7 +39,14 @@ const Node* replaced_by(const state::Cluster& cluster, const Node& node) {
 }
 
 bool counts(const state::Cluster& cluster, const model::NodeGroup& group, const Node& node) {
-  return node.group() == group.name() && !node.removing() && replaced_by(cluster, node) == nullptr;
+  return node.group() == group.name() && !node.removing() && replaced_by(cluster, node) == nullptr &&
+         !state::is_former_proxy(cluster, node);
+}
+
+bool stands_aside(const state::Cluster& cluster, const Node& node) {
+  if (node.removing()) return false;
+  return state::is_former_proxy(cluster, node) ||
+         (state::is_unscheduled(node) && replaced_by(cluster, node) != nullptr);
 }
 
 std::vector<const Node*> first_to_leave(const state::Cluster& cluster, const model::NodeGroup& group,
@@ -50,9 +58,9 @@ std::vector<const Node*> first_to_leave(const state::Cluster& cluster, const mod
     if (counts(cluster, group, node)) nodes.push_back(&node);
   }
   std::ranges::sort(nodes, {}, [&](const Node* node) {
-    return std::tuple(has_place(*node), node->ever_joined(), is_served_by(group, *node),
-                      replaced.contains(node->name()), equal(node->resources(), group.resources()),
-                      UINT32_MAX - ordinal_of(node->name()));
+    return std::tuple(has_place(*node) && !state::is_unscheduled(*node), node->ever_joined(),
+                      is_served_by(group, *node), !state::is_elsewhere(cluster, *node), replaced.contains(node->name()),
+                      equal(node->resources(), group.resources()), UINT32_MAX - ordinal_of(node->name()));
   });
   nodes.resize(std::min<std::size_t>(nodes.size(), surplus));
   return nodes;

@@ -25,7 +25,8 @@ MasterCount count_masters(const View& view) {
       if (node.removing() && !may_run(node) && !may_start_again) continue;
       ++count.possible;
       if (!node.ever_joined()) ++count.never_joined;
-    } else if (!node.removing() && has_place(node) && count.next == nullptr && view.has_formed()) {
+    } else if (!node.removing() && has_place(node) && !is_unscheduled(node) && count.next == nullptr &&
+               view.has_formed()) {
       count.next = &node;
     }
   }

@@ -221,7 +221,7 @@ reconcile::Input Controller::input_of(const state::FleetState& state, const stat
           .fleet = &journal_.state(),
           .observation = polls_.newest(cluster.name()),
           .proxies = companions_.of(cluster.name()),
-          .offers = with_offers ? capacity.offers : no_offers_,
+          .offers = with_offers ? platform_->offers_for(cluster) : no_offers_,
           .ledger = capacity.ledger,
           .setting_answers = requests_.answers_of(cluster.name()),
           .settings = options_.settings,
@@ -233,7 +233,8 @@ reconcile::Input Controller::input_of(const state::FleetState& state, const stat
           .claims = capacity.claims,
           .fleet_proxies = &companions_.all(),
           .copy = copies_.report_of(cluster.name()),
-          .lacks_keys = cluster.spec().security() && !ports_.has_keys(state::keys_of(cluster))};
+          .lacks_keys = cluster.spec().security() && !ports_.has_keys(state::keys_of(cluster)),
+          .platform_problem = capacity.problem};
 }
 
 reconcile::Plan Controller::plan_of(const reconcile::Input& input) const {

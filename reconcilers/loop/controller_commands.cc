@@ -43,7 +43,8 @@ command::Context Controller::context_of(const command::Caller& caller, Time now)
           .secured = &secured_,
           .companions = options_.settings.companions.get(),
           .isolation = &options_.settings.isolation,
-          .remotes = &options_.settings.remotes};
+          .remotes = &options_.settings.remotes,
+          .platforms = &options_.settings.platforms};
 }
 
 Result<std::vector<event::Event>> Controller::decide(const Submission& submission, Time now,

@@ -99,11 +99,18 @@ struct TokenView {
 /// By follower: about how many documents it has so far. The copy counts on its own threads.
 using CopyTallies = std::map<std::string, std::shared_ptr<const std::atomic<std::uint64_t>>>;
 
+struct PlatformState {
+  std::string name;
+  bool is_default = false;
+  bool connected = false;
+  std::string problem = {};  ///< in its own or the network's words, which may name addresses
+};
+
 /// Liveness for /readyz and /metrics.
 struct ControllerStatus {
-  bool log_writable = false;  ///< false: read-only (disk reserve, failed commit)
-  bool mesos_connected = false;
-  std::string mesos_problem;  ///< "none", or one word for what keeps the controller from being subscribed
+  bool log_writable = false;     ///< false: read-only (disk reserve, failed commit)
+  bool mesos_connected = false;  ///< without Mesos: to any platform
+  std::string mesos_problem;     ///< "none", or one word for what keeps the controller from being subscribed
   std::string framework_id;
   std::string mesos_host;  ///< of the master that holds the subscription; empty without one
   std::uint16_t mesos_port = 0;
@@ -122,6 +129,7 @@ struct ControllerStatus {
   std::shared_ptr<const CopyTallies> copy_tallies = {};
   std::shared_ptr<const loop::Survey> survey = {};     ///< the newest; null: there is none here
   std::shared_ptr<const reconcile::Stock> stock = {};  ///< of the newest ledger; null: there is none
+  std::vector<PlatformState> platforms = {};
 };
 
 struct TaskOnAgent {

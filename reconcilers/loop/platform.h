@@ -7,7 +7,7 @@
 // A platform is a state machine without I/O on the controller's thread. Its host feeds it what the outside says.
 //
 // Capacity is a set of offers. Where the controller places nodes (Mesos), each is an agent. Where the platform's own
-// scheduler does, each stands for room in the tenant's quota, and a PlaceMoved tells later where the node landed.
+// scheduler does, one stands for room without a machine, and a PlaceScheduled tells later where the node landed.
 
 #include <functional>
 #include <memory>
@@ -44,12 +44,12 @@ struct PlatformContext {
   std::function<reconcile::Input(const state::Cluster&, Time)> input_of;
 };
 
-/// What a cluster may use now. Borrowed until the platform's next input.
+/// What a cluster is planned with, besides offers. Borrowed until the platform's next input.
 struct Capacity {
-  const reconcile::OfferSet& offers;
   std::span<const reconcile::LedgerLine> ledger = {};  ///< what the platform held for it at the last comparison
   std::string_view refusal = {};                       ///< why its tenant gets nothing; empty: it does
   const reconcile::Claims* claims = nullptr;           ///< what is kept for clusters that have waited for long
+  std::string_view problem = {};                       ///< as reconcile::Input::platform_problem
 };
 
 struct PlatformStatus {
@@ -80,6 +80,8 @@ class Platform {
 
   // ---- Capacity and intents ----
   [[nodiscard]] virtual Capacity capacity_for(const state::Cluster& cluster) const = 0;
+  /// What the cluster may use now. Borrowed until the next call or input.
+  [[nodiscard]] virtual const reconcile::OfferSet& offers_for(const state::Cluster& cluster) const = 0;
   /// Takes the capacity that the intents name, before they are logged. The effect may never be called.
   virtual Effect prepare(const std::string& cluster, const std::vector<event::Event>& intents) = 0;
   /// With the offers `seen` the cluster has nothing more to do. Its nodes may wait for others.

@@ -68,6 +68,7 @@ es::LaunchInput launch_input(const View& view, const Node& node, const model::La
   if (const auto* group = state::find_group(view.cluster().spec(), node.group())) input.tier = state::tier_of(*group);
   input.resources = node.resources();
   input.place = *place_of(node, planned);
+  input.has_snapshot_folder = view.settings().platforms.has_snapshot_folder(model::platform_of(input.place));
   input.zone_aware = true;
   for (const Node& other : view.cluster().nodes()) {
     const model::Place* place = place_of(other, planned);
@@ -105,7 +106,7 @@ std::optional<event::Event> launch_intended(const View& view, Draft& draft, cons
     return std::nullopt;
   }
   if (inputs.secure() && !view.is_companion(node)) inputs.set_renew_at_us(to_us(renewal_due(view)));
-  if (spec->has_container()) {
+  if (spec->has_container() && !model::is_scheduled(offer.agent_id)) {
     inputs.set_containerizer(
         choose_containerizer(view.cluster(), node, *place_of(node, planned), view.settings().isolation));
     spec->mutable_container()->set_containerizer(inputs.containerizer());
@@ -183,7 +184,7 @@ void reconcile_launches(const View& view, Draft& draft, std::vector<PlannedPlace
     const Node& node = *one.node;
     std::vector<event::Event> events;
     events.push_back(place_intended(view, one, offer, draft.next_seq()));
-    if (may_launch(view, draft, {node, planned})) {
+    if (!model::is_scheduled(one.place) && may_launch(view, draft, {node, planned})) {
       auto launch = launch_intended(view, draft, node, planned, offer, draft.next_seq() + 1);
       if (launch) events.push_back(std::move(*launch));
     }

@@ -53,7 +53,9 @@ void add_missing(const state::Cluster& cluster, int index, std::uint32_t missing
 void let_surplus_go(const state::Cluster& cluster, const model::NodeGroup& group, std::uint32_t surplus, Draft& draft) {
   std::vector<event::Event> events;
   for (const Node* node : first_to_leave(cluster, group, surplus)) {
-    events.push_back(removal_began(*node, "Group " + group.name() + " is being scaled down."));
+    const bool is_released = state::is_proxy(group) && state::is_elsewhere(cluster, *node);
+    events.push_back(removal_began(*node, is_released ? "The proxies on other platforms are released."
+                                                      : "Group " + group.name() + " is being scaled down."));
   }
   draft.act("remove_nodes", std::move(events));
 }
@@ -67,6 +69,16 @@ std::optional<NamedRefusal> refuse_removal(const View& view, const Node& node) {
 bool may_be_needed_as_voter(const View& view, const Node& replacement, const Node& old) {
   if (!view.is_master_eligible(replacement) || view.answers_without(old)) return false;
   return view.cluster().minimum_master_nodes_intended() > quorum(count_masters(view).possible);
+}
+
+void hold_stranger_on_platform(const View& view, Draft& draft, const Node& node, const Node& old) {
+  const bool runs_for_long = node.task().state() == model::TASK_STATE_RUNNING &&
+                             view.now() >= from_us(node.task().state_since_at_us()) + view.settings().join_patience;
+  if (!runs_for_long || node.ever_joined() || !state::is_elsewhere(view.cluster(), old)) return;
+  draft.hold("waits_for_other_network", node.name(),
+             {"The node runs on the new platform and has not joined: the two networks may not reach each other. If "
+              "they cannot, cancel the move and use esaas cluster copy.",
+              {}});
 }
 
 /// Ends replacements that are done or no longer wanted. True while one is under way.
@@ -83,12 +95,13 @@ bool finish_replacements(const View& view, Draft& draft) {
       return true;
     }
     const bool may_stay = reason_to_move(view, draft, *old) == nullptr;
-    if (may_stay && group != nullptr && !state::needs_replacement(*group, *old)) {
+    if (may_stay && group != nullptr && !state::needs_replacement(cluster, *group, *old)) {
       draft.act("remove_nodes", removal_began(node, old->name() + " may stay as it is: no replacement is needed."));
     } else if (view.has_kind(node) && !equal(node.resources(), group->resources())) {
       draft.act("remove_nodes", removal_began(node, "Another size is wanted now."));
     } else if (!is_joined(node)) {
       draft.check_soon();
+      hold_stranger_on_platform(view, draft, node, *old);
       if (view.has_kind(node)) continue;  // a broken companion delays no other group
     } else if (const auto refusal = refuse_removal(view, *old)) {
       draft.hold(refusal->rule, old->name(), refusal->refusal);
@@ -167,6 +180,16 @@ bool move_stopped_companion(const View& view, Draft& draft) {
   });
 }
 
+/// Its address would end with its agent anyway, and the new proxies are there already.
+bool release_former_proxy(const View& view, Draft& draft) {
+  for (const Node& node : view.cluster().nodes()) {
+    if (!state::is_former_proxy(view.cluster(), node) || reason_to_move(view, draft, node) == nullptr) continue;
+    draft.act("remove_nodes", removal_began(node, "It is a former proxy, and its agent is being evacuated."));
+    return true;
+  }
+  return false;
+}
+
 /// At the most one node of the cluster grows or is being replaced: until the last one has, no further one begins.
 void begin_resize(const View& view, Draft& draft) {
   const state::Cluster& cluster = view.cluster();
@@ -181,9 +204,10 @@ void begin_resize(const View& view, Draft& draft) {
       if (group.name() != node.group() || node.removing() || awaits_replacement(cluster, group)) continue;
       const state::Evacuation* evacuation = reason_to_move(view, draft, node);
       if (evacuation != nullptr && begin_move(view, draft, node, index, *evacuation)) return;
-      if (evacuation != nullptr || !state::needs_replacement(group, node)) continue;
+      if (evacuation != nullptr || !state::needs_replacement(cluster, group, node)) continue;
       if (step_waits_for_calendar(view, draft)) continue;
-      if (!begin_growth(view, draft, node, group)) add_replacement(cluster, index, node, draft);
+      const bool could_stay = !state::is_elsewhere(cluster, node) && !equal(node.resources(), group.resources());
+      if (!could_stay || !begin_growth(view, draft, node, group)) add_replacement(cluster, index, node, draft);
       return;
     }
   }
@@ -215,6 +239,7 @@ bool resize_empty_nodes(const View& view, Draft& draft) {
 }  // namespace
 
 void reconcile_node_set(const View& view, Draft& draft) {
+  if (draft.has_action("withdraw_place") || release_former_proxy(view, draft)) return;
   if (!view.is_paused() && move_stopped_companion(view, draft)) return;
   const state::Cluster& cluster = view.cluster();
   bool settled = true;
@@ -239,7 +264,7 @@ void reconcile_node_set(const View& view, Draft& draft) {
     if (!node.replaces().empty() && replaced_by(cluster, node) != nullptr) return true;
     if (reason_to_move(view, draft, node) != nullptr) return true;
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
-    return !node.removing() && group != nullptr && state::needs_replacement(*group, node);
+    return !node.removing() && group != nullptr && state::needs_replacement(cluster, *group, node);
   });
   if (!outdated) return;
   if (view.is_paused()) return hold_paused(view, draft);

@@ -11,8 +11,9 @@
 namespace esaas::reconcile {
 
 bool operator==(const Demand& left, const Demand& right) {
-  return equal(left.resources, right.resources) && left.disk_type == right.disk_type && left.region == right.region &&
-         left.any_region == right.any_region && left.preemptible == right.preemptible && left.now == right.now;
+  return left.platform == right.platform && equal(left.resources, right.resources) &&
+         left.disk_type == right.disk_type && left.region == right.region && left.any_region == right.any_region &&
+         left.preemptible == right.preemptible && left.now == right.now;
 }
 
 JudgedOffers::JudgedOffers(Demand demand, std::span<const Offer> offers, const std::vector<bool>& taken)
@@ -51,7 +52,8 @@ OfferSubject JudgedOffers::subject(std::size_t offer) const {
           .preemptible = demand_.preemptible,
           .now = demand_.now,
           .agent_in_use = false,
-          .offer = offers_[offer]};
+          .offer = offers_[offer],
+          .platform = demand_.platform};
 }
 
 int JudgedOffers::revocable_parts_of(std::size_t offer) const {

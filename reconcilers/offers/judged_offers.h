@@ -22,6 +22,7 @@ struct Demand {
   bool any_region = false;
   bool preemptible = false;
   Time now;
+  std::string platform{model::kMesos};
 
   friend bool operator==(const Demand& left, const Demand& right);
 };

@@ -72,6 +72,11 @@ constexpr std::array kRules{
               is_under_maintenance, nullptr, nullptr, ""},
     OfferRule{"agent_is_evacuated", "The agent is being evacuated.",
               [](const OfferSubject& subject) { return subject.offer.is_evacuated; }, nullptr, nullptr, ""},
+    OfferRule{"agent_on_another_platform", "New nodes go to the platform that their cluster shall run on.",
+              [](const OfferSubject& subject) {
+                return model::platform_of_agent(subject.offer.agent_id) != subject.platform;
+              },
+              nullptr, nullptr, ""},
 };
 static_assert(kRules.size() <= kOfferRulesMax);
 

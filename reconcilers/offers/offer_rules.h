@@ -9,6 +9,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/model/platforms.h"
 #include "reconcilers/offers/offer.h"
 
 namespace esaas::reconcile {
@@ -23,6 +24,7 @@ struct OfferSubject {
   Time now;
   bool agent_in_use = false;  ///< another node of the cluster has its place on the offer's agent
   const Offer& offer;
+  std::string_view platform = model::kMesos;  ///< that it shall run on
 };
 
 struct OfferRule {

@@ -9,6 +9,7 @@
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/node_files.h"
+#include "reconcilers/facts/group_members.h"
 #include "reconcilers/facts/master_count.h"
 #include "reconcilers/facts/votes.h"
 #include "reconcilers/plan/held.h"
@@ -26,7 +27,7 @@ bool groups_are_complete(const state::Cluster& cluster) {
     if (group.has_companion()) return true;
     std::uint32_t members = 0;
     for (const Node& node : cluster.nodes()) {
-      if (node.group() != group.name()) continue;
+      if (node.group() != group.name() || stands_aside(cluster, node)) continue;
       if (node.removing() || node.has_growth() || !equal(node.resources(), group.resources())) return false;
       ++members;
     }
@@ -81,7 +82,7 @@ bool companions_are_there(const View& view, IsMeant is_meant) {
     if (!is_meant(group)) continue;
     std::uint32_t members = 0;
     for (const Node& node : cluster.nodes()) {
-      if (node.group() != group.name()) continue;
+      if (node.group() != group.name() || stands_aside(cluster, node)) continue;
       if (node.removing() || !is_joined(node) || node.has_restart() || node.has_growth()) return false;
       if (!equal(node.resources(), group.resources()) || !state::runs_as_wanted(cluster, node)) return false;
       ++members;
@@ -101,6 +102,7 @@ std::optional<Outcome> failure_of(const View& view) {
       return Outcome{model::OPERATION_STATUS_FAILED,
                      "Mesos refuses the reservation of " + node.name() + ": " + node.place_refusal()};
     }
+    if (model::is_scheduled(node.place())) return Outcome{model::OPERATION_STATUS_FAILED, node.task().message()};
     return Outcome{model::OPERATION_STATUS_FAILED,
                    "Mesos refuses the task of " + node.name() + " as invalid: " + node.task().message()};
   }
@@ -138,6 +140,20 @@ std::optional<Outcome> outcome_of_keystore(const View& view) {
   return Outcome{model::OPERATION_STATUS_FAILED, "The nodes have the new values, but cannot use them: " + *failure};
 }
 
+std::optional<Outcome> outcome_of_move(const View& view) {
+  const state::Cluster& cluster = view.cluster();
+  bool has_former_proxies = false;
+  for (const Node& node : cluster.nodes()) {
+    if (!state::is_elsewhere(cluster, node)) continue;
+    if (!state::is_former_proxy(cluster, node) || node.removing()) return failure_of(view);
+    has_former_proxies = true;
+  }
+  if (!is_converged(view) || !view.is_known_and_not_red() || !servers_are_followed(view)) return failure_of(view);
+  const std::string moved = "Every node runs on platform " + std::string(model::platform_of(cluster.spec())) + ".";
+  if (!has_former_proxies) return succeeded(moved);
+  return succeeded(moved + " The old proxies serve until: esaas cluster move " + cluster.name() + " --release-proxies");
+}
+
 }  // namespace
 
 bool is_converged(const View& view) {
@@ -146,6 +162,7 @@ bool is_converged(const View& view) {
   if (!is_rolled_out(view)) return false;
   return std::ranges::all_of(cluster.nodes(), [&](const Node& node) {
     if (view.has_kind(node)) return true;  // only its own operations wait for it
+    if (stands_aside(cluster, node)) return true;
     return is_joined(node) && (view.is_companion(node) || view.is_listed(node));
   });
 }
@@ -191,6 +208,7 @@ std::optional<Outcome> outcome_of(const View& view, const state::Operation& oper
       }
       break;
     case Kind::kKeystore: return outcome_of_keystore(view);
+    case Kind::kMove: return outcome_of_move(view);
     case Kind::kProxies:
       // Who may come in, they are told together with the servers.
       if (companions_are_there(view, state::is_proxy) && servers_are_followed(view)) {

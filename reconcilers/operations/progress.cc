@@ -107,6 +107,17 @@ void count_resized(const View& view, const model::NodeGroup& group, Steps& steps
   steps.set("resize", resized, true);
 }
 
+void count_moved(const View& view, Steps& steps) {
+  Count moved;
+  for (const model::NodeGroup& group : view.cluster().spec().node_groups()) moved.total += group.count();
+  const auto has_moved = [&](const Node& node) {
+    return is_joined(node) && !node.removing() && !state::is_elsewhere(view.cluster(), node) &&
+           state::find_node(view.cluster(), node.replaces()) == nullptr;
+  };
+  moved.done = std::min(to_count(std::ranges::count_if(view.cluster().nodes(), has_moved)), moved.total);
+  steps.set("move", moved, true);
+}
+
 /// Of the nodes that are to run with something else than before. None is one that needs nothing.
 void count_restarts(const View& view, const std::string& group, bool of_companions, Steps& steps) {
   Count restarted;
@@ -197,6 +208,7 @@ void reconcile_steps(const View& view, Draft& draft) {
       count_restarts(view, group, is_companion_group(view, group), steps);
       break;
     }
+    case Kind::kMove: count_moved(view, steps); break;
     case Kind::kUpgrade: count_upgrade(view, request.upgrade(), steps); break;
     case Kind::kConfigure: count_restarts(view, request.configure().group(), false, steps); break;
     case Kind::kSecurity:

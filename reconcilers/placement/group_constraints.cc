@@ -6,6 +6,7 @@
 
 #include "core/model/constraint_pattern.h"
 #include "core/state/node_facts.h"
+#include "core/state/platforms.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -64,7 +65,7 @@ GroupConstraints::Attribute& GroupConstraints::attribute(const std::string& name
 void GroupConstraints::learn(const state::Cluster& cluster, std::string_view group, std::size_t offers) {
   for (Attribute& attribute : attributes_) {
     for (const Node& node : cluster.nodes()) {
-      if (!has_place(node) || node.group() != group) continue;
+      if (!has_place(node) || node.group() != group || state::is_elsewhere(cluster, node)) continue;
       attribute.residents.push_back({node.name(), attribute.values->of_place(node.place())});
     }
     for (AttributeValues::Id value = 0; value < attribute.values->size(); ++value) {

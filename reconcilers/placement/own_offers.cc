@@ -1,5 +1,6 @@
 #include "reconcilers/placement/own_offers.h"
 
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
@@ -44,7 +45,25 @@ std::string why_nothing_is_offered(const View& view) {
   return "Mesos offers nothing to tenant " + view.cluster().tenant() + ": " + refusal;
 }
 
+std::optional<std::size_t> find_room(const View& view, const Draft& draft) {
+  const OfferSet& offers = view.input().offers;
+  for (const std::uint32_t i : offers.of_agent(model::agent_id_on(view.cluster().spec().platform(), ""))) {
+    if (draft.is_free(i) && offers[i].reserved.empty()) return i;
+  }
+  return std::nullopt;
+}
+
+void hold_for_platform(const View& view, Draft& draft, const state::Node& node) {
+  const auto ledger = view.input().ledger;
+  const auto line = std::ranges::find(ledger, node.place().volume_id(), &LedgerLine::place);
+  const std::string why(line == ledger.end() || line->obstacle.empty() ? view.input().platform_problem
+                                                                       : line->obstacle);
+  if (why.empty()) return draft.check_soon();
+  draft.hold(kWaitsForPlatform, node.name(), {why, {}}, view.now() + std::chrono::seconds{30});
+}
+
 void hold_for_own_agent(const View& view, Draft& draft, const state::Node& node) {
+  if (model::is_scheduled(node.place())) return hold_for_platform(view, draft, node);
   if (std::string refused = why_nothing_is_offered(view); !refused.empty()) {
     return draft.hold(kWaitsForOwnAgent, node.name(), {std::move(refused), {}}, view.now() + std::chrono::seconds{30});
   }

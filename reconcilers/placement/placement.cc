@@ -255,6 +255,19 @@ void hold_for_refusal(const View& view, Draft& draft, const Node& node) {
              std::max(again, view.now() + view.settings().poll_interval));
 }
 
+/// The platform's scheduler chooses the machine, and is given the constraints. Every node gets a lasting place there,
+/// since its address has to exist before its task does.
+std::optional<PlannedPlace> place_in_room(const View& view, Draft& draft, const Node& node) {
+  const auto room = find_room(view, draft);
+  if (!room) {
+    hold_for_platform(view, draft, node);
+    return std::nullopt;
+  }
+  draft.use(*room);
+  const ChosenDisk disk{.mib = node.resources().disk_mib()};
+  return PlannedPlace{&node, place_on(view.cluster(), view.input().offers[*room], node.resources(), disk), *room, {}};
+}
+
 /// Clients and silent proxies go on using an address that a cluster has left. If every cluster took the lowest ports,
 /// the next one on that agent would be sure to get their writes. Only an installation's first clusters do, because
 /// scripts for a new demo count on it.
@@ -309,6 +322,7 @@ model::Place place_on(const state::Cluster& cluster, const Offer& offer, const m
 }
 
 bool has_room_for_replacement(const View& view, Draft& draft, const Node& old, RefusalTally& tally) {
+  if (view.cluster().spec().has_platform()) return true;  // only a Pod that waits makes a Kubernetes add machines
   const model::NodeGroup* group = state::find_group(view.cluster().spec(), old.group());
   Node wanted;
   wanted.set_group(old.group());
@@ -336,8 +350,10 @@ std::vector<PlannedPlace> choose_places(const View& view, Draft& draft, Companio
       if (!may_be_placed(view, draft, node)) continue;
       if (keeps_nothing && !may_launch(view, draft, {node, planned})) continue;
       if (view.is_companion(node) && !view.is_proxy(node) && !may_start(view, draft, node)) continue;
-      if (!chooser) chooser.emplace(view, draft);
-      if (auto place = chooser->place(node)) planned.push_back(std::move(*place));
+      const bool is_scheduled = view.cluster().spec().has_platform();
+      if (!chooser && !is_scheduled) chooser.emplace(view, draft);
+      if (auto place = is_scheduled ? place_in_room(view, draft, node) : chooser->place(node))
+        planned.push_back(std::move(*place));
     }
   }
   return planned;

@@ -45,6 +45,8 @@ struct Input {
   const FleetProxies* fleet_proxies = nullptr;  ///< for the proxies of its followers
   const CopyReport* copy = nullptr;             ///< the newest of a follower
   bool lacks_keys = false;                      ///< it has security on, and the secret store has no authority for it
+  /// Why a scheduled platform of the cluster can do nothing for it now, as a sentence; empty: it can.
+  std::string_view platform_problem = {};
 };
 
 }  // namespace esaas::reconcile

@@ -48,6 +48,8 @@ struct LedgerLine {
   bool is_renewed = false;         ///< of what is missing: its machine is another agent now
   bool wants_offer = false;        ///< of what is kept: something of it is to be given back
   std::string in_the_way_of = {};  ///< of what is kept: the cluster that cannot heal for want of its disk
+  /// On a scheduled platform: what keeps the place or its task from coming to be, in the platform's own words.
+  std::string obstacle = {};
 };
 
 }  // namespace esaas::reconcile

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/base/time.h"
+#include "core/model/platforms.h"
 #include "core/model/remote_cluster.h"
 #include "core/state/isolation.h"
 #include "reconcilers/companions/haproxy/launch.h"
@@ -71,6 +72,7 @@ struct Settings {
   std::shared_ptr<const model::CompanionCatalogue> companions;
   state::Isolation isolation = {};
   std::vector<model::RemoteCluster> remotes = {};
+  model::Platforms platforms = {};
 };
 
 }  // namespace esaas::reconcile

@@ -9,6 +9,7 @@
 
 #include "core/model/resources.h"
 #include "core/state/node_facts.h"
+#include "core/state/platforms.h"
 #include "reconcilers/plan/input.h"
 
 namespace esaas::reconcile {
@@ -23,6 +24,7 @@ using state::is_out_of_sight;
 using state::is_reserved;
 using state::is_stopped;
 using state::is_transient;
+using state::is_unscheduled;
 using state::lost_its_agent;
 using state::may_run;
 

@@ -36,7 +36,13 @@ model::Resources with_usual_size(model::Resources node, SharedClusters clusters)
 }
 
 std::uint64_t room_for_nodes(const Offer& agent, const model::Resources& node, Time now) {
-  if (refusals_of({.resources = node, .disk_type = {}, .region = {}, .any_region = true, .now = now, .offer = agent})
+  if (refusals_of({.resources = node,
+                   .disk_type = {},
+                   .region = {},
+                   .any_region = true,
+                   .now = now,
+                   .offer = agent,
+                   .platform = model::platform_of_agent(agent.agent_id)})
           .any())
     return 0;
   const Quantities& free = agent.unreserved;
@@ -93,6 +99,7 @@ Capacity capacity_of(const Stock& stock, const state::Fleet& head, SharedCluster
     Shares shares = ours[agent.agent_id];
     shares.total = stock.agents[i].total;
     if (!agent.is_evacuated) shares.free = free_of(agent);
+    if (model::is_scheduled(agent.agent_id)) shares.free.disk_mib = 0;  // a storage class does not tell its room
     shares.more_nodes = room_for_nodes(agent, capacity.node, now);
     add_shares(capacity.sum, shares);
     capacity.more_in_one_cluster += shares.more_nodes > 0 ? 1 : 0;

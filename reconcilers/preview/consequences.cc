@@ -18,6 +18,7 @@
 #include "core/state/kept.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/node_files.h"
+#include "core/state/platforms.h"
 #include "reconcilers/following/write_blocks.h"
 #include "reconcilers/preview/fit_trial.h"
 #include "reconcilers/requests/index_replicas.h"
@@ -351,6 +352,23 @@ Sentences of(const state::Cluster& cluster, const model::SuspendCluster&) {
   return sentences;
 }
 
+Sentences of(const state::Cluster& cluster, const model::MoveCluster& request) {
+  Sentences sentences;
+  if (!request.platform().empty() && request.platform() != model::platform_of(cluster.spec())) {
+    add_sentence(sentences, "One node at a time, a new one joins on platform " + request.platform() +
+                                ", and the old one leaves when its shards have moved. Writes go on.");
+  }
+  const auto has_proxies = [](const model::NodeGroup& group) { return state::is_proxy(group) && group.count() > 0; };
+  if (std::ranges::none_of(cluster.spec().node_groups(), has_proxies)) {
+    add_sentence(sentences, "The cluster has no proxies, so every address that its clients know ends.");
+  } else if (request.release_proxies()) {
+    add_sentence(sentences, "The old proxies stop, and their addresses end.");
+  } else {
+    add_sentence(sentences, "New proxies start there. The old ones serve, and are billed, until they are released.");
+  }
+  return sentences;
+}
+
 Sentences of(const state::Cluster& cluster, const model::SetSecurity& request) {
   Sentences sentences = all_at_once(nodes_of(cluster));
   add_sentence(sentences, request.enabled() ? "Afterwards clients need https, the cluster's CA certificate and a user."
@@ -451,6 +469,7 @@ Sentences of_active(model::ActiveKind kind, const state::Cluster& cluster, const
     case Kind::kProxies: return of(cluster, request.proxies());
     case Kind::kInstallKibana: return told("1 node of Kibana starts; no Elasticsearch node restarts.");
     case Kind::kSecurity: return of(cluster, request.security());
+    case Kind::kMove: return of(cluster, request.move());
     case Kind::kSuspend: return of(cluster, request.suspend());
     case Kind::kDelete: return of(cluster, request.delete_());
     case Kind::kRestoreVolume: return of(cluster, request.restore_kept());
@@ -517,6 +536,11 @@ NodeChanges node_changes(const state::Cluster* before, const state::Cluster& aft
     // An upgrade changes the version only after its checks.
     const bool is_of_all = !state::is_companion(group) && (request.has_upgrade() || request.restart().full());
     if (!model::runs_alongside(request) && (is_resized || is_outdated || is_of_all)) changes.restarted += kept;
+  }
+  for (const state::Node& node : after.nodes()) {
+    if (!request.has_move() || !state::is_elsewhere(after, node)) continue;
+    changes.added += after.spec().platform() != old.spec().platform() ? 1U : 0U;
+    changes.removed += state::is_former_proxy(after, node) ? 0U : 1U;
   }
   const model::Kept* volume =
       request.has_restore_kept() ? state::find_kept(old, request.restore_kept().name()) : nullptr;

@@ -6,6 +6,7 @@
 #include <array>
 #include <string_view>
 
+#include "core/model/platforms.h"
 #include "core/model/request.h"
 #include "core/state/companions.h"
 #include "core/state/fleet_state.h"
@@ -200,6 +201,15 @@ DataMoved of(const model::SetReplicas& request, const Observation& seen) {
   return moved;
 }
 
+DataMoved of(const state::Cluster& cluster, const model::MoveCluster& request, const Observation& seen) {
+  DataMoved moved;
+  if (request.platform().empty() || request.platform() == model::platform_of(cluster.spec())) return moved;
+  moved.least = moved.most = kept_by_all(cluster, seen, moved.unknown).value_or(0);
+  moved.estimated = true;
+  moved.how = "Every shard is copied to the new nodes.";
+  return moved;
+}
+
 DataMoved of_delete(const state::Cluster& cluster, const Observation& seen) {
   DataMoved moved = nothing("All volumes are destroyed with their data.");
   if (const auto all = kept_by_all(cluster, seen, moved.unknown)) moved.dropped = *all;
@@ -209,7 +219,8 @@ DataMoved of_delete(const state::Cluster& cluster, const Observation& seen) {
 }  // namespace
 
 bool moves_what_nodes_keep(const model::Request& request) {
-  return request.has_scale() || request.has_resize() || request.has_replicas() || request.has_delete_();
+  return request.has_scale() || request.has_resize() || request.has_replicas() || request.has_delete_() ||
+         request.has_move();
 }
 
 std::optional<DataMoved> data_moved(const state::Cluster& cluster, const model::Request& request,
@@ -225,6 +236,7 @@ std::optional<DataMoved> data_moved(const state::Cluster& cluster, const model::
   if (!seen->asked.stores) return unknown("the nodes did not report their data size");
   if (request.has_scale()) return of(cluster, request.scale(), *seen);
   if (request.has_resize()) return of(cluster, request.resize(), *seen);
+  if (request.has_move()) return of(cluster, request.move(), *seen);
   if (request.has_replicas()) return of(request.replicas(), *seen);
   if (request.delete_().keep_s() > 0) return nothing("The volumes keep their data until the time to undelete is over.");
   return of_delete(cluster, *seen);

@@ -151,6 +151,7 @@ std::string room_for(std::uint32_t count) {
 bool needs_room(const state::Cluster* before, const state::Cluster& after) {
   if (after.phase() != state::CLUSTER_PHASE_RUNNING) return false;
   if (before == nullptr || before->phase() != state::CLUSTER_PHASE_RUNNING) return true;
+  if (before->spec().platform() != after.spec().platform()) return true;
   return std::ranges::any_of(after.spec().node_groups(), [&](const model::NodeGroup& group) {
     const model::NodeGroup* was = state::find_group(before->spec(), group.name());
     return was == nullptr || was->count() != group.count() || !model::equal(was->resources(), group.resources());

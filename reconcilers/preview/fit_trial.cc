@@ -5,6 +5,7 @@
 #include "core/state/fleet_state.h"
 #include "core/state/kept.h"
 #include "core/state/node_facts.h"
+#include "core/state/platforms.h"
 #include "reconcilers/facts/group_members.h"
 #include "reconcilers/facts/growing.h"
 #include "reconcilers/offers/disks.h"
@@ -17,19 +18,22 @@ namespace {
 
 Demand demand_of(const state::Cluster& cluster, const model::NodeGroup& group, const GroupConstraints& constraints,
                  Time now) {
-  const auto has_region = [](const state::Node& node) { return !node.place().region().empty(); };
+  const auto has_region = [&](const state::Node& node) {
+    return !node.place().region().empty() && !state::is_elsewhere(cluster, node);
+  };
   const auto first = std::ranges::find_if(cluster.nodes(), has_region);
   return {.resources = group.resources(),
-          .disk_type = group.disk_type(),
+          .disk_type = cluster.spec().has_platform() ? "" : group.disk_type(),
           .region = first == cluster.nodes().end() ? "" : first->place().region(),
           .any_region = constraints.asks_about(kRegion),
           .preemptible = group.preemptible(),
-          .now = now};
+          .now = now,
+          .platform = std::string(model::platform_of(cluster.spec()))};
 }
 
 bool suits(const Offer& agent, const Demand& demand) {
   return refusals_of({demand.resources, demand.disk_type, demand.region, demand.any_region, demand.preemptible,
-                      demand.now, false, agent})
+                      demand.now, false, agent, demand.platform})
       .none();
 }
 
@@ -82,7 +86,7 @@ bool FitTrial::place(const state::Cluster& cluster, const model::NodeGroup& grou
     if (!is_allowed(index) || !suits(agent(index), demand)) return false;
     Offer& chosen = *change(room_[index].agent_id);
     model::Place taken = place_on(cluster, chosen, group.resources(),
-                                  *choose_disk(chosen, group.disk_type(), group.resources().disk_mib()));
+                                  *choose_disk(chosen, demand.disk_type, group.resources().disk_mib()));
     if (group.preemptible())
       *taken.mutable_revocable() = revocable_of(group.resources(), revocable_parts(chosen, group.resources()));
     occupy(chosen, taken);
@@ -98,7 +102,8 @@ bool FitTrial::place(const state::Cluster& cluster, const model::NodeGroup& grou
       std::ranges::any_of(changed_, [&](const auto& entry) { return take(entry.first); }))
     return true;
   for (std::size_t index = 0; index < room_.size() && fit.waiting == 0; ++index) {
-    if (is_allowed(index) && !agent(index).is_evacuated) note_most_free(agent(index), demand, fit);
+    const bool is_there = model::platform_of_agent(agent(index).agent_id) == demand.platform;
+    if (is_there && is_allowed(index) && !agent(index).is_evacuated) note_most_free(agent(index), demand, fit);
   }
   return false;
 }
@@ -159,7 +164,7 @@ GroupFit FitTrial::fill(state::Cluster& cluster, const model::NodeGroup& group, 
   GroupConstraints constraints(&group, cluster, values);
   bool is_full = false;
   for (state::Node* node : members) {
-    if (state::has_place(*node)) continue;
+    if (state::has_place(*node) && !state::is_unscheduled(*node)) continue;
     if (const model::Kept* kept = node->has_kept_volume() ? state::find_kept(cluster, node->kept_volume()) : nullptr) {
       note(take_where_it_is(only_its_disk(kept->volume()), group.resources()));
     } else {
@@ -171,9 +176,10 @@ GroupFit FitTrial::fill(state::Cluster& cluster, const model::NodeGroup& group, 
   const bool restarts = !quorum_needs_each_node(cluster, group) && !(state::holds_data(group) && has_single_copies);
   is_full = false;
   for (state::Node* node : members) {
-    if (!state::has_place(*node) || equal(node->resources(), group.resources())) continue;
+    const bool is_elsewhere = state::is_elsewhere(cluster, *node);
+    if (!state::has_place(*node) || (equal(node->resources(), group.resources()) && !is_elsewhere)) continue;
     // One after the other: those behind a node that waits do not begin.
-    const bool may = !is_full && restarts && may_grow(*node, group.resources());
+    const bool may = !is_full && restarts && !is_elsewhere && may_grow(*node, group.resources());
     is_full = is_full || !((may && take_where_it_is(node->place(), group.resources())) || move(cluster, *node, fit));
     note(!is_full);
   }

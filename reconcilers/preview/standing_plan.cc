@@ -7,6 +7,8 @@
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/node_facts.h"
+#include "core/state/platforms.h"
+#include "reconcilers/facts/group_members.h"
 #include "reconcilers/guarded.h"
 
 namespace esaas::reconcile {
@@ -72,8 +74,12 @@ bool is_at_rest(const state::Cluster& cluster) {
   if (cluster.phase() != state::CLUSTER_PHASE_RUNNING || !settings_are_in_force(cluster)) return false;
   const model::HealthStatus health = cluster.health().status();
   const bool is_well = health == model::HEALTH_STATUS_GREEN || health == model::HEALTH_STATUS_YELLOW;
-  return is_well && !cluster.nodes().empty() &&
-         std::ranges::all_of(cluster.nodes(), [&](const Node& node) { return is_settled(cluster, node); });
+  // An evacuation, and the way back from a cancelled move, replace nodes without an operation.
+  const auto rests = [&](const Node& node) {
+    const bool moves = state::is_elsewhere(cluster, node) && !state::is_former_proxy(cluster, node);
+    return is_settled(cluster, node) && !moves && replaced_by(cluster, node) == nullptr;
+  };
+  return is_well && !cluster.nodes().empty() && std::ranges::all_of(cluster.nodes(), rests);
 }
 
 Plan plan_at_rest(const state::Cluster& cluster, const state::Tenant* tenant, const Settings& settings, Time now) {

@@ -8,6 +8,7 @@
 #include "core/commands/validate_settings.h"
 #include "core/model/address.h"
 #include "core/model/capabilities.h"
+#include "core/model/platforms.h"
 #include "core/state/fleet_state.h"
 #include "core/state/following.h"
 #include "core/state/node_facts.h"
@@ -29,6 +30,7 @@ void add_unconfined(const state::Cluster& cluster, bool has_firewall, std::vecto
   std::set<std::string> restarts;
   for (const state::Node& node : cluster.nodes()) {
     const model::LaunchInputs& inputs = node.task().inputs();
+    if (model::is_scheduled(node.place())) continue;
     if (!state::may_run(node) || (has_firewall ? inputs.has_network_group() : inputs.confined())) continue;
     restarts.insert(restart_of(cluster, node));
   }
@@ -47,7 +49,7 @@ void add_silent_firewalls(const loop::Picture& fleet, const std::function<bool(c
   std::set<std::string> addresses;
   for (const auto& cluster : fleet.clusters) {
     for (const state::Node& node : cluster->nodes()) {
-      if (state::may_run(node)) addresses.insert(model::address_of(node.place()));
+      if (state::may_run(node) && !model::is_scheduled(node.place())) addresses.insert(model::address_of(node.place()));
     }
   }
   for (const std::string& address : addresses) {
@@ -111,7 +113,13 @@ std::string restart_of(const state::Cluster& cluster, const state::Node& node) {
 std::vector<Finding> findings_of(const Setup& setup, const loop::Picture& fleet, const loop::ControllerStatus& status,
                                  const std::function<bool(const std::string&)>& has_firewall) {
   std::vector<Finding> findings;
-  if (!status.mesos_connected) {
+  for (const loop::PlatformState& platform : status.platforms) {
+    if (platform.connected || platform.name == model::kMesos) continue;
+    findings.push_back({"kubernetes", "", "Platform " + platform.name + " is not connected. " + platform.problem,
+                        "Check kubernetes.kubeconfig, and the role of the controller's account."});
+  }
+  const bool has_mesos = status.platforms.empty() || status.platforms.front().name == model::kMesos;
+  if (has_mesos && !status.mesos_connected) {
     findings.push_back({"mesos", "", "The controller is not subscribed to a master: " + status.mesos_problem + ".",
                         "Check mesos.master and the credentials. The controller's log has the master's answer."});
   }
@@ -120,7 +128,7 @@ std::vector<Finding> findings_of(const Setup& setup, const loop::Picture& fleet,
                         "Free some space on the disk of data_dir."});
   }
   const bool confines = setup.isolation.confines(*fleet.head);
-  if (!confines) findings.push_back(confinement_is_off(setup));
+  if (has_mesos && !confines) findings.push_back(confinement_is_off(setup));
   if (setup.isolation.firewall) add_silent_firewalls(fleet, has_firewall, findings);
   findings.insert(findings.end(), setup.findings.begin(), setup.findings.end());
   for (const auto& cluster : fleet.clusters) {

@@ -5,10 +5,8 @@
 
 #include "reconcilers/facts/downtime.h"
 #include "reconcilers/facts/drained.h"
-#include "reconcilers/facts/last_copies.h"
-#include "reconcilers/facts/master_count.h"
 #include "reconcilers/rules/calendar_rules.h"
-#include "reconcilers/rules/rollout_rules.h"
+#include "reconcilers/rules/way_off_agent.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -39,10 +37,15 @@ Duration drain_at_most(const state::Node& node, const Settings& settings) {
 }
 
 const state::Evacuation* reason_to_move(const View& view, Draft& draft, const state::Node& node) {
-  if (view.input().fleet == nullptr || node.removing() || !has_place(node)) return nullptr;
+  if (view.input().fleet == nullptr || node.removing() || !has_place(node) || is_unscheduled(node)) return nullptr;
   for (const state::Evacuation& one : view.input().fleet->head.evacuations()) {
     if (one.agent_id() != node.place().agent_id()) continue;
     if (one.has_downtime() && !moves_for(one.downtime(), view, draft, node)) continue;
+    // Whoever drains a machine that is made safe to stop waits for that.
+    if (one.cause() == model::EVACUATION_CAUSE_CORDONED &&
+        downtime_of(view, node).stage() != model::AGENT_STAGE_UNSPECIFIED)
+      continue;
+    if (roams_away(view, node, one)) continue;
     if (one.cause() != model::EVACUATION_CAUSE_MAINTENANCE) return &one;
     const auto moment = due(one, node, view);
     if (!moment) continue;
@@ -59,7 +62,7 @@ bool is_left(const View& view, std::string_view agent_id) {
 }
 
 bool is_stopped_by_drain(const View& view, const state::Node& node) {
-  if (view.input().fleet == nullptr || !is_reserved(node) || !is_stopped(node)) return false;
+  if (view.input().fleet == nullptr || !is_reserved(node) || !is_stopped(node) || node.place().roams()) return false;
   if (downtime_of(view, node).stage() == model::AGENT_STAGE_OVERDUE) return true;
   return std::ranges::any_of(view.input().fleet->head.evacuations(), [&](const state::Evacuation& one) {
     return one.cause() == model::EVACUATION_CAUSE_DRAINED && one.agent_id() == node.place().agent_id();
@@ -71,23 +74,12 @@ std::string why_it_stays_stopped(const View& view, const state::Node& node) {
   return is_overdue ? "Its agent is not back in time." : std::string(kDrained);
 }
 
-bool cannot_be_missed(const View& view, const state::Node& node) {
-  if (!is_joined(node) || !view.is_known_and_not_red()) return false;
-  if (view.is_master_eligible(node) && count_masters(view).planned <= 2) return true;
-  return last_copies_on(view, node).any && !refuse_unassigned_shards(view);
-}
-
-bool is_moving(const View& view, const state::Node& node) {
-  return node.removing() || std::ranges::any_of(view.cluster().nodes(), [&](const state::Node& other) {
-           return !other.removing() && other.replaces() == node.name();
-         });
-}
-
 std::string why_it_is_left(const state::Evacuation& evacuation) {
   switch (evacuation.cause()) {
     case model::EVACUATION_CAUSE_MAINTENANCE:
       return "maintenance begins at " + to_rfc3339(from_us(evacuation.begins_at_us()));
     case model::EVACUATION_CAUSE_DRAINED: return "an operator has drained it in Mesos";
+    case model::EVACUATION_CAUSE_CORDONED: return "an operator has cordoned it in Kubernetes";
     case model::EVACUATION_CAUSE_DOWNTIME:
       if (evacuation.downtime().stage() == model::AGENT_STAGE_OVERDUE) return "it is not back from its reboot in time";
       return evacuation.downtime().reboot_s() == 0 ? "it is to be serviced" : "it is to reboot";

@@ -28,12 +28,6 @@ bool is_stopped_by_drain(const View& view, const state::Node& node);
 /// Which of the two.
 std::string why_it_stays_stopped(const View& view, const state::Node& node);
 
-/// Before its agent reboots: the cluster is as well as it can be, and would still lack a shard or its quorum without
-/// it.
-bool cannot_be_missed(const View& view, const state::Node& node);
-/// Another node is to take its place, or it leaves.
-bool is_moving(const View& view, const state::Node& node);
-
 /// "A person asked for it", "Maintenance begins at ...".
 std::string why_it_is_left(const state::Evacuation& evacuation);
 

@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "core/model/ids.h"
+#include "core/model/platforms.h"
 #include "core/state/kept.h"
 #include "core/state/node_facts.h"
 #include "reconcilers/reservations/orphans.h"
@@ -208,7 +209,8 @@ Ledger balance(const state::FleetState& state, const MasterBooks& books, const s
   const AgentIndex agents(books);
   for (const auto& [name, cluster] : state.clusters) {
     for (const Node& node : cluster.nodes()) {
-      if (!has_place(node) || is_transient(node)) continue;  // of the latter the books have nothing
+      // Of the latter two the books have nothing.
+      if (!has_place(node) || is_transient(node) || model::is_scheduled(node.place())) continue;
       LedgerLine line = line_of(cluster, node);
       const auto found = entries.find(line.place);
       const Entry* entry = found == entries.end() ? nullptr : &found->second.front();
@@ -226,7 +228,8 @@ Ledger balance(const state::FleetState& state, const MasterBooks& books, const s
     }
     for (const model::Kept& kept : cluster.kept().items()) {
       const Node* node = state::node_assigned_to(cluster, kept.name());
-      if (kept.has_volume() && (node == nullptr || node->place().volume_id() != kept.name()))
+      if (kept.has_volume() && !model::is_scheduled(kept.volume()) &&
+          (node == nullptr || node->place().volume_id() != kept.name()))
         ledger.lines.push_back(line_of_kept(books, agents, cluster, kept, entries));
     }
   }

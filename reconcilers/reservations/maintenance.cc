@@ -7,6 +7,7 @@
 #include "reconcilers/plan/view.h"
 #include "reconcilers/reservations/evacuation.h"
 #include "reconcilers/rules/stop_rules.h"
+#include "reconcilers/rules/way_off_agent.h"
 
 namespace esaas::reconcile {
 namespace {

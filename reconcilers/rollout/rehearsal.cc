@@ -19,6 +19,7 @@
 #include "reconcilers/offers/disks.h"
 #include "reconcilers/placement/containerizer.h"
 #include "reconcilers/placement/group_constraints.h"
+#include "reconcilers/placement/own_offers.h"
 #include "reconcilers/placement/placement.h"
 #include "reconcilers/plan/held.h"
 #include "reconcilers/rollout/take_back.h"
@@ -129,6 +130,7 @@ std::optional<std::size_t> choose_offer(const View& view, const Draft& draft, co
                                         const model::Resources& resources) {
   const OfferSet& offers = view.input().offers;
   if (offers.on_hand() == 0) return std::nullopt;
+  if (view.cluster().spec().has_platform()) return find_room(view, draft);
   ValuesByAttribute values(offers, view.cluster());
   const GroupConstraints constraints(&group, view.cluster(), values);
   const JudgedOffers& judged = offers.judged_by({.resources = resources,
@@ -154,6 +156,7 @@ es::LaunchInput launch_input(const View& view, const Trial& trial, const std::st
   input.holds_data = state::holds_data(*trial.group);
   input.resources = place.resources();
   input.place = place;
+  input.has_snapshot_folder = view.settings().platforms.has_snapshot_folder(model::platform_of(place));
   input.seed_hosts = {model::address_of(place) + ":" + std::to_string(place.transport_port())};
   input.initial_master_nodes = {name};
   input.settings.assign(trial.inputs.settings().begin(), trial.inputs.settings().end());
@@ -195,6 +198,7 @@ void begin_trial(const View& view, Draft& draft, const state::Operation& operati
   const std::string name = "rehearsal-" + std::to_string(draft.next_seq());
   model::Place place = place_on(view.cluster(), offer, resources, *choose_disk(offer, {}, resources.disk_mib()));
   place.set_transient(true);
+  if (model::is_scheduled(place)) place.set_address("127.0.0.1");  // nobody else is to reach it
   place.set_volume_id(model::volume_id(view.cluster().name(), name, draft.next_seq(), view.input().incarnation));
   auto spec = es::render_launch(launch_input(view, trial, name, place), view.settings().catalogue);
   if (!spec) {
@@ -213,7 +217,7 @@ void begin_trial(const View& view, Draft& draft, const state::Operation& operati
   *launch.mutable_launch() = std::move(*spec);
   launch.set_offer_id(offer.id);
   *launch.mutable_inputs() = trial.inputs;
-  if (launch.launch().has_container()) {
+  if (launch.launch().has_container() && !model::is_scheduled(place)) {
     launch.mutable_inputs()->set_containerizer(
         choose_containerizer(view.cluster(), Node::default_instance(), place, view.settings().isolation));
     launch.mutable_launch()->mutable_container()->set_containerizer(launch.inputs().containerizer());

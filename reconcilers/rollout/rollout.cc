@@ -25,6 +25,7 @@
 #include "reconcilers/rules/operation_rules.h"
 #include "reconcilers/rules/rollout_rules.h"
 #include "reconcilers/rules/stop_rules.h"
+#include "reconcilers/rules/way_off_agent.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -39,11 +40,11 @@ bool is_up_to_date(const View& view, const Node& node) {
 
 bool is_outdated(const View& view, const Node& node) {
   if (!may_run(node) || node.removing()) return false;
-  if (stops_for_reboot(view, node)) return true;
+  if (stops_for_reboot(view, node) || restarts_elsewhere(view, node)) return true;
   if (is_up_to_date(view, node)) return false;
   // node_set.h starts another one beside it.
   return !view.has_kind(node) ||
-         !state::needs_replacement(*state::find_group(view.cluster().spec(), node.group()), node);
+         !state::needs_replacement(view.cluster(), *state::find_group(view.cluster().spec(), node.group()), node);
 }
 
 /// It runs, and the cluster answers without it.
@@ -60,6 +61,8 @@ bool has_waited_enough(const View& view, std::int64_t since_at_us) {
 
 std::string why_outdated(const View& view, const Node& node) {
   if (stops_for_reboot(view, node)) return "Its agent reboots.";
+  if (restarts_elsewhere(view, node)) return "Its agent is being evacuated, and its volume can follow it.";
+  if (node.readdressed_seq() > node.task().launch_seq()) return "Its address has changed.";
   const model::LaunchInputs wanted = state::wanted_inputs(view.cluster(), node);
   const model::LaunchInputs& runs = node.task().inputs();
   if (runs.version() != wanted.version()) {

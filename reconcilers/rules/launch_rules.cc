@@ -205,7 +205,7 @@ std::optional<Refusal> agent_stays_up(const View& view, const LaunchSubject& sub
   // A node that is resumed gets its place in the same plan as its launch.
   const model::Place* place = place_of(subject.node, subject.planned);
   const state::FleetState* fleet = view.input().fleet;
-  if (place == nullptr || fleet == nullptr) return std::nullopt;
+  if (place == nullptr || place->roams() || fleet == nullptr) return std::nullopt;
   const state::Evacuation* agent = state::find_downtime(fleet->head, place->agent_id());
   if (agent == nullptr || agent->downtime().stage() < model::AGENT_STAGE_STOPPING) return std::nullopt;
   return Refusal{
@@ -251,9 +251,9 @@ bool may_launch(const View& view, Draft& draft, const LaunchSubject& subject) {
 }
 
 const model::Place* place_of(const state::Node& node, std::span<const PlannedPlace> planned) {
-  if (has_place(node)) return &node.place();
+  if (has_place(node)) return is_unscheduled(node) ? nullptr : &node.place();
   const auto found = std::ranges::find(planned, &node, &PlannedPlace::node);
-  return found == planned.end() ? nullptr : &found->place;
+  return found == planned.end() || model::is_scheduled(found->place) ? nullptr : &found->place;
 }
 
 }  // namespace esaas::reconcile

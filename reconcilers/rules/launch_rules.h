@@ -31,7 +31,7 @@ extern const std::span<const LaunchRule> kLaunchRules;
 /// Holds by the rule that refuses; true when the node may be launched.
 bool may_launch(const View& view, Draft& draft, const LaunchSubject& subject);
 
-/// Where the node is or will be; null while it has no place.
+/// Where the node is or will be; null while it has no place, or its platform has not scheduled it.
 const model::Place* place_of(const state::Node& node, std::span<const PlannedPlace> planned);
 
 }  // namespace esaas::reconcile

@@ -31,6 +31,7 @@ bool changes_what_is_wanted(const event::Event& event) {
     case event::Event::kLifecycleChanged:
     case event::Event::kKeystoreChanged:
     case event::Event::kSecurityChanged:
+    case event::Event::kClusterPlatformChanged:
     case event::Event::kProxyAccessChanged:
     case event::Event::kElasticsearchRequestIntended: return true;
     default: return false;

@@ -5,6 +5,7 @@
 #include "core/billing/money.h"
 #include "core/events/visit.h"
 #include "core/model/engine.h"
+#include "core/model/platforms.h"
 #include "core/model/rule_names.h"
 #include "core/model/task_state.h"
 #include "core/state/security.h"
@@ -185,7 +186,24 @@ std::string say(const event::NodeAdded& e) {
 }
 std::string say(const event::NodeRemovalBegan& e) { return "Node " + e.node() + " should leave" + because(e.why()); }
 std::string say(const event::NodeRemoved& e) { return "Node " + e.node() + " is gone."; }
+std::string say(const event::ClusterPlatformChanged& e) {
+  if (e.before() == e.after()) return "The proxies on other platforms are released.";
+  return "The cluster moves from platform " + e.before() + " to " + e.after() + ".";
+}
+std::string say(const event::PlaceScheduled& e) { return "Node " + e.node() + " was placed on " + e.hostname() + "."; }
+std::string say(const event::PlaceAddressed& e) {
+  return "The address of node " + e.node() + " is " + e.address() + ".";
+}
+std::string say(const event::VolumeStatusChanged& e) {
+  if (e.name().empty()) return "The volume of node " + e.node() + " no longer exists.";
+  return e.status() == "bound" ? "Node " + e.node() + " has volume " + e.name() + "."
+                               : "The claim of node " + e.node() + " was deleted; volume " + e.name() + " is retained.";
+}
 std::string say(const event::PlaceIntended& e) {
+  if (!model::has_machine(e.place())) {
+    return "Platform " + e.place().hostname() + " is asked to place node " + e.node() + ": " +
+           size_of(e.place().resources()) + ".";
+  }
   return "An offer on " + e.place().hostname() + " was chosen for node " + e.node() + ": " +
          size_of(e.place().resources()) +
          (e.place().transient() ? " for as long as its task runs." : " are to be reserved.");
@@ -358,6 +376,7 @@ std::string say(const event::EvacuationBegan& e) {
     case model::EVACUATION_CAUSE_MAINTENANCE:
       return agent + ": its maintenance begins at " + to_rfc3339(from_us(e.begins_at_us())) + ".";
     case model::EVACUATION_CAUSE_DRAINED: return agent + ": it was drained in Mesos.";
+    case model::EVACUATION_CAUSE_CORDONED: return agent + ": it was cordoned in Kubernetes.";
     default: return agent + because(e.reason());
   }
 }

@@ -7,6 +7,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/model/engine.h"
+#include "core/model/platforms.h"
 #include "core/model/request.h"
 #include "core/state/contents.h"
 #include "store/views/sentence.h"
@@ -132,6 +133,7 @@ Entry in_own_words(const Event& event) {
     }
     case Event::kPlaceIntended: {
       const event::PlaceIntended& placed = event.place_intended();
+      if (!model::has_machine(placed.place())) return std::nullopt;
       return {{"move", kInfo, "Node " + placed.node() + " was placed on " + placed.place().hostname() + ".",
                placed.node()}};
     }
@@ -148,6 +150,10 @@ Entry in_usual_words(const Event& event) {
   };
   switch (event.payload_case()) {
     case Event::kNodeJoined: return entry("restart", kInfo, event.node_joined().node());
+    case Event::kPlaceScheduled: return entry("move", kInfo, event.place_scheduled().node());
+    case Event::kVolumeStatusChanged:
+      if (event.volume_status_changed().status() == "bound") return std::nullopt;
+      return entry("move", kWarning, event.volume_status_changed().node());
     case Event::kNodeRestartBegan: return entry("restart", kInfo, event.node_restart_began().node());
     case Event::kFullRestartBegan: return entry("restart", kWarning);
     case Event::kNodeRemovalBegan: return entry("move", kInfo, event.node_removal_began().node());
@@ -196,6 +202,8 @@ std::string request_in_words(const model::Request& request) {
     return fmt::format("scale group {} to {} node{}", request.scale().group(), count, count == 1 ? "" : "s");
   }
   if (request.has_resize()) return "resize the nodes of group " + request.resize().group();
+  if (request.has_move())
+    return request.move().platform().empty() ? "release the old proxies" : "move to " + request.move().platform();
   if (request.has_upgrade()) return "upgrade to " + model::engine_title(request.upgrade().version());
   if (request.has_restart())
     return request.restart().full() ? "restart all nodes at once" : "restart one node at a time";

@@ -132,9 +132,9 @@ Change of_access(const event::ProxyAccessChanged& payload) {
   return change;
 }
 
-Change of_version(const event::ClusterVersionChanged& payload) {
+Change of_name(std::string_view thing, const auto& payload) {
   Change change;
-  change.thing = model::kVersion;
+  change.thing = thing;
   change.before = payload.before();
   change.after = payload.after();
   change.value_before = payload.before();
@@ -168,7 +168,13 @@ std::vector<Change> changes_of(const event::Event& event) {
     case event::Event::kCompanionChanged: changes.push_back(of_definition(event.companion_changed())); break;
     case event::Event::kNodeGroupResized: changes.push_back(of_size(event.node_group_resized())); break;
     case event::Event::kNodeGroupConfigured: add_settings(event.node_group_configured(), changes); break;
-    case event::Event::kClusterVersionChanged: changes.push_back(of_version(event.cluster_version_changed())); break;
+    case event::Event::kClusterVersionChanged:
+      changes.push_back(of_name(model::kVersion, event.cluster_version_changed()));
+      break;
+    case event::Event::kClusterPlatformChanged:
+      if (const auto& moved = event.cluster_platform_changed(); moved.before() != moved.after())
+        changes.push_back(of_name("platform", moved));
+      break;
     case event::Event::kClusterSuspended: changes.push_back(of_suspension(true)); break;
     case event::Event::kClusterResumed: changes.push_back(of_suspension(false)); break;
     case event::Event::kPluginsChanged: add_plugins(event.plugins_changed(), changes); break;

@@ -22,6 +22,7 @@ std::string actor_name(const event::Actor& actor) {
     case event::ACTOR_KIND_USER: return "user " + actor.name();
     case event::ACTOR_KIND_CONTROLLER: return "controller";
     case event::ACTOR_KIND_MESOS: return "mesos";
+    case event::ACTOR_KIND_KUBERNETES: return "kubernetes";
     case event::ACTOR_KIND_ELASTICSEARCH: return "elasticsearch";
     default: return "unknown";
   }

@@ -452,6 +452,11 @@ Result<std::vector<Request>> inverse_of(const state::Operation& operation, const
       ESAAS_TRY(Request request, inverse_of_upgrade(all, cluster, confirm));
       return std::vector{std::move(request)};
     }
+    case Kind::kMove: {
+      Request request;
+      request.mutable_move()->set_platform(all.front().before);
+      return std::vector{std::move(request)};
+    }
     case Kind::kCreate:
     case Kind::kDelete:
     case Kind::kUndelete:

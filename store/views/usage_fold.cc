@@ -20,6 +20,7 @@ const std::string& node_of(const event::Event& event) {
     case event::Event::kPlaceFailed: return event.place_failed().node();
     case event::Event::kPlaceReleased: return event.place_released().node();
     case event::Event::kPlaceMoved: return event.place_moved().node();
+    case event::Event::kPlaceScheduled: return event.place_scheduled().node();
     case event::Event::kPlaceGrown: return event.place_grown().node();
     case event::Event::kPlaceAdopted: return event.place_adopted().node();
     case event::Event::kTaskLaunchIntended: return event.task_launch_intended().node();
@@ -129,6 +130,7 @@ void UsageFold::apply_to_node(const Key& key, Meter& meter, const event::Event& 
       meter.transient = event.place_intended().place().transient();
       meter.zone = event.place_intended().place().zone();
       break;
+    case event::Event::kPlaceScheduled: meter.zone = event.place_scheduled().zone(); break;
     case event::Event::kPlaceReserved: {
       const auto& volume = event.place_reserved().volume_id();
       if (holds(volume) || volume != meter.intended_volume) break;

@@ -227,6 +227,7 @@ std::string good_body(const Route& route) {
       {"/security", R"({"enabled":true})"},
       {"/copy", R"({"source":"next"})"},
       {"/copy/limit", R"({"rate_max_mib":5})"},
+      {"/move", R"({"platform":"kube"})"},
       {"/protection", R"({"enabled":true})"},
       {"/retention", R"({"keep_s":60})"},
       {"/users/{user}", R"({"reason":"x"})"},

@@ -62,6 +62,18 @@ TEST_F(CapacityRoutes, EachPageHasTheSumsOfAllAgents) {
   EXPECT_FALSE(first.as_object().contains("forecast"));
 }
 
+TEST_F(CapacityRoutes, ATenantLearnsNeitherAnothersClustersNorAPlatformsAddress) {
+  place_cluster();
+  api_.front.liveness.platforms = {{"mesos", true, true}, {"kube", false, false, "connect to 10.0.0.1:6443: refused"}};
+  const auto all = ask("GET", "/v1/platforms");
+  EXPECT_EQ(all.at_pointer("/items/0/clusters"), 1);
+  EXPECT_EQ(all.at_pointer("/items/1/problem"), "connect to 10.0.0.1:6443: refused");
+  client_ = api_.connect(api_.make_token(model::TOKEN_ROLE_ADMIN, "other", kTestNow + std::chrono::days{90}));
+  const auto own = ask("GET", "/v1/platforms");
+  EXPECT_EQ(own.at_pointer("/items/0/clusters"), 0);
+  EXPECT_FALSE(own.at_pointer("/items/1").as_object().contains("problem"));
+}
+
 TEST_F(CapacityRoutes, TheForecastFollowsWhatWasReservedInTheLastDays) {
   api_.front.later = std::chrono::days{5};
   place_cluster();

@@ -45,6 +45,22 @@ TEST(Config, ARemoteClusterHasItsTenantsAndNoPasswordInItsUrl) {
   EXPECT_FALSE(mistakes.contains("planted"));
 }
 
+TEST(Config, MesosStaysTheDefaultBesideKubernetesAndMayBeLeftOut) {
+  const std::string table = "[[kubernetes]]\nname = 'kube'\nkubeconfig = 'access'\nimage = 'base:1'\n";
+  const auto both = parse(kMinimal + table, "/etc/esaas");
+  EXPECT_EQ(both.value().platforms.default_name, "mesos");
+  EXPECT_EQ(both.value().kubernetes.at(0).access.kubeconfig, "/etc/esaas/access");
+  const auto alone = parse("data_dir = 'state'\n" + table, "/");
+  EXPECT_EQ(alone.value().platforms.names(), std::vector<std::string>{"kube"});
+  EXPECT_EQ(alone.value().platforms.default_name, "kube");
+  const std::string wrong = "[[kubernetes]]\nname = 'kube'\nreaches = ['mesos']\nnode_selector = ['ssd']\n";
+  const std::string mistakes =
+      to_text(parse("data_dir = 'd'\ndefault_platform = 'mesos'\n" + table + wrong, "/").error(), "f");
+  for (const char* words : {"default_platform is not", "name is listed twice", "image is missing",
+                            "kubeconfig is missing", "reaches names mesos", "node_selector must list"})
+    EXPECT_TRUE(mistakes.contains(words)) << mistakes;
+}
+
 TEST(Config, DefaultsAndRelativePaths) {
   const auto config = parse(kMinimal, "/etc/esaas");
   ASSERT_TRUE(config.has_value()) << to_text(config.error(), "f");

@@ -10,6 +10,7 @@
 #include "core/commands/decide.h"
 #include "core/events/event.pb.h"
 #include "core/events/event_kind.h"
+#include "core/model/platforms.h"
 #include "core/model/remote_cluster.h"
 #include "core/state/fleet_state.h"
 
@@ -22,6 +23,7 @@ struct Story {
   Time now = kNoon;
   command::Caller caller = {"tok-root", "", model::TOKEN_ROLE_ADMIN, "127.0.0.1:5000"};
   std::vector<model::RemoteCluster> remotes = {};
+  model::Platforms platforms = {};
 
   /// Stamps and folds one event; answers its seq.
   std::uint64_t fold(event::Event event);

@@ -30,8 +30,8 @@ PLANTED = "planted-9f86d081884c7d65"
 class Clients:
     """Threads that send requests one after another over connections that are kept, and count what fails by kind."""
 
-    def __init__(self, address):
-        self.address = address
+    def __init__(self, address, pause=0.002):
+        self.address, self.pause = address, pause
         self.done = {"read": 0, "search": 0, "write": 0}
         self.failed = {"read": [], "search": [], "write": []}
         self.acknowledged = []
@@ -81,7 +81,7 @@ class Clients:
                 self.failed[kind].append(f"{time.monotonic():.1f} {problem!r}")
                 connection.close()
                 time.sleep(0.02)
-            time.sleep(0.002)
+            time.sleep(self.pause)
 
     def missing(self, address):
         ask(address, "/documents/_refresh", {}, "POST", timeout=30)

@@ -533,6 +533,23 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'esaas_platforms_disconnected', values: 1x90}
+      - {series: 'esaas_mesos_connected', values: 1x90}
+    alert_rule_test:
+      - alertname: EsaasPlatformDisconnected
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: 'A Kubernetes has not answered for 2 minutes. Its failed nodes are not replaced. Run `esaas platforms`.'}
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_platforms_disconnected', values: 1x90}
+      - {series: 'esaas_mesos_connected', values: 0x90}
+    alert_rule_test:
+      - {alertname: EsaasPlatformDisconnected, eval_time: 90m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
       - {series: 'esaas_agents_not_enforcing{what="disk"}', values: 3x90}
     alert_rule_test:
       - alertname: EsaasIsolationNotEnforced

@@ -28,13 +28,13 @@ class EffectChecks {
   void check(const event::Event& event);
   /// Every few seconds: notes which nodes hold a last copy, and since when, and which voters are there.
   void watch(Time now);
+  void check_kill(const std::string& task_id);
 
  private:
   void check_writer(const event::Event& event);
   void check_upgrade(const event::Event& event);
   void check_accept(const mesos::wire::scheduler::Call::Accept& accept);
   void check_launch(const mesos::wire::TaskInfo& task);
-  void check_kill(const std::string& task_id);
   void check_vote(const ElasticsearchProcess& process, const state::Cluster& cluster);
   void watch_voters(Time now);
   void check_drained(const std::string& task_id, const state::Cluster& cluster);
@@ -54,7 +54,7 @@ class EffectChecks {
   std::map<std::string, std::pair<std::string, mesos::wire::TaskState>> updates_;          // by uuid
   std::map<std::string, std::pair<std::string, mesos::wire::OperationState>> operations_;  // by uuid
   std::map<std::string, std::map<std::string, LastCopy>> last_copies_;                     // by task and shard
-  std::map<std::string, Time> voters_seen_;  // by node id: when each was a member last
+  std::map<std::string, Time> voters_seen_;   // by node id: when each was a member last
   std::map<std::string, Time> voters_since_;  // and first
   Time watched_at_;
 };

@@ -234,6 +234,10 @@ Result<ElasticsearchLaunch> parse_launch(std::string_view command,
   ESAAS_TRY(launch.cluster, required(settings, "cluster.name"));
   ESAAS_TRY(launch.node, required(settings, "node.name"));
   ESAAS_TRY(launch.host, required(settings, "network.host"));
+  if (launch.host == "0.0.0.0") {
+    const auto published = settings.find("network.publish_host");
+    if (published != settings.end()) launch.host = published->second;
+  }
   ESAAS_TRY(launch.http_port, number(settings, "http.port"));
   ESAAS_CHECK(read_roles(settings, launch));
   ESAAS_CHECK(read_security(settings, environment, launch));

@@ -5,9 +5,11 @@
 #include "core/state/fleet_codec.h"
 #include "reconcilers/companions/values.h"
 #include "reconcilers/engines/rest/security.h"
+#include "reconcilers/kubernetes/platform/pod_platform.h"
 #include "tests/reconcilers/loop/on_mesos.h"
 #include "tests/simulation/copies/copy_link.h"
 #include "tests/simulation/elasticsearch_link.h"
+#include "tests/simulation/kubernetes/api_link.h"
 #include "tests/simulation/mesos_link.h"
 #include "tests/simulation/proxy_link.h"
 
@@ -17,6 +19,7 @@ namespace {
 loop::OptionsOnMesos as_configured(loop::OptionsOnMesos options, const Surroundings& around) {
   if (around.certificate_lifetime) options.settings.certificate_lifetime = *around.certificate_lifetime;
   if (around.isolation) options.settings.isolation = *around.isolation;
+  options.settings.platforms = around.platforms;
   return options;
 }
 
@@ -44,7 +47,21 @@ HostedController::HostedController(Surroundings& around, loop::OptionsOnMesos op
       hooks_(std::move(hooks)),
       certificate_lifetime_(around.certificate_lifetime.value_or(options.settings.certificate_lifetime)),
       scope_(clock_, hooks_.thread),
-      controller_(as_configured(std::move(options), around), std::move(state), log, writer, published_, *this) {}
+      controller_(as_configured(std::move(options), around), std::move(state), log, writer, published_, *this,
+                  other_platforms()) {}
+
+loop::PlatformMakers HostedController::other_platforms() {
+  if (around_.kubernetes == nullptr) return {};
+  const auto as_input = [this](const std::function<void()>& function) {
+    step([&](loop::ControllerOnMesos&) { function(); });
+  };
+  api_link_ = std::make_unique<ApiLink>(clock_, scope_, *around_.kubernetes,
+                                        ApiLink::Host{[this] { return goes_out(); }, as_input});
+  const auto make = [this](const loop::PlatformContext& context) {
+    return std::make_unique<kubernetes::PodPlatform>(context, around_.kubernetes_options, *api_link_);
+  };
+  return {{around_.kubernetes_options.name, make}};
+}
 
 HostedController::~HostedController() {
   if (alarm_) clock_.cancel(*alarm_);

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/events/event.pb.h"
+#include "reconcilers/kubernetes/config.h"
 #include "tests/api/fake_secrets.h"
 #include "tests/reconcilers/loop/on_mesos.h"
 #include "tests/simulation/controllers.h"
@@ -18,9 +19,11 @@
 
 namespace esaas::simulation {
 
+class ApiLink;
 class CopyLink;
 class ElasticsearchLink;
 class MesosLink;
+class ModelKubernetes;
 class ProxyLink;
 
 /// What every controller of an installation works with. It outlives them.
@@ -38,6 +41,10 @@ struct Surroundings {
   std::optional<Duration> certificate_lifetime = {};
   std::optional<state::Isolation> isolation = {};
   std::function<Result<void>(const loop::CompanionAddress&)> probe = [](const auto&) { return Result<void>(); };
+  ModelKubernetes* kubernetes = nullptr;  ///< null: Mesos is the only platform
+  esaas::kubernetes::Options kubernetes_options = {};
+  model::Platforms platforms = {};
+  std::function<void(const std::string& task_id)> check_kill = {};  ///< of effect_checks.h
 
   /// The connections of the controller that had the links are no more.
   void hang_up() const;
@@ -88,6 +95,7 @@ class HostedController final : public loop::Ports, public mesos::Link {
  private:
   bool may_act();
   bool goes_out();
+  loop::PlatformMakers other_platforms();
   void step(const Controllers::Input& input);
   void input_after(Duration delay, Controllers::Input input);
   void turn_soon();
@@ -105,6 +113,7 @@ class HostedController final : public loop::Ports, public mesos::Link {
   std::uint64_t checked_seq_ = 0;
   std::optional<test::SimulationClock::Ticket> alarm_;
   loop::PublishedState published_;
+  std::unique_ptr<ApiLink> api_link_;
   loop::ControllerOnMesos controller_;
 };
 

@@ -4,10 +4,12 @@
 
 #include <algorithm>
 
+#include "core/model/platforms.h"
 #include "core/model/resources.h"
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/node_facts.h"
+#include "core/state/platforms.h"
 
 namespace esaas::simulation {
 
@@ -19,8 +21,8 @@ std::string lack_of(const state::Cluster& cluster) {
     const bool is_kept = cluster.phase() == state::CLUSTER_PHASE_SUSPENDED && node.ever_joined();
     if (node.removing() && !is_kept) return node.name() + " is still leaving";
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
-    const bool is_transient =
-        !state::is_master_eligible(*group) && !state::holds_data(*group) && !state::is_proxy(*group);
+    const bool is_transient = !state::is_master_eligible(*group) && !state::holds_data(*group) &&
+                              !state::is_proxy(*group) && !model::is_scheduled(node.place());
     const auto resting = is_transient ? state::PLACE_STATUS_NONE : state::PLACE_STATUS_RESERVED;
     const auto running = is_transient ? state::PLACE_STATUS_TRANSIENT : state::PLACE_STATUS_RESERVED;
     const bool runs = state::shall_run(cluster, node);
@@ -42,14 +44,17 @@ std::string lack_of(const state::Cluster& cluster) {
   }
   for (const auto& node : cluster.nodes()) {
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
+    if (state::is_former_proxy(cluster, node)) continue;
+    if (state::is_elsewhere(cluster, node)) return node.name() + " is on another platform than it should";
     if (node.has_growth()) return node.name() + " is between two sizes";
     if (node.has_restart()) return node.name() + " is being restarted";
     if (!state::runs_as_wanted(cluster, node)) return node.name() + " runs otherwise than it should";
     if (!model::equal(node.resources(), group->resources())) return node.name() + " has another size than it should";
   }
   for (const auto& group : cluster.spec().node_groups()) {
-    const auto nodes =
-        std::ranges::count_if(cluster.nodes(), [&](const state::Node& node) { return node.group() == group.name(); });
+    const auto nodes = std::ranges::count_if(cluster.nodes(), [&](const state::Node& node) {
+      return node.group() == group.name() && !state::is_former_proxy(cluster, node);
+    });
     if (nodes != group.count()) return fmt::format("group {} has {} nodes, not {}", group.name(), nodes, group.count());
   }
   return {};

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/events/event_kind.h"
+#include "core/model/platforms.h"
 #include "core/model/task_state.h"
 #include "core/model/version.h"
 #include "tests/reconcilers/placement_oracle.h"
@@ -78,15 +79,16 @@ void Ledger::check_version(const event::Event& event) {
 /// Where a node goes is where its group's constraints let it be, as the durable log tells it.
 void Ledger::check_place(const event::Event& event) {
   const state::Cluster* cluster = state_.find_cluster(event.cluster());
-  if (cluster == nullptr) return;
+  if (cluster == nullptr || model::is_scheduled(event.place_intended().place())) return;
   // Exporters and indexers may share an agent with anything, and a restored volume is where it is.
   const state::Node* node = state::find_node(*cluster, event.place_intended().node());
   if (node != nullptr && (has_kind(*cluster, *node) || node->has_kept_volume())) return;
   state::Cluster others = *cluster;
   auto& nodes = *others.mutable_nodes();
-  nodes.erase(
-      std::remove_if(nodes.begin(), nodes.end(), [&](const state::Node& one) { return has_kind(*cluster, one); }),
-      nodes.end());
+  nodes.erase(std::remove_if(
+                  nodes.begin(), nodes.end(),
+                  [&](const state::Node& one) { return has_kind(*cluster, one) || model::is_scheduled(one.place()); }),
+              nodes.end());
   const std::string broken = test::broken_by(others, event.place_intended());
   if (!broken.empty()) {
     journal_.violate(

@@ -47,6 +47,10 @@ TEST(FewSeeds, Lifecycle) { expect_feature_holds(1, 2, {.has_lifecycle = true}, 
 TEST(FewSeeds, Campaigns) {
   expect_feature_holds(1, 3, {.has_campaigns = true}, {"campaign_step_began", "freeze_declared", "powered_off"});
 }
+TEST(FewSeeds, Kubernetes) {
+  expect_feature_holds(1, 4, {.has_kubernetes = true},
+                       {"cluster_platform_changed", "pods_deleted", "cordoned", "pod_at_rest"});
+}
 TEST(FewSeeds, SecondChance) { expect_invariants_hold(2, {.has_second_chance = true}); }
 
 TEST(Seeds, RareCoincidencesHold) {

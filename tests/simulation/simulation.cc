@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/model/address.h"
 #include "core/model/task_state.h"
 #include "core/state/following.h"
 #include "core/state/kept.h"
@@ -52,13 +53,13 @@ embedded::DiskSpec make_disk(wire::Resource::DiskInfo::Source::Type type, const 
 }
 
 /// In so many zones; none: without fault domains.
-std::vector<embedded::AgentSpec> make_agents(std::uint64_t count, std::uint64_t zones) {
+std::vector<embedded::AgentSpec> make_agents(std::uint64_t count, std::uint64_t zones, bool are_reached_by_pods) {
   using Source = wire::Resource::DiskInfo::Source;
   std::vector<embedded::AgentSpec> agents;
   for (std::uint64_t i = 1; i <= count; ++i) {
     embedded::AgentSpec spec;
     spec.name = "agent-" + std::to_string(i);
-    spec.hostname = "127.0.0." + std::to_string(10 + i);
+    spec.hostname = (are_reached_by_pods ? "10.0.0." : "127.0.0.") + std::to_string(10 + i);
     spec.attributes = {{"rack", "r" + std::to_string(i % 2)}};
     if (zones != 0) {
       spec.region = "here";
@@ -144,7 +145,7 @@ Simulation::Simulation(SimulationOptions options)
       elasticsearch_(clock_, prng_.fork()),
       proxies_(clock_, prng_.fork()),
       mesos_(clock_, prng_.fork(), elasticsearch_, proxies_, journal_,
-             make_agents(prng_.between(5, 8), options.seed % 4)),
+             make_agents(prng_.between(5, 8), options.seed % 4, options.has_kubernetes)),
       append_fault_([](const store::Batch&) { return AppendFault::kNone; }),
       around_{.clock = clock_,
               .ledger = ledger_,
@@ -170,6 +171,7 @@ Simulation::Simulation(SimulationOptions options)
       neighbours_(clock_, test::Prng(~options.seed), mesos_, mesos_link_, journal_),
       began_(clock_.now()) {
   journal_.set_verbose(options.verbose);
+  around_.check_kill = [this](const std::string& task) { check_kill(task); };
   if (pair_ != nullptr) replica_faults_ = std::make_unique<ReplicaFaults>(*pair_, prng_.fork());
   features_ = make_features(options_, {around_, *process_, workload_, mesos_, elasticsearch_, proxies_});
 }
@@ -177,15 +179,18 @@ Simulation::Simulation(SimulationOptions options)
 Simulation::~Simulation() = default;
 
 void Simulation::check_call(const wire::scheduler::Call& call) {
+  call.has_kill() ? check_kill(call.kill().task_id().value()) : effects_.check(call);
+}
+
+void Simulation::check_kill(const std::string& task) {
   // A released cluster stops as a whole, with its votes and its last copies.
-  const std::string& task = call.kill().task_id().value();
   const state::Cluster* cluster = ledger_.state().find_cluster(task.substr(0, task.find('.')));
-  if (cluster == nullptr || !ledger_.kill_intended(task)) return effects_.check(call);
+  if (cluster == nullptr || !ledger_.kill_intended(task)) return effects_.check_kill(task);
   // So does one whose only master a person sends to a kept volume.
   const state::Node* node = state::find_node_by_task(*cluster, task);
   const bool swaps = ledger_.kill_is_a_swap(task) ||
                      (node != nullptr && node->has_kept_volume() && node->kept_volume() != node->place().volume_id());
-  if (!state::is_released(*cluster) && !swaps) effects_.check(call);
+  if (!state::is_released(*cluster) && !swaps) effects_.check_kill(task);
 }
 
 void Simulation::check_event(const event::Event& event) {
@@ -540,6 +545,7 @@ void Simulation::check_places() {
     }
   }
   std::set<std::string> reserved;
+  for (const auto& feature : features_) feature->add_reserved(reserved);
   for (const auto& agent : mesos_.model().agents()) {
     for (const auto& [key, item] : agent.total.items()) {
       if (item.is_reserved()) reserved.insert(mesos::reservation_label(*item.kind, "place"));
@@ -568,7 +574,7 @@ void Simulation::check_proxies() {
       const model::NodeGroup* group = state::find_group(serving->spec(), node.group());
       if (state::is_companion(*group)) continue;
       const std::string server = fmt::format("{} {}:{}", reconcile::server_name(*cluster, node.name()),
-                                             node.place().hostname(), node.place().http_port());
+                                             model::address_of(node.place()), node.place().http_port());
       if (state::holds_data(*group)) {
         data.insert(server);
       } else if (!state::is_master_eligible(*group)) {

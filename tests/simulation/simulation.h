@@ -69,6 +69,7 @@ struct SimulationOptions {
   bool has_isolation = false;
   bool has_lifecycle = false;
   bool has_campaigns = false;
+  bool has_kubernetes = false;
   bool verbose = false;
   bool is_replicated = false;  ///< two controllers on a model of Kafka
   Flaw flaw = Flaw::kNone;     ///< of those
@@ -130,6 +131,7 @@ class Simulation {
   static bool keeps_data(const state::Cluster& cluster);
   std::unique_ptr<Controllers> make_controllers();
   void check_call(const mesos::wire::scheduler::Call& call);
+  void check_kill(const std::string& task);
   void check_event(const event::Event& event);
   void delete_until_empty();
   void watch();

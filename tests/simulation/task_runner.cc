@@ -23,6 +23,11 @@ Result<ElasticsearchLaunch> launch_of(const embedded::LaunchCommand& command) {
   return parse_launch(command.info.command().value(), environment_of(command));
 }
 
+/// In a Pod it has to bind every address, and is reached at its Service's.
+void take_address(const embedded::LaunchCommand& command, std::string& host) {
+  if (command.task.framework_id == kPods) host = host == "0.0.0.0" ? command.hostname : "the wrong address " + host;
+}
+
 constexpr Duration kSandboxLife = std::chrono::seconds{100};
 
 bool has_port(const wire::TaskInfo& info, std::uint32_t port) {
@@ -42,7 +47,9 @@ TaskRunner::TaskRunner(test::SimulationClock& clock, test::Prng prng, ModelElast
       elasticsearch_(elasticsearch),
       proxies_(proxies),
       journal_(journal),
-      report_(std::move(report)) {
+      report_([this, report = std::move(report)](const embedded::TaskKey& key, const embedded::TaskReport& news) {
+        (key.framework_id == kPods ? pod_report_ : report)(key, news);
+      }) {
   elasticsearch_.on_exit([this](const ProcessExit& exit) { exited(exit); });
   proxies_.on_exit([this](const ProcessExit& exit) { exited(exit); });
 }
@@ -107,7 +114,7 @@ void TaskRunner::start(const std::string& id) {
 void TaskRunner::rehearse(const std::string& id, std::string_view rehearsed) {
   const embedded::LaunchCommand& command = tasks_.at(id).command;
   auto launch = parse_launch(rehearsed, environment_of(command));
-  if (!launch || launch->host != command.hostname || has_volume(command) ||
+  if (!launch || (launch->host != command.hostname && command.task.framework_id != kPods) || has_volume(command) ||
       !has_port(command.info, launch->http_port)) {
     journal_.violate("rehearsal " + id + " is not as it should be: " + (launch ? "place" : launch.error().detail));
     return end(id, {wire::TASK_FAILED, "it does not start", {}, 0});
@@ -126,6 +133,7 @@ void TaskRunner::rehearse(const std::string& id, std::string_view rehearsed) {
 void TaskRunner::start_proxy(const std::string& id) {
   Task& task = tasks_.at(id);
   auto launch = parse_proxy_launch(task.command.info.command().value());
+  if (launch) take_address(task.command, launch->host);
   std::string wrong = launch ? std::string() : launch.error().detail;
   if (launch && launch->host != task.command.hostname) wrong = "it binds " + launch->host;
   if (launch &&
@@ -148,6 +156,7 @@ void TaskRunner::start_proxy(const std::string& id) {
 void TaskRunner::start_companion(const std::string& id) {
   Task& task = tasks_.at(id);
   auto launch = parse_companion_launch(environment_of(task.command));
+  if (launch) take_address(task.command, launch->host);
   if (!launch || launch->host != task.command.hostname || !has_port(task.command.info, launch->port)) {
     journal_.violate("companion " + id + " is not as it should be: " + (launch ? "place" : launch.error().detail));
     return end(id, {wire::TASK_FAILED, "it does not start", {}, 0});

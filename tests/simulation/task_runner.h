@@ -20,6 +20,9 @@
 
 namespace esaas::simulation {
 
+/// The framework of tasks that run in Pods.
+inline constexpr char kPods[] = "pods";
+
 class TaskRunner {
  public:
   using Report = std::function<void(const embedded::TaskKey&, const embedded::TaskReport&)>;
@@ -27,6 +30,7 @@ class TaskRunner {
   TaskRunner(test::SimulationClock& clock, test::Prng prng, ModelElasticsearch& elasticsearch, ModelProxies& proxies,
              Journal& journal, Report report);
 
+  void on_pod_report(Report report) { pod_report_ = std::move(report); }
   void launch(const embedded::LaunchCommand& command);
   void kill(const embedded::KillCommand& command);
 
@@ -68,6 +72,7 @@ class TaskRunner {
   ModelProxies& proxies_;
   Journal& journal_;
   Report report_;
+  Report pod_report_;
   std::map<std::string, Task> tasks_;  // by task id
   std::map<std::string, CompanionLaunch> companions_;
   std::map<std::string, std::string> logs_;  // of those that failed, by task id

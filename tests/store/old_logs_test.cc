@@ -137,6 +137,10 @@ TEST(OldLogs, KeepEveryKindOfEventOfTheFirstFormat) {
                                             "budget_set",
                                             "cluster_deletion_deferred",
                                             "cluster_keys_replaced",
+                                            "cluster_platform_changed",
+                                            "place_addressed",
+                                            "place_scheduled",
+                                            "volume_status_changed",
                                             "cluster_undeleted",
                                             "content_changed",
                                             "documents_read",
@@ -274,6 +278,13 @@ TEST(OldLogs, KeepTheEventsOfCampaigns) {
   for (const char* kind :
        {"agent_ready", "agent_stage_changed", "campaign_finished", "campaign_requested", "campaign_step_began",
         "campaign_step_changed", "campaign_targets_added", "campaign_watch_began", "freeze_declared", "windows_set"})
+    EXPECT_TRUE(kinds.contains(kind)) << kind;
+}
+
+/// Of a cluster that moved from a real Mesos to a real Kubernetes and back.
+TEST(OldLogs, KeepEveryKindOfEventOfKubernetes) {
+  const std::set<std::string> kinds = kinds_below("format-1-kubernetes/");
+  for (const char* kind : {"cluster_platform_changed", "place_addressed", "place_scheduled", "volume_status_changed"})
     EXPECT_TRUE(kinds.contains(kind)) << kind;
 }
 

@@ -16,6 +16,7 @@ OUTSIDE = ("api/cli/", "reconcilers/mesos/embedded/")
 COPY = "reconcilers/runtime/copy/"
 LOOP = "reconcilers/loop/"
 HOST = "reconcilers/runtime/host/"
+KUBERNETES = "reconcilers/kubernetes/"
 
 
 class Effect(NamedTuple):
@@ -42,6 +43,12 @@ EFFECTS = [
         "reconcilers/mesos/scheduler/intents.cc": (1, "the definition"),
         "reconcilers/mesos/scheduler/scheduler.cc": (1, "of intents that the sequencer has taken"),
     }),
+    Effect("lets Kubernetes delete a volume", r"\bdestroy_site\(", {
+        KUBERNETES + "platform/volumes.h": (1, "the declaration"),
+        KUBERNETES + "platform/volumes.cc": (1, "the definition"),
+        KUBERNETES + "platform/places.cc": (1, "after a PlaceReleaseIntended"),
+        KUBERNETES + "platform/orphans.cc": (1, "after an OrphanReleaseIntended"),
+    }),
     Effect("names the method DELETE", r'"DELETE"|\bverb::delete_\b', {
         "api/http/request_reader.cc": (1, "a method of our own API"),
         "api/http/router.cc": (1, "a method of our own API"),
@@ -60,6 +67,7 @@ EFFECTS = [
         "reconcilers/engines/rest/parcels.cc": (1, "the templates that carried files to the nodes"),
         "reconcilers/engines/rest/requests.cc": (1, "voting exclusions"),
         "reconcilers/engines/rest/security.cc": (1, "a user"),
+        KUBERNETES + "watch/writes.cc": (1, "an object of Kubernetes; a volume outlives its claim until destroy_site"),
         "reconcilers/following/following.cc": (1, "an ElasticsearchRequestIntended"),
         "reconcilers/following/stale_receipts.cc": (1, "an ElasticsearchRequestIntended"),
         HOST + "copy_work.cc": (1, "only compares a method"),

@@ -7,7 +7,7 @@ import unittest
 from pathlib import Path
 
 SCRIPTS = Path(__file__).resolve().parents[2] / ".ci"
-COMMANDS = ("build", "demo", "demo-ha", "full", "screenshots", "setup", "test")
+COMMANDS = ("build", "demo", "demo-ha", "demo-kubernetes", "full", "screenshots", "setup", "test")
 
 
 class Help(unittest.TestCase):

@@ -44,11 +44,13 @@ QUESTIONS = ["requests", "facts", "rules", "confinement", "placement", "proxies"
 DECIDING = [f"reconcilers/{name}" for name in ("scaling", "engines/launch", "companions/", "offers", "plan", "engines/rest",
                                                "engines/copy", *QUESTIONS)] + ["reconcilers", "reconcilers/advice", "reconcilers/preview",
                                                                                    "reconcilers/campaigns"]
+KUBERNETES = ["reconcilers/kubernetes", *(f"reconcilers/kubernetes/{name}" for name in ("objects", "watch", "manifests", "platform"))]
 LAYERS = [
     "core/", *DECIDING, "store/os", "store/", "reconcilers/loop/", "reconcilers/reports",
     "reconcilers/mesos", *(f"reconcilers/mesos/{name}" for name in ("wire", "protocol", "scheduler", "embedded/model")),
+    *KUBERNETES,
     *(f"reconcilers/runtime/{name}" for name in ("logging", "http", "kafka", "tls")),
-    "reconcilers/mesos/client", "reconcilers/mesos/embedded/",
+    "reconcilers/mesos/client", "reconcilers/mesos/embedded/", "reconcilers/kubernetes/client",
     *(f"reconcilers/runtime/{name}" for name in ("clients", "copy", "indexer", "sinks", "host", "jobs", "firewall", "monitor/", "ha/topic",
                                                  "ha/rules", "ha")),
     *(f"api/{name}" for name in ("http", "auth", "config", "messages", "console", "routes/", "marathon", "serve", "cli/")), "api",
@@ -58,7 +60,7 @@ STORE_MAY_INCLUDE = ["core/", "store/"]
 
 # The layers without a thread, a socket, a clock or a file. They include no other layer, but for the interfaces below.
 PURE = ["core/", *DECIDING, "reconcilers/loop/", "reconcilers/reports", "reconcilers/mesos", "reconcilers/mesos/wire",
-        "reconcilers/mesos/protocol", "reconcilers/mesos/scheduler", "reconcilers/mesos/embedded/model",
+        "reconcilers/mesos/protocol", "reconcilers/mesos/scheduler", "reconcilers/mesos/embedded/model", *KUBERNETES,
         "reconcilers/runtime/ha/topic", "reconcilers/runtime/ha/rules"]
 STORE_INTERFACES = ["store/backup/restore.h", "store/digests/signer.h", "store/log/clock_corrections.h", "store/log/event_log.h",
                     "store/log/idempotency_codec.h", "store/log/log_writer.h", "store/log/record_codec.h", "store/log/record_log.h",
@@ -74,6 +76,7 @@ RUNTIME = "reconcilers/runtime/"
 OTHER_THREADS = ["store/os/worker.cc", "store/os/worker.h", "store/digests/log_verifier.cc", "store/log/index_rebuild.cc",
                  "store/log/index_tail.cc", "store/log/log_writer.cc", "reconcilers/mesos/client/operator_client.cc",
                  "reconcilers/mesos/client/zookeeper_detector.cc", "reconcilers/mesos/embedded/runner/process_runner.cc",
+                 "reconcilers/kubernetes/client/transport.cc",
                  "api/http/server.cc", "api/routes/log/event_feed.cc", "api/routes/read_pool.h", "api/serve/standby_life.h"]
 THREAD_TABLE = "api/manual/architecture.md"
 

@@ -5,7 +5,7 @@ import json
 from cluster_story import USER
 from killing import Killing
 from service import DOUBLE, SINGLE
-from world import REPOSITORY, TENANT, count_of, data_nodes, memory_of, need, pick, stage_of
+from world import REPOSITORY, TENANT, count_of, data_nodes, need, pick, stage_of
 
 NODES_MAX = 3
 
@@ -40,7 +40,7 @@ def scale(world, service, dice):
 
 def resize(world, service, dice):
     cluster = cluster_with_short_queue(world, service, dice)
-    memory = memory_of(cluster["spec"]["version"])
+    memory = world.memory_of(cluster["spec"]["version"])
     world.change("resize", cluster, *dice.choice([("--mem-mib", memory), ("--mem-mib", memory + 64), ("--disk-mib", 256),
                                                   ("--disk-mib", 320), ("--mem-mib", 16384)]))  # the last fits on no agent
 

@@ -12,7 +12,7 @@ from checker import DocumentsMissing, check_documents, demand_exit
 from cluster_story import USER
 from documents import ask
 from service import DOUBLE, SINGLE
-from world import REPOSITORY, NotNow, Refused, count_of, memory_of, need, stage_of
+from world import REPOSITORY, NotNow, Refused, count_of, need, stage_of
 
 PATIENCE_SECONDS = 300  # the product's longest timer is 3 minutes
 CANCEL_AFTER_SECONDS = 75
@@ -35,7 +35,7 @@ def with_many_replicas(address):
 
 
 def make_smaller(world, cluster, hold):
-    memory = memory_of(cluster["spec"]["version"])
+    memory = world.memory_of(cluster["spec"]["version"])
     if any(group["resources"]["mem_mib"] > 2 * memory for group in cluster["spec"]["node_groups"]):
         return world.request("cluster", "resize", cluster["name"], "--mem-mib", memory)
     return None

@@ -7,6 +7,7 @@ start Java, and high for those that seldom apply.
 import random
 
 import faults
+import kubernetes_faults
 import operations
 import owners
 from journal import ACCEPTED, REFUSED
@@ -30,6 +31,8 @@ STEPS = {
     faults.kill_node: 4, faults.kill_proxy: 1.5, faults.kill_controller: 3, faults.kill_master: 1.5, faults.kill_agent: 1.5,
     faults.cut_off_agent: 1, faults.power_off: 1.5, faults.drain: 3, faults.plan_maintenance: 0.7,
     faults.fill_agent_disk: 2, faults.fill_log_disk: 1,
+    kubernetes_faults.delete_pod: 3, kubernetes_faults.delete_place: 1.5, kubernetes_faults.cordon: 3, kubernetes_faults.power_off: 1.5,
+    kubernetes_faults.kill_api_server: 1,
     owners.create_index: 5, owners.delete_index: 3, owners.add_field: 2, owners.alias: 2, owners.flush: 2, owners.search: 2,
     owners.set_replicas: 2, owners.close_index: 1.5, owners.block_writes: 1.5, owners.restrict_allocation: 2,
     owners.create_uncopyable_index: 1,
@@ -41,9 +44,15 @@ def name_of(step):
     return f"{step.__module__}.{step.__name__}"
 
 
+def fits(step, world):
+    if step.__module__ == "faults" and step not in (faults.kill_node, faults.kill_controller):
+        return not world.is_on_kubernetes
+    return step.__module__ != "kubernetes_faults" or world.is_on_kubernetes
+
+
 def take_step(world, seed, number, left_out=()):
     """Each step has dice of its own, so a repeated walk that takes another turn once is back on its track afterwards."""
-    table = {step: weight for step, weight in STEPS.items() if not name_of(step).startswith(tuple(left_out))}
+    table = {step: weight for step, weight in STEPS.items() if not name_of(step).startswith(tuple(left_out)) and fits(step, world)}
     for draw in range(DRAWS_MAX):
         dice = random.Random(f"{seed}/{number}/{draw}")
         [step] = dice.choices(list(table), list(table.values()))

@@ -1,4 +1,4 @@
-"""A random walk through all operations and faults on the real program, real engines and a real Mesos, under writes."""
+"""A random walk through all operations and faults on the real program, real engines and a real Mesos or Kubernetes, under writes."""
 
 import argparse
 import contextlib
@@ -14,6 +14,7 @@ from pathlib import Path
 
 sys.path[1:1] = [str(Path(__file__).resolve().parents[1] / folder) for folder in ("e2e", "lab/mesos")]
 import engines  # noqa: E402
+import on_kubernetes  # noqa: E402
 from checker import Violation  # noqa: E402
 from installation import UNCONFINED, Installation, can_confine, skip  # noqa: E402
 from journal import Journal  # noqa: E402
@@ -40,6 +41,7 @@ def parse_options():
     parser.add_argument("--nodes", nargs="+", type=int, default=[3, 1], help="at the start; one address for each number")
     parser.add_argument("--without", nargs="+", default=[], metavar="STEP", help="leave out steps whose names begin so")
     parser.add_argument("--first-agent-address", default="127.0.71.11")
+    parser.add_argument("--kubernetes", action="store_true", help="in place of Mesos")
     parser.add_argument("--go-on", action="store_true", help="after a loss of documents, walk on and fail in the end")
     parser.add_argument("--stay", action="store_true", help="after a failure, leave everything running until SIGTERM")
     return parser.parse_args()
@@ -111,7 +113,7 @@ def walk(world, options):
 
 
 def finish(world):
-    """The last exit: everything can be deleted, and then Mesos holds nothing."""
+    """The last exit: everything can be deleted, and then the platform holds nothing."""
     esaas = world.esaas
     for service in world.services:
         service.stop_writers()
@@ -119,7 +121,11 @@ def finish(world):
         name = cluster["name"]
         esaas.run("cluster", "unprotect", name, "--wait", check=False)
         esaas.run("cluster", "delete", name, "--now", "--confirm", name, "--wait", "--timeout", "240")
-    esaas.wait("Mesos holds nothing", lambda: not world.lab.reservations() and not world.lab.tasks())
+    if world.is_on_kubernetes:
+        held = ("get", "pods,services,pvc,secrets,pdb", "--all-namespaces", "--selector=esaas/cluster", "--output=name")
+        esaas.wait("Kubernetes holds nothing", lambda: not world.lab.kubectl(*held).stdout)
+    else:
+        esaas.wait("Mesos holds nothing", lambda: not world.lab.reservations() and not world.lab.tasks())
     esaas.stop()
     assert "equal" in esaas.run("log", "fold", "--data-dir", esaas.data).stdout
 
@@ -153,9 +159,13 @@ def run(world, options):
         world.journal.summary(sum((service.ledger.counts for service in world.services), Counter()))
 
 
-def main():
-    options = parse_options()
-    journal = Journal(shlex.join(["python3", "-B", *sys.argv]))
+def walk_on_kubernetes(options, journal):
+    with on_kubernetes.kubernetes(options.engines, AGENTS) as lab, contextlib.closing(on_kubernetes.KubernetesInstallation(
+            options.program, lab, version=options.engines[0], other_versions=options.engines[1:])) as esaas:
+        run(World(esaas, lab, journal, options.engines, is_on_kubernetes=True), options)
+
+
+def walk_on_mesos(options, journal):
     try:
         lab = MesosLab([AgentSpec(cpus=4, mem_mib=4096, disk_mib=4096) for _ in range(AGENTS)], master_flags=MASTER_FLAGS,
                        agent_flags=AGENT_FLAGS, first_agent_address=options.first_agent_address)
@@ -168,6 +178,12 @@ def main():
         mount_disks(world)
         lab.start()
         run(world, options)
+
+
+def main():
+    options = parse_options()
+    journal = Journal(shlex.join(["python3", "-B", *sys.argv]))
+    (walk_on_kubernetes if options.kubernetes else walk_on_mesos)(options, journal)
     print("1 passed, 0 failed")
 
 

@@ -60,13 +60,10 @@ def stage_of(cluster):
     return cluster.get("following", {}).get("stage")
 
 
-def memory_of(version):
-    return 256 if version.startswith("2.") else 512
-
-
 class World:
-    def __init__(self, esaas, lab, journal, engines):
+    def __init__(self, esaas, lab, journal, engines, is_on_kubernetes=False):
         self.esaas, self.lab, self.journal, self.engines = esaas, lab, journal, engines
+        self.is_on_kubernetes = is_on_kubernetes
         self.services = []
         self.clusters = {}  # by name, as of the last look
         self.faults = []  # those in force
@@ -167,7 +164,7 @@ class World:
         """Of a node that has joined, past the proxies."""
         place = need([node["place"] for node in data_nodes(cluster) if node.get("task", {}).get("joined")])[0]
         scheme = "https" if cluster["spec"].get("security") else "http"
-        return self.reach(service, cluster, f"{scheme}://{place['hostname']}:{place['http_port']}")
+        return self.reach(service, cluster, f"{scheme}://{place['address']}:{place['http_port']}")
 
     # --- the clusters of a service ---
 
@@ -191,7 +188,11 @@ class World:
         plain = [] if is_secured else ["--no-security"]
         service.members.append(name)  # also if the answer is lost
         return name, self.request("cluster", "create", name, "--tenant", TENANT, "--version", version, "--nodes", nodes,
-                                  "--cpus-milli", 250, "--mem-mib", memory_of(version), "--disk-mib", 256, *plain)
+                                  "--cpus-milli", 250, "--mem-mib", self.memory_of(version), "--disk-mib", 256, *plain)
+
+    def memory_of(self, version):
+        """Only Kubernetes holds a node to it."""
+        return (256 if version.startswith("2.") else 512) * (2 if self.is_on_kubernetes else 1)
 
     @staticmethod
     def has_security(version):

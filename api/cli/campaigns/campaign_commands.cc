@@ -232,12 +232,17 @@ void add_starts(CLI::App& campaign, const Options& options, Session& session, Ac
                         return start_for_clusters(of, asked, {{"restart", json::object{{"group", asked.group}}}});
                       });
   restart->add_option("--group", options->group, "Only this node group");
+  auto* move = add(campaign, "move", "Move many clusters to another platform in waves", options, session, action,
+                   [](const Session& of, const CampaignOptions& asked) {
+                     return start_for_clusters(of, asked, {{"move", json::object{{"platform", asked.subject}}}});
+                   });
+  move->add_option("--to", options->subject, "Platform from `esaas platforms`")->required();
   auto* any = add(campaign, "start", "Apply a request of any kind to many clusters in waves", options, session, action,
                   start_request);
   any->add_option("request", options->subject,
                   R"(JSON such as {"replicas": {"replicas": 2}}, or a JSON or YAML file with it)")
       ->required();
-  for (CLI::App* command : {upgrade, restart, any}) add_selector(*command, *options);
+  for (CLI::App* command : {upgrade, restart, move, any}) add_selector(*command, *options);
 
   auto* agents = add(campaign, "agents", "Make agents safe to stop in turn, a rack or zone at a time", options, session,
                      action, start_for_agents);

@@ -27,7 +27,7 @@ namespace json = boost::json;
 struct ClusterOptions {
   std::string cluster;
   ChangeOptions change;
-  std::string tenant, version, file, group = "data", confirm, phase, health, label, text, disk_type;
+  std::string tenant, version, file, group = "data", confirm, phase, health, label, text, disk_type, platform;
   std::uint32_t nodes = 3, masters = 0, coordinating = 0, count = 0, cpus_milli = 0, mem_mib = 0, disk_mib = 0;
   std::vector<std::string> labels, constraints;
   std::uint32_t warm = 0, cold = 0;
@@ -101,6 +101,8 @@ Result<json::object> create_body(ClusterOptions& options) {
     ESAAS_CHECK(make_lists(object));
     object["name"] = options.cluster;
     if (!options.tenant.empty()) object["tenant"] = options.tenant;
+    if (!options.platform.empty() && object["spec"].is_object())
+      object["spec"].get_object()["platform"] = options.platform;
     return object;
   }
   ESAAS_TRY(auto labels, labels_of(options.labels));
@@ -123,6 +125,7 @@ Result<json::object> create_body(ClusterOptions& options) {
   if (!options.tenant.empty()) body["tenant"] = options.tenant;
   body["spec"] = json::object{{"version", options.version}, {"node_groups", std::move(groups)}};
   if (options.no_security) body["spec"].get_object()["security"] = false;
+  if (!options.platform.empty()) body["spec"].get_object()["platform"] = options.platform;
   return body;
 }
 
@@ -133,6 +136,7 @@ void add_create(CLI::App& parent, Session& session, Action& action) {
   options->disk_mib = 10'240;
   auto* command = add(parent, options, "create", "Create a cluster", true);
   command->add_option("--tenant", options->tenant, "Owner; default: the token's tenant");
+  command->add_option("--platform", options->platform, "From `esaas platforms`; default: the installation's");
   command->add_option("--version", options->version,
                       "Engine from `esaas catalogue`: 8.19.0 is Elasticsearch, opensearch-2.19.4 is OpenSearch; "
                       "default: 2.3.3 if the catalogue has it, else its newest");
@@ -155,7 +159,8 @@ void add_create(CLI::App& parent, Session& session, Action& action) {
   command->add_option("--constraint", options->constraints,
                       "Placement constraint for all nodes: \"ATTRIBUTE OPERATOR [VALUE]\", such as \"@zone group_by "
                       "3\"; may be repeated");
-  command->add_option("--disk-type", options->disk_type, "Disk type of the data nodes: path, mount or a profile");
+  command->add_option("--disk-type", options->disk_type,
+                      "Disk type of the data nodes: path, mount, a profile or a storage class");
   command->add_option("--file,-f", options->file,
                       "Cluster definition as YAML or JSON, in the format of POST /v1/clusters");
   command->callback([options, &session, &action] {
@@ -249,6 +254,7 @@ void add_show(CLI::App& parent, Session& session, Action& action) {
                                       {{"name", "name"},
                                        {"tenant", "tenant"},
                                        {"version", "spec.version"},
+                                       {"platform", "spec.platform"},
                                        {"security", "spec.security"},
                                        {"follows", "following.source"},
                                        {"phase", "phase"},
@@ -409,6 +415,7 @@ void add_cluster_commands(CLI::App& app, Session& session, Action& action) {
   add_changes(*cluster, session, action);
   add_delete(*cluster, session, action);
   add_rollout_commands(*cluster, session, action);
+  add_platform_move(*cluster, session, action);
   add_elasticsearch_commands(*cluster, session, action);
   add_contents_commands(*cluster, session, action);
   add_search_commands(*cluster, session, action);

@@ -233,7 +233,7 @@ class Sections {
 json::object definition_of(const json::object& cluster) {
   const json::object& spec = cluster.at("spec").as_object();
   json::object own{{"version", spec.at("version")}, {"node_groups", json::array()}, {"plugins", spec.at("plugins")}};
-  for (const char* member : {"security", "policies"}) {
+  for (const char* member : {"security", "platform", "policies"}) {
     if (spec.contains(member)) own[member] = spec.at(member);
   }
   json::object definition{

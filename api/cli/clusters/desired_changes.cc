@@ -13,6 +13,7 @@
 #include "api/cli/output.h"
 #include "core/base/proto_json.h"
 #include "core/model/engine.h"
+#include "core/model/platforms.h"
 #include "core/state/fleet_state.h"
 
 namespace esaas::api::cli {
@@ -68,6 +69,7 @@ class Comparison {
       return std::unexpected(unchangeable("spec.security", "it needs a full restart: use esaas cluster security"));
     }
     compare_version();
+    compare_platform();
     if (has("node_groups")) ESAAS_CHECK(compare_groups());
     if (has("plugins")) compare_plugins();
     if (has("policies")) compare_policies();
@@ -86,6 +88,13 @@ class Comparison {
     const std::string version = model::engine_name(wanted_.spec().version());
     if (version.empty() || version == now_.spec().version()) return;
     add("version " + version + ", now " + now_.spec().version(), "spec").mutable_upgrade()->set_version(version);
+  }
+
+  void compare_platform() {
+    const std::string& wanted = wanted_.spec().platform();
+    const std::string present(model::platform_of(now_.spec()));
+    if (wanted.empty() || wanted == present) return;
+    add("platform " + wanted + ", now " + present, "spec").mutable_move()->set_platform(wanted);
   }
 
   Result<void> compare_groups() {

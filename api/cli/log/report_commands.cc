@@ -151,7 +151,7 @@ void add_events(CLI::App& app, Session& session, Action& action) {
 
 void add_ledger(CLI::App& app, Session& session, Action& action) {
   auto options = std::make_shared<ReportOptions>();
-  auto* command = app.add_subcommand("ledger", "Compare the reservations in the log with those of the Mesos master");
+  auto* command = app.add_subcommand("ledger", "Compare the reservations in the log with those of the platforms");
   command->add_option("--tenant", options->tenant, "Only this tenant's");
   command->add_option("--cluster", options->cluster, "Only this cluster");
   command->add_option(

@@ -267,6 +267,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: 'The controller has had no Mesos master for 2 minutes. Failed nodes are not replaced.'
+      - alert: EsaasPlatformDisconnected
+        expr: esaas_platforms_disconnected > 0 unless esaas_mesos_connected == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: 'A Kubernetes has not answered for 2 minutes. Its failed nodes are not replaced. Run `esaas platforms`.'
       - alert: EsaasIsolationNotEnforced
         expr: esaas_agents_not_enforcing > 0
         for: 30m

@@ -382,6 +382,18 @@
     responses:
       '200': {$ref: '#/components/responses/preview'}
       '202': {$ref: '#/components/responses/accepted'}
+/v1/clusters/{cluster}/move:
+  parameters: [Cluster]
+  post:
+    operationId: move_cluster
+    summary: Move to another platform node by node, while the cluster serves
+    x-roles: OA
+    x-change: move
+    parameters: [dry_run, rehearse, IdempotencyKey, IfMatch, Reason]
+    requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/move'}, example: {platform: kubernetes}}}}
+    responses:
+      '200': {$ref: '#/components/responses/preview'}
+      '202': {$ref: '#/components/responses/accepted'}
 /v1/clusters/{cluster}/configure:
   parameters: [Cluster]
   post:

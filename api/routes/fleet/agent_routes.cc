@@ -32,6 +32,7 @@ std::string_view name_of_cause(model::EvacuationCause cause) {
   switch (cause) {
     case model::EVACUATION_CAUSE_MAINTENANCE: return "maintenance";
     case model::EVACUATION_CAUSE_DRAINED: return "drained";
+    case model::EVACUATION_CAUSE_CORDONED: return "cordoned";
     case model::EVACUATION_CAUSE_DOWNTIME: return "downtime";
     default: return "requested";
   }
@@ -52,7 +53,7 @@ Agents agents_of(const loop::Picture& fleet) {
   Agents agents;
   for (const auto& cluster : fleet.clusters) {
     for (const state::Node& node : cluster->nodes()) {
-      if (node.place_status() == state::PLACE_STATUS_NONE) continue;
+      if (node.place_status() == state::PLACE_STATUS_NONE || !model::has_machine(node.place())) continue;
       Agent& agent = agents[node.place().agent_id()];
       agent.hostname = node.place().hostname();
       const model::Resources& held = node.place().resources();

@@ -148,6 +148,16 @@
     parameters: [text, at]
     responses:
       '200': {description: What the caller may see, content: {application/json: {schema: {$ref: '#/components/schemas/found'}}}}
+/v1/platforms:
+  get:
+    operationId: list_platforms
+    summary: List the platforms on which clusters can run
+    x-roles: VOA
+    x-sync: true
+    x-standby: leader
+    x-no-at: The configuration is not in the log
+    responses:
+      '200': {description: The platforms, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/platform'}}}}, example: {items: [{name: mesos, kind: mesos, is_default: true, connected: true, clusters: 44}]}}}}
 /v1/versions:
   get:
     operationId: list_versions

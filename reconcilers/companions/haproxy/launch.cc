@@ -159,7 +159,7 @@ std::string clients_part(const LaunchInput& input) {
       "{passwords}"
       "    use_backend {kibana} if {{ path_beg {path}/ }} || {{ path {path} }}\n"
       "    default_backend {elasticsearch}\n",
-      fmt::arg("host", model::address_of(input.place)), fmt::arg("port", input.place.http_port()),
+      fmt::arg("host", model::bound_address_of(input.place)), fmt::arg("port", input.place.http_port()),
       fmt::arg("doors", kDoorsFile), fmt::arg("networks", kNetworksFile),
       fmt::arg("passwords", std::string(identity_part()) + passwords_part(input)),
       fmt::arg("tls", input.secure ? fmt::format(" ssl crt {}", kCertificateFile) : ""), fmt::arg("kibana", kKibana),
@@ -210,7 +210,7 @@ std::string control_part(const LaunchInput& input) {
       "    maxconn 20\n"
       "    bind {}:{} ssl crt ./control.pem ca-file ./controller.crt verify required\n"
       "    server socket unix@./control.sock\n",
-      model::address_of(input.place), input.place.transport_port());
+      model::bound_address_of(input.place), input.place.transport_port());
 }
 
 }  // namespace

@@ -96,7 +96,7 @@ Result<model::LaunchSpec> render_launch(const LaunchInput& input, const Catalogu
                            node, heap);
   }
   companion::Values values;
-  values["host"] = companion::Value::text(model::address_of(input.place));
+  values["host"] = companion::Value::text(model::bound_address_of(input.place));
   values["port"] = companion::Value::text(std::to_string(input.place.http_port()));
   values["base_path"] = companion::Value::text(input.base_path);
   values["url"] = companion::Value::text((input.user.empty() ? "http://" : "https://") + input.elasticsearch_address);

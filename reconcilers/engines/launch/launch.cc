@@ -188,10 +188,11 @@ std::uint32_t heap_mib(const model::Resources& resources) {
 NodeSettings LaunchDialect::common_settings(const LaunchInput& input, const Artifact& artifact) {
   NodeSettings settings{{"cluster.name", input.cluster},
                         {"node.name", input.node},
-                        {"network.host", model::address_of(input.place)},
+                        {"network.host", model::bound_address_of(input.place)},
                         {"http.port", std::to_string(input.place.http_port())},
                         {"path.data", std::string(kVolume)},
                         {"path.logs", std::string(kSandbox) + "/logs"}};
+  if (model::is_scheduled(input.place)) settings.emplace_back("network.publish_host", model::address_of(input.place));
   // Elasticsearch takes no repository outside of it: what other tenants have kept there is none of its business.
   if (!artifact.repository_root.empty()) {
     settings.emplace_back("path.repo", artifact.repository_root + "/" + input.tenant);
@@ -287,6 +288,11 @@ Result<model::LaunchSpec> render_launch(const LaunchInput& input, const Catalogu
   if (dialect == nullptr) {
     return fail(ErrorCode::kUnsupportedVersion,
                 "Starting " + model::engine_title(input.version) + " is not supported.");
+  }
+  std::optional<Artifact> without_folder;
+  if (!input.has_snapshot_folder) {
+    artifact = &without_folder.emplace(*artifact);
+    without_folder->repository_root.clear();
   }
   if (!input.secure) return dialect->render(input, *artifact);
   if (!artifact->has_security || !can::kSecurity.contains(input.version)) {

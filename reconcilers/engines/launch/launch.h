@@ -55,6 +55,7 @@ struct LaunchInput {
   std::optional<std::uint64_t> files_seq = {};
   std::uint64_t created_seq = 0;  ///< of its cluster
   bool has_keystore = false;
+  bool has_snapshot_folder = true;  ///< its platform has one; else the catalogue's repository_root is not used
 };
 
 /// The node attribute by which a node says which plugin could not be installed, and why, in the tool's own words.

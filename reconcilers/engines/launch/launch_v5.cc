@@ -112,7 +112,7 @@ std::string LaunchDialectV5::prepare(const LaunchInput& input, const Artifact& a
   const bool small = artifact.profile == Profile::kSmall;
   std::vector<std::string> options{fmt::format("-Xms{}m", heap_mib(input.resources)),
                                    fmt::format("-Xmx{}m", heap_mib(input.resources))};
-  if (small && is_loopback(model::address_of(input.place))) {
+  if (small && is_loopback(model::bound_address_of(input.place))) {
     options.emplace_back("-XX:+UseSerialGC");
   } else {
     options.emplace_back("-XX:+UseG1GC");

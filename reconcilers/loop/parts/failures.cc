@@ -34,9 +34,10 @@ void Failures::explain(const std::string& cluster_name, const state::Node& node,
   journal_.when_durable([this, failed = std::move(failed)] { ports_.read_failure(failed); });
 }
 
-void Failures::explain_recent(Time now) {
+void Failures::explain_recent(Time now, std::string_view platform) {
   const auto look = [&](const std::string& cluster, const state::Node& node) {
     if (from_us(node.task().state_since_at_us()) + kReadAfterStart < now) return;
+    if (model::platform_of_agent(node.task().agent_id()) != platform) return;
     explain(cluster, node, node.task().launch_seq());
   };
   for (const auto& [name, cluster] : journal_.state().clusters) {

@@ -5,6 +5,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
+#include "reconcilers/loop/intent_parts.h"
 #include "reconcilers/mesos/protocol/calls.h"
 #include "reconcilers/mesos/scheduler/intents.h"
 
@@ -13,17 +14,6 @@ namespace {
 
 /// After a subscription: by then the master has the roles, and agents that came back with it.
 constexpr Duration kFirstLedger = std::chrono::seconds{10};
-
-const std::string* offer_id_of(const event::Event& event) {
-  if (event.has_place_intended()) return &event.place_intended().offer_id();
-  if (event.has_task_launch_intended()) return &event.task_launch_intended().offer_id();
-  if (event.has_rehearsal_intended()) return &event.rehearsal_intended().launch().offer_id();
-  if (event.has_place_release_intended()) return &event.place_release_intended().offer_id();
-  if (event.has_place_growth_intended()) return &event.place_growth_intended().offer_id();
-  if (event.has_volume_growth_intended()) return &event.volume_growth_intended().offer_id();
-  if (event.has_place_growth_release_intended()) return &event.place_growth_release_intended().offer_id();
-  return nullptr;
-}
 
 }  // namespace
 
@@ -138,10 +128,12 @@ std::optional<Time> Scheduler::next() const {
 
 loop::Capacity Scheduler::capacity_for(const state::Cluster& cluster) const {
   const std::string role = model::role_of_tenant(cluster.tenant());
-  return {.offers = subscription_.connected ? offers_.pool().of_role(role) : offers_.pool().none(),
-          .ledger = audit_.lines_of(cluster.name()),
-          .refusal = offers_.refusal_of(role),
-          .claims = &offers_.claims()};
+  return {.ledger = audit_.lines_of(cluster.name()), .refusal = offers_.refusal_of(role), .claims = &offers_.claims()};
+}
+
+const reconcile::OfferSet& Scheduler::offers_for(const state::Cluster& cluster) const {
+  const auto& pool = offers_.pool();
+  return subscription_.connected ? pool.of_role(model::role_of_tenant(cluster.tenant())) : pool.none();
 }
 
 std::string Scheduler::role_of(const std::string& cluster) const {
@@ -151,7 +143,7 @@ std::string Scheduler::role_of(const std::string& cluster) const {
 loop::Platform::Effect Scheduler::prepare(const std::string& cluster, const std::vector<event::Event>& intents) {
   std::optional<PooledOffer> offer;
   for (const event::Event& intent : intents) {
-    const std::string* id = offer_id_of(intent);
+    const std::string* id = loop::offer_id_of(intent);
     if (id != nullptr && !id->empty() && !offer) offer = offers_.take(*id);
     // What is to be given back of a kept volume goes with its agent's next offer.
     if (intent.has_kept_began() || intent.has_kept_purged()) offers_.seek(role_of(cluster));

@@ -36,8 +36,9 @@ void TaskReports::begin(Time away_since, Time now) {
   away_since_ = away_since;
   started_at_ = now;
   subscription_.ends_are_known = std::ranges::none_of(journal_.state().clusters, [](const auto& item) {
-    return std::ranges::any_of(item.second.nodes(),
-                               [](const state::Node& node) { return model::may_be_alive(node.task().state()); });
+    return std::ranges::any_of(item.second.nodes(), [](const state::Node& node) {
+      return model::may_be_alive(node.task().state()) && !model::is_scheduled(node.task().agent_id());
+    });
   });
 }
 

@@ -16,7 +16,6 @@
 #include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/engines/rest/security.h"
 #include "reconcilers/loop/owed_answers.h"
-#include "reconcilers/mesos/client/connection.h"
 #include "reconcilers/runtime/clients/elasticsearch.h"
 #include "reconcilers/runtime/clients/probe.h"
 #include "reconcilers/runtime/host/command_inbox.h"
@@ -24,6 +23,7 @@
 #include "reconcilers/runtime/host/copy_runner.h"
 #include "reconcilers/runtime/host/dropped_secrets.h"
 #include "reconcilers/runtime/host/live_reads.h"
+#include "reconcilers/runtime/host/platform_connections.h"
 #include "reconcilers/runtime/host/proxy_calls.h"
 #include "reconcilers/runtime/host/snapshot_saver.h"
 #include "reconcilers/runtime/host/watchdog.h"
@@ -48,8 +48,7 @@ class ControllerHost::Impl final : public Ports {
         inbox_(config_.queued_commands_max),
         writer_(store::make_group_commit_writer(log)),
         elasticsearch_(io_, config_.now),
-        controller_(config_.controller, std::move(recovered), log, *writer_, published_, *this,
-                    mesos_.platform(config_.scheduler)) {
+        controller_(config_.controller, std::move(recovered), log, *writer_, published_, *this, platforms_.platform()) {
     if (config_.secrets != nullptr) {
       published_.on_replaced([this](const PublishedState::Change& replaced) { erase_dropped_secrets(replaced); });
     }
@@ -78,7 +77,7 @@ class ControllerHost::Impl final : public Ports {
     if (!thread_.joinable()) return;
     asio::post(io_, [this] {
       stopping_ = true;
-      mesos_.stop();
+      platforms_.stop();
       run_turn();
       controller_.when_durable([this] {
         save_snapshot();
@@ -175,7 +174,7 @@ class ControllerHost::Impl final : public Ports {
   void add_credentials(const std::string& keys, const model::Place& place, model::LaunchSpec& launch) override {
     const auto added = keys_.add_credentials(keys, place, launch);
     if (!added) write_note(Severity::kError, "certificate_not_issued", {{"keys", keys}, {"why", added.error().detail}});
-    config_.withhold_secrets(launch);
+    withhold_secrets(launch);
   }
 
   void add_file_secrets(const std::string& keys, const model::LaunchInputs& inputs,
@@ -183,7 +182,7 @@ class ControllerHost::Impl final : public Ports {
     const auto added = keys_.add_file_secrets(keys, inputs, launch);
     if (!added) write_note(Severity::kError, "keystore_not_read", {{"keys", keys}, {"why", added.error().detail}});
     // Otherwise add_credentials follows, and withholds them all in one file.
-    if (!inputs.secure()) config_.withhold_secrets(launch);
+    if (!inputs.secure()) withhold_secrets(launch);
   }
 
   bool has_keys(const std::string& keys) override { return keys_.has(keys); }
@@ -214,7 +213,7 @@ class ControllerHost::Impl final : public Ports {
   void add_companion_secrets(const model::LaunchInputs& inputs, model::LaunchSpec& launch) override {
     const auto added = add_secrets(keys_, config_.controller.settings, inputs, launch);
     if (!added) write_note(Severity::kError, "companion_secret_missing", {{"why", added.error().detail}});
-    config_.withhold_secrets(launch);
+    withhold_secrets(launch);
   }
 
   void companion_probe(CompanionAddress address, model::HealthCheck check) override {
@@ -329,7 +328,7 @@ class ControllerHost::Impl final : public Ports {
   }
 
   void refresh_survey(std::function<void()> done) {
-    asio::post(io_, [this, done = std::move(done)]() mutable { mesos_.refresh_survey(std::move(done)); });
+    asio::post(io_, [this, done = std::move(done)]() mutable { platforms_.refresh_survey(std::move(done)); });
   }
 
   [[nodiscard]] const PublishedState& published() const { return published_; }
@@ -406,14 +405,13 @@ class ControllerHost::Impl final : public Ports {
     status_.leader_term = controller_.state().head.leader_term();
     status_.copies_complete_at = controller_.copies().complete_times();
     status_.copy_tallies = copies_.tallies();
+    platforms_.describe(status_);
     // What keeps a reader from Mesos is its disk.
-    status_.mesos_problem = config_.only_reads ? store::kDiskFull : mesos_.problem();
-    if (status_.mesos_connected == status_.mesos_host.empty()) {
-      const mesos::Endpoint master =
-          status_.mesos_connected ? mesos_.master().value_or(mesos::Endpoint{}) : mesos::Endpoint{};
-      status_.mesos_host = master.host;
-      status_.mesos_port = master.port;
-    }
+    if (config_.only_reads) status_.mesos_problem = store::kDiskFull;
+  }
+
+  void withhold_secrets(model::LaunchSpec& launch) {
+    if (!launch.in_pod()) config_.withhold_secrets(launch);
   }
 
   /// Commands come in groups that are committed together, and a group may be large: what was taken since the last look
@@ -478,15 +476,14 @@ class ControllerHost::Impl final : public Ports {
   ClusterKeys keys_{config_.secrets, config_.controller.settings.certificate_lifetime};
   ProxyCalls proxies_{io_, config_, keys_};
   CopyRunner copies_{keys_, config_.controller.settings.remotes};
-  mesos::Connection mesos_{io_,
-                           config_.mesos,
-                           config_.framework,
-                           {.now = config_.now,
-                            .may_act = [this] { return may_act(); },
-                            .turn_soon = [this] { turn_soon(); },
-                            .note = std::bind_front(&Impl::write_note, this),
-                            .publish_survey = std::bind_front(&Impl::publish_survey, this)}};
-  LiveReads live_reads_{config_, published_, keys_, elasticsearch_, mesos_, proxies_};
+  PlatformConnections platforms_{io_,
+                                 config_,
+                                 {.now = config_.now,
+                                  .may_act = [this] { return may_act(); },
+                                  .turn_soon = [this] { turn_soon(); },
+                                  .note = std::bind_front(&Impl::write_note, this),
+                                  .publish_survey = std::bind_front(&Impl::publish_survey, this)}};
+  LiveReads live_reads_{config_, published_, keys_, elasticsearch_, platforms_, proxies_};
   Controller controller_;
   bool turn_planned_ = false;
   bool stopping_ = false;

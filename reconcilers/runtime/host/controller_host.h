@@ -1,8 +1,8 @@
 #pragma once
 // ControllerHost: the Controller with a thread, a clock and sockets. It implements Front for the API's threads, and
-// Ports for the controller with the Mesos client, the Elasticsearch client and the log writer.
+// Ports for the controller with the clients of its platforms, the Elasticsearch client and the log writer.
 //
-// Threads: everything of the controller, both clients included, runs on one thread of the host's own; the log writer
+// Threads: everything of the controller, its clients included, runs on one thread of the host's own; the log writer
 // has another, and snapshots are written on a third. Front's methods may be called from any thread. Lifetime: the log
 // and the snapshot store outlive the host. Answers that are still awaited when the host stops never come: stop the HTTP
 // server first.
@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "core/state/fleet_state.h"
+#include "reconcilers/kubernetes/config.h"
 #include "reconcilers/loop/controller.h"
 #include "reconcilers/loop/published_front.h"
 #include "reconcilers/mesos/config.h"
@@ -31,8 +32,9 @@ namespace esaas::loop {
 struct HostConfig {
   ControllerOptions controller;
   mesos::SchedulerOptions scheduler;
-  mesos::ClientConfig mesos;       ///< no masters: the controller runs without Mesos, and says so
-  mesos::FrameworkSpec framework;  ///< id and roles are filled in from the state
+  mesos::ClientConfig mesos;                   ///< no masters: the controller runs without Mesos, and says so
+  mesos::FrameworkSpec framework;              ///< id and roles are filled in from the state
+  std::vector<kubernetes::Config> kubernetes;  ///< one for each scheduled platform of the controller's settings
   std::uint64_t snapshot_events = 100'000;
   std::uint64_t free_space_reserve_bytes = 0;
   store::SpaceProbe free_space;  ///< null: never below the reserve. Asked before each group of commands

@@ -126,12 +126,14 @@ void LiveReads::read_log(const TaskOnAgent& task, std::function<void(Result<Task
 }
 
 void LiveReads::read_masked_log(const TaskOnAgent& task, std::function<void(Result<TaskLog>)> answer) {
-  mesos_.read_log(task, [this, id = model::parse_id(task.task_id), answer = std::move(answer)](Result<TaskLog> log) {
-    const auto cluster = id ? published_.cluster(id->cluster) : nullptr;
-    const state::Node* node = cluster ? state::find_node(*cluster, id->node) : nullptr;
-    if (log && node != nullptr) mask_passwords(keys_, config_.controller.settings, node->task().inputs(), *log);
-    answer(std::move(log));
-  });
+  platforms_.read_log(task,
+                      [this, id = model::parse_id(task.task_id), answer = std::move(answer)](Result<TaskLog> log) {
+                        const auto cluster = id ? published_.cluster(id->cluster) : nullptr;
+                        const state::Node* node = cluster ? state::find_node(*cluster, id->node) : nullptr;
+                        if (log && node != nullptr)
+                          mask_passwords(keys_, config_.controller.settings, node->task().inputs(), *log);
+                        answer(std::move(log));
+                      });
 }
 
 }  // namespace esaas::loop

@@ -7,10 +7,10 @@
 #include <string>
 
 #include "reconcilers/loop/cluster_shares.h"
-#include "reconcilers/mesos/client/connection.h"
 #include "reconcilers/runtime/clients/elasticsearch.h"
 #include "reconcilers/runtime/host/cluster_keys.h"
 #include "reconcilers/runtime/host/controller_host.h"
+#include "reconcilers/runtime/host/platform_connections.h"
 #include "reconcilers/runtime/host/proxy_calls.h"
 
 namespace esaas::loop {
@@ -19,12 +19,12 @@ class LiveReads {
  public:
   /// The references outlive it.
   LiveReads(const HostConfig& config, const PublishedState& published, ClusterKeys& keys, es::Client& elasticsearch,
-            mesos::Connection& mesos, ProxyCalls& proxies)
+            PlatformConnections& platforms, ProxyCalls& proxies)
       : config_(config),
         published_(published),
         keys_(keys),
         elasticsearch_(elasticsearch),
-        mesos_(mesos),
+        platforms_(platforms),
         proxies_(proxies) {}
 
   /// As in Front.
@@ -45,7 +45,7 @@ class LiveReads {
   const PublishedState& published_;
   ClusterKeys& keys_;
   es::Client& elasticsearch_;
-  mesos::Connection& mesos_;
+  PlatformConnections& platforms_;
   ProxyCalls& proxies_;
   std::size_t turn_ = 0;
   std::size_t observations_under_way_ = 0;

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 
 #include "tests/simulation/controllers.h"
@@ -45,6 +46,8 @@ class Feature {
   [[nodiscard]] virtual bool is_settled() const { return true; }
   /// When everything has settled or stands still.
   virtual void check_at_rest() {}
+  /// Adds the places for which something is held outside of Mesos.
+  virtual void add_reserved(std::set<std::string>& /*places*/) const {}
   /// Before each attempt of the teardown.
   virtual void allow_deletes() {}
 

@@ -8,6 +8,7 @@
 #include "tests/simulation/features/lifecycle.h"
 #include "tests/simulation/features/second_chance.h"
 #include "tests/simulation/features/security.h"
+#include "tests/simulation/kubernetes/on_kubernetes.h"
 
 namespace esaas::simulation {
 
@@ -23,6 +24,7 @@ std::vector<std::unique_ptr<Feature>> make_features(const SimulationOptions& opt
   if (options.has_isolation) features.push_back(std::make_unique<Isolation>(installation, prng(6)));
   if (options.has_lifecycle) features.push_back(std::make_unique<Lifecycle>(installation, prng(7)));
   if (options.has_campaigns) features.push_back(std::make_unique<Campaigns>(installation, prng(8)));
+  if (options.has_kubernetes) features.push_back(std::make_unique<OnKubernetes>(installation, prng(9)));
   return features;
 }
 
@@ -30,7 +32,8 @@ std::string feature_flags(const SimulationOptions& options) {
   return std::string(options.has_drains ? " --drains" : "") + (options.has_copies ? " --copies" : "") +
          (options.has_security ? " --security" : "") + (options.has_companions ? " --companions" : "") +
          (options.has_second_chance ? " --second-chance" : "") + (options.has_isolation ? " --isolation" : "") +
-         (options.has_lifecycle ? " --lifecycle" : "") + (options.has_campaigns ? " --campaigns" : "");
+         (options.has_lifecycle ? " --lifecycle" : "") + (options.has_campaigns ? " --campaigns" : "") +
+         (options.has_kubernetes ? " --kubernetes" : "");
 }
 
 }  // namespace esaas::simulation

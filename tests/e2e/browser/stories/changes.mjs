@@ -145,6 +145,12 @@ export default {
     await colleague.sees("768 MiB", colleague.fact("Memory"));
   },
 
+  async "learn why it cannot move to Kubernetes"() {
+    await change("Move");
+    await operator.page.getByText("esaas cluster copy").first().waitFor();
+    await operator.look("move");
+  },
+
   async upgrade() {
     await change("Upgrade");
     await operator.look("upgrade");

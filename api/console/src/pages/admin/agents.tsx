@@ -171,7 +171,7 @@ export function Agents() {
   return (
     <Section
       title={t("Agents")}
-      hint={t("The Mesos agents that hold nodes or are being evacuated.")}
+      hint={t("The machines that hold nodes or are being evacuated.")}
       actions={
         <>
           <a href={href("/capacity")}>{t("All agents, with what is free")}</a>

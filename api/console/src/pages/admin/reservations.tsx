@@ -47,7 +47,7 @@ const columns = (): Column<Item<"get_ledger">>[] => [
   },
   { label: t("Agent"), text: (line) => line.hostname },
   { label: t("In the log"), minor: true, text: (line) => resources(line.ours) },
-  { label: t("In Mesos"), minor: true, text: (line) => resources(line.theirs) },
+  { label: t("On the platform"), minor: true, text: (line) => resources(line.theirs) },
   {
     label: t("State"),
     wrap: true,
@@ -70,14 +70,14 @@ export function Reservations() {
   const verdict = ledger && (
     <Status tone={ledger.balanced ? "good" : "warn"}>
       {ledger.balanced
-        ? t("The log and Mesos agree")
+        ? t("The log and the platforms agree")
         : t("{count} {difference|differences}", { count: ledger.imbalances })}
     </Status>
   );
   return (
     <Section
       title={t("Reservations")}
-      hint={t("What the log has reserved for each node, compared with the Mesos master.")}
+      hint={t("What the log has reserved for each node, compared with its platform.")}
       actions={verdict}
     >
       <div class="filters">

@@ -5,6 +5,7 @@ import type { Schema } from "../../api/types";
 type Catalogue = Schema<"catalogue"> | undefined;
 
 export const useCatalogue = () => useQuery("get_catalogue", {}, { ignoreEvents: true });
+export const usePlatforms = () => useQuery("list_platforms", {}, { ignoreEvents: true });
 
 const engines = (catalogue: Catalogue) => catalogue?.items.filter(({ product }) => product !== "kibana") ?? [];
 

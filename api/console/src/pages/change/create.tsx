@@ -8,7 +8,7 @@ import { Empty, Loaded, Problem } from "../../ui/feedback";
 import { Checkbox, Input, NumberInput, Select, useFields, type Binding } from "../../ui/fields";
 import { PageHead } from "../../ui/layout";
 import { securityText } from "../cluster/connection";
-import { engineNames, findEngine, useCatalogue } from "./catalogue";
+import { engineNames, findEngine, useCatalogue, usePlatforms } from "./catalogue";
 import { ChangeForm } from "./change_form";
 import { adoptInto, isSize, sizeFields, SizeInputs, sizeOf, type SizeFields } from "./size";
 
@@ -54,6 +54,7 @@ function Sizes({ value, onValue }: Binding<SizeFields>) {
 
 function CreateForm({ tenants }: { tenants: string[] }) {
   const catalogue = useCatalogue();
+  const platforms = usePlatforms().data?.items ?? [];
   const versions = engineOptions(engineNames(catalogue.data));
   const [values, bind] = useFields({
     name: "",
@@ -62,6 +63,7 @@ function CreateForm({ tenants }: { tenants: string[] }) {
     count: "3",
     resources: sizeFields(SMALL),
     disk_type: "",
+    platform: "",
     masters: false,
     security: true,
     warm: "0",
@@ -86,7 +88,8 @@ function CreateForm({ tenants }: { tenants: string[] }) {
     count: Number(values[role]),
     resources: sizeOf(tierSizes[role]),
   }));
-  const spec = { version, security, node_groups: [data, ...tierGroups, ...(masters ? [MASTERS] : [])] };
+  const platform = values.platform || undefined;
+  const spec = { version, security, platform, node_groups: [data, ...tierGroups, ...(masters ? [MASTERS] : [])] };
   const fieldOf = (group: string, field: string) =>
     `node_groups[${spec.node_groups.findIndex((one) => one.name === group)}].${field}`;
   const adopt = (group: string) => {
@@ -109,6 +112,13 @@ function CreateForm({ tenants }: { tenants: string[] }) {
         <Select label={t("Version")} options={versions} {...bind("version")} />
         <NumberInput label={t("Number of nodes")} min={1} required {...bind("count")} name={fieldOf("data", "count")} />
       </div>
+      {platforms.length > 1 && (
+        <Select
+          label={t("Runs on")}
+          options={platforms.map(({ name, is_default }): [string, string] => [is_default ? "" : name, name])}
+          {...bind("platform")}
+        />
+      )}
       <fieldset>
         <legend>{t("Security")}</legend>
         {securable && <Checkbox label={t("Require TLS and passwords")} {...bind("security")} />}
@@ -118,7 +128,7 @@ function CreateForm({ tenants }: { tenants: string[] }) {
       <SizeInputs label={t("Each node")} {...bind("resources")} name={fieldOf("data", "resources")} />
       <Input
         label={t("Disk type (optional)")}
-        hint={t("path, mount, or a disk profile that the agents offer.")}
+        hint={t("path, mount, a disk profile that the agents offer, or a storage class.")}
         {...bind("disk_type")}
       />
       <Checkbox label={t("Add three dedicated masters")} {...bind("masters")} />

@@ -11,6 +11,7 @@ import { Delete, Protection, Undelete } from "./deletion";
 import { Keystore } from "./keystore";
 import { Labels } from "./labels";
 import { Restart } from "./life_cycle";
+import { Move } from "./move";
 import { Kibana, Proxies } from "./proxies";
 import { Scale } from "./scale";
 import { Settings } from "./settings";
@@ -24,6 +25,7 @@ const FORMS: (Tab & { Form: FunctionComponent<ClusterProps>; fits?: (cluster: Cl
   { id: "restart", label: "Restart", group: "Nodes", Form: Restart },
   { id: "upgrade", label: "Upgrade", group: "Nodes", Form: Upgrade },
   { id: "plugins", label: "Plugins", group: "Nodes", Form: Plugins },
+  { id: "move", label: "Move", group: "Nodes", Form: Move },
   { id: "settings", label: "Settings", group: "Configuration", Form: Settings },
   { id: "keystore", label: "Keystore", group: "Configuration", Form: Keystore },
   { id: "replicas", label: "Replicas", group: "Configuration", Form: Replicas },

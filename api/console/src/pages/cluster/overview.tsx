@@ -91,6 +91,7 @@ function Health({ cluster }: ClusterProps) {
 function Summary({ cluster, today, dataBytes }: ClusterProps & { dataBytes?: number }) {
   const facts: Column<Cluster>[] = [
     { label: t("Version"), text: ({ spec }) => engineTitle(spec?.version) },
+    { label: t("Runs on"), text: ({ spec }) => spec?.platform ?? "mesos" },
     { label: t("Nodes"), text: nodeCount },
     {
       label: t("Shards"),

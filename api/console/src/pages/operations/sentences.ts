@@ -44,6 +44,7 @@ export const ACTIONS: Record<Action, Label> = {
   remove_user: "Remove cluster user",
   copy: "Copy cluster",
   limit_copy: "Set the rate limit",
+  move: "Move to another platform",
   switch_over: "Switch to this cluster",
   release: "Release cluster",
   undelete: "Undelete cluster",

@@ -1,0 +1,43 @@
+// Moving a cluster to another platform, and releasing the proxies that a move has left behind.
+import type { Cluster } from "../../api/types";
+import { t } from "../../i18n";
+import { Empty, Loaded } from "../../ui/feedback";
+import { Checkbox, Select, useFields } from "../../ui/fields";
+import type { ClusterProps } from "../cluster/model";
+import { usePlatforms } from "./catalogue";
+import { ChangeForm } from "./change_form";
+
+const platformOf = (cluster: Cluster) => cluster.spec?.platform ?? "mesos";
+
+function MoveForm({ cluster, others }: ClusterProps & { others: string[] }) {
+  const [values, bind] = useFields({ platform: others[0] ?? "", release_proxies: false });
+  const stay: [string, string][] = cluster.keeps_former_proxies ? [["", t("Stay on this platform")]] : [];
+  const body = values.platform ? values : { platform: "", release_proxies: true };
+  return (
+    <ChangeForm
+      route="move_cluster"
+      params={{ cluster: cluster.name }}
+      cluster={cluster}
+      body={body}
+      action={body.platform ? t("Move to {platform}", { platform: body.platform }) : t("Release the old proxies")}
+    >
+      <p>{t("The cluster is on {platform}. It serves while its nodes move.", { platform: platformOf(cluster) })}</p>
+      <Select label={t("Target platform")} options={[...others, ...stay]} {...bind("platform")} />
+      {values.platform && (
+        <Checkbox label={t("Stop the old proxies as soon as the new ones serve")} {...bind("release_proxies")} />
+      )}
+    </ChangeForm>
+  );
+}
+
+export function Move({ cluster }: ClusterProps) {
+  return (
+    <Loaded query={usePlatforms()}>
+      {({ items }) => {
+        const others = items.map(({ name }) => name).filter((name) => name !== platformOf(cluster));
+        if (others.length === 0) return <Empty title={t("This installation has no other platform.")} />;
+        return <MoveForm key={platformOf(cluster)} cluster={cluster} others={others} />;
+      }}
+    </Loaded>
+  );
+}

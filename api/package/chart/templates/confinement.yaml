@@ -1,0 +1,44 @@
+# A role cannot name namespaces by a prefix, and tenants come and go.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ include "esaas.globalName" . }}
+  labels: {{- include "esaas.labels" . | nindent 4 }}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups: ["", policy, networking.k8s.io]
+        apiVersions: ["*"]
+        operations: [CREATE, UPDATE, DELETE]
+        resources: ["*"]
+  matchConditions:
+    - name: is-the-controller
+      expression: request.userInfo.username == "system:serviceaccount:{{ .Release.Namespace }}:{{ .Release.Name }}"
+  variables:
+    - {name: prefix, expression: '"{{ .Values.namespacePrefix }}-"'}
+    - {name: kind, expression: request.resource.resource}
+  validations:
+    - message: it creates only restricted namespaces with its prefix
+      expression: >-
+        variables.kind != "namespaces" || (object.metadata.name.startsWith(variables.prefix) &&
+          object.metadata.?labels[?"pod-security.kubernetes.io/enforce"].orValue("") == "restricted")
+    - message: it changes only the volumes of its tenants
+      expression: >-
+        variables.kind != "persistentvolumes" || (
+          (oldObject.spec.?claimRef.?namespace.orValue("").startsWith(variables.prefix) ||
+            oldObject.metadata.?labels[?"esaas/installation"].hasValue()) &&
+          object.spec.?claimRef.?namespace.orValue(variables.prefix).startsWith(variables.prefix))
+    - message: it writes only in the namespaces of its tenants
+      expression: >-
+        variables.kind in ["namespaces", "persistentvolumes"] || (request.namespace.startsWith(variables.prefix) &&
+          "esaas/installation" in namespaceObject.metadata.labels)
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: {{ include "esaas.globalName" . }}
+  labels: {{- include "esaas.labels" . | nindent 4 }}
+spec:
+  policyName: {{ include "esaas.globalName" . }}
+  validationActions: [Deny]

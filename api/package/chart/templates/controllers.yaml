@@ -1,0 +1,107 @@
+{{- if .Values.controllers }}
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ .Release.Name }}
+  labels: {{- include "esaas.labels" . | nindent 4 }}
+data:
+  esaas.toml: | {{- include "esaas.config" . | nindent 4 }}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ .Release.Name }}
+  labels: {{- include "esaas.labels" . | nindent 4 }}
+spec:
+  replicas: {{ .Values.controllers }}
+  serviceName: {{ .Release.Name }}-peers
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels: {{- include "esaas.labels" . | nindent 6 }}
+  template:
+    metadata:
+      labels: {{- include "esaas.labels" . | nindent 8 }}
+      annotations:
+        esaas/configuration: {{ include "esaas.config" . | sha256sum }}
+    spec:
+      serviceAccountName: {{ .Release.Name }}
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 60
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 1000
+        runAsGroup: 1000
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: {type: RuntimeDefault}
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {{- include "esaas.labels" . | nindent 14 }}
+      containers:
+        - name: esaas
+          image: {{ .Values.image | quote }}
+          command:
+            - sh
+            - -ec
+            - >-
+              sed "s/@POD_NAME@/$POD_NAME/; s/@POD_IP@/$POD_IP/" /etc/esaas/config/esaas.toml > /tmp/esaas.toml;
+              exec esaas serve --config /tmp/esaas.toml
+          env:
+            - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+          ports:
+            - {name: api, containerPort: 9080}
+          {{- $scheme := ternary "HTTP" "HTTPS" (empty .Values.tlsSecret) }}
+          # No liveness probe: a controller that is stuck ends by itself.
+          readinessProbe:
+            httpGet: {path: /readyz, port: api, scheme: {{ $scheme }} }
+            periodSeconds: 2
+          resources: {{- toYaml .Values.resources | nindent 12 }}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/esaas}
+            - {name: config, mountPath: /etc/esaas/config}
+            - {name: tmp, mountPath: /tmp}
+            {{- if .Values.tlsSecret }}
+            - {name: tls, mountPath: /etc/esaas/tls}
+            {{- end }}
+            {{- if .Values.filesSecret }}
+            - {name: files, mountPath: /etc/esaas/secrets}
+            {{- end }}
+      volumes:
+        - {name: config, configMap: {name: {{ .Release.Name }} } }
+        - {name: tmp, emptyDir: {} }
+        {{- with .Values.tlsSecret }}
+        - {name: tls, secret: {secretName: {{ . }} } }
+        {{- end }}
+        {{- with .Values.filesSecret }}
+        - {name: files, secret: {secretName: {{ . }} } }
+        {{- end }}
+  volumeClaimTemplates:
+    - metadata: {name: data}
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: {storage: {{ .Values.volume.size }} }
+        {{- with .Values.volume.storageClass }}
+        storageClassName: {{ . }}
+        {{- end }}
+{{- if gt (int .Values.controllers) 1 }}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: {{ .Release.Name }}
+  labels: {{- include "esaas.labels" . | nindent 4 }}
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {{- include "esaas.labels" . | nindent 6 }}
+{{- end }}
+{{- end }}

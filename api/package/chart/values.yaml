@@ -1,0 +1,33 @@
+# The image that api/package/Containerfile builds, in your registry. Required unless controllers is 0.
+image: ""
+
+# 1: the log is on a volume. 2 or more: it is in Kafka. 0: only the account, for a controller outside of Kubernetes.
+controllers: 1
+
+# Tenants have the namespaces PREFIX-TENANT. The account can write nowhere else.
+namespacePrefix: esaas
+
+# Further keys of [[kubernetes]], such as storage_class.
+platform: {}
+
+# Further tables of the configuration, as TOML: at least one engine.
+config: ""
+
+# A Secret with tls.crt, tls.key and ca.crt. With several controllers it also names *.RELEASE-peers.NAMESPACE.svc.
+tlsSecret: ""
+# Without one, tokens and passwords cross the Pods' network unencrypted, which has to be asked for.
+plainHttp: false
+
+# A Secret whose files are at /etc/esaas/secrets. With several controllers it has ha.key: openssl rand -hex 32.
+filesSecret: ""
+
+# The keys of [ha] and of [ha.kafka], without name, url and key_file.
+ha: {}
+kafka: {}
+
+volume:
+  size: 20Gi
+  storageClass: ""
+
+resources:
+  requests: {cpu: 250m, memory: 512Mi}

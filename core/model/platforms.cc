@@ -1,0 +1,42 @@
+#include "core/model/platforms.h"
+
+#include <algorithm>
+
+#include "core/base/contains.h"
+
+namespace esaas::model {
+
+const ScheduledPlatform* Platforms::find(std::string_view name) const {
+  const auto found = std::ranges::find(scheduled, name, &ScheduledPlatform::name);
+  return found == scheduled.end() ? nullptr : &*found;
+}
+
+std::vector<std::string> Platforms::names() const {
+  std::vector<std::string> all;
+  if (has_mesos) all.emplace_back(kMesos);
+  for (const ScheduledPlatform& one : scheduled) all.push_back(one.name);
+  return all;
+}
+
+bool Platforms::has_snapshot_folder(std::string_view name) const {
+  const ScheduledPlatform* platform = find(name);
+  return platform == nullptr || platform->has_snapshot_folder;
+}
+
+bool Platforms::reach_each_other(std::string_view one, std::string_view other) const {
+  const auto lists = [this](std::string_view from, std::string_view to) {
+    return find(from) != nullptr && contains(find(from)->reaches, to);
+  };
+  return one == other || lists(one, other) || lists(other, one);
+}
+
+std::string agent_id_on(std::string_view platform, std::string_view machine) {
+  return std::string(machine) + "@" + std::string(platform);
+}
+
+void set_platform(ClusterSpec& spec, std::string_view name) {
+  if (name == kMesos) return spec.clear_platform();
+  spec.set_platform(std::string(name));
+}
+
+}  // namespace esaas::model

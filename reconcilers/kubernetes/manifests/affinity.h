@@ -1,0 +1,30 @@
+#pragma once
+// Where the scheduler may put a node's Pod. The group's constraints are judged by the same rules as on Mesos, on the
+// labels of the machines, and become the values that a label may have. Pure.
+
+#include <boost/json/object.hpp>
+
+#include "core/base/result.h"
+#include "reconcilers/kubernetes/manifests/manifest.h"
+#include "reconcilers/kubernetes/objects/store.h"
+
+namespace esaas::kubernetes {
+
+/// "engine", "proxy", "kibana" or "companion".
+std::string_view program_of(const state::Cluster& cluster, const state::Node& node);
+
+/// The two may not share a machine.
+bool keep_apart(const state::Cluster& cluster, const state::Node& one, const state::Node& other);
+
+/// By its labels and taints, Pods of ours may run there.
+bool is_eligible(const Options& options, const Machine& machine);
+
+/// The members `affinity` and `topologySpreadConstraints` of a Pod's spec. An error is a sentence for a hold: no
+/// machine suits, or another node is placed first.
+Result<boost::json::object> affinity_of(const Owner& owner, const state::Node& node, const state::Fleet& head,
+                                        const Store<Machine>& machines);
+
+/// Only that machine.
+boost::json::object affinity_to(const std::string& machine);
+
+}  // namespace esaas::kubernetes

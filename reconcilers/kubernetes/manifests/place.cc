@@ -1,0 +1,67 @@
+#include "reconcilers/kubernetes/manifests/place.h"
+
+#include <boost/json/array.hpp>
+
+#include "core/state/kept.h"
+#include "core/state/node_facts.h"
+
+namespace esaas::kubernetes {
+namespace {
+
+namespace json = boost::json;
+
+json::object manifest_of_place(const Owner& owner, Kind kind, const state::Node& node) {
+  const std::string& place = node.place().volume_id();
+  json::object manifest = manifest_of(owner, kind, object_name(place), place);
+  labels_in(manifest)[kGroupLabel] = node.group();
+  return manifest;
+}
+
+json::object service_port(const char* name, std::uint32_t number) {
+  return {{"name", name}, {"port", number}, {"protocol", "TCP"}};
+}
+
+}  // namespace
+
+json::object service_manifest(const Owner& owner, const state::Node& node, const std::string& address) {
+  json::object manifest = manifest_of_place(owner, Kind::kService, node);
+  for (const auto& [key, value] : owner.options.service_annotations) annotations_in(manifest)[key] = value;
+  // Nodes have to reach each other before any is ready.
+  json::object spec{
+      {"selector", json::object{{kNodeLabel, object_name(node.place().volume_id())}, {kPurposeLabel, kTaskPurpose}}},
+      {"publishNotReadyAddresses", true},
+      {"ipFamilies", json::array{"IPv4"}},
+      {"ports", json::array{service_port("http", kHttpPort), service_port("transport", kTransportPort)}}};
+  if (owner.options.has_load_balancers) spec["type"] = "LoadBalancer";
+  if (!address.empty()) spec[owner.options.has_load_balancers ? "loadBalancerIP" : "clusterIP"] = address;
+  manifest["spec"] = std::move(spec);
+  return manifest;
+}
+
+json::object claim_manifest(const Owner& owner, const state::Node& node) {
+  const json::object size{{"storage", mib_text(node.place().resources().disk_mib())}};
+  json::object spec{{"accessModes", json::array{"ReadWriteOnce"}}, {"resources", json::object{{"requests", size}}}};
+  const model::NodeGroup* group = state::find_group(owner.cluster.spec(), node.group());
+  const std::string& type = group == nullptr ? owner.options.storage_class : group->disk_type();
+  // "path" and "mount" say how Mesos divides a disk. Any other type names a class.
+  const std::string& name = type.empty() || type == "path" || type == "mount" ? owner.options.storage_class : type;
+  if (!name.empty()) spec["storageClassName"] = name;
+  json::object manifest = manifest_of_place(owner, Kind::kClaim, node);
+  manifest["spec"] = std::move(spec);
+  return manifest;
+}
+
+json::object budget_manifest(const Owner& owner, std::size_t pods) {
+  json::object manifest = manifest_of(owner, Kind::kBudget, owner.cluster.name(), owner.cluster.name() + ".");
+  const json::object labels{{kClusterLabel, owner.cluster.name()}, {kPurposeLabel, kTaskPurpose}};
+  // maxUnavailable needs a workload with a scale, which these Pods lack.
+  manifest["spec"] = json::object{{"minAvailable", static_cast<std::int64_t>(pods)},
+                                  {"selector", json::object{{"matchLabels", labels}}}};
+  return manifest;
+}
+
+bool has_volume(const state::Cluster& cluster, const state::Node& node) {
+  return !state::is_transient(node) && state::may_hold_data(cluster, node.place().volume_id());
+}
+
+}  // namespace esaas::kubernetes

@@ -1,0 +1,19 @@
+#pragma once
+// The objects that last as long as a place does, and the budget of its cluster. Pure.
+
+#include "reconcilers/kubernetes/manifests/manifest.h"
+
+namespace esaas::kubernetes {
+
+/// `address` empty: any.
+boost::json::object service_manifest(const Owner& owner, const state::Node& node, const std::string& address);
+
+boost::json::object claim_manifest(const Owner& owner, const state::Node& node);
+
+/// It lets no eviction of the cluster's `pods` through: only the controller knows which node can be missed.
+boost::json::object budget_manifest(const Owner& owner, std::size_t pods);
+
+/// Masters and data nodes have one. The others keep nothing.
+bool has_volume(const state::Cluster& cluster, const state::Node& node);
+
+}  // namespace esaas::kubernetes

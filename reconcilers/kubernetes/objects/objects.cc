@@ -1,0 +1,188 @@
+#include "reconcilers/kubernetes/objects/objects.h"
+
+#include <algorithm>
+
+#include "core/base/json_reading.h"
+#include "core/base/text.h"
+#include "reconcilers/kubernetes/objects/names.h"
+#include "reconcilers/kubernetes/objects/quantity.h"
+
+namespace esaas::kubernetes {
+namespace {
+
+namespace json = boost::json;
+
+constexpr std::size_t kQuoteBytesMax = 600;
+
+std::string quote_at(const json::value& from, JsonPath path) {
+  return abridged(std::string(string_at(from, path)), kQuoteBytesMax);
+}
+
+const json::value& condition_of(const json::value& object, std::string_view type) {
+  static const json::value kNone;
+  const json::array& all = array_at(object, {"status", "conditions"});
+  const auto found =
+      std::ranges::find_if(all, [&](const json::value& one) { return string_at(one, {"type"}) == type; });
+  return found == all.end() ? kNone : *found;
+}
+
+Time time_at(const json::value& from, JsonPath path) { return parse_rfc3339(string_at(from, path)).value_or(Time{}); }
+
+/// Drivers have topology keys of their own. One that is no zone or region is taken to name a machine.
+bool is_tied_to_a_machine(const json::value& volume) {
+  for (const json::value& term : array_at(volume, {"spec", "nodeAffinity", "required", "nodeSelectorTerms"})) {
+    if (!array_at(term, {"matchFields"}).empty()) return true;
+    for (const json::value& expression : array_at(term, {"matchExpressions"})) {
+      const std::string_view key = string_at(expression, {"key"});
+      if (!key.ends_with("zone") && !key.ends_with("region")) return true;
+    }
+  }
+  return json_at(volume, {"spec", "hostPath"}).is_object();
+}
+
+void read_obstacle(const json::value& object, const json::value& state, Pod& pod) {
+  const json::value& scheduled = condition_of(object, "PodScheduled");
+  pod.is_unschedulable = pod.machine.empty() && string_at(scheduled, {"status"}) == "False";
+  if (pod.is_unschedulable) {
+    pod.obstacle = "The scheduler says: " + quote_at(scheduled, {"message"});
+  } else if (!string_at(state, {"waiting", "message"}).empty()) {
+    pod.obstacle =
+        "The kubelet says: " + quote_at(state, {"waiting", "reason"}) + ": " + quote_at(state, {"waiting", "message"});
+  }
+}
+
+void read_end(const json::value& object, const json::value& state, Pod& pod) {
+  if (const json::value& ended = json_at(state, {"terminated"}); ended.is_object()) {
+    pod.reason = quote_at(ended, {"reason"});
+    pod.message = "The container exited with status " + text_at(ended, {"exitCode"}) + " (" + pod.reason + ").";
+    pod.ended_at = time_at(ended, {"finishedAt"});
+  }
+  const json::value& disruption = condition_of(object, "DisruptionTarget");
+  const json::value& cause = string_at(disruption, {"status"}) == "True" ? disruption : json_at(object, {"status"});
+  if (string_at(cause, {"message"}).empty()) return;
+  pod.reason = quote_at(cause, {"reason"});
+  pod.message = quote_at(cause, {"message"});
+}
+
+reconcile::Quantities amounts_at(const json::value& from, JsonPath path) {
+  const json::value& amounts = json_at(from, path);
+  return {.cpus_milli = milli_of(text_at(amounts, {"cpu"})), .mem_mib = mib_of(text_at(amounts, {"memory"}))};
+}
+
+bool is_void(const json::value& value) {
+  return value.is_null() || (value.is_array() && value.get_array().empty()) ||
+         (value.is_object() &&
+          std::ranges::all_of(value.get_object(), [](const auto& one) { return is_void(one.value()); }));
+}
+
+}  // namespace
+
+Meta meta_of(const json::value& object) {
+  const json::value& meta = json_at(object, {"metadata"});
+  return {.space = text_at(meta, {"namespace"}),
+          .name = text_at(meta, {"name"}),
+          .uid = text_at(meta, {"uid"}),
+          .revision = {text_at(meta, {"resourceVersion"})},
+          .installation = text_at(meta, {"labels", kInstallationLabel}),
+          .tenant = text_at(meta, {"labels", kTenantLabel}),
+          .place = text_at(meta, {"annotations", kPlaceAnnotation}),
+          .is_deleted = !string_at(meta, {"deletionTimestamp"}).empty()};
+}
+
+void read_object(const json::value&, Namespace&) {}
+
+void read_object(const json::value& object, Machine& into) {
+  for (const auto& [key, value] : object_at(object, {"metadata", "labels"})) into.labels.emplace(key, text_at(value));
+  for (const json::value& taint : array_at(object, {"spec", "taints"})) {
+    if (string_at(taint, {"effect"}) != "PreferNoSchedule") into.taints.push_back(text_at(taint, {"key"}));
+  }
+  const json::value& ready = condition_of(object, "Ready");
+  into.answers = ready.is_object() && string_at(ready, {"status"}) != "Unknown";
+  if (string_at(ready, {"status"}) == "True") into.ready_since = time_at(ready, {"lastTransitionTime"});
+  into.is_cordoned = is_true(object, {"spec", "unschedulable"});
+  const reconcile::Quantities allocatable = amounts_at(object, {"status", "allocatable"});
+  into.cpus_milli = allocatable.cpus_milli;
+  into.mem_mib = allocatable.mem_mib;
+}
+
+void read_object(const json::value& object, Volume& into) {
+  const json::value& spec = json_at(object, {"spec"});
+  into.claim_space = text_at(spec, {"claimRef", "namespace"});
+  into.claim_name = text_at(spec, {"claimRef", "name"});
+  into.claim_uid = text_at(spec, {"claimRef", "uid"});
+  into.policy = text_at(spec, {"persistentVolumeReclaimPolicy"});
+  into.former_policy = text_at(object, {"metadata", "annotations", kReclaimPolicyAnnotation});
+  into.storage_class = text_at(spec, {"storageClassName"});
+  into.mib = mib_of(text_at(spec, {"capacity", "storage"}));
+  into.is_local = is_tied_to_a_machine(object);
+}
+
+void read_object(const json::value& object, Pod& into) {
+  into.purpose = text_at(object, {"metadata", "labels", kPurposeLabel});
+  into.task = text_at(object, {"metadata", "annotations", kTaskAnnotation});
+  into.affinity = text_at(object, {"metadata", "annotations", kAffinityAnnotation});
+  into.machine = text_at(object, {"spec", "nodeName"});
+  into.phase = text_at(object, {"status", "phase"});
+  for (const json::value& volume : array_at(object, {"spec", "volumes"})) {
+    if (std::string claim = text_at(volume, {"persistentVolumeClaim", "claimName"}); !claim.empty())
+      into.claims.push_back(std::move(claim));
+  }
+  // A webhook may have added containers.
+  const json::value* state = &json_at(object, {"status", "containerStatuses", "none"});
+  for (const json::value& container : array_at(object, {"status", "containerStatuses"})) {
+    if (string_at(container, {"name"}) == "main") state = &json_at(container, {"state"});
+  }
+  if (json_at(*state, {"terminated"}).is_object())
+    into.phase = number_at(*state, {"terminated", "exitCode"}) == 0 && into.phase != "Failed" ? "Succeeded" : "Failed";
+  read_obstacle(object, *state, into);
+  read_end(object, *state, into);
+}
+
+void read_object(const json::value& object, Claim& into) {
+  into.volume = text_at(object, {"spec", "volumeName"});
+  into.is_bound = string_at(object, {"status", "phase"}) == "Bound";
+  into.requested_mib = mib_of(text_at(object, {"spec", "resources", "requests", "storage"}));
+  into.has_its_size = mib_of(text_at(object, {"status", "capacity", "storage"})) >= into.requested_mib ||
+                      string_at(condition_of(object, "FileSystemResizePending"), {"status"}) == "True";
+}
+
+void read_object(const json::value& object, Service& into) {
+  into.address = string_at(object, {"spec", "type"}) == "LoadBalancer"
+                     ? text_at(item_at(json_at(object, {"status", "loadBalancer", "ingress"}), 0), {"ip"})
+                     : text_at(object, {"spec", "clusterIP"});
+}
+
+void read_object(const json::value& object, Declared& into) { into.spec = json_at(object, {"spec"}); }
+
+reconcile::Quantities requests_of(const json::value& pod) {
+  reconcile::Quantities sum;
+  reconcile::Quantities least = amounts_at(pod, {"spec", "resources", "requests"});
+  for (const json::value& container : array_at(pod, {"spec", "containers"}))
+    reconcile::add(sum, amounts_at(container, {"resources", "requests"}));
+  for (const json::value& container : array_at(pod, {"spec", "initContainers"})) {
+    const reconcile::Quantities own = amounts_at(container, {"resources", "requests"});
+    if (string_at(container, {"restartPolicy"}) == "Always") reconcile::add(sum, own);
+    least = {.cpus_milli = std::max(least.cpus_milli, own.cpus_milli), .mem_mib = std::max(least.mem_mib, own.mem_mib)};
+  }
+  sum = {.cpus_milli = std::max(sum.cpus_milli, least.cpus_milli), .mem_mib = std::max(sum.mem_mib, least.mem_mib)};
+  reconcile::add(sum, amounts_at(pod, {"spec", "overhead"}));
+  return sum;
+}
+
+bool is_same_spec(const json::value& one, const json::value& other) {
+  if (one.is_object() && other.is_object()) {
+    const auto is_in = [](const json::value& from, const json::value& whole) {
+      return std::ranges::all_of(from.get_object(), [&](const auto& member) {
+        return is_same_spec(member.value(), json_at(whole, {member.key()}));
+      });
+    };
+    return is_in(one, other) && is_in(other, one);
+  }
+  if (one.is_array() && other.is_array()) return std::ranges::equal(one.get_array(), other.get_array(), is_same_spec);
+  if (one == other || (is_void(one) && is_void(other))) return true;
+  const auto amount = parse_quantity(string_at(one));
+  return amount && milli_of(string_at(one)) == milli_of(string_at(other)) &&
+         mib_of(string_at(one)) == mib_of(string_at(other)) && parse_quantity(string_at(other));
+}
+
+}  // namespace esaas::kubernetes

@@ -1,0 +1,120 @@
+#pragma once
+// What the controller needs to know of each kind of object, read from the API's JSON. Plain values. What is missing
+// or of another type reads as empty.
+
+#include <boost/json/value.hpp>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "core/base/time.h"
+#include "reconcilers/kubernetes/config.h"
+#include "reconcilers/offers/offer.h"
+
+namespace esaas::kubernetes {
+
+/// A resourceVersion. It changes with much that is of no concern here, so it makes no two objects different.
+struct Revision {
+  std::string text;
+  friend bool operator==(const Revision&, const Revision&) { return true; }
+};
+
+struct Meta {
+  std::string space;  ///< its namespace
+  std::string name;
+  std::string uid = {};
+  Revision revision = {};
+  std::string installation = {};
+  std::string tenant = {};
+  std::string place = {};
+  bool is_deleted = false;  ///< and not gone yet
+  bool operator==(const Meta&) const = default;
+};
+
+struct Namespace {
+  Meta meta;
+  bool operator==(const Namespace&) const = default;
+};
+
+/// A Node. Here that word means a node of a cluster.
+struct Machine {
+  Meta meta;
+  Labels labels;
+  std::vector<std::string> taints;  ///< keys of those that keep Pods away
+  bool answers = false;             ///< its kubelet reports, so the status of its Pods is current
+  bool is_cordoned = false;
+  Time ready_since;
+  std::int64_t cpus_milli = 0;  ///< allocatable
+  std::int64_t mem_mib = 0;
+  bool operator==(const Machine&) const = default;
+};
+
+struct Volume {
+  Meta meta;
+  std::string claim_space;
+  std::string claim_name;
+  std::string claim_uid;
+  std::string policy;
+  std::string former_policy;
+  std::string storage_class;
+  std::int64_t mib = 0;
+  bool is_local = false;  ///< to one machine
+  bool operator==(const Volume&) const = default;
+};
+
+struct Pod {
+  Meta meta;
+  std::string purpose;
+  std::string task;
+  std::string affinity;  ///< its digest
+  std::string machine;
+  std::string phase;
+  bool is_unschedulable = false;
+  std::string obstacle;  ///< to its start, as a sentence that quotes the scheduler or the kubelet
+  std::string reason;    ///< for its end: "OOMKilled", "Evicted"
+  std::string message;
+  Time ended_at;
+
+  [[nodiscard]] bool has_ended() const { return phase == "Succeeded" || phase == "Failed"; }
+  std::vector<std::string> claims = {};
+  bool operator==(const Pod&) const = default;
+};
+
+struct Claim {
+  Meta meta;
+  std::string volume;
+  bool is_bound = false;
+  std::int64_t requested_mib = 0;
+  bool has_its_size = false;  ///< or gets it with its next Pod
+  bool operator==(const Claim&) const = default;
+};
+
+struct Service {
+  Meta meta;
+  std::string address;  ///< empty until it has one
+  bool operator==(const Service&) const = default;
+};
+
+/// One that is only kept as we declare it: a budget, a quota, a policy.
+struct Declared {
+  Meta meta;
+  boost::json::value spec;
+  bool operator==(const Declared&) const = default;
+};
+
+Meta meta_of(const boost::json::value& object);
+void read_object(const boost::json::value& object, Namespace& into);
+void read_object(const boost::json::value& object, Machine& into);
+void read_object(const boost::json::value& object, Volume& into);
+void read_object(const boost::json::value& object, Pod& into);
+void read_object(const boost::json::value& object, Claim& into);
+void read_object(const boost::json::value& object, Service& into);
+void read_object(const boost::json::value& object, Declared& into);
+
+/// What the scheduler counts for a Pod.
+reconcile::Quantities requests_of(const boost::json::value& pod);
+
+/// Equal but for how the API server writes them back: quantities in other units, and without what is empty.
+bool is_same_spec(const boost::json::value& one, const boost::json::value& other);
+
+}  // namespace esaas::kubernetes

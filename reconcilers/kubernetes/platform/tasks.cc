@@ -1,0 +1,237 @@
+#include "reconcilers/kubernetes/platform/tasks.h"
+
+#include <algorithm>
+#include <chrono>
+
+#include "core/base/paths.h"
+#include "core/model/task_state.h"
+#include "core/state/following.h"
+#include "core/state/isolation.h"
+#include "core/state/node_facts.h"
+#include "reconcilers/kubernetes/manifests/affinity.h"
+#include "reconcilers/kubernetes/manifests/place.h"
+#include "reconcilers/kubernetes/manifests/pod.h"
+#include "reconcilers/kubernetes/platform/volumes.h"
+#include "reconcilers/reservations/adoption.h"
+
+namespace esaas::kubernetes {
+namespace {
+
+using model::TaskState;
+
+constexpr int kAlreadyExists = 409;
+
+struct Status {
+  TaskState state = model::TASK_STATE_UNSPECIFIED;
+  std::string reason = {};
+  std::string message = {};
+};
+
+/// Which machines a Pod may use cannot be changed, so one that waits by older terms is made anew.
+bool is_outdated(const Round& round, const Subject& subject, const state::Node& node, const Pod& pod) {
+  if (!pod.is_unschedulable) return false;
+  const auto affinity = affinity_of(round.owner_of(subject.cluster), node, round.fleet().head, round.cache.machines);
+  return !affinity || digest_of(*affinity) != pod.affinity;
+}
+
+/// The kubelet mounts no deleted claim, and that claim does not go while the Pod has it.
+bool lacks_a_claim(const Round& round, const Pod& pod) {
+  return std::ranges::any_of(pod.claims, [&](const std::string& name) {
+    const Claim* claim = round.cache.claims.find(pod.meta.space, name);
+    return claim == nullptr || claim->meta.is_deleted;
+  });
+}
+
+Status status_of_pod(const Round& round, const Subject& subject, const Pod& pod) {
+  const state::Task& task = subject.node.task();
+  if (pod.has_ended()) {
+    const bool was_stopped = task.kill_intended() || pod.meta.is_deleted;
+    const TaskState end = pod.phase == "Succeeded" ? model::TASK_STATE_FINISHED : model::TASK_STATE_FAILED;
+    // A rehearsal that its machine refuses or evicts has shown nothing about its configuration.
+    const bool is_void = state::is_transient(subject.node) && pod.reason != "Error" && pod.reason != "Completed";
+    return {was_stopped ? model::TASK_STATE_KILLED
+            : is_void   ? model::TASK_STATE_DROPPED
+                        : end,
+            pod.reason, pod.message};
+  }
+  // Once it may have started unseen, only its kubelet can tell its end.
+  const bool is_waiting = pod.phase == "Pending" && task.state() != model::TASK_STATE_UNREACHABLE;
+  if (is_waiting && !pod.meta.is_deleted && lacks_a_claim(round, pod))
+    return {model::TASK_STATE_DROPPED, "ClaimDeleted", "Its claim was deleted."};
+  if (pod.machine.empty()) {
+    const bool is_hopeless =
+        state::is_transient(subject.node) || is_stranded(round.cache, subject.cluster, subject.node, subject.site);
+    if ((pod.is_unschedulable && is_hopeless) || is_outdated(round, subject, subject.node, pod))
+      return {model::TASK_STATE_DROPPED, "Unschedulable", pod.obstacle};
+    return {model::TASK_STATE_STAGING};
+  }
+  const Machine* machine = round.cache.machines.find({}, pod.machine);
+  if (machine == nullptr || !machine->answers)
+    return {model::TASK_STATE_UNREACHABLE, "NodeUnreachable", "The kubelet of " + pod.machine + " does not report."};
+  if (pod.meta.is_deleted) return {model::TASK_STATE_KILLING, pod.reason, pod.message};
+  return {pod.phase == "Running" ? model::TASK_STATE_RUNNING : model::TASK_STATE_STARTING};
+}
+
+Status status_of_launch(const Round& round, const Subject& subject) {
+  const std::string space = round.owner_of(subject.cluster).space();
+  for (const auto& [kind, id] :
+       {std::pair(Kind::kSecret, subject.node.task().task_id()), {Kind::kPod, subject.place()}}) {
+    const Reply& answer = round.writes.last_answer(kind, space, object_name(id));
+    // 403 is a quota or a policy, which may be changed.
+    if (answer.is_refusal() && (answer.status != 403 || state::is_transient(subject.node)))
+      return {model::TASK_STATE_ERROR, "Refused",
+              "Kubernetes refuses the Pod of " + subject.node.name() + ": " + answer.why()};
+  }
+  if (is_stranded(round.cache, subject.cluster, subject.node, subject.site))
+    return {model::TASK_STATE_DROPPED, "VolumeUnavailable", "Its volume is gone, or on a machine that is away."};
+  return {model::TASK_STATE_INTENDED};
+}
+
+Status status_of_task(const Round& round, const Subject& subject) {
+  const state::Task& task = subject.node.task();
+  const Pod* pod = subject.site.pod;
+  if (pod != nullptr && pod->task == task.task_id()) return status_of_pod(round, subject, *pod);
+  if (const auto launch = round.launches.find(task.task_id()); launch != round.launches.end())
+    return launch->second ? status_of_launch(round, subject) : Status{model::TASK_STATE_INTENDED};
+  if (task.kill_intended() || task.state() == model::TASK_STATE_KILLING)
+    return {model::TASK_STATE_KILLED, task.reason(), task.message()};
+  if (task.state() == model::TASK_STATE_INTENDED) return {model::TASK_STATE_DROPPED, "", "Its Pod does not exist."};
+  return {model::TASK_STATE_GONE, "PodDeleted", "Its Pod was deleted."};
+}
+
+/// A live Pod of a task that is not the node's, or that the log takes for ended.
+const Pod* find_stray(const Subject& subject) {
+  const Pod* pod = subject.site.pod;
+  if (pod == nullptr || pod->task.empty() || pod->has_ended() || pod->meta.is_deleted) return nullptr;
+  return pod->task == subject.node.task().task_id() && state::may_run(subject.node) ? nullptr : pod;
+}
+
+/// After a restore of the log, a Pod may be of a launch that the log has lost.
+bool may_adopt(const Round& round, const Subject& subject, const Pod& pod) {
+  const auto id = model::parse_id(pod.task);
+  return id && !round.context.journal.made(pod.task) && pod.task != subject.node.task().task_id() &&
+         reconcile::owner_of_task(round.fleet(), *id, subject.node.place().agent_id()) == reconcile::TaskOwner::kNode;
+}
+
+void add_stray_news(Round& round, const Subject& subject, const Pod& pod, Events& events) {
+  if (may_adopt(round, subject, pod)) {
+    event::TaskAdopted& adopted = *events.emplace_back().mutable_task_adopted();
+    adopted.set_node(subject.node.name());
+    adopted.set_task_id(pod.task);
+    adopted.set_agent_id(subject.node.place().agent_id());
+    return adopted.set_state(status_of_pod(round, subject, pod).state);
+  }
+  const bool is_logged = round.earlier_waits.contains(pod.meta.uid);
+  round.waited_for(pod.meta.uid);
+  if (is_logged) return;
+  event::TaskKillIntended& kill = *events.emplace_back().mutable_task_kill_intended();
+  kill.set_node(subject.node.name());
+  kill.set_task_id(pod.task);
+  kill.set_why("Its Pod appeared after the task was given up.");
+}
+
+std::string snapshot_folder_of(const Round& round, const Subject& subject) {
+  const es::Artifact* artifact = round.context.options.settings.catalogue.find(subject.node.task().inputs().version());
+  if (artifact == nullptr || artifact->repository_root.empty() || round.options.snapshot_storage_class.empty() ||
+      program_of(subject.cluster, subject.node) != "engine")
+    return {};
+  return normal_path(artifact->repository_root, state::unshared_tenant_name(subject.cluster));
+}
+
+/// A waiting placeholder that was made before this node had its machine would take that machine in the moment between
+/// this node's two Pods.
+bool has_outdated_rival(const Round& round, const Subject& subject) {
+  return std::ranges::any_of(subject.cluster.nodes(), [&](const state::Node& other) {
+    if (other.place_status() != state::PLACE_STATUS_INTENDED || !keep_apart(subject.cluster, subject.node, other))
+      return false;
+    const Pod* rival = site_of(round.cache, other.place().volume_id()).pod;
+    return rival != nullptr && is_outdated(round, subject, other, *rival);
+  });
+}
+
+std::string launch_task(Round& round, const Subject& subject, const Ground& ground, const model::LaunchSpec& launch) {
+  const Site& site = subject.site;
+  if (!ground.is_ready || has_outdated_rival(round, subject)) return ground.obstacle;
+  const bool is_rehearsal = state::is_transient(subject.node);
+  if (!is_rehearsal && (site.service == nullptr || site.service->address != subject.node.place().address())) return {};
+  const Owner owner = round.owner_of(subject.cluster);
+  // The Secret is not watched: its answer is all that tells of it.
+  const Reply& stored =
+      round.writes.last_answer(Kind::kSecret, owner.space(), object_name(subject.node.task().task_id()));
+  if (!stored.is_ok() && stored.status != kAlreadyExists) {
+    // Its deletion is sent once and may be lost. An owner sees to it later: for a rehearsal, the cluster's budget.
+    const Declared* budget = round.cache.budgets.find(owner.space(), round.cluster);
+    return obstacle_in(round.writes.create(
+        round.cluster, Kind::kSecret,
+        is_rehearsal
+            ? secret_manifest(owner, subject.node, launch, Kind::kBudget, budget == nullptr ? nullptr : &budget->meta)
+            : secret_manifest(owner, subject.node, launch, Kind::kService, &site.service->meta)));
+  }
+  if (site.pod != nullptr) return obstacle_in(round.writes.remove(round.cluster, Kind::kPod, site.pod->meta));
+  if (site.growth != nullptr || (has_volume(subject.cluster, subject.node) && !has_safe_claim(site))) return {};
+  const auto affinity = affinity_of(owner, subject.node, round.fleet().head, round.cache.machines);
+  if (!affinity) return affinity.error().detail;
+  const PodSubject of{owner, subject.node, ground.space->meta, *affinity};
+  return obstacle_in(round.writes.create(
+      round.cluster, Kind::kPod, task_manifest(of, launch, snapshot_folder_of(round, subject), ground.snapshot_claim)));
+}
+
+/// One that has ended stays for its log until the next launch, unless it keeps a deleted claim from going.
+bool is_in_the_way(const Round& round, const Subject& subject, const Pod& pod) {
+  if (pod.task.empty()) return pod.has_ended() || !state::shall_run(subject.cluster, subject.node);
+  if (!pod.has_ended()) return find_stray(subject) != nullptr;
+  if (round.context.failures.is_being_read(pod.task) || state::may_run(subject.node)) return false;
+  return subject.site.claim != nullptr && subject.site.claim->meta.is_deleted;
+}
+
+}  // namespace
+
+void add_task_news(Round& round, const Subject& subject, Events& events) {
+  const state::Task& task = subject.node.task();
+  if (!state::may_run(subject.node)) {
+    if (const Pod* stray = find_stray(subject)) add_stray_news(round, subject, *stray, events);
+    return;
+  }
+  Status status = status_of_task(round, subject);
+  if (status.state == task.state()) {
+    if (const Pod* stray = find_stray(subject)) add_stray_news(round, subject, *stray, events);
+    return;
+  }
+  event::Event& event = events.emplace_back();
+  event.set_cause_seq(task.launch_seq());
+  event::TaskStatusChanged& change = *event.mutable_task_status_changed();
+  change.set_node(subject.node.name());
+  change.set_task_id(task.task_id());
+  change.set_agent_id(task.agent_id());
+  change.set_state(status.state);
+  change.set_reason(std::move(status.reason));
+  change.set_message(std::move(status.message));
+  if (!model::is_terminal(status.state)) return;
+  const Pod* pod = subject.site.pod;
+  if (pod != nullptr && pod->task == task.task_id()) change.set_ended_at_us(to_us(pod->ended_at));
+  round.launches.erase(task.task_id());
+  round.writes.remove(round.cluster, Kind::kSecret,
+                      {.space = round.owner_of(subject.cluster).space(), .name = object_name(task.task_id())});
+}
+
+std::string tend_task(Round& round, const Subject& subject, const Ground& ground) {
+  const Pod* pod = subject.site.pod;
+  const auto launch = round.launches.find(subject.node.task().task_id());
+  if (launch != round.launches.end()) return launch->second ? launch_task(round, subject, ground, *launch->second) : "";
+  if (pod == nullptr) return {};
+  if (is_in_the_way(round, subject, *pod))
+    return obstacle_in(round.writes.remove(round.cluster, Kind::kPod, pod->meta));
+  if (pod->task != subject.node.task().task_id() || pod->has_ended()) return {};
+  if (!subject.node.task().kill_intended()) return pod->obstacle;
+  return obstacle_in(round.writes.last_answer(Kind::kPod, pod->meta.space, pod->meta.name));
+}
+
+void kill_task(Round& round, const std::string& task_id) {
+  round.launches.erase(task_id);
+  for (const Pod* pod : round.cache.pods.of(round.cluster + ".")) {
+    if (pod->task == task_id && pod == site_of(round.cache, pod->meta.place).pod)
+      round.writes.remove(round.cluster, Kind::kPod, pod->meta);
+  }
+}
+
+}  // namespace esaas::kubernetes

@@ -1,0 +1,18 @@
+#pragma once
+// A node's task and its Pod. The Pod is called after the place, so the API server itself allows only one at a time.
+
+#include "reconcilers/kubernetes/platform/subject.h"
+#include "reconcilers/kubernetes/platform/tenants.h"
+
+namespace esaas::kubernetes {
+
+/// What has become of the task, if the log does not say it yet.
+void add_task_news(Round& round, const Subject& subject, Events& events);
+
+/// Launches the task if that is due, and removes a Pod that is not its own. Returns the obstacle.
+std::string tend_task(Round& round, const Subject& subject, const Ground& ground);
+
+/// The effect of a TaskKillIntended.
+void kill_task(Round& round, const std::string& task_id);
+
+}  // namespace esaas::kubernetes

@@ -1,0 +1,93 @@
+#include "reconcilers/kubernetes/platform/volumes.h"
+
+#include "core/base/json_reading.h"
+
+namespace esaas::kubernetes {
+namespace {
+
+namespace json = boost::json;
+
+constexpr char kRetain[] = "Retain";
+
+/// A merge patch: null takes a member away.
+json::object marks(const json::value& installation, const json::value& tenant, const json::value& place,
+                   const json::value& former_policy, const std::string& policy) {
+  json::object metadata;
+  metadata["labels"] = json::object{{kInstallationLabel, installation}, {kTenantLabel, tenant}};
+  metadata["annotations"] = json::object{{kPlaceAnnotation, place}, {kReclaimPolicyAnnotation, former_policy}};
+  return {{"metadata", std::move(metadata)}, {"spec", json::object{{"persistentVolumeReclaimPolicy", policy}}}};
+}
+
+}  // namespace
+
+std::string free_for_new_claim(Round& round, const Site& site, const std::string& space, const std::string& name) {
+  const json::object reference{{"namespace", space}, {"name", name}, {"uid", nullptr}, {"resourceVersion", nullptr}};
+  return obstacle_in(round.writes.patch(round.cluster, Kind::kVolume, site.volume->meta,
+                                        {{"spec", json::object{{"claimRef", reference}}}}));
+}
+
+bool has_safe_claim(const Site& site) {
+  return site.claim != nullptr && site.claim->is_bound && !site.claim->meta.is_deleted && site.volume != nullptr &&
+         site.volume->meta.name == site.claim->volume && site.volume->policy == kRetain;
+}
+
+std::string retain_volume(Round& round, const Site& site) {
+  const Volume* volume = site.volume;
+  if (volume == nullptr && site.claim != nullptr) {
+    volume = round.cache.volumes.find({}, site.claim->volume);
+    if (volume == nullptr || volume->claim_uid != site.claim->meta.uid) return {};
+  }
+  if (volume == nullptr || (volume == site.volume && volume->policy == kRetain)) return {};
+  const Meta& of = volume == site.volume ? volume->meta : site.claim->meta;
+  const std::string& former = volume->former_policy.empty() ? volume->policy : volume->former_policy;
+  const auto text = [](const std::string& value) { return json::value(json::string(value)); };
+  return obstacle_in(
+      round.writes.patch(round.cluster, Kind::kVolume, volume->meta,
+                         marks(text(of.installation), text(of.tenant), text(of.place), text(former), kRetain)));
+}
+
+std::string tend_claim(Round& round, const Site& site, json::object manifest, bool may_be_empty) {
+  if (site.volume != nullptr ? site.volume->policy != kRetain : may_be_empty && site.claim != nullptr)
+    return retain_volume(round, site);
+  if (site.volume == nullptr)
+    return may_be_empty ? obstacle_in(round.writes.create(round.cluster, Kind::kClaim, manifest)) : "";
+  const std::string space = text_at(manifest, {"metadata", "namespace"});
+  const std::string name = text_at(manifest, {"metadata", "name"});
+  const Volume& volume = *site.volume;
+  if (!volume.claim_name.empty() && (volume.claim_space != space || volume.claim_name != name)) {
+    return "Volume " + volume.meta.name + " is bound to another claim, " + volume.claim_space + "/" +
+           volume.claim_name + ".";
+  }
+  if (site.claim == nullptr) {
+    json::object& spec = manifest["spec"].as_object();
+    spec["volumeName"] = volume.meta.name;
+    spec["storageClassName"] = volume.storage_class;
+    return obstacle_in(round.writes.create(round.cluster, Kind::kClaim, manifest));
+  }
+  if (site.claim->meta.is_deleted || site.claim->is_bound || volume.claim_uid == site.claim->meta.uid) return {};
+  return volume.claim_uid.empty() ? "" : free_for_new_claim(round, site, space, name);
+}
+
+std::string destroy_site(Round& round, const Site& site) {
+  std::string obstacle;
+  const auto remove = [&](Kind kind, const auto* object) {
+    if (object != nullptr && obstacle.empty())
+      obstacle = obstacle_in(round.writes.remove(round.cluster, kind, object->meta));
+  };
+  remove(Kind::kPod, site.pod);
+  remove(Kind::kPod, site.growth);
+  if (site.pod != nullptr || site.growth != nullptr) return obstacle;
+  remove(Kind::kService, site.service);
+  if (site.volume == nullptr) {
+    remove(Kind::kClaim, site.claim);
+    return obstacle;
+  }
+  // One that somebody has bound to another claim is theirs now.
+  const Volume& volume = *site.volume;
+  const bool is_ours = volume.claim_name == object_name(volume.meta.place) && !volume.former_policy.empty();
+  const json::value none;
+  return obstacle_in(round.writes.patch(round.cluster, Kind::kVolume, volume.meta,
+                                        marks(none, none, none, none, is_ours ? volume.former_policy : volume.policy)));
+}
+
+}  // namespace esaas::kubernetes

@@ -1,0 +1,11 @@
+# On a real Kubernetes, each in a network of its own.
+story(kubernetes e2e kubernetes)
+foreach(name move operators operations chart)
+  story(kubernetes_${name} kubernetes kubernetes_${name})
+  set_tests_properties(kubernetes_${name}_test PROPERTIES TIMEOUT 1500 RESOURCE_LOCK kubernetes)
+endforeach()
+story(kubernetes_client e2e kubernetes_client)
+
+foreach(platform embedded mesos kubernetes)
+  story(platform_contract_${platform} kubernetes platform_contract ${platform})
+endforeach()

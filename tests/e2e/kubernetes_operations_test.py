@@ -1,0 +1,71 @@
+"""Operations on a real Kubernetes, with volumes that follow their Pods. A secured OpenSearch: users, a snapshot and its restore,
+delete and undelete. Elasticsearch under writes: a larger disk, a drain, and an upgrade with its rehearsal."""
+
+from documents import ask
+from engines import HAS_SECURITY_PLUGIN
+from kubernetes_story import KubernetesStory
+from on_kubernetes import main
+
+
+class Secured(KubernetesStory):
+    def check_secrets(self):
+        assert self.authority and "PRIVATE KEY" not in str(self.objects("pods"))
+        assert len(self.objects("secrets")) == 1
+
+    def snapshot_and_restore(self):
+        self.do("snapshot register", "folder")
+        self.do("snapshot take", "folder", "first")
+        ask(self.known[0], "/books", None, "DELETE", timeout=30)
+        self.do("snapshot restore", "folder", "first", "books")
+
+    def delete_and_undelete(self):
+        self.do("delete", "--confirm", self.name, "--keep", "1h")
+        self.esaas.wait("no Pod runs", lambda: not [pod for pod in self.objects("pods") if pod["status"]["phase"] == "Running"])
+        self.do("undelete")
+
+    def run(self):
+        self.create_of(HAS_SECURITY_PLUGIN, 1, mem_mib=1280)
+        ask(self.known[0], "/books/_doc/1?refresh=true", {"title": "Emma"}, "PUT", timeout=60)
+        for step in (self.check_secrets, self.snapshot_and_restore, self.delete_and_undelete):
+            step()
+            assert ask(self.known[0], "/books/_count", timeout=30)["count"] == 1
+            self.report(step.__name__)
+        self.delete_for_good()
+
+
+class Operations(KubernetesStory):
+    def grow(self):
+        self.do("resize", "--disk-mib", "2048")
+        assert [claim["status"]["capacity"]["storage"] for claim in self.objects("pvc")] == ["2Gi"] * 3
+
+    def drain(self, machine):
+        self.lab.kubectl("drain", machine, "--delete-emptydir-data", "--timeout=300s")
+        self.esaas.wait("it is left", lambda: machine not in self.machines().values())
+        self.wait_whole(3, "drained")
+        self.lab.kubectl("uncordon", machine)
+
+    def drain_within_a_zone(self):
+        self.drain(next(machine for machine in self.machines().values() if machine in ("n1", "n4")))
+
+    def upgrade(self):
+        self.do("upgrade", "2.4.6")
+        assert self.versions() == ["2.4.6"] * 3
+
+    def run(self):
+        self.create_three("--disk-type", "network")
+        volumes, addresses = self.volumes(), self.addresses()
+        self.begin_writing(pause=0.02)
+        for step in (self.grow, self.drain_within_a_zone, self.upgrade):
+            step()
+            self.wait_whole(3, step.__name__)
+            self.learn_addresses()
+            assert (self.volumes(), self.addresses()) == (volumes, addresses)
+            self.report(step.__name__)
+        self.drain("n2")  # the only machine of its zone, so its node is replaced
+        self.learn_addresses()
+        self.end_writing()
+        self.delete_for_good()
+        Secured(self.esaas, self.lab, "secured").run()
+
+
+main(Operations, versions=("2.3.3", "2.4.6", HAS_SECURITY_PLUGIN), machines=4)

@@ -1,0 +1,51 @@
+"""The lab's images. They hold little more than links: the runtime mounts this machine's programs into every container."""
+
+import hashlib
+import io
+import json
+import subprocess
+import tarfile
+from pathlib import Path
+
+IMAGE, PAUSE = "localhost/esaas-lab:1", "localhost/pause:1"
+
+
+def tar_of(entries):
+    """By name: bytes for a file, a str for the target of a link, None for a folder."""
+    packed = io.BytesIO()
+    with tarfile.open(fileobj=packed, mode="w") as archive:
+        for name, content in entries.items():
+            entry = tarfile.TarInfo(name)
+            entry.mode = 0o755
+            if isinstance(content, bytes):
+                entry.size = len(content)
+            else:
+                entry.type, entry.linkname = (tarfile.DIRTYPE, "") if content is None else (tarfile.SYMTYPE, content)
+            archive.addfile(entry, io.BytesIO(content) if entry.size else None)
+    return packed.getvalue()
+
+
+def write_images(archive, programs):
+    shim = archive.with_name("generous_limits.so")
+    subprocess.run(["gcc", "-O", "-shared", "-fPIC", "-o", shim, Path(__file__).with_name("generous_limits.c")], check=True)
+    layer = tar_of({**{name: f"usr/{name}" for name in ("bin", "sbin", "lib", "lib64")}, "lab": None, "etc": None,
+                    "lab/pause": (programs / "usr/bin/catatonit").read_bytes(), "lab/limits.so": shim.read_bytes(),
+                    "lab/max_map_count": b"1048576\n", "etc/passwd": b"esaas:x:1000:1000::/:/bin/sh\n", "etc/group": b"esaas:x:1000:\n"})
+    settings = {PAUSE: {"Entrypoint": ["/lab/pause", "-P"]},
+                IMAGE: {"Env": ["PATH=/lab/bin:/usr/sbin:/usr/bin", "LD_PRELOAD=/lab/limits.so", "ASAN_OPTIONS=verify_asan_link_order=0"]}}
+    files, manifest = {"layer.tar": layer}, []
+    for number, (name, config) in enumerate(settings.items()):
+        rootfs = {"type": "layers", "diff_ids": ["sha256:" + hashlib.sha256(layer).hexdigest()]}
+        files[f"{number}.json"] = json.dumps({"architecture": "amd64", "os": "linux", "config": config, "rootfs": rootfs}).encode()
+        manifest.append({"Config": f"{number}.json", "RepoTags": [name], "Layers": ["layer.tar"]})
+    archive.write_bytes(tar_of({**files, "manifest.json": json.dumps(manifest).encode()}))
+
+
+def write_base_spec(file, programs, shared):
+    """`shared`: more of this machine's paths for all containers, by their paths there."""
+    spec = json.loads(subprocess.run([programs / "usr/bin/ctr", "oci", "spec"], capture_output=True, check=True).stdout)
+    del spec["process"]["rlimits"]
+    system = [Path("/usr"), *(path for name in ("alternatives", "java-*", "ssl", "ld.so.cache") for path in Path("/etc").glob(name))]
+    for inside, outside in {**{path: path for path in system}, **shared}.items():
+        spec["mounts"].append({"destination": str(inside), "source": str(outside), "type": "bind", "options": ["rbind", "ro"]})
+    file.write_text(json.dumps(spec))

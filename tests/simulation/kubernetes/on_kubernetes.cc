@@ -1,0 +1,238 @@
+#include "tests/simulation/kubernetes/on_kubernetes.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "core/base/json_reading.h"
+#include "core/state/isolation.h"
+#include "core/state/kept.h"
+#include "core/state/node_facts.h"
+#include "tests/simulation/kubernetes/model_scheduler.h"
+#include "tests/simulation/kubernetes/pod_launch.h"
+#include "tests/simulation/lacks.h"
+
+namespace esaas::simulation {
+namespace {
+
+namespace json = boost::json;
+using std::chrono::seconds;
+
+constexpr char kName[] = "kube";
+
+json::object cordoned(bool is_so) { return {{"spec", json::object{{"unschedulable", is_so}}}}; }
+
+}  // namespace
+
+OnKubernetes::OnKubernetes(const Installation& installation, test::Prng prng)
+    : Feature(installation, prng),
+      model_(clock_, prng_.fork(), installation.mesos.runner(), installation.elasticsearch, journal_,
+             prng_.between(5, 8)) {
+  Surroundings& around = installation_.around;
+  around.kubernetes = &model_;
+  around.kubernetes_options = {.name = kName,
+                               .image = "base",
+                               .storage_class = prng_.chance(1, 2) ? "network" : "local",
+                               .snapshot_storage_class = "network"};
+  around.platforms.scheduled = {{kName, true, {std::string(model::kMesos)}}};
+  if (prng_.chance(3, 4)) around.platforms.default_name = kName;
+  model_.check_kill = [this](const std::string& task_id) { check_kill(task_id); };
+  model_.check_destruction = [this](const std::string& data) { check_destruction(data); };
+}
+
+void OnKubernetes::begin() {
+  model_.is_rough = prng_.chance(2, 3);
+  model_.api.set_page_size(prng_.chance(1, 3) ? 4 : 500);
+  repeat(seconds{20}, seconds{120}, [this] { move(); });
+  repeat(seconds{5}, seconds{50}, [this] { disturb(); });
+  keep_house();
+}
+
+void OnKubernetes::end() {
+  model_.is_rough = false;
+  for (const std::string& machine : model_.api.all(Kind::kMachine)) model_.api.patch(machine, cordoned(false));
+}
+
+void OnKubernetes::keep_house() {
+  constexpr std::uint64_t kChangesMax = 2000;
+  const std::uint64_t revision = model_.api.revision();
+  if (revision - std::exchange(revision_before_, revision) > kChangesMax)
+    journal_.violate("objects are changed again and again");
+  model_.api.send_bookmarks();
+  if (prng_.chance(1, 3)) model_.api.compact();
+  clock_.after(seconds{60}, [this] { keep_house(); });
+}
+
+void OnKubernetes::move() {
+  const state::Cluster* cluster = some_cluster();
+  if (cluster == nullptr) return;
+  model::Request request;
+  model::MoveCluster& wish = *request.mutable_move();
+  if (prng_.chance(5, 6)) wish.set_platform(cluster->spec().has_platform() ? std::string(model::kMesos) : kName);
+  wish.set_release_proxies(wish.platform().empty() || prng_.chance(1, 2));
+  installation_.workload.ask(cluster->name(), std::move(request));
+}
+
+void OnKubernetes::disturb() {
+  switch (prng_.below(12)) {
+    case 0: return lose_api_server();
+    case 1: return lose_machine(true);
+    case 2: return lose_machine(false);
+    case 3:
+    case 4: return cordon();
+    case 5:
+    case 6: return delete_one(Kind::kPod);
+    case 7: return delete_one(Kind::kClaim);
+    case 8: return delete_one(prng_.chance(1, 2) ? Kind::kService : Kind::kQuota);
+    case 9: return delete_one(prng_.chance(1, 2) ? Kind::kNamespace : Kind::kPolicy);
+    case 10: return check_budgets();
+    default:
+      happen("watches_broken");
+      ++model_.epoch;
+      clock_.after(seconds{3}, [this] { model_.api.compact(); });
+  }
+}
+
+void OnKubernetes::delete_one(Kind kind) {
+  const std::vector<std::string> paths = model_.api.all(kind);
+  if (paths.empty() || !model_.is_api_up) return;
+  const std::string& path = prng_.pick(paths);
+  happen(fmt::format("{}_deleted {}", names_of(kind).plural, path));
+  model_.api.serve({"DELETE", path});
+}
+
+void OnKubernetes::lose_api_server() {
+  if (!std::exchange(model_.is_api_up, false)) return;
+  happen("api_server_away");
+  ++model_.epoch;
+  clock_.after(prng_.between(seconds{1}, seconds{60}), [this] { model_.is_api_up = true; });
+}
+
+void OnKubernetes::lose_machine(bool its_processes_too) {
+  const std::string machine = prng_.pick(model_.api.all(Kind::kMachine));
+  if (!is_ready(model_.api.get(machine))) return;
+  happen((its_processes_too ? "machine_down " : "machine_silent ") + machine);
+  model_.set_reporting(machine, false);
+  if (its_processes_too) model_.kill_processes_on(machine);
+  clock_.after(prng_.between(seconds{1}, seconds{100}), [this, machine] { model_.set_reporting(machine, true); });
+}
+
+void OnKubernetes::cordon() {
+  const std::string machine = prng_.pick(model_.api.all(Kind::kMachine));
+  happen("cordoned " + machine);
+  model_.api.patch(machine, cordoned(true));
+  clock_.after(prng_.between(seconds{5}, seconds{150}),
+               [this, machine] { model_.api.patch(machine, cordoned(false)); });
+}
+
+void OnKubernetes::check(const event::Event& event) {
+  constexpr std::uint64_t kNodesMax = 500;
+  if (event.has_node_added() && ++counts_["nodes_added"] == kNodesMax)
+    journal_.violate("nodes are added again and again");
+}
+
+/// Kubernetes is whole again. Only constraints, or more nodes than machines, can leave a node without one.
+void OnKubernetes::check_waits(const state::Cluster& cluster) {
+  const bool has_constraints =
+      std::ranges::any_of(cluster.spec().node_groups(), [](const auto& group) { return !group.constraints().empty(); });
+  for (const state::Hold& hold : cluster.holds()) {
+    const state::Node* node = state::find_node(cluster, hold.node());
+    if (node == nullptr || !model::is_scheduled(node->place())) continue;
+    const bool may_lack_machine =
+        has_constraints || std::cmp_greater(cluster.nodes_size(), model_.api.all(Kind::kMachine).size());
+    if (hold.rule() == "waits_for_platform" || (hold.rule() == "waits_for_offer" && !may_lack_machine))
+      journal_.violate(fmt::format("{} of {} waits for ever: {}", hold.node(), cluster.name(), hold.why()));
+  }
+}
+
+void OnKubernetes::check_kill(const std::string& task_id) {
+  if (installation_.around.ledger.kill_intended(task_id)) return installation_.around.check_kill(task_id);
+  const state::Cluster* cluster = fleet().find_cluster(kubernetes::cluster_of(task_id));
+  const state::Node* node = cluster == nullptr ? nullptr : state::find_node_by_task(*cluster, task_id);
+  if (node != nullptr && state::may_run(*node) && state::is_reserved(*node))
+    journal_.violate("the Pod of task " + task_id + " is deleted without an intent");
+}
+
+void OnKubernetes::check_destruction(const std::string& data) {
+  const state::Cluster* cluster = fleet().find_cluster(kubernetes::cluster_of(data));
+  if (cluster == nullptr ||
+      std::ranges::count(fleet().head.orphan_releases(), data, &state::OrphanRelease::volume_id) > 0)
+    return;
+  const auto has_it = [&](const state::Node& node) {
+    return state::is_reserved(node) && node.place().volume_id() == data;
+  };
+  if (std::ranges::any_of(cluster->nodes(), has_it) || state::find_kept(*cluster, data) != nullptr)
+    journal_.violate("volume " + data + " is destroyed without a release");
+}
+
+/// What an eviction would ask.
+void OnKubernetes::check_budgets() {
+  const std::vector<std::string> pods = model_.api.all(Kind::kPod);
+  for (const std::string& path : model_.api.all(Kind::kBudget)) {
+    const json::value& budget = json_at(model_.api.get(path), {"spec"});
+    const auto healthy = std::ranges::count_if(pods, [&](const std::string& one) {
+      const json::value& pod = model_.api.get(one);
+      return matches(json_at(budget, {"selector"}), pod) && string_at(pod, {"status", "phase"}) == "Running" &&
+             !is_deleted(pod);
+    });
+    ++counts_["eviction_asked"];
+    if (healthy > number_at(budget, {"minAvailable"})) journal_.violate(path + " would allow an eviction");
+  }
+}
+
+void OnKubernetes::add_reserved(std::set<std::string>& places) const {
+  for (const Kind kind : {Kind::kService, Kind::kClaim, Kind::kPod, Kind::kVolume, Kind::kSecret}) {
+    for (const std::string& path : model_.api.all(kind)) {
+      const std::string place =
+          text_at(model_.api.get(path),
+                  {"metadata", "annotations", kind == Kind::kVolume ? kDataAnnotation : kubernetes::kPlaceAnnotation});
+      const bool is_collected =
+          kind == Kind::kSecret && !array_at(model_.api.get(path), {"metadata", "ownerReferences"}).empty();
+      if (!is_collected && !place.starts_with('.')) places.insert(place);  // a dot: a tenant's folder of snapshots
+    }
+  }
+}
+
+void OnKubernetes::check_objects(const state::Cluster& cluster) {
+  const std::string space = kubernetes::namespace_of("esaas", state::unshared_tenant_name(cluster));
+  for (const state::Node& node : cluster.nodes()) {
+    if (!model::is_scheduled(node.place())) continue;
+    ++counts_["pod_at_rest"];
+    const std::string name = kubernetes::object_name(node.place().volume_id());
+    const json::value& pod = model_.api.get(path_of(Kind::kPod, space, name));
+    if (string_at(pod, {"spec", "nodeName"}) != node.place().hostname() ||
+        string_at(model_.api.get(path_of(Kind::kService, space, name)), {"spec", "clusterIP"}) !=
+            node.place().address())
+      journal_.violate(node.name() + " of " + cluster.name() + " is not where the log says");
+    if (model_.api.get(path_of(Kind::kBudget, space, cluster.name())).is_null())
+      journal_.violate("cluster " + cluster.name() + " has no disruption budget");
+  }
+}
+
+void OnKubernetes::check_ledger() {
+  installation_.process.input([this](loop::ControllerOnMesos& controller) {
+    controller.platform().compare(
+        [this](const Result<reconcile::Ledger>& ledger) {
+          if (!ledger) return;
+          for (const reconcile::LedgerLine& line : ledger->lines) {
+            // A deleted claim stays for as long as its Pod does.
+            if (is_imbalance(line.status) && !line.why.starts_with("Its claim was deleted") &&
+                model::is_scheduled(line.agent_id))
+              journal_.violate(
+                  fmt::format("the ledger says that {} is {}: {}", line.place, name_of(line.status), line.why));
+          }
+        },
+        clock_.now());
+  });
+}
+
+void OnKubernetes::check_at_rest() {
+  for (const auto& [name, cluster] : fleet().clusters) {
+    if (runs_at_rest(cluster)) check_objects(cluster);
+    check_waits(cluster);
+  }
+  check_budgets();
+  check_ledger();
+}
+
+}  // namespace esaas::simulation

@@ -1,0 +1,63 @@
+"""Steps that break something on Kubernetes, in place of those for Mesos."""
+
+from faults import CRASH, may_stop_a_node
+from on_kubernetes import NAMESPACE
+from world import data_nodes, need, pick
+
+
+def some_node(world, service, dice):
+    need(not world.is_faulty("api server"))
+    cluster = dice.choice(world.members(service))
+    return cluster, pick(dice, (node for node in cluster["nodes"] if node.get("task", {}).get("joined")))
+
+
+def delete(world, service, dice, kinds):
+    cluster, node = some_node(world, service, dice)
+    pod = need(world.esaas.pods(cluster["name"]).get(node["name"]))["metadata"]["name"]
+    need(may_stop_a_node(world, cluster, CRASH))
+    world.shake([cluster], CRASH)
+    world.journal.note(f"  kubectl delete {kinds} {pod}")
+    world.lab.kubectl(f"--namespace={NAMESPACE}", "delete", kinds, pod, "--wait=false", "--ignore-not-found")
+
+
+def delete_pod(world, service, dice):
+    need(not world.is_faulty("controller"))
+    delete(world, service, dice, "pod")
+
+
+def delete_place(world, service, dice):
+    need(not world.is_faulty("controller"))
+    delete(world, service, dice, "pvc,service,pod")
+
+
+def some_machine(world, service, dice, fault):
+    machine = world.lab.machines[some_node(world, service, dice)[1]["place"]["hostname"]]
+    need(not world.is_faulty(f"{fault} {machine.name}"))
+    world.journal.note(f"  {machine.name}")
+    return machine
+
+
+def cordon(world, service, dice):
+    machine = some_machine(world, service, dice, "cordon")
+
+    def uncordon():
+        need(not world.is_faulty("api server"))
+        world.lab.kubectl("uncordon", machine.name)
+    world.lab.kubectl("cordon", machine.name)
+    world.begin_fault(f"cordon {machine.name}", uncordon, dice.randrange(3, 30))
+
+
+def power_off(world, service, dice):
+    machine = some_machine(world, service, dice, "disk")
+    clusters = [cluster for cluster in world.clusters.values()
+                if any(node.get("place", {}).get("hostname") == machine.name for node in data_nodes(cluster))]
+    need(all(may_stop_a_node(world, cluster, CRASH) for cluster in clusters))
+    world.shake(clusters, CRASH)
+    machine.kill()
+    world.begin_fault(f"disk {machine.name}", machine.start, dice.randrange(40))
+
+
+def kill_api_server(world, service, dice):
+    need(not world.is_faulty("api server"))
+    world.lab.kill_api_server()
+    world.begin_fault("api server", world.lab.start_api_server, dice.randrange(15))
