@@ -44,14 +44,6 @@ class KubernetesInstallation(Installation):
         tasks = {node.get("task", {}).get("task_id"): name for name, node in self.nodes(cluster).items()}
         return {tasks[task]: pod for pod in found if (task := pod["metadata"]["annotations"]["esaas/task"]) in tasks}
 
-    def processes(self, *words):
-        """Of the lab's Pods too."""
-        def is_in_a_pod(entry):
-            with contextlib.suppress(OSError):
-                line = (entry / "cmdline").read_text()
-                return "java" in line.split("\0")[0] and all(word in line for word in words) and self.lab.root.name in (entry / "cgroup").read_text()
-        return super().processes(*words) + [int(entry.name) for entry in Path("/proc").glob("[0-9]*") if is_in_a_pod(entry)]
-
     def reasons(self):
         return super().reasons() + self.lab.kubectl("get", "pods,pvc,pv", "--all-namespaces", "--output=wide", check=False).stdout
 
