@@ -275,10 +275,10 @@ std::string what_remains(const state::Cluster& cluster) {
   std::vector<std::string> leaving;
   std::vector<std::string> resized;
   std::vector<std::string> restarting;
-  std::string told;
+  std::uint32_t surplus = 0;
   for (const model::NodeGroup& group : cluster.spec().node_groups()) {
     const std::uint32_t members = members_of(cluster, group);
-    if (members > group.count()) told += " Nodes to be removed again: " + std::to_string(members - group.count()) + ".";
+    if (members > group.count()) surplus += members - group.count();
     for (const Node& node : cluster.nodes()) {
       if (node.group() != group.name()) continue;
       if (node.removing()) {
@@ -290,6 +290,7 @@ std::string what_remains(const state::Cluster& cluster) {
       }
     }
   }
+  std::string told = surplus == 0 ? "" : " Nodes to be removed again: " + std::to_string(surplus) + ".";
   if (!leaving.empty()) told += " Already leaving, to be replaced by new nodes: " + joined(leaving) + ".";
   if (!resized.empty()) told += " Reverted to the previous size: " + joined(resized) + ".";
   if (!restarting.empty()) told += " Restarted once more: " + joined(restarting) + ".";
@@ -358,6 +359,13 @@ std::string_view why_not_cancelled(const model::Request& request) {
 }
 
 }  // namespace
+
+Events configuration_back(const state::Cluster& cluster, const state::Operation& operation) {
+  const model::Request& request = operation.request();
+  const bool configures =
+      request.has_configure() || request.has_install_plugin() || request.has_remove_plugin() || request.has_keystore();
+  return configures && operation.has_spec_before() ? specification_back(cluster, operation.spec_before()) : Events();
+}
 
 Result<Events> cancel(const state::FleetState& state, const state::Operation& operation, const Context& context) {
   if (operation.status() == model::OPERATION_STATUS_QUEUED) return cancelled(operation, context, "");

@@ -24,4 +24,8 @@ namespace esaas::command {
 Result<std::vector<event::Event>> cancel(const state::FleetState& state, const state::Operation& operation,
                                          const Context& context);
 
+/// The events that take back a change of settings, plugins or keys, with which perhaps no node starts. Empty for an
+/// operation of another kind.
+std::vector<event::Event> configuration_back(const state::Cluster& cluster, const state::Operation& operation);
+
 }  // namespace esaas::command

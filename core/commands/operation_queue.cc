@@ -5,6 +5,7 @@
 
 #include "core/commands/admission.h"
 #include "core/commands/begin.h"
+#include "core/commands/cancel.h"
 #include "core/commands/cluster_security.h"
 #include "core/commands/copies.h"
 #include "core/commands/corrections.h"
@@ -60,6 +61,11 @@ Result<Events> begin_in_place_of(const state::Operation* active, const state::Cl
                                  const std::string& why_stuck) {
   if (model::is_rehearsal_only(request)) return begin_rehearsal(cluster, operation_id, request);
   ESAAS_TRY(Events events, begin_kind(cluster, operation_id, request));
+  if (active != nullptr && request.delete_().keep_s() > 0) {
+    // An undelete has to start the nodes, and nobody would take the change back then.
+    const Events back = configuration_back(cluster, *active);
+    events.insert(events.begin(), back.begin(), back.end());
+  }
   // A delete ends all the others by itself.
   if (active == nullptr || request.has_delete_() || model::runs_alongside(request)) return events;
   events.insert(events.begin(), end_of(cluster, *active, operation_id, request, why_stuck));

@@ -53,6 +53,13 @@ TEST_F(DecideSecondChanceTest, ADeleteIsImmediateUntilTheTenantChooses) {
   EXPECT_EQ(story_.refusal(undelete()).rule, "cluster_not_deleting");
 }
 
+TEST_F(DecideSecondChanceTest, ADeleteTakesBackTheConfigurationThatItInterrupts) {
+  story_.accept(submit_json(R"({"configure":{"group":"data","settings":[{"key":"node.note","value":"untried"}]}})"));
+  ASSERT_EQ(story_.cluster().spec().node_groups(0).settings_size(), 1);
+  story_.accept(delete_keeping(3600));
+  EXPECT_EQ(story_.cluster().spec().node_groups(0).settings_size(), 0);
+}
+
 TEST_F(DecideSecondChanceTest, APlainDeleteKeepsTheClusterAsLongAsItsTenantChose) {
   retain(3600);
   become_operator();
