@@ -53,7 +53,7 @@ components:
     confirm: {name: confirm, in: query, description: 'Repeat the cluster''s name; can also be sent in the body', schema: {type: string}}
     compression: {name: compression, in: query, schema: {type: string, enum: [none, zstd], default: none}}
     cursor: {name: cursor, in: query, description: 'next_cursor of the previous page', schema: {type: string}}
-    rehearse: {name: rehearse, in: query, description: 'only: test the configuration on a temporary node and change nothing; never: skip this test. Default: test each new configuration before the first node restarts', schema: {type: string, enum: [only, never]}}
+    rehearse: {name: rehearse, in: query, description: 'only: test the configuration on a temporary node, or for a move the networks, and change nothing; never: skip this test. Default: test each new configuration before the first node restarts', schema: {type: string, enum: [only, never]}}
     dry_run: {name: dry_run, in: query, description: 'Return the consequences without changing anything', schema: {type: boolean, default: false}}
     export_cursor: {name: cursor, in: query, description: 'Value of ESaaS-Cursor or ESaaS-Next-Cursor', schema: {type: string}}
     export_format: {name: format, in: query, schema: {type: string, enum: [csv, jsonl, cloudevents, focus, focus-1.1, xlsx], default: csv}}

@@ -35,6 +35,7 @@ constexpr std::uint32_t kCopiedMibPerSecond = 20;
 
 /// For as long as the fullest node's disk may take to be copied.
 Duration ordinary_wait(const state::Cluster& cluster, const std::string& rule) {
+  if (rule == "waits_for_other_network") return {};  // it begins when the wait is over, and advises to cancel
   if (std::ranges::find(kWaitForCopies, rule) == kWaitForCopies.end()) return kOrdinaryWait;
   std::uint32_t largest_mib = 0;
   for (const Node& node : cluster.nodes()) largest_mib = std::max(largest_mib, node.resources().disk_mib());

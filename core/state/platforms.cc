@@ -2,6 +2,8 @@
 
 #include "core/events/event.pb.h"
 #include "core/state/fleet_state.h"
+#include "core/state/kept.h"
+#include "core/state/network_trial.h"
 #include "core/state/node_facts.h"
 
 namespace esaas::state {
@@ -14,6 +16,7 @@ std::set<std::string_view> platforms_of(const Cluster& cluster) {
   };
   for (const Node& node : cluster.nodes()) add(node);
   for (const Rehearsal& rehearsal : cluster.rehearsals()) add(rehearsal.node());
+  if (const std::string_view wanted = platform_wanted_by_probe(cluster); !wanted.empty()) names.insert(wanted);
   for (const model::Kept& kept : cluster.kept().items()) {
     if (kept.has_volume()) names.insert(model::platform_of(kept.volume()));
   }
@@ -30,9 +33,13 @@ bool is_elsewhere(const Cluster& cluster, const Node& node) {
 }
 
 bool is_former_proxy(const Cluster& cluster, const Node& node) {
-  if (!cluster.keeps_former_proxies() || !node.ever_joined() || !is_elsewhere(cluster, node)) return false;
+  if (!cluster.keeps_former_proxies() || !node.ever_joined()) return false;
   const model::NodeGroup* group = find_group(cluster.spec(), node.group());
-  return group != nullptr && is_proxy(*group) && group->count() > 0 && !is_unscheduled(node);
+  if (group == nullptr || !is_proxy(*group) || group->count() == 0) return false;
+  // Between a delete and its undelete, only what is kept tells where it belongs.
+  if (const model::Kept* kept = find_kept(cluster, node.kept_volume()))
+    return model::platform_of(kept->volume()) != model::platform_of(cluster.spec());
+  return is_elsewhere(cluster, node) && !is_unscheduled(node);
 }
 
 void apply(Cluster& cluster, const event::ClusterPlatformChanged& payload, const event::Event& event) {

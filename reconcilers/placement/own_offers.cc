@@ -45,9 +45,9 @@ std::string why_nothing_is_offered(const View& view) {
   return "Mesos offers nothing to tenant " + view.cluster().tenant() + ": " + refusal;
 }
 
-std::optional<std::size_t> find_room(const View& view, const Draft& draft) {
+std::optional<std::size_t> find_room(const View& view, const Draft& draft, std::string_view platform) {
   const OfferSet& offers = view.input().offers;
-  for (const std::uint32_t i : offers.of_agent(model::agent_id_on(view.cluster().spec().platform(), ""))) {
+  for (const std::uint32_t i : offers.of_agent(model::agent_id_on(platform, ""))) {
     if (draft.is_free(i) && offers[i].reserved.empty()) return i;
   }
   return std::nullopt;

@@ -32,8 +32,8 @@ void hold_for_own_agent(const View& view, Draft& draft, const state::Node& node)
 /// waits_for_platform: a scheduled platform has not done what it was asked for.
 inline constexpr std::string_view kWaitsForPlatform = "waits_for_platform";
 
-/// An offer of room on the scheduled platform that the cluster shall run on: it names no machine.
-std::optional<std::size_t> find_room(const View& view, const Draft& draft);
+/// An offer of room on a scheduled platform: it names no machine.
+std::optional<std::size_t> find_room(const View& view, const Draft& draft, std::string_view platform);
 
 /// Holds a node for which a scheduled platform offers nothing, if the platform says why.
 void hold_for_platform(const View& view, Draft& draft, const state::Node& node);

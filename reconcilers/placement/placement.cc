@@ -227,6 +227,9 @@ class Chooser {
     std::string why = why_nothing_is_offered(view_);
     if (why.empty()) {
       why = "No agent has room for the node, which needs " + model::text_of(node.resources()) + ".";
+      const model::NodeGroup* group = state::find_group(view_.cluster().spec(), node.group());
+      if (group != nullptr && !group->disk_type().empty())
+        why += " Its disk has to be of type " + group->disk_type() + ".";
     }
     draft_.hold(kWaitsForOffer, node.name(), {std::move(why), basis(tally)}, next_check);
   }
@@ -258,7 +261,7 @@ void hold_for_refusal(const View& view, Draft& draft, const Node& node) {
 /// The platform's scheduler chooses the machine, and is given the constraints. Every node gets a lasting place there,
 /// since its address has to exist before its task does.
 std::optional<PlannedPlace> place_in_room(const View& view, Draft& draft, const Node& node) {
-  const auto room = find_room(view, draft);
+  const auto room = find_room(view, draft, view.cluster().spec().platform());
   if (!room) {
     hold_for_platform(view, draft, node);
     return std::nullopt;

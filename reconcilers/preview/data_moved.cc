@@ -206,7 +206,7 @@ DataMoved of(const state::Cluster& cluster, const model::MoveCluster& request, c
   if (request.platform().empty() || request.platform() == model::platform_of(cluster.spec())) return moved;
   moved.least = moved.most = kept_by_all(cluster, seen, moved.unknown).value_or(0);
   moved.estimated = true;
-  moved.how = "Every shard is copied to the new nodes.";
+  if (moved.most > 0) moved.how = "Every shard is copied to the new nodes.";
   return moved;
 }
 

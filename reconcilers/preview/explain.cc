@@ -15,8 +15,10 @@
 #include "core/state/fleet_state.h"
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/network_trial.h"
 #include "reconcilers/facts/health.h"
 #include "reconcilers/facts/votes.h"
+#include "reconcilers/placement/own_offers.h"
 #include "reconcilers/plan/mesos_answer.h"
 #include "reconcilers/requests/refused_settings.h"
 #include "reconcilers/reservations/evacuation.h"
@@ -185,6 +187,7 @@ void add_failure(const Node& node, std::string_view role, std::vector<Failed>& f
 /// A configuration that is tried beforehand fails before any node does.
 void add_failures(const Cluster& cluster, std::vector<Failed>& failed) {
   for (const state::Rehearsal& rehearsal : cluster.rehearsals()) {
+    if (state::is_probe(rehearsal)) continue;
     if (rehearsal.outcome() == event::REHEARSAL_OUTCOME_FAILED) {
       failed.push_back({.text = fmt::format("No node starts with the new configuration of group {}: {}",
                                             rehearsal.group(), rehearsal.why()),
@@ -209,11 +212,13 @@ bool tells_of_failure(const state::Hold& hold) {
 
 bool is_of_a_policy(const state::Hold& hold) { return hold.rule().starts_with("policy_"); }
 
-/// A node that does not start or an answer that is not used is the reason for much else, and nothing waits for a
-/// policy.
+/// A node that does not start or an answer that is not used is the reason for much else. That an operation is not at
+/// its end says least, and nothing waits for a policy.
 int rank_of(const state::Hold& hold) {
-  if (hold.rule() == kWaitsAfterFailure || hold.rule() == kAnswerIsTooLarge) return 0;
-  return is_of_a_policy(hold) ? 2 : 1;
+  if (hold.rule() == kWaitsAfterFailure || hold.rule() == kAnswerIsTooLarge || hold.rule() == kWaitsForPlatform)
+    return 0;
+  if (is_of_a_policy(hold)) return 3;
+  return hold.why().ends_with("it is seen in the cluster.") ? 2 : 1;
 }
 
 /// Before 7.0 a master that was cut off when the other of two left may have stored that two are needed. What is stored

@@ -8,7 +8,6 @@
 #include "core/commands/operation_queue.h"
 #include "core/events/event.pb.h"
 #include "core/model/address.h"
-#include "core/model/ids.h"
 #include "core/model/task_state.h"
 #include "core/state/fleet_state.h"
 #include "core/state/isolation.h"
@@ -16,13 +15,11 @@
 #include "core/state/node_files.h"
 #include "reconcilers/confinement/confinement.h"
 #include "reconcilers/engines/launch/launch.h"
-#include "reconcilers/offers/disks.h"
 #include "reconcilers/placement/containerizer.h"
-#include "reconcilers/placement/group_constraints.h"
-#include "reconcilers/placement/own_offers.h"
-#include "reconcilers/placement/placement.h"
 #include "reconcilers/plan/held.h"
+#include "reconcilers/rollout/network_trial.h"
 #include "reconcilers/rollout/take_back.h"
+#include "reconcilers/rollout/temporary_node.h"
 #include "reconcilers/rules/rule.h"
 
 namespace esaas::reconcile {
@@ -125,26 +122,6 @@ model::Resources small(const model::Resources& wanted) {
   return resources;
 }
 
-/// Of an agent that the group's nodes may be on. It may have one of them already.
-std::optional<std::size_t> choose_offer(const View& view, const Draft& draft, const model::NodeGroup& group,
-                                        const model::Resources& resources) {
-  const OfferSet& offers = view.input().offers;
-  if (offers.on_hand() == 0) return std::nullopt;
-  if (view.cluster().spec().has_platform()) return find_room(view, draft);
-  ValuesByAttribute values(offers, view.cluster());
-  const GroupConstraints constraints(&group, view.cluster(), values);
-  const JudgedOffers& judged = offers.judged_by({.resources = resources,
-                                                 .disk_type = {},
-                                                 .region = {},
-                                                 .any_region = true,
-                                                 .preemptible = false,
-                                                 .now = view.now()});
-  for (const std::uint32_t i : judged.suitable()) {
-    if (draft.is_free(i) && constraints.may_ever_use(i)) return i;
-  }
-  return std::nullopt;
-}
-
 /// It knows only itself, so it can join nobody.
 es::LaunchInput launch_input(const View& view, const Trial& trial, const std::string& name, const model::Place& place) {
   es::LaunchInput input;
@@ -181,9 +158,9 @@ event::Event ended(const state::Operation& operation, const Trial& trial, event:
 }
 
 void begin_trial(const View& view, Draft& draft, const state::Operation& operation, const Trial& trial) {
-  const model::Resources resources = small(trial.group->resources());
-  const auto chosen = choose_offer(view, draft, *trial.group, resources);
-  if (!chosen) {
+  auto node = place_temporary_node(view, draft, model::platform_of(view.cluster().spec()), *trial.group,
+                                   small(trial.group->resources()));
+  if (!node) {
     if (held_for(view, kRehearsalWaitsForRoom) >= view.settings().rehearsal_patience) {
       return draft.act("end_rehearsal", ended(operation, trial, event::REHEARSAL_OUTCOME_UNKNOWN,
                                               "No agent has room for a temporary node."));
@@ -194,38 +171,12 @@ void begin_trial(const View& view, Draft& draft, const state::Operation& operati
                            trial.group->name() + ".",
                        {figure("operation", operation.id())}});
   }
-  const Offer& offer = view.input().offers[*chosen];
-  const std::string name = "rehearsal-" + std::to_string(draft.next_seq());
-  model::Place place = place_on(view.cluster(), offer, resources, *choose_disk(offer, {}, resources.disk_mib()));
-  place.set_transient(true);
-  if (model::is_scheduled(place)) place.set_address("127.0.0.1");  // nobody else is to reach it
-  place.set_volume_id(model::volume_id(view.cluster().name(), name, draft.next_seq(), view.input().incarnation));
-  auto spec = es::render_launch(launch_input(view, trial, name, place), view.settings().catalogue);
+  auto spec = es::render_launch(launch_input(view, trial, node->name, node->place), view.settings().catalogue);
   if (!spec) {
     return draft.act("end_rehearsal",
                      ended(operation, trial, event::REHEARSAL_OUTCOME_FAILED, std::move(spec).error().detail));
   }
-  event::Event event;
-  event.set_operation_id(operation.id());
-  event::RehearsalIntended& payload = *event.mutable_rehearsal_intended();
-  payload.set_node(name);
-  payload.set_group(trial.group->name());
-  event::TaskLaunchIntended& launch = *payload.mutable_launch();
-  launch.set_node(name);
-  launch.set_task_id(model::task_id(view.cluster().name(), name, draft.next_seq(), view.input().incarnation));
-  launch.set_agent_id(offer.agent_id);
-  *launch.mutable_launch() = std::move(*spec);
-  launch.set_offer_id(offer.id);
-  *launch.mutable_inputs() = trial.inputs;
-  if (launch.launch().has_container() && !model::is_scheduled(place)) {
-    launch.mutable_inputs()->set_containerizer(
-        choose_containerizer(view.cluster(), Node::default_instance(), place, view.settings().isolation));
-    launch.mutable_launch()->mutable_container()->set_containerizer(launch.inputs().containerizer());
-  }
-  confine(view, true, launch);
-  *payload.mutable_place() = std::move(place);
-  draft.use(*chosen);
-  draft.act("rehearse", std::move(event));
+  start_temporary_node(view, draft, operation, std::move(*node), trial.group->name(), trial.inputs, std::move(*spec));
 }
 
 // ---- What comes of it ----
@@ -377,6 +328,8 @@ void reconcile_rehearsal_alone(const View& view, Draft& draft, const state::Oper
     finished.set_detail(events.error().detail);
     return draft.act("finish_operation", std::move(event));
   }
+  if (!request.move().platform().empty() && request.move().platform() != model::platform_of(view.cluster().spec()))
+    return try_networks(view, draft, operation);
   for (event::Event one : *events) {
     one.set_cluster(view.cluster().name());
     one.set_seq(imagined.seq() + 1);

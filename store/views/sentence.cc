@@ -285,10 +285,14 @@ std::string say(const event::UnknownTaskKillIntended& e) {
 }
 std::string say(const event::TaskFailureExplained& e) { return "Task " + e.task_id() + " failed" + because(e.why()); }
 std::string say(const event::RehearsalIntended& e) {
+  if (e.group().empty()) return "Probe " + e.node() + " tests the network from " + e.place().hostname() + ".";
   return "The new configuration of group " + e.group() + " is being tested on temporary node " + e.node() + " on " +
          e.place().hostname() + ".";
 }
 std::string say(const event::RehearsalEnded& e) {
+  if (e.group().empty())
+    return "Probe " + e.node() +
+           (e.outcome() == event::REHEARSAL_OUTCOME_FAILED ? " has failed" + because(e.why()) : " has ended.");
   switch (e.outcome()) {
     case event::REHEARSAL_OUTCOME_PASSED: return "A node starts with the new configuration of group " + e.group() + ".";
     case event::REHEARSAL_OUTCOME_FAILED:

@@ -202,6 +202,7 @@ std::string request_in_words(const model::Request& request) {
     return fmt::format("scale group {} to {} node{}", request.scale().group(), count, count == 1 ? "" : "s");
   }
   if (request.has_resize()) return "resize the nodes of group " + request.resize().group();
+  if (request.has_move() && request.rehearsal() == model::REHEARSAL_ONLY) return "test the networks for a move";
   if (request.has_move())
     return request.move().platform().empty() ? "release the old proxies" : "move to " + request.move().platform();
   if (request.has_upgrade()) return "upgrade to " + model::engine_title(request.upgrade().version());

@@ -5,7 +5,6 @@ read is made while a cluster runs, has a companion and a finding, fails to start
 """
 
 import json
-import socket
 import sys
 import urllib.error
 import urllib.request
@@ -117,18 +116,12 @@ def tell(esaas, api):
 def tell_move(esaas, api):
     """From a Kubernetes that is away, so that no node is placed yet."""
     esaas.stop()
-    with socket.socket() as absent:  # holds a port on which nothing listens
-        absent.bind(("127.0.0.1", 0))
-        (esaas.root / "kubeconfig").write_text(json.dumps({
-            "current-context": "one", "contexts": [{"name": "one", "context": {"cluster": "one", "user": "one"}}],
-            "clusters": [{"name": "one", "cluster": {"server": f"http://127.0.0.1:{absent.getsockname()[1]}"}}],
-            "users": [{"name": "one", "user": {"token": "unused"}}]}))
-        with (esaas.root / "esaas.toml").open("a") as config:
-            config.write('\n[[kubernetes]]\nname = "kube"\nkubeconfig = "kubeconfig"\nimage = "base:1"\n')
-        esaas.start()
-        esaas.run("tenant", "create", "mover")
-        esaas.run("cluster", "create", "moving", "--tenant", "mover", "--nodes", "1", "--platform", "kube")
-        api.ask("POST", "/v1/clusters/moving/move", {"platform": "mesos"}, 202)
+    with (esaas.root / "esaas.toml").open("a") as config:
+        config.write(esaas.absent_kubernetes())
+    esaas.start()
+    esaas.run("tenant", "create", "mover")
+    esaas.run("cluster", "create", "moving", "--tenant", "mover", "--nodes", "1", "--platform", "kube")
+    api.ask("POST", "/v1/clusters/moving/move", {"platform": "mesos"}, 202)
 
 
 def main():

@@ -165,6 +165,12 @@ TEST(Correction, OfTheNumberOfMastersWaitsForTheOneThatJoins) {
   Story failing = story;
   for (int i = 0; i < 2; ++i) fail_to_start(failing, "data-3");
   EXPECT_TRUE(failing.when(cancel).has_value());
+  Story apart = story;
+  event::Event held = of_search();
+  held.mutable_hold_began()->set_rule("waits_for_other_network");
+  held.mutable_hold_began()->set_node("data-3");
+  apart.fold(held);
+  EXPECT_TRUE(apart.when(cancel).has_value()) << "the hold advises it";
   join(story, "data-3");
   EXPECT_EQ(kinds(story).size(), 4U) << "it takes the place of the scale out";
   EXPECT_TRUE(story.when(cancel).has_value());

@@ -50,11 +50,6 @@ ready_after_s = 1
 kafka = true
 parameters = [{{name = "title", description = "Of the report, in lower case.", pattern = "[a-z]+"}}]
 """
-KUBECONFIG = """current-context: one
-contexts: [{{name: one, context: {{cluster: one, user: one}}}}]
-clusters: [{{name: one, cluster: {{server: "http://127.0.0.1:{port}"}}}}]
-users: [{{name: one, user: {{token: unused}}}}]
-"""
 
 
 def driver():
@@ -68,10 +63,7 @@ def configure(esaas, story):
     if story == "changes":
         plugin = fetched_tool("plugin", esaas.version)
         more = f'[[elasticsearch.plugins]]\nname = "delete-by-query"\nuri = "file://{plugin}"\n' + esaas.artifact("2.4.6")
-        esaas.absent_server = socket.socket()  # holds a port on which nothing listens
-        esaas.absent_server.bind(("127.0.0.1", 0))
-        (esaas.root / "kubeconfig").write_text(KUBECONFIG.format(port=esaas.absent_server.getsockname()[1]))
-        more += '[[kubernetes]]\nname = "kube"\nkubeconfig = "kubeconfig"\nimage = "base:1"\nreaches = ["mesos"]\n'
+        more += esaas.absent_kubernetes()
     if story == "campaigns":
         more = "[monitoring]\ninterval_s = 2\n" + esaas.artifact("2.4.6")
     if story == "engines":

@@ -133,6 +133,16 @@ profile = "small"
 repository_root = "{self.repositories}"
 {security}"""
 
+    def absent_kubernetes(self):
+        """The table of a platform `kube` at a port on which nothing listens."""
+        self.absent_server = socket.socket()
+        self.absent_server.bind(("127.0.0.1", 0))
+        (self.root / "kubeconfig").write_text(json.dumps({
+            "current-context": "one", "contexts": [{"name": "one", "context": {"cluster": "one", "user": "one"}}],
+            "clusters": [{"name": "one", "cluster": {"server": f"http://127.0.0.1:{self.absent_server.getsockname()[1]}"}}],
+            "users": [{"name": "one", "user": {"token": "unused"}}]}))
+        return '\n[[kubernetes]]\nname = "kube"\nkubeconfig = "kubeconfig"\nimage = "base:1"\nreaches = ["mesos"]\n'
+
     def start(self, ready=True):
         """Until it is ready; or, without `ready`, until it answers that it is not."""
         log = open(self.root / "esaas.log", "ab")

@@ -1,8 +1,9 @@
 """A cluster moves from a real Mesos to a real Kubernetes and back, while clients read and write through its proxies and the
 controller is killed in the middle of each move. No request fails and no document is lost. Each move has one trace, and the bill
-has no gap. Before that a move is paused and reversed; the way back is a campaign's."""
+has no gap. Before that the networks are tested, and a move is paused and reversed; the way back is a campaign's."""
 
 import csv
+import subprocess
 import time
 
 from documents import ask
@@ -29,6 +30,25 @@ class Move(KubernetesStory):
         self.report(f"{what}: {clients.done} answered, {clients.failures()} failed")
         assert not any(clients.failed.values()), clients.failed
         assert clients.done["write"] > 300 and not clients.missing(clients.address)
+
+    def rehearse(self, target, blocked=None):
+        """`blocked`: the hook and the match of the new connections that the lab drops meanwhile."""
+        if blocked:
+            rules = "table ip wall {{ chain drops {{ type filter hook {} priority -150; {} ct state new drop; }}; }}"
+            subprocess.run(["nft", rules.format(*blocked)], check=True)
+        done = self.esaas.run("cluster", "move", self.name, "--to", target, "--dry-run", "--rehearse", check=False)
+        if blocked:
+            subprocess.run(["nft", "delete table ip wall"], check=True)
+        assert (done.returncode == 0) == (blocked is None), done.stdout + done.stderr
+        return " ".join((done.stdout + done.stderr).split())
+
+    def try_networks(self):
+        assert "Connections open in both directions between mesos and kube" in self.rehearse("kube")
+        for source, blocked in (("kube", ("input", "iifname lab ip daddr 10.42.0.101-10.42.0.199")), ("mesos", ("output", "tcp dport 9300"))):
+            said = self.rehearse("kube", blocked)
+            assert f"No connection opens from platform {source} to 10.42." in said and "esaas cluster copy" in said, said
+        self.esaas.wait("the probes are gone", lambda: not self.objects("pods,services,secrets"))
+        assert self.platforms() == ["mesos"] * 3
 
     def pause_and_reverse(self):
         operation = self.esaas.json("cluster", "move", self.name, "--to", "kube")["operation_id"]
@@ -67,7 +87,7 @@ class Move(KubernetesStory):
         self.do("proxies", "--count", "2", "--open", "--cpus-milli", "100")
         ask(self.known[0], "/documents", {"settings": {"number_of_shards": 3, "number_of_replicas": 1}}, "PUT", timeout=30)
         ask(self.known[0], "/documents/document/first", {"number": 0}, "PUT", timeout=30)
-        print(self.esaas.run("cluster", "move", self.name, "--to", "kube", "--dry-run").stdout)
+        self.try_networks()
         began = time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime())
 
         clients = Clients(self.proxy_on("mesos"), pause=0.05)
@@ -85,6 +105,7 @@ class Move(KubernetesStory):
         clients.start()
         self.do("move", "--release-proxies")
         assert self.platforms("proxy") == ["kube", "kube"]
+        assert "between kube and mesos" in self.rehearse("mesos")
         self.esaas.run("campaign", "move", "--to", "mesos", "--all", "--watch", "1s", "--latency-percent", "10000")
         self.kill_in_the_middle("mesos")
         self.esaas.wait("it is back", lambda: self.platforms() == ["mesos"] * 3 and self.is_at_rest(), 400)

@@ -1,5 +1,5 @@
 """Operations on a real Kubernetes, with volumes that follow their Pods. A secured OpenSearch: users, a snapshot and its restore,
-delete and undelete. Elasticsearch under writes: a larger disk, a drain, and an upgrade with its rehearsal."""
+delete and undelete, a move. Elasticsearch under writes: a larger disk, a drain, and an upgrade with its rehearsal."""
 
 from documents import ask
 from engines import HAS_SECURITY_PLUGIN
@@ -23,10 +23,28 @@ class Secured(KubernetesStory):
         self.esaas.wait("no Pod runs", lambda: not [pod for pod in self.objects("pods") if pod["status"]["phase"] == "Running"])
         self.do("undelete")
 
+    def move_with_a_proxy(self):
+        """To a second platform on the same API server, which has to leave the first one's objects alone."""
+        self.do("proxies", "--count", "1", "--cpus-milli", "100")
+        budget = self.objects("pdb")[0]["metadata"]["uid"]
+        config = self.esaas.root / "esaas.toml"
+        table = config.read_text().rpartition("[[kubernetes]]")[2].replace('"kube"', '"second"')
+        config.write_text(f'{config.read_text()}[[kubernetes]]{table}namespace_prefix = "esaas-second"\nreaches = ["kube"]\n')
+        self.esaas.stop()
+        self.esaas.start()
+        self.do("move", "--to", "second")
+        assert self.objects("pdb")[0]["metadata"]["uid"] == budget
+        endpoints = self.esaas.json("cluster", "endpoints", self.name)
+        self.do("delete", "--confirm", self.name, "--keep", "1h")
+        self.do("undelete")
+        self.esaas.wait("the old proxy and the new one are back", lambda: self.esaas.json("cluster", "endpoints", self.name) == endpoints)
+        self.do("move", "--release-proxies")
+        self.known = [self.endpoint()]
+
     def run(self):
         self.create_of(HAS_SECURITY_PLUGIN, 1, mem_mib=1280)
         ask(self.known[0], "/books/_doc/1?refresh=true", {"title": "Emma"}, "PUT", timeout=60)
-        for step in (self.check_secrets, self.snapshot_and_restore, self.delete_and_undelete):
+        for step in (self.check_secrets, self.snapshot_and_restore, self.delete_and_undelete, self.move_with_a_proxy):
             step()
             assert ask(self.known[0], "/books/_count", timeout=30)["count"] == 1
             self.report(step.__name__)

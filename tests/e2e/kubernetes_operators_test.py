@@ -1,12 +1,12 @@
-"""What operators of Kubernetes do to a cluster under writes: evict, drain, delete a claim and a namespace, restart the API server,
-reboot a machine and cut one off. No acknowledged document is lost. The controller's account can do no more than it needs, and
+"""What operators of Kubernetes do to a cluster under writes: evict, drain, delete a claim and a namespace, edit a Service, restart the
+API server, reboot a machine and cut one off. No acknowledged document is lost. The controller's account can do no more than it needs, and
 another installation's namespace is left alone. At rest it only watches."""
 
 import time
 
 from documents import ask
 from kubernetes_story import KubernetesStory
-from on_kubernetes import NAMESPACE, PODS, Refused, main
+from on_kubernetes import IMAGE, NAMESPACE, PODS, Refused, main
 
 AS_THE_CONTROLLER = "--as=system:serviceaccount:search:esaas"
 
@@ -65,9 +65,43 @@ class Operators(KubernetesStory):
         name, pod, _ = self.some_pod()
         attempts, volumes = self.attempts(), self.volumes()
         self.kubectl("delete", "pvc", "snapshots", "--wait=false")
+        self.kubectl("patch", "pod", pod, '--patch={"metadata": {"finalizers": ["example.com/backup"]}}')
         self.kubectl("delete", "pvc,pod,service", pod, "--wait=false")
+        self.wait_said("is deleted, and waits for the finalizer example.com/backup")
+        self.kubectl("patch", "pod", pod, '--patch={"metadata": {"finalizers": null}}')
         self.wait_restarted(attempts, [name], 3, "after its claim was deleted")
         assert self.volumes() == volumes
+
+    def delete_secret_of_a_waiting_pod(self):
+        name, pod, machine = self.some_pod()
+        attempts = self.attempts()
+        self.lab.kubectl("taint", "node", machine.name, "example.com/wait:NoSchedule")
+        self.kubectl("delete", "pod", pod, "--wait=false")
+        self.wait_said("The scheduler says")
+        self.kubectl("delete", "secrets", "--all")
+        self.lab.kubectl("taint", "node", machine.name, "example.com/wait-")
+        self.wait_restarted({name: attempts[name] + 1}, [name], 3, "after its Secret was deleted")
+
+    def correct_a_wrong_image(self):
+        def restart_with(before, after):
+            config = self.esaas.root / "esaas.toml"
+            config.write_text(config.read_text().replace(before, after))
+            self.esaas.stop()
+            self.esaas.start()
+        restart_with(IMAGE, "localhost/absent:1")
+        self.kubectl("delete", "pod", self.some_pod()[1], "--wait=false")
+        self.wait_said("localhost/absent:1")
+        restart_with("localhost/absent:1", IMAGE)
+        self.wait_whole(3, "with the right image")
+
+    def edit_service(self):
+        _, name, _ = self.some_pod()
+
+        def spec():
+            return self.lab.api.call("GET", f"/api/v1/namespaces/{NAMESPACE}/services/{name}")["spec"]
+        before = spec()
+        self.kubectl("patch", "service", name, '--patch={"spec": {"selector": {"app": "x"}, "ports": [{"port": 9300, "targetPort": 1}]}}')
+        self.esaas.wait("it leads to its node again", lambda: spec() == before)
 
     def lose_api_server(self):
         attempts = self.attempts()
@@ -111,6 +145,7 @@ class Operators(KubernetesStory):
         self.write_without_replicas()
         self.begin_writing(pause=0.05)
         for step in (self.rest, self.check_account, self.leave_foreign_namespace, self.evict, self.drain, self.delete_claim,
+                     self.delete_secret_of_a_waiting_pod, self.edit_service, self.correct_a_wrong_image,
                      self.lose_api_server, self.reboot):
             step()
             self.learn_addresses()

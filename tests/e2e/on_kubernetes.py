@@ -12,7 +12,7 @@ sys.path.insert(0, str(TOP / "tests/lab/kubernetes"))
 from kubernetes_lab import ADDRESS, IMAGE, NETWORK, KubernetesLab, Refused, Unavailable, enter_own_network  # noqa: E402
 from mesos_lab import AgentSpec, MesosLab  # noqa: E402
 
-__all__ = ["ADDRESS", "IMAGE", "Refused"]
+__all__ = ["ADDRESS", "IMAGE", "KubernetesLab", "Refused"]
 
 NAMESPACE = "esaas-shop"
 PODS = f"/api/v1/namespaces/{NAMESPACE}/pods"
@@ -49,7 +49,7 @@ class KubernetesInstallation(Installation):
 
 
 @contextlib.contextmanager
-def kubernetes(versions, machines=3, with_mesos=False, shared=None):
+def kubernetes(versions, machines=3, with_mesos=False, shared=None, images=()):
     """The lab, whose Pods can read the archives of these engines."""
     archives = [elasticsearch_archive(version) for version in versions]
     archives += [fetched_tool("plugin", version) for version in versions if version == engines.HAS_SECURITY_PLUGIN]
@@ -59,7 +59,7 @@ def kubernetes(versions, machines=3, with_mesos=False, shared=None):
         enter_own_network()
     except Unavailable as reason:
         skip(reason)
-    with KubernetesLab(machines, {**{Path(one): Path(one) for one in archives}, **(shared or {})}) as lab:
+    with KubernetesLab(machines, {**{Path(one): Path(one) for one in archives}, **(shared or {})}, images) as lab:
         yield lab
 
 

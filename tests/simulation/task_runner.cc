@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "reconcilers/engines/launch/probe.h"
 #include "tests/simulation/confined_launch.h"
 
 namespace esaas::simulation {
@@ -96,6 +97,7 @@ void TaskRunner::start(const std::string& id) {
   const embedded::LaunchCommand& command = found->second.command;
   if (starts_proxy(command.info.command().value())) return start_proxy(id);
   if (command.info.command().value().ends_with(kCompanionCommand)) return start_companion(id);
+  if (command.info.command().value().contains(es::kNoConnection)) return probe(id);
   if (const auto rehearsed = command_of_rehearsal(command.info.command().value())) return rehearse(id, *rehearsed);
   auto launch = launch_of(command);
   const std::string wrong = launch ? misfit(command, *launch) : launch.error().detail;
@@ -126,6 +128,22 @@ void TaskRunner::rehearse(const std::string& id, std::string_view rehearsed) {
   clock_.after(prng_.between(std::chrono::seconds{2}, std::chrono::seconds{6}), [this, id, why = launch->refusal] {
     if (!tasks_.contains(id)) return;
     if (!why.empty()) return fail_task(id, why);
+    end(id, {wire::TASK_FINISHED, {}, {}, 0});
+  });
+}
+
+/// One listens until it is killed. The other succeeds if one listens where it calls.
+void TaskRunner::probe(const std::string& id) {
+  const auto listens = [](const Task& task) { return task.command.info.command().value().contains(" -accept "); };
+  report_(tasks_.at(id).command.task, {wire::TASK_RUNNING, {}, {}, 1});
+  if (listens(tasks_.at(id))) return;
+  clock_.after(prng_.between(std::chrono::seconds{1}, std::chrono::seconds{6}), [this, id, listens] {
+    if (!tasks_.contains(id)) return;
+    const std::string& calls = tasks_.at(id).command.info.command().value();
+    const bool is_answered = std::ranges::any_of(tasks_, [&](const auto& other) {
+      return listens(other.second) && calls.contains("reach '" + other.second.command.hostname + "' ");
+    });
+    if (!is_answered) return fail_task(id, "ERROR: " + std::string(es::kNoConnection) + ".");
     end(id, {wire::TASK_FINISHED, {}, {}, 0});
   });
 }

@@ -56,6 +56,7 @@ class TaskRunner {
   void start_proxy(const std::string& task_id);
   void start_companion(const std::string& task_id);
   void rehearse(const std::string& task_id, std::string_view rehearsed);
+  void probe(const std::string& task_id);
   void kill_process(const std::string& task_id);
   void exited(const ProcessExit& exit);
   void fail_task(const std::string& task_id, const std::string& words);

@@ -8,7 +8,7 @@ from world import data_nodes, need, pick
 def some_node(world, service, dice):
     need(not world.is_faulty("api server"))
     cluster = dice.choice(world.members(service))
-    return cluster, pick(dice, (node for node in cluster["nodes"] if node.get("task", {}).get("joined")))
+    return cluster, pick(dice, (node for node in cluster["nodes"] if node.get("task", {}).get("joined") and "@" in node["place"]["agent_id"]))
 
 
 def delete(world, service, dice, kinds):
@@ -17,7 +17,7 @@ def delete(world, service, dice, kinds):
     need(may_stop_a_node(world, cluster, CRASH))
     world.shake([cluster], CRASH)
     world.journal.note(f"  kubectl delete {kinds} {pod}")
-    world.lab.kubectl(f"--namespace={NAMESPACE}", "delete", kinds, pod, "--wait=false", "--ignore-not-found")
+    world.kubernetes.kubectl(f"--namespace={NAMESPACE}", "delete", kinds, pod, "--wait=false", "--ignore-not-found")
 
 
 def delete_pod(world, service, dice):
@@ -31,7 +31,7 @@ def delete_place(world, service, dice):
 
 
 def some_machine(world, service, dice, fault):
-    machine = world.lab.machines[some_node(world, service, dice)[1]["place"]["hostname"]]
+    machine = world.kubernetes.machines[some_node(world, service, dice)[1]["place"]["hostname"]]
     need(not world.is_faulty(f"{fault} {machine.name}"))
     world.journal.note(f"  {machine.name}")
     return machine
@@ -42,8 +42,8 @@ def cordon(world, service, dice):
 
     def uncordon():
         need(not world.is_faulty("api server"))
-        world.lab.kubectl("uncordon", machine.name)
-    world.lab.kubectl("cordon", machine.name)
+        world.kubernetes.kubectl("uncordon", machine.name)
+    world.kubernetes.kubectl("cordon", machine.name)
     world.begin_fault(f"cordon {machine.name}", uncordon, dice.randrange(3, 30))
 
 
@@ -59,5 +59,5 @@ def power_off(world, service, dice):
 
 def kill_api_server(world, service, dice):
     need(not world.is_faulty("api server"))
-    world.lab.kill_api_server()
-    world.begin_fault("api server", world.lab.start_api_server, dice.randrange(15))
+    world.kubernetes.kill_api_server()
+    world.begin_fault("api server", world.kubernetes.start_api_server, dice.randrange(15))

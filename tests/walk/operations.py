@@ -88,6 +88,12 @@ def return_agent(world, host):
         world.request("agent", "return", host)
 
 
+def move(world, service, dice):
+    cluster = cluster_with_short_queue(world, service, dice)
+    target = "mesos" if "platform" in cluster["spec"] else "kube"
+    world.change("move", cluster, "--to", target, *dice.choice([[], ["--release-proxies"]]))
+
+
 def look_around(world, service, dice):
     """What a person reads before and after a change has an answer in every state."""
     cluster = some_cluster(world, service, dice)

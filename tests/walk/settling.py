@@ -219,6 +219,8 @@ class Settling:
             return
         if name == service.front and not count_of(cluster, "proxy") and "proxies" not in asked:
             self.take("proxies", name, "has none", world.request, "cluster", "proxies", name, "--count", 1)
+        if cluster.get("keeps_former_proxies") and "move" not in asked:
+            self.take("release proxies", name, "has moved", world.request, "cluster", "move", name, "--release-proxies")
         has_user = any(user["name"] == USER for user in cluster.get("users", {}).get("items", []))
         if cluster["spec"].get("security") and not has_user and cluster is world.leader(service) and "set_user" not in asked:
             self.take("user set", name, "has no user for the clients", world.set_client_user, name)

@@ -27,7 +27,7 @@ STEPS = {
     operations.delete_unused: 2, operations.restore_kept: 4, operations.purge_kept: 4, operations.give_up_node: 30,
     operations.security: 1.5, operations.users: 5, operations.replace_authority: 4,
     operations.cancel: 4, operations.pause: 2, operations.undo: 4, operations.look_around: 4,
-    operations.campaign: 1, operations.freeze: 1,
+    operations.campaign: 1, operations.freeze: 1, operations.move: 8,
     faults.kill_node: 4, faults.kill_proxy: 1.5, faults.kill_controller: 3, faults.kill_master: 1.5, faults.kill_agent: 1.5,
     faults.cut_off_agent: 1, faults.power_off: 1.5, faults.drain: 3, faults.plan_maintenance: 0.7,
     faults.fill_agent_disk: 2, faults.fill_log_disk: 1,
@@ -45,9 +45,11 @@ def name_of(step):
 
 
 def fits(step, world):
+    if step is operations.move:
+        return world.kubernetes and world.lab
     if step.__module__ == "faults" and step not in (faults.kill_node, faults.kill_controller):
-        return not world.is_on_kubernetes
-    return step.__module__ != "kubernetes_faults" or world.is_on_kubernetes
+        return not world.kubernetes
+    return step.__module__ != "kubernetes_faults" or world.kubernetes
 
 
 def take_step(world, seed, number, left_out=()):

@@ -42,6 +42,7 @@ def parse_options():
     parser.add_argument("--without", nargs="+", default=[], metavar="STEP", help="leave out steps whose names begin so")
     parser.add_argument("--first-agent-address", default="127.0.71.11")
     parser.add_argument("--kubernetes", action="store_true", help="in place of Mesos")
+    parser.add_argument("--moves", action="store_true", help="with --kubernetes: a Mesos beside it, and moves between the two")
     parser.add_argument("--go-on", action="store_true", help="after a loss of documents, walk on and fail in the end")
     parser.add_argument("--stay", action="store_true", help="after a failure, leave everything running until SIGTERM")
     return parser.parse_args()
@@ -121,10 +122,10 @@ def finish(world):
         name = cluster["name"]
         esaas.run("cluster", "unprotect", name, "--wait", check=False)
         esaas.run("cluster", "delete", name, "--now", "--confirm", name, "--wait", "--timeout", "240")
-    if world.is_on_kubernetes:
+    if world.kubernetes:
         held = ("get", "pods,services,pvc,secrets,pdb", "--all-namespaces", "--selector=esaas/cluster", "--output=name")
-        esaas.wait("Kubernetes holds nothing", lambda: not world.lab.kubectl(*held).stdout)
-    else:
+        esaas.wait("Kubernetes holds nothing", lambda: not world.kubernetes.kubectl(*held).stdout)
+    if world.lab:
         esaas.wait("Mesos holds nothing", lambda: not world.lab.reservations() and not world.lab.tasks())
     esaas.stop()
     assert "equal" in esaas.run("log", "fold", "--data-dir", esaas.data).stdout
@@ -135,9 +136,10 @@ def keep_evidence(world):
     folder = Path(tempfile.mkdtemp(prefix="esaas-walk-"))
     print(world.esaas.reasons())
     with contextlib.suppress(OSError, subprocess.SubprocessError):
-        for log in (world.esaas.root / "esaas.log", *world.lab.root.glob("*.log")):
+        root = (world.lab or world.kubernetes).root
+        for log in (world.esaas.root / "esaas.log", *root.glob("*.log")):
             shutil.copy(log, folder)
-        for log in world.lab.root.glob("agent*/*/slaves/*/frameworks/*/executors/*/runs/latest/std*"):
+        for log in root.glob("agent*/*/slaves/*/frameworks/*/executors/*/runs/latest/std*"):
             shutil.copy(log, folder / f"{log.parents[2].name}.{log.name}")
         shutil.copytree(world.esaas.data, folder / "data", ignore=shutil.ignore_patterns("of-another-program"))
     world.journal.note(f"the logs are in {folder}")
@@ -160,9 +162,13 @@ def run(world, options):
 
 
 def walk_on_kubernetes(options, journal):
-    with on_kubernetes.kubernetes(options.engines, AGENTS) as lab, contextlib.closing(on_kubernetes.KubernetesInstallation(
-            options.program, lab, version=options.engines[0], other_versions=options.engines[1:])) as esaas:
-        run(World(esaas, lab, journal, options.engines, is_on_kubernetes=True), options)
+    with contextlib.ExitStack() as stack:
+        lab = stack.enter_context(on_kubernetes.kubernetes(options.engines, AGENTS, options.moves))
+        mesos = stack.enter_context(on_kubernetes.mesos_beside(lab, AGENTS)) if options.moves else None
+        esaas = on_kubernetes.KubernetesInstallation(options.program, lab, mesos and mesos.master.endpoint, mesos and {"reaches": ["mesos"]},
+                                                     version=options.engines[0], other_versions=options.engines[1:])
+        stack.callback(esaas.close)
+        run(World(esaas, mesos, journal, options.engines, kubernetes=lab), options)
 
 
 def walk_on_mesos(options, journal):

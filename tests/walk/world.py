@@ -61,9 +61,10 @@ def stage_of(cluster):
 
 
 class World:
-    def __init__(self, esaas, lab, journal, engines, is_on_kubernetes=False):
+    def __init__(self, esaas, lab, journal, engines, kubernetes=None):
+        """`lab` is the Mesos. One of the two platforms may be None."""
         self.esaas, self.lab, self.journal, self.engines = esaas, lab, journal, engines
-        self.is_on_kubernetes = is_on_kubernetes
+        self.kubernetes = kubernetes
         self.services = []
         self.clusters = {}  # by name, as of the last look
         self.faults = []  # those in force
@@ -192,7 +193,7 @@ class World:
 
     def memory_of(self, version):
         """Only Kubernetes holds a node to it."""
-        return (256 if version.startswith("2.") else 512) * (2 if self.is_on_kubernetes else 1)
+        return (256 if version.startswith("2.") else 512) * (2 if self.kubernetes else 1)
 
     @staticmethod
     def has_security(version):

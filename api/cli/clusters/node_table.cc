@@ -1,5 +1,7 @@
 #include "api/cli/clusters/node_table.h"
 
+#include "core/model/platforms.h"
+
 namespace esaas::api::cli {
 namespace {
 
@@ -16,11 +18,19 @@ std::string status_of(const boost::json::object& node) {
   return state == "killed" || state == "finished" ? "stopped" : state;
 }
 
+/// A Pod's machine is no address of it.
+bool is_pod(const boost::json::object& node) { return model::is_scheduled(cell(node, "place.agent_id")); }
+
 }  // namespace
 
 int print_nodes(const Session& session, const std::string& target, std::vector<Column> columns) {
   auto nodes = session.list(target, 0);
-  if (!nodes || !session.terminal()) return session.print_items(nodes, columns);
+  if (!nodes || session.json) return session.print_items(nodes, columns);
+  for (boost::json::value& value : *nodes) {
+    boost::json::object& node = value.as_object();
+    if (is_pod(node)) node.at("place").as_object()["hostname"] = cell(node, "place.address");
+  }
+  if (!session.terminal()) return session.print_items(nodes, columns);
   for (boost::json::value& value : *nodes) {
     boost::json::object& node = value.as_object();
     node["status"] = status_of(node);

@@ -9,6 +9,7 @@
 #include "api/cli/clusters/settings_text.h"
 #include "api/cli/commands.h"
 #include "api/cli/data_file.h"
+#include "api/cli/rehearsed_change.h"
 #include "core/base/url.h"
 
 namespace esaas::api::cli {
@@ -45,19 +46,7 @@ void add_rehearsal_options(CLI::App& command, const Options& options) {
 int run_rollout(const Session& session, const RolloutOptions& options, std::string_view method, std::string target,
                 const json::object& body) {
   if (options.skip_rehearsal) target += "?rehearse=never";
-  if (!options.rehearse) return run_change(session, options.change, method, target, body);
-  if (!options.change.dry_run) {
-    return print_error({.code = ErrorCode::kInvalidArgument,
-                        .detail = "--rehearse needs --dry-run: without it every new configuration is rehearsed anyway",
-                        .field = "rehearse",
-                        .rule = "rehearse_is_a_dry_run"});
-  }
-  const int previewed = run_change(session, options.change, method, target, body);
-  if (previewed != kSuccess) return previewed;
-  ChangeOptions rehearsal = options.change;
-  rehearsal.dry_run = false;
-  rehearsal.wait = true;
-  return run_change(session, rehearsal, method, target + "?rehearse=only", body);
+  return run_rehearsed_change(session, options.change, options.rehearse, method, target, body);
 }
 
 void put(json::object& body, const char* name, const std::string& text) {

@@ -4,8 +4,8 @@
 
 #include <memory>
 
-#include "api/cli/change.h"
 #include "api/cli/commands.h"
+#include "api/cli/rehearsed_change.h"
 #include "core/base/json_reading.h"
 
 namespace esaas::api::cli {
@@ -14,6 +14,7 @@ namespace {
 struct MoveOptions {
   std::string cluster, platform;
   bool release_proxies = false;
+  bool rehearse = false;
   ChangeOptions change;
 };
 
@@ -45,10 +46,13 @@ void add_platform_move(CLI::App& cluster, const Session& session, Action& action
   what->add_flag("--release-proxies", options->release_proxies,
                  "Stop the proxies on other platforms once the new ones serve");
   add_change_options(*command, options->change);
+  command->add_flag("--rehearse", options->rehearse, "With --dry-run: also test that the two networks reach each other")
+      ->needs("--dry-run");
   command->callback([options, &session, &action] {
     action = [options, &session] {
-      return run_change(session, options->change, "POST", cluster_path(options->cluster, "/move"),
-                        {{"platform", options->platform}, {"release_proxies", options->release_proxies}});
+      return run_rehearsed_change(session, options->change, options->rehearse, "POST",
+                                  cluster_path(options->cluster, "/move"),
+                                  {{"platform", options->platform}, {"release_proxies", options->release_proxies}});
     };
   });
 }

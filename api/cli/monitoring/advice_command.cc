@@ -7,6 +7,7 @@
 
 #include "api/cli/log/offline_log.h"
 #include "api/cli/monitoring/advice_replay.h"
+#include "api/cli/rehearsed_change.h"
 #include "core/base/json_reading.h"
 #include "core/base/url.h"
 
@@ -82,12 +83,7 @@ int show_advice_checks(const Session& session, const AdviceOptions&) {
 
 int apply_advice(const Session& session, const AdviceOptions& options) {
   const std::string target = cluster_path(options.cluster, "/advice/" + percent_encode(options.id) + "/repair");
-  const int code = run_change(session, options.change, "POST", target, {});
-  if (!options.rehearse || code != kSuccess) return code;
-  ChangeOptions rehearsal = options.change;
-  rehearsal.dry_run = false;
-  rehearsal.wait = true;
-  return run_change(session, rehearsal, "POST", target + "?rehearse=only", {});
+  return run_rehearsed_change(session, options.change, options.rehearse, "POST", target, {});
 }
 
 int replay_stored_advice(const Session& session, const AdviceOptions& options) {

@@ -13,7 +13,7 @@ platform: {}
 # Further tables of the configuration, as TOML: at least one engine.
 config: ""
 
-# A Secret with tls.crt, tls.key and ca.crt. With several controllers it also names *.RELEASE-peers.NAMESPACE.svc.
+# A Secret with tls.crt and tls.key. With several controllers it also has ca.crt, and names *.RELEASE-peers.NAMESPACE.svc.
 tlsSecret: ""
 # Without one, tokens and passwords cross the Pods' network unencrypted, which has to be asked for.
 plainHttp: false

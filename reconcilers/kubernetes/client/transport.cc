@@ -7,9 +7,9 @@
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/use_awaitable.hpp>
 #include <charconv>
-#include <deque>
 #include <utility>
 
+#include "reconcilers/kubernetes/client/call_queue.h"
 #include "reconcilers/kubernetes/client/kubeconfig.h"
 #include "reconcilers/runtime/http/fetch.h"
 #include "store/os/worker.h"
@@ -100,11 +100,10 @@ class Transport::Impl {
       : io_(io), source_(std::move(source)), host_(std::move(host)) {}
 
   void send(Call call, Answer answer) {
-    if (queued_.size() >= kQueuedMax) {
+    if (!queued_.push(std::move(call), answer)) {
       return asio::post(
           io_, [this, answer = std::move(answer)] { tell(answer, {.body = "too many requests are waiting"}); });
     }
-    queued_.push_back({std::move(call), std::move(answer)});
     if (workers_ == kConnectionsMax) return;
     ++workers_;
     asio::post(io_, [this] { asio::co_spawn(io_, work(), rethrow); });
@@ -122,10 +121,6 @@ class Transport::Impl {
   [[nodiscard]] HostPort server() const { return way_ ? way_->access.server : HostPort{}; }
 
  private:
-  struct Queued {
-    Call call;
-    Answer answer;
-  };
   struct Line {
     http_client::Tls tls;
     std::unique_ptr<http_client::Connection> connection;
@@ -198,8 +193,7 @@ class Transport::Impl {
         co_await pause.async_wait(asio::use_awaitable);
         continue;
       }
-      Queued next = std::move(queued_.front());
-      queued_.pop_front();
+      CallQueue::Queued next = queued_.pop();
       const Reply reply = co_await perform(std::move(next.call));
       tell(next.answer, reply);
     }
@@ -238,7 +232,7 @@ class Transport::Impl {
   Clock::time_point way_until_;
   bool is_reading_way_ = false;
   asio::steady_timer way_is_read_{io_};
-  std::deque<Queued> queued_;
+  CallQueue queued_{kQueuedMax};
   std::vector<Line> idle_;
   std::size_t workers_ = 0;
   Clock::time_point paused_until_;

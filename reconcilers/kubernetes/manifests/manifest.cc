@@ -21,6 +21,7 @@ json::object manifest_of(const Owner& owner, Kind kind, const std::string& name,
   if (place.empty()) return manifest;
   labels_in(manifest)[kClusterLabel] = owner.cluster.name();
   annotations_in(manifest)[kPlaceAnnotation] = place;
+  annotations_in(manifest)[kPlatformAnnotation] = owner.options.name;
   return manifest;
 }
 

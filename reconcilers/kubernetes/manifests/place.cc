@@ -3,7 +3,9 @@
 #include <boost/json/array.hpp>
 
 #include "core/state/kept.h"
+#include "core/state/network_trial.h"
 #include "core/state/node_facts.h"
+#include "reconcilers/kubernetes/objects/service_route.h"
 
 namespace esaas::kubernetes {
 namespace {
@@ -17,21 +19,15 @@ json::object manifest_of_place(const Owner& owner, Kind kind, const state::Node&
   return manifest;
 }
 
-json::object service_port(const char* name, std::uint32_t number) {
-  return {{"name", name}, {"port", number}, {"protocol", "TCP"}};
-}
-
 }  // namespace
 
 json::object service_manifest(const Owner& owner, const state::Node& node, const std::string& address) {
   json::object manifest = manifest_of_place(owner, Kind::kService, node);
   for (const auto& [key, value] : owner.options.service_annotations) annotations_in(manifest)[key] = value;
-  // Nodes have to reach each other before any is ready.
-  json::object spec{
-      {"selector", json::object{{kNodeLabel, object_name(node.place().volume_id())}, {kPurposeLabel, kTaskPurpose}}},
-      {"publishNotReadyAddresses", true},
-      {"ipFamilies", json::array{"IPv4"}},
-      {"ports", json::array{service_port("http", kHttpPort), service_port("transport", kTransportPort)}}};
+  const char* purpose = state::is_transient(node) ? kRehearsalPurpose : kTaskPurpose;
+  if (state::is_transient(node)) labels_in(manifest)[kPurposeLabel] = purpose;
+  json::object spec = route_to(object_name(node.place().volume_id()), purpose);
+  spec["ipFamilies"] = json::array{"IPv4"};
   if (owner.options.has_load_balancers) spec["type"] = "LoadBalancer";
   if (!address.empty()) spec[owner.options.has_load_balancers ? "loadBalancerIP" : "clusterIP"] = address;
   manifest["spec"] = std::move(spec);
@@ -58,6 +54,10 @@ json::object budget_manifest(const Owner& owner, std::size_t pods) {
   manifest["spec"] = json::object{{"minAvailable", static_cast<std::int64_t>(pods)},
                                   {"selector", json::object{{"matchLabels", labels}}}};
   return manifest;
+}
+
+bool has_service(const state::Node& node) {
+  return !state::is_transient(node) || node.place().address() != state::kUnreachedAddress;
 }
 
 bool has_volume(const state::Cluster& cluster, const state::Node& node) {

@@ -15,5 +15,7 @@ boost::json::object budget_manifest(const Owner& owner, std::size_t pods);
 
 /// Masters and data nodes have one. The others keep nothing.
 bool has_volume(const state::Cluster& cluster, const state::Node& node);
+/// Of temporary nodes only a probe that listens has one.
+bool has_service(const state::Node& node);
 
 }  // namespace esaas::kubernetes

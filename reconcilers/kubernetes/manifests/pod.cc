@@ -146,6 +146,7 @@ json::object task_manifest(const PodSubject& subject, const model::LaunchSpec& l
   json::object manifest =
       pod_manifest(subject, name, is_rehearsal ? kRehearsalPurpose : kTaskPurpose, std::move(container));
   if (!is_rehearsal) label_as_node(subject, manifest);
+  if (has_service(node)) labels_in(manifest)[kNodeLabel] = name;
   annotations_in(manifest)[kTaskAnnotation] = node.task().task_id();
   json::object& spec = manifest["spec"].as_object();
   spec["volumes"] = std::move(volumes);

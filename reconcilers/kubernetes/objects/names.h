@@ -22,6 +22,7 @@ inline constexpr char kRehearsalPurpose[] = "rehearsal";
 // Ids are too long for labels.
 inline constexpr char kPlaceAnnotation[] = "esaas/place";  ///< of what belongs to a whole cluster: "CLUSTER."
 inline constexpr char kTaskAnnotation[] = "esaas/task";
+inline constexpr char kPlatformAnnotation[] = "esaas/platform";
 inline constexpr char kAffinityAnnotation[] = "esaas/affinity";             ///< a digest, since it cannot be changed
 inline constexpr char kReclaimPolicyAnnotation[] = "esaas/reclaim-policy";  ///< of a volume, before it was retained
 

@@ -6,6 +6,7 @@
 #include "core/base/text.h"
 #include "reconcilers/kubernetes/objects/names.h"
 #include "reconcilers/kubernetes/objects/quantity.h"
+#include "reconcilers/kubernetes/objects/service_route.h"
 
 namespace esaas::kubernetes {
 namespace {
@@ -79,14 +80,20 @@ bool is_void(const json::value& value) {
 
 Meta meta_of(const json::value& object) {
   const json::value& meta = json_at(object, {"metadata"});
-  return {.space = text_at(meta, {"namespace"}),
-          .name = text_at(meta, {"name"}),
-          .uid = text_at(meta, {"uid"}),
-          .revision = {text_at(meta, {"resourceVersion"})},
-          .installation = text_at(meta, {"labels", kInstallationLabel}),
-          .tenant = text_at(meta, {"labels", kTenantLabel}),
-          .place = text_at(meta, {"annotations", kPlaceAnnotation}),
-          .is_deleted = !string_at(meta, {"deletionTimestamp"}).empty()};
+  Meta read{.space = text_at(meta, {"namespace"}),
+            .name = text_at(meta, {"name"}),
+            .uid = text_at(meta, {"uid"}),
+            .revision = {text_at(meta, {"resourceVersion"})},
+            .installation = text_at(meta, {"labels", kInstallationLabel}),
+            .platform = text_at(meta, {"annotations", kPlatformAnnotation}),
+            .tenant = text_at(meta, {"labels", kTenantLabel}),
+            .place = text_at(meta, {"annotations", kPlaceAnnotation}),
+            .is_deleted = !string_at(meta, {"deletionTimestamp"}).empty()};
+  for (const json::value& one : array_at(meta, {"finalizers"})) {
+    if (read.is_deleted && read.finalizer.empty() && !text_at(one).contains("kubernetes.io/"))
+      read.finalizer = text_at(one);
+  }
+  return read;
 }
 
 void read_object(const json::value&, Namespace&) {}
@@ -150,6 +157,8 @@ void read_object(const json::value& object, Service& into) {
   into.address = string_at(object, {"spec", "type"}) == "LoadBalancer"
                      ? text_at(item_at(json_at(object, {"status", "loadBalancer", "ingress"}), 0), {"ip"})
                      : text_at(object, {"spec", "clusterIP"});
+  into.purpose = text_at(object, {"metadata", "labels", kPurposeLabel});
+  into.repair = repair_of_route(object);
 }
 
 void read_object(const json::value& object, Declared& into) { into.spec = json_at(object, {"spec"}); }

@@ -25,9 +25,11 @@ struct Meta {
   std::string uid = {};
   Revision revision = {};
   std::string installation = {};
+  std::string platform = {};
   std::string tenant = {};
   std::string place = {};
-  bool is_deleted = false;  ///< and not gone yet
+  bool is_deleted = false;     ///< and not gone yet
+  std::string finalizer = {};  ///< of a deleted one: the first that is not Kubernetes's own
   bool operator==(const Meta&) const = default;
 };
 
@@ -91,7 +93,9 @@ struct Claim {
 
 struct Service {
   Meta meta;
-  std::string address;  ///< empty until it has one
+  std::string address;         ///< empty until it has one
+  std::string purpose;         ///< empty for that of a node
+  boost::json::object repair;  ///< service_route.h
   bool operator==(const Service&) const = default;
 };
 

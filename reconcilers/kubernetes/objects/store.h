@@ -25,6 +25,17 @@ class AnyStore {
   virtual void end_list() = 0;
 };
 
+/// Whose objects belong to a place. Two platforms of one installation may use the same API server.
+struct Proprietor {
+  std::string installation;
+  std::string platform;
+
+  /// One that names no platform is of any.
+  [[nodiscard]] bool has(const Meta& meta) const {
+    return meta.installation == installation && (meta.platform.empty() || meta.platform == platform);
+  }
+};
+
 template <typename Object>
 class Store final : public AnyStore {
  public:
@@ -32,8 +43,8 @@ class Store final : public AnyStore {
   /// Told of each object that came, went or was written, and whether it differs from what was known.
   using Changed = std::function<void(const Object&, bool differs)>;
 
-  /// Only objects of that installation belong to a place. It is read when they come.
-  explicit Store(const std::string& installation) : installation_(installation) {}
+  /// `proprietor` is read when objects come.
+  explicit Store(const Proprietor& proprietor) : proprietor_(proprietor) {}
   void on_change(Changed changed) { changed_ = std::move(changed); }
 
   [[nodiscard]] const std::map<Key, Object>& all() const { return objects_; }
@@ -83,7 +94,7 @@ class Store final : public AnyStore {
   Object parsed(const boost::json::value& object) const {
     Object one;
     one.meta = meta_of(object);
-    if (one.meta.installation != installation_) one.meta.place.clear();
+    if (!proprietor_.has(one.meta)) one.meta.place.clear();
     read_object(object, one);
     return one;
   }
@@ -100,7 +111,7 @@ class Store final : public AnyStore {
     changed_(entry->second, differs);
   }
 
-  const std::string& installation_;
+  const Proprietor& proprietor_;
   Changed changed_ = [](const Object&, bool) {};
   std::map<Key, Object> objects_;
   std::set<std::pair<std::string, Key>> by_place_;
@@ -108,17 +119,16 @@ class Store final : public AnyStore {
 };
 
 /// All that is known of one Kubernetes.
-struct Cache {
-  std::string installation;
-  Store<Namespace> namespaces{installation};
-  Store<Machine> machines{installation};
-  Store<Volume> volumes{installation};
-  Store<Pod> pods{installation};
-  Store<Claim> claims{installation};
-  Store<Service> services{installation};
-  Store<Declared> budgets{installation};
-  Store<Declared> quotas{installation};
-  Store<Declared> policies{installation};
+struct Cache : Proprietor {
+  Store<Namespace> namespaces{*this};
+  Store<Machine> machines{*this};
+  Store<Volume> volumes{*this};
+  Store<Pod> pods{*this};
+  Store<Claim> claims{*this};
+  Store<Service> services{*this};
+  Store<Declared> budgets{*this};
+  Store<Declared> quotas{*this};
+  Store<Declared> policies{*this};
 };
 
 }  // namespace esaas::kubernetes

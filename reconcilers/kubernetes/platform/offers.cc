@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/state/kept.h"
+#include "core/state/network_trial.h"
 #include "core/state/node_facts.h"
 
 namespace esaas::kubernetes {
@@ -72,7 +73,7 @@ void fill_offers(const Options& options, const Cache& cache, const loop::Failure
     offer.reserved.push_back(part_of(cluster, node->name(), kept.name(), kept.volume().resources()));
     offers.add(std::move(offer));
   }
-  if (cluster.spec().platform() != options.name) return;
+  if (cluster.spec().platform() != options.name && state::platform_wanted_by_probe(cluster) != options.name) return;
   for (std::size_t i = 0; i < rooms; ++i)
     offers.add(open_offer(options, "", options.name + "-room-" + std::to_string(i)));
 }

@@ -73,7 +73,9 @@ class Orphan {
         release != releases.end())
       return go_on_releasing(*release, events);
     const bool is_rehearsal = site_.pod != nullptr && site_.pod->purpose == kRehearsalPurpose;
-    if (is_rehearsal) return remove_pods();
+    const bool is_probe = site_.service != nullptr && site_.service->purpose == kRehearsalPurpose;
+    if (is_probe) round_.writes.remove(round_.cluster, Kind::kService, site_.service->meta);
+    if (is_rehearsal || is_probe) return remove_pods();
     if (kept_ == nullptr && !round_.context.journal.made(part_.place)) {
       if (!site_.is_empty()) list(LedgerStatus::kWithoutOwner, "The log does not know it, so it is left alone.");
       return;

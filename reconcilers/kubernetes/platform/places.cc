@@ -99,8 +99,11 @@ void add_confirmation(Round& round, const Subject& subject, Events& events) {
 
 /// It asks for the address that the place has. That may be another Service's by now.
 std::string tend_service(Round& round, const Subject& subject) {
-  if (subject.site.service != nullptr)
-    return subject.site.service->address.empty() ? "Its Service has no IP address from a load balancer yet." : "";
+  if (const Service* service = subject.site.service) {
+    if (!service->repair.empty())
+      return obstacle_in(round.writes.patch(round.cluster, Kind::kService, service->meta, {{"spec", service->repair}}));
+    return service->address.empty() ? "Its Service has no IP address from a load balancer yet." : "";
+  }
   const Owner owner = round.owner_of(subject.cluster);
   const Reply& last = round.writes.last_answer(Kind::kService, owner.space(), object_name(subject.place()));
   // The API server frees an address a moment after it has deleted its Service.
@@ -124,8 +127,8 @@ std::string tend_placeholder(Round& round, const Subject& subject, const Ground&
   }
   const bool is_outdated = pod->is_unschedulable && (!affinity || digest_of(*affinity) != pod->affinity);
   const bool is_astray = !pod->machine.empty() && machine_of_pod(round, subject) == nullptr;
-  if (is_outdated || is_astray || !pod->task.empty()) round.writes.remove(round.cluster, Kind::kPod, pod->meta);
-  return pod->is_unschedulable ? pod->obstacle : "";
+  const std::string stuck = is_outdated || is_astray || !pod->task.empty() ? round.remove(Kind::kPod, pod->meta) : "";
+  return pod->is_unschedulable && stuck.empty() ? pod->obstacle : stuck;
 }
 
 }  // namespace
@@ -144,6 +147,8 @@ void add_place_news(Round& round, const Subject& subject, Events& events) {
       add_scheduled(round, subject, *machine, events);
     add_address(subject, events);
     add_volume_status(subject, events);
+  } else if (state::is_transient(subject.node)) {
+    add_address(subject, events);
   }
   const std::uint64_t cause = state::is_given_up(subject.node) ? subject.node.release_seq() : subject.node.place_seq();
   for (std::size_t i = first; i < events.size(); ++i) events[i].set_cause_seq(cause);
@@ -151,8 +156,9 @@ void add_place_news(Round& round, const Subject& subject, Events& events) {
 
 std::string tend_place(Round& round, const Subject& subject, const Ground& ground) {
   if (subject.node.place_status() == state::PLACE_STATUS_RELEASING) return destroy_site(round, subject.site);
-  if (state::is_transient(subject.node)) return {};
   if (ground.space == nullptr) return ground.obstacle;
+  if (state::is_transient(subject.node))
+    return has_service(subject.node) && state::may_run(subject.node) ? tend_service(round, subject) : "";
   const bool is_intended = subject.node.place_status() == state::PLACE_STATUS_INTENDED;
   std::vector<std::string> obstacles{ground.is_ready ? "" : ground.obstacle, tend_service(round, subject)};
   if (has_volume(subject.cluster, subject.node) && !has_safe_claim(subject.site)) {

@@ -39,7 +39,9 @@ PodPlatform::PodPlatform(loop::PlatformContext context, Options options, Link& l
     : context_(std::move(context)),
       options_(std::move(options)),
       link_(link),
-      away_("The API server of platform " + options_.name + " does not answer. Nothing is done there meanwhile.") {}
+      away_("The API server of platform " + options_.name + " does not answer. Nothing is done there meanwhile."),
+      rejected_("The API server of platform " + options_.name +
+                " rejects the controller's credentials. Nothing is done there meanwhile.") {}
 
 // ---- The cache ----
 
@@ -56,6 +58,7 @@ void PodPlatform::begin(Time away_since, Time now) {
 void PodPlatform::connect() {
   const std::string& installation = context_.journal.state().head.installation();
   cache_.installation = installation.empty() ? model::kUnnamedInstallation : installation;
+  cache_.platform = options_.name;
   follow(Kind::kNamespace, cache_.namespaces, false);
   follow(Kind::kMachine, cache_.machines, false);
   follow(Kind::kVolume, cache_.volumes, false);
@@ -85,7 +88,7 @@ void PodPlatform::follow(Kind kind, Store<Object>& store, bool is_only_ours) {
 }
 
 void PodPlatform::wake(const Meta& meta) {
-  if (meta.installation != cache_.installation) return;
+  if (!cache_.has(meta)) return;
   if (const std::string_view cluster = cluster_of(meta.place); !cluster.empty())
     return static_cast<void>(woken_.emplace(cluster));
   for (const state::Cluster* cluster : context_.journal.state().clusters_of_tenant(meta.tenant)) {
@@ -117,8 +120,10 @@ void PodPlatform::note_connection(Time now) {
   }
   for (const state::OrphanRelease& release : fleet.head.orphan_releases()) woken_.insert(release.cluster());
   have_machines_changed_ = true;
-  if (is_connected) return context_.failures.explain_recent(now, options_.name);
-  context_.ports.note("kubernetes_disconnected", {{"platform", options_.name}, {"why", problem()}});
+  if (!is_connected)
+    return context_.ports.note("kubernetes_disconnected", {{"platform", options_.name}, {"why", problem()}});
+  context_.ports.note("kubernetes_connected", {{"platform", options_.name}});
+  context_.failures.explain_recent(now, options_.name);
 }
 
 // ---- Rounds ----
@@ -244,6 +249,7 @@ void PodPlatform::add_remark(Round& round, const Subject& subject, std::string& 
   const Claim* claim = subject.site.claim;
   const std::string remark =
       remarks_.about(round.cluster, pod->meta, claim == nullptr || claim->is_bound ? nullptr : &claim->meta, round.now);
+  note_remark(round, *pod, remark);
   if (!remark.empty()) obstacle += (obstacle.empty() ? "" : " ") + remark;
   if (obstacle.empty()) obstacle = "Pod " + pod->meta.space + "/" + pod->meta.name + " is pending.";
 }
@@ -279,7 +285,10 @@ void PodPlatform::append_evacuations(Events events, Time now) {
 
 loop::Capacity PodPlatform::capacity_for(const state::Cluster& cluster) const {
   // Not in the first moments of a term, or every start would log a hold for each cluster.
-  if (!is_connected_) return {.problem = problem().empty() ? std::string_view() : away_};
+  if (!is_connected_) {
+    const std::string why = problem();
+    return {.problem = why.empty() ? std::string_view() : why.contains("Unauthorized") ? rejected_ : away_};
+  }
   const auto books = books_.find(cluster.name());
   return books == books_.end() ? loop::Capacity{} : loop::Capacity{.ledger = books->second.lines};
 }
@@ -322,6 +331,7 @@ std::string PodPlatform::basis_of(const state::Cluster* cluster) const {
   const state::Tenant* tenant = fleet.find_tenant(cluster->tenant());
   const auto& evacuations = fleet.head.evacuations();
   std::uint64_t marks = cluster->revision() + static_cast<std::uint64_t>(cluster->kept().items_size());
+  marks += static_cast<std::uint64_t>(cluster->rehearsals_size());
   for (const model::Kept& kept : cluster->kept().items()) marks += kept.purge_seq();
   for (const state::Evacuation& one : evacuations) marks += one.seq();
   return std::to_string(marks) + (tenant == nullptr ? "" : tenant->quota().limit().SerializeAsString());

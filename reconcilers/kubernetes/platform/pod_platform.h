@@ -73,7 +73,7 @@ class PodPlatform final : public loop::Platform {
   const loop::PlatformContext context_;
   const Options options_;
   Link& link_;
-  const std::string away_;  // the sentence for holds
+  const std::string away_, rejected_;  // sentences for holds
   Cache cache_;
   std::list<Reflector> reflectors_;
   std::set<std::string> woken_;

@@ -20,7 +20,9 @@ std::string newest_warning(const std::string& list, const std::string& pod, cons
     const std::string_view uid = string_at(event, {"involvedObject", "uid"});
     const std::string at = text_at(event, {"lastTimestamp"});
     // The scheduler's words are in the Pod's status.
-    if ((uid != pod && uid != claim) || string_at(event, {"reason"}) == "FailedScheduling" || at < newest) continue;
+    const std::string_view reason = string_at(event, {"reason"});
+    if ((uid != pod && uid != claim) || reason == "FailedScheduling" || at < newest) continue;
+    if (reason == "MissingClusterDNS") continue;  // it keeps no Pod from starting
     newest = at;
     text = (uid == pod ? "The kubelet says: " : "The provisioner says: ") + text_at(event, {"reason"}) + ": " +
            abridged(text_at(event, {"message"}), 600);

@@ -1,5 +1,7 @@
 #include "reconcilers/kubernetes/platform/round.h"
 
+#include <fmt/format.h>
+
 #include "core/state/node_facts.h"
 #include "reconcilers/kubernetes/manifests/place.h"
 
@@ -19,6 +21,12 @@ const Object* find_own(const Cache& cache, const Store<Object>& store, const std
 }
 
 }  // namespace
+
+std::string Round::remove(Kind kind, const Meta& present) {
+  if (present.finalizer.empty()) return obstacle_in(writes.remove(cluster, kind, present));
+  return fmt::format("{} {}/{} is deleted, and waits for the finalizer {}.", names_of(kind).kind, present.space,
+                     present.name, present.finalizer);
+}
 
 std::string snapshot_claim_name(const Volume* volume) {
   return volume != nullptr && volume->claim_name.starts_with(kSnapshotClaim) ? volume->claim_name : kSnapshotClaim;

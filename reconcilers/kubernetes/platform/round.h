@@ -42,6 +42,9 @@ struct Round {
   }
   [[nodiscard]] Owner owner_of(const state::Cluster& one) const { return {options, cache.installation, one}; }
 
+  /// Returns what keeps the object from going, if anything does.
+  std::string remove(Kind kind, const Meta& present);
+
   Duration waited_for(const std::string& what) {
     const auto earlier = earlier_waits.find(what);
     return now - waits.try_emplace(what, earlier == earlier_waits.end() ? now : earlier->second).first->second;

@@ -20,6 +20,19 @@ namespace {
 using model::TaskState;
 
 constexpr int kAlreadyExists = 409;
+/// Longer than the pull of an image usually takes. The next Pod finds the layers that have arrived.
+constexpr Duration kCreationPatience = std::chrono::minutes{5};
+/// A kubelet that has mounted a claim before its deletion starts the container all the same, and tells of it by then.
+constexpr Duration kStartIsToldWithin = std::chrono::seconds{20};
+
+std::string creation_of(const Pod& pod) { return pod.meta.uid + " creation"; }
+std::string lost_secret_of(const Pod& pod) { return pod.meta.uid + " secret"; }
+std::string lost_claim_of(const Pod& pod) { return pod.meta.uid + " claim"; }
+
+bool has_lasted(const Round& round, const std::string& wait, Duration least) {
+  const auto since = round.earlier_waits.find(wait);
+  return since != round.earlier_waits.end() && round.now >= since->second + least;
+}
 
 struct Status {
   TaskState state = model::TASK_STATE_UNSPECIFIED;
@@ -42,6 +55,17 @@ bool lacks_a_claim(const Round& round, const Pod& pod) {
   });
 }
 
+/// Secrets are not watched, and a kubelet waits for ever for one that was deleted. Only a new task has a new one.
+bool is_never_created(const Round& round, const Pod& pod) {
+  return has_lasted(round, creation_of(pod), kCreationPatience) || has_lasted(round, lost_secret_of(pod), {});
+}
+
+/// Such as an image that cannot be pulled. The controller's configuration may have been corrected since.
+bool is_stuck_since_earlier_term(const Round& round, const state::Task& task, const Pod& pod) {
+  return !pod.machine.empty() && !pod.obstacle.empty() &&
+         from_us(task.launched_at_us()) < round.context.conditions.started_at;
+}
+
 Status status_of_pod(const Round& round, const Subject& subject, const Pod& pod) {
   const state::Task& task = subject.node.task();
   if (pod.has_ended()) {
@@ -56,8 +80,12 @@ Status status_of_pod(const Round& round, const Subject& subject, const Pod& pod)
   }
   // Once it may have started unseen, only its kubelet can tell its end.
   const bool is_waiting = pod.phase == "Pending" && task.state() != model::TASK_STATE_UNREACHABLE;
-  if (is_waiting && !pod.meta.is_deleted && lacks_a_claim(round, pod))
+  if (is_waiting && !pod.meta.is_deleted && lacks_a_claim(round, pod) &&
+      has_lasted(round, lost_claim_of(pod), kStartIsToldWithin))
     return {model::TASK_STATE_DROPPED, "ClaimDeleted", "Its claim was deleted."};
+  if (is_waiting && !pod.meta.is_deleted &&
+      (is_never_created(round, pod) || is_stuck_since_earlier_term(round, task, pod)))
+    return {model::TASK_STATE_DROPPED, "NotCreated", "The kubelet does not create its container."};
   if (pod.machine.empty()) {
     const bool is_hopeless =
         state::is_transient(subject.node) || is_stranded(round.cache, subject.cluster, subject.node, subject.site);
@@ -152,22 +180,23 @@ bool has_outdated_rival(const Round& round, const Subject& subject) {
 std::string launch_task(Round& round, const Subject& subject, const Ground& ground, const model::LaunchSpec& launch) {
   const Site& site = subject.site;
   if (!ground.is_ready || has_outdated_rival(round, subject)) return ground.obstacle;
-  const bool is_rehearsal = state::is_transient(subject.node);
-  if (!is_rehearsal && (site.service == nullptr || site.service->address != subject.node.place().address())) return {};
+  const std::string& address = subject.node.place().address();
+  if (has_service(subject.node) && (site.service == nullptr || address.empty() || site.service->address != address))
+    return {};
   const Owner owner = round.owner_of(subject.cluster);
   // The Secret is not watched: its answer is all that tells of it.
   const Reply& stored =
       round.writes.last_answer(Kind::kSecret, owner.space(), object_name(subject.node.task().task_id()));
   if (!stored.is_ok() && stored.status != kAlreadyExists) {
-    // Its deletion is sent once and may be lost. An owner sees to it later: for a rehearsal, the cluster's budget.
+    // Its deletion is sent once and may be lost. An owner sees to it later: its Service, or the cluster's budget.
     const Declared* budget = round.cache.budgets.find(owner.space(), round.cluster);
     return obstacle_in(round.writes.create(
         round.cluster, Kind::kSecret,
-        is_rehearsal
+        !has_service(subject.node)
             ? secret_manifest(owner, subject.node, launch, Kind::kBudget, budget == nullptr ? nullptr : &budget->meta)
             : secret_manifest(owner, subject.node, launch, Kind::kService, &site.service->meta)));
   }
-  if (site.pod != nullptr) return obstacle_in(round.writes.remove(round.cluster, Kind::kPod, site.pod->meta));
+  if (site.pod != nullptr) return round.remove(Kind::kPod, site.pod->meta);
   if (site.growth != nullptr || (has_volume(subject.cluster, subject.node) && !has_safe_claim(site))) return {};
   const auto affinity = affinity_of(owner, subject.node, round.fleet().head, round.cache.machines);
   if (!affinity) return affinity.error().detail;
@@ -219,18 +248,23 @@ std::string tend_task(Round& round, const Subject& subject, const Ground& ground
   const auto launch = round.launches.find(subject.node.task().task_id());
   if (launch != round.launches.end()) return launch->second ? launch_task(round, subject, ground, *launch->second) : "";
   if (pod == nullptr) return {};
-  if (is_in_the_way(round, subject, *pod))
-    return obstacle_in(round.writes.remove(round.cluster, Kind::kPod, pod->meta));
+  if (is_in_the_way(round, subject, *pod)) return round.remove(Kind::kPod, pod->meta);
   if (pod->task != subject.node.task().task_id() || pod->has_ended()) return {};
+  if (pod->phase == "Pending" && lacks_a_claim(round, *pod)) round.waited_for(lost_claim_of(*pod));
+  if (pod->phase == "Pending" && !pod->machine.empty() && pod->obstacle.empty()) round.waited_for(creation_of(*pod));
   if (!subject.node.task().kill_intended()) return pod->obstacle;
   return obstacle_in(round.writes.last_answer(Kind::kPod, pod->meta.space, pod->meta.name));
+}
+
+void note_remark(Round& round, const Pod& pod, std::string_view remark) {
+  if (remark.contains("secret \"" + object_name(pod.task) + "\" not found")) round.waited_for(lost_secret_of(pod));
 }
 
 void kill_task(Round& round, const std::string& task_id) {
   round.launches.erase(task_id);
   for (const Pod* pod : round.cache.pods.of(round.cluster + ".")) {
     if (pod->task == task_id && pod == site_of(round.cache, pod->meta.place).pod)
-      round.writes.remove(round.cluster, Kind::kPod, pod->meta);
+      round.writes.remove_at_once(round.cluster, Kind::kPod, pod->meta);
   }
 }
 

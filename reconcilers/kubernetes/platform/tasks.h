@@ -15,4 +15,7 @@ std::string tend_task(Round& round, const Subject& subject, const Ground& ground
 /// The effect of a TaskKillIntended.
 void kill_task(Round& round, const std::string& task_id);
 
+/// What Kubernetes says of a pending Pod may show that it can never start.
+void note_remark(Round& round, const Pod& pod, std::string_view remark);
+
 }  // namespace esaas::kubernetes

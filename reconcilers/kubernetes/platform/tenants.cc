@@ -47,6 +47,10 @@ void tend_snapshot_folder(Round& round, const Owner& owner, Ground& ground) {
   } else if (!has_safe_claim(folder)) {
     obstacle = tend_claim(round, folder, snapshot_claim_manifest(owner, ground.snapshot_claim), true);
   }
+  // One whose volume went to another name first would wait for ever, and so would the Pods that were given it.
+  for (const Claim* claim : round.cache.claims.of(snapshot_place(owner))) {
+    if (has_safe_claim(folder) && claim != folder.claim && !claim->is_bound) round.remove(Kind::kClaim, claim->meta);
+  }
   if (folder.claim == nullptr || folder.claim->meta.is_deleted) ground.is_ready = false;
   if (ground.obstacle.empty()) ground.obstacle = std::move(obstacle);
 }

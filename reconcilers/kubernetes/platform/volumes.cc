@@ -9,12 +9,14 @@ namespace json = boost::json;
 
 constexpr char kRetain[] = "Retain";
 
-/// A merge patch: null takes a member away.
-json::object marks(const json::value& installation, const json::value& tenant, const json::value& place,
-                   const json::value& former_policy, const std::string& policy) {
+/// A merge patch, in which what is empty is taken away.
+json::object marks(const Meta& of, const std::string& former_policy, const std::string& policy) {
+  const auto text = [](const std::string& value) { return value.empty() ? json::value() : json::string(value); };
   json::object metadata;
-  metadata["labels"] = json::object{{kInstallationLabel, installation}, {kTenantLabel, tenant}};
-  metadata["annotations"] = json::object{{kPlaceAnnotation, place}, {kReclaimPolicyAnnotation, former_policy}};
+  metadata["labels"] = json::object{{kInstallationLabel, text(of.installation)}, {kTenantLabel, text(of.tenant)}};
+  metadata["annotations"] = json::object{{kPlaceAnnotation, text(of.place)},
+                                         {kPlatformAnnotation, text(of.platform)},
+                                         {kReclaimPolicyAnnotation, text(former_policy)}};
   return {{"metadata", std::move(metadata)}, {"spec", json::object{{"persistentVolumeReclaimPolicy", policy}}}};
 }
 
@@ -40,10 +42,7 @@ std::string retain_volume(Round& round, const Site& site) {
   if (volume == nullptr || (volume == site.volume && volume->policy == kRetain)) return {};
   const Meta& of = volume == site.volume ? volume->meta : site.claim->meta;
   const std::string& former = volume->former_policy.empty() ? volume->policy : volume->former_policy;
-  const auto text = [](const std::string& value) { return json::value(json::string(value)); };
-  return obstacle_in(
-      round.writes.patch(round.cluster, Kind::kVolume, volume->meta,
-                         marks(text(of.installation), text(of.tenant), text(of.place), text(former), kRetain)));
+  return obstacle_in(round.writes.patch(round.cluster, Kind::kVolume, volume->meta, marks(of, former, kRetain)));
 }
 
 std::string tend_claim(Round& round, const Site& site, json::object manifest, bool may_be_empty) {
@@ -64,15 +63,15 @@ std::string tend_claim(Round& round, const Site& site, json::object manifest, bo
     spec["storageClassName"] = volume.storage_class;
     return obstacle_in(round.writes.create(round.cluster, Kind::kClaim, manifest));
   }
-  if (site.claim->meta.is_deleted || site.claim->is_bound || volume.claim_uid == site.claim->meta.uid) return {};
+  if (site.claim->meta.is_deleted) return round.remove(Kind::kClaim, site.claim->meta);
+  if (site.claim->is_bound || volume.claim_uid == site.claim->meta.uid) return {};
   return volume.claim_uid.empty() ? "" : free_for_new_claim(round, site, space, name);
 }
 
 std::string destroy_site(Round& round, const Site& site) {
   std::string obstacle;
   const auto remove = [&](Kind kind, const auto* object) {
-    if (object != nullptr && obstacle.empty())
-      obstacle = obstacle_in(round.writes.remove(round.cluster, kind, object->meta));
+    if (object != nullptr && obstacle.empty()) obstacle = round.remove(kind, object->meta);
   };
   remove(Kind::kPod, site.pod);
   remove(Kind::kPod, site.growth);
@@ -85,9 +84,10 @@ std::string destroy_site(Round& round, const Site& site) {
   // One that somebody has bound to another claim is theirs now.
   const Volume& volume = *site.volume;
   const bool is_ours = volume.claim_name == object_name(volume.meta.place) && !volume.former_policy.empty();
-  const json::value none;
-  return obstacle_in(round.writes.patch(round.cluster, Kind::kVolume, volume.meta,
-                                        marks(none, none, none, none, is_ours ? volume.former_policy : volume.policy)));
+  json::object patch = marks({}, {}, is_ours ? volume.former_policy : volume.policy);
+  // Kubernetes reclaims only a volume whose claim is gone. One that waits for a new claim has none to miss.
+  if (is_ours && volume.claim_uid.empty()) patch.at("spec").as_object()["claimRef"] = json::object{{"uid", "released"}};
+  return obstacle_in(round.writes.patch(round.cluster, Kind::kVolume, volume.meta, std::move(patch)));
 }
 
 }  // namespace esaas::kubernetes

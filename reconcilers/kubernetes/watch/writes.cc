@@ -12,6 +12,7 @@ namespace {
 
 namespace json = boost::json;
 
+constexpr int kUnauthorized = 401;
 constexpr int kConflict = 409;
 constexpr int kNotFound = 404;
 /// A write that changed nothing shows in no watch.
@@ -30,6 +31,12 @@ std::string path_of_object(Kind kind, const Meta& meta) { return path_of(kind, m
 json::object& metadata_of(json::object& manifest) {
   json::value& metadata = manifest["metadata"];
   return metadata.is_object() ? metadata.get_object() : metadata.emplace_object();
+}
+
+Call deletion_of(Kind kind, const Meta& present) {
+  json::object options;
+  if (!present.uid.empty()) options["preconditions"] = json::object{{"uid", present.uid}};
+  return {"DELETE", path_of_object(kind, present), serialize(options)};
 }
 
 }  // namespace
@@ -54,10 +61,11 @@ const Reply& Writes::patch(const std::string& cluster, Kind kind, const Meta& pr
 
 const Reply& Writes::remove(const std::string& cluster, Kind kind, const Meta& present) {
   if (present.is_deleted) return last_answer(kind, present.space, {});
-  json::object options;
-  if (!present.uid.empty()) options["preconditions"] = json::object{{"uid", present.uid}};
-  const std::string path = path_of_object(kind, present);
-  return send(cluster, path, {"DELETE", path, serialize(options)});
+  return send(cluster, path_of_object(kind, present), deletion_of(kind, present));
+}
+
+void Writes::remove_at_once(const std::string& cluster, Kind kind, const Meta& present) {
+  if (!present.is_deleted) send(cluster, path_of_object(kind, present), deletion_of(kind, present), When::kAtOnce);
 }
 
 const Reply& Writes::last_answer(Kind kind, const std::string& space, const std::string& name) const {
@@ -66,7 +74,7 @@ const Reply& Writes::last_answer(Kind kind, const std::string& space, const std:
   return found == attempts_.end() ? kNone : found->second.answer;
 }
 
-const Reply& Writes::send(const std::string& cluster, const std::string& object, Call call) {
+const Reply& Writes::send(const std::string& cluster, const std::string& object, Call call, When when) {
   Attempt& attempt = attempts_[object];
   if (attempt.is_under_way) return attempt.answer;
   if (attempt.method != call.method) attempt = {.cluster = cluster, .method = call.method};
@@ -75,9 +83,10 @@ const Reply& Writes::send(const std::string& cluster, const std::string& object,
   attempt.is_under_way = true;
   attempt.was_seen = false;
   alarms_.clear(object);
-  context_.journal.when_durable([this, object, call = std::move(call)] {
+  auto go = [this, object, call = std::move(call)] {
     if (context_.conditions.stopped_reason.empty()) link_.send(call, std::bind_front(&Writes::answered, this, object));
-  });
+  };
+  when == When::kAtOnce ? go() : context_.journal.when_durable(std::move(go));
   return attempt.answer;
 }
 
@@ -119,7 +128,9 @@ void Writes::settle(Time now) {
 std::string obstacle_in(const Reply& answer) {
   // A conflict that stays is an object of the same name that is not ours.
   const bool is_taken = answer.status == kConflict && answer.body.contains("AlreadyExists");
-  return answer.is_refusal() || is_taken || answer.status >= 500 ? "The API server says: " + answer.why() : "";
+  return answer.is_refusal() || is_taken || answer.status == kUnauthorized || answer.status >= 500
+             ? "The API server says: " + answer.why()
+             : "";
 }
 
 }  // namespace esaas::kubernetes

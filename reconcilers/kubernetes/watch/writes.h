@@ -29,6 +29,8 @@ class Writes {
   const Reply& replace(const std::string& cluster, Kind kind, const Meta& present, boost::json::object manifest);
   const Reply& patch(const std::string& cluster, Kind kind, const Meta& present, boost::json::object changes);
   const Reply& remove(const std::string& cluster, Kind kind, const Meta& present);
+  /// For a kill whose intent is durable. It must not wait for later events: what it was decided on would be older then.
+  void remove_at_once(const std::string& cluster, Kind kind, const Meta& present);
 
   [[nodiscard]] const Reply& last_answer(Kind kind, const std::string& space, const std::string& name) const;
   /// The watch has told of the object.
@@ -47,7 +49,9 @@ class Writes {
     bool was_seen = false;  ///< while it was under way
   };
 
-  const Reply& send(const std::string& cluster, const std::string& object, Call call);
+  enum class When : bool { kDurable, kAtOnce };
+
+  const Reply& send(const std::string& cluster, const std::string& object, Call call, When when = When::kDurable);
   void answered(const std::string& object, const Reply& reply, Time now);
 
   const loop::PlatformContext& context_;

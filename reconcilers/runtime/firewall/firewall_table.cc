@@ -5,6 +5,7 @@
 #include "core/model/address.h"
 #include "core/state/fleet_state.h"
 #include "core/state/isolation.h"
+#include "core/state/network_trial.h"
 #include "core/state/node_facts.h"
 
 namespace esaas::reports {
@@ -26,6 +27,11 @@ const std::string& leader_of(const state::Cluster& cluster, const ClustersByName
     leader = source->second;
   }
   return leader->name();
+}
+
+/// A Pod's place may have no address. Its machine's name, which an agent would fail to resolve, is none.
+bool is_reachable(const model::Place& place) {
+  return !model::is_scheduled(place) || (!place.address().empty() && place.address() != state::kUnreachedAddress);
 }
 
 }  // namespace
@@ -52,19 +58,20 @@ struct FirewallTable::Index {
         const model::NodeGroup* group = state::find_group(cluster->spec(), node.group());
         const bool is_secured = cluster->spec().security() && (!state::may_run(node) || node.task().inputs().secure());
         add(*cluster, node.place(), !is_secured && (group == nullptr || !state::is_companion(*group)));
-        if (group != nullptr && state::is_proxy(*group))
+        if (group != nullptr && state::is_proxy(*group) && is_reachable(node.place()))
           proxies_by_tenant[cluster->tenant()].insert({model::address_of(node.place()), node.place().http_port()});
       }
     }
   }
 
   void add(const state::Cluster& cluster, const model::Place& place, bool is_guarded) {
+    if (!is_reachable(place)) return;
     const std::string address = model::address_of(place);
     Entry& entry = clusters.at(cluster.name());
     names_by_address[address].insert(cluster.name());
     for (const std::uint32_t port : {place.http_port(), place.transport_port()}) {
       doors_by_leader[entry.leader].insert({address, port});
-      if (is_guarded) entry.guarded.insert({address, port});
+      if (is_guarded && !model::is_scheduled(place)) entry.guarded.insert({address, port});
     }
   }
 

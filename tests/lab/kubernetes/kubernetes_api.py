@@ -3,6 +3,7 @@
 import http.client
 import json
 import ssl
+import threading
 
 
 class Refused(Exception):
@@ -16,9 +17,13 @@ class Api:
         self.address, self.port = address, port
         self.tls = ssl.create_default_context(cafile=authority)
         self.tls.load_cert_chain(identity)
+        self._kept = threading.local()
 
-    def _open(self, method, path, body, timeout, headers):
-        connection = http.client.HTTPSConnection(self.address, self.port, context=self.tls, timeout=timeout)
+    def _connect(self, timeout):
+        return http.client.HTTPSConnection(self.address, self.port, context=self.tls, timeout=timeout)
+
+    @staticmethod
+    def _ask(connection, method, path, body, headers):
         kind = "application/merge-patch+json" if method == "PATCH" else "application/json"
         connection.request(method, path, None if body is None else json.dumps(body), {"Content-Type": kind, **headers})
         answer = connection.getresponse()
@@ -27,18 +32,24 @@ class Api:
         return answer
 
     def text(self, path, method="GET", body=None, **headers):
-        with self._open(method, path, body, 60, headers) as answer:
+        with self._ask(self._connect(60), method, path, body, headers) as answer:
             return answer.read().decode()
 
     def call(self, method, path, body=None):
         return json.loads(self.text(path, method, body))
+
+    def call_often(self, method, path, body):
+        """On a connection that stays open for this thread."""
+        if not hasattr(self._kept, "connection"):
+            self._kept.connection = self._connect(60)
+        self._ask(self._kept.connection, method, path, body, {}).read()
 
     def items(self, path):
         return self.call("GET", path)["items"]
 
     def watch(self, path):
         """Each object as it is, and then after each change; until the server ends the stream."""
-        with self._open("GET", f"{path}?watch=1", None, None, {}) as answer:
+        with self._ask(self._connect(None), "GET", f"{path}?watch=1", None, {}) as answer:
             for line in answer:
                 event = json.loads(line)
                 if event["type"] in ("ADDED", "MODIFIED"):

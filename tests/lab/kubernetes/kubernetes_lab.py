@@ -12,7 +12,7 @@ from pathlib import Path
 
 from kubernetes_api import Api, Refused
 from machine import CGROUPS, NETWORK, WITH_THE_TEST, Machine, proxy_command, shell
-from pod_image import IMAGE, write_base_spec, write_images
+from pod_image import IMAGE, own_programs, write_base_spec, write_images
 from provisioner import Provisioner
 
 TOP = Path(__file__).resolve().parents[3]
@@ -42,7 +42,8 @@ def enter_own_network():
 
 class KubernetesLab:
     """This process reaches every Pod and Service, and they reach `ADDRESS` and what `add_address` adds. Containers can read the
-    paths in `shared` (a dict: inside, outside). `images` are archives that each machine imports."""
+    paths in `shared` (a dict: inside, outside). `images` are archives that each machine imports; containers then get none of this
+    machine's programs. Without machines nothing is scheduled or provisioned, so that a caller can stand in for that."""
 
     def __init__(self, machines=3, shared=None, images=()):
         self.programs = Path(os.environ[ENTERED])
@@ -62,7 +63,7 @@ class KubernetesLab:
         for number in range(1, machines + 1):
             self.machines[f"n{number}"] = Machine(self, number, zone=f"z{(number - 1) % 3 + 1}")
         write_images(self.root / "images.tar", self.programs)
-        write_base_spec(self.root / "base-spec.json", self.programs, shared or {})
+        write_base_spec(self.root / "base-spec.json", self.programs, {**({} if images else own_programs()), **(shared or {})})
         for image in images:
             (self.root / Path(image).name).symlink_to(image)
 
@@ -112,14 +113,16 @@ class KubernetesLab:
         for machine in self.machines.values():
             machine.start()
         common = (f"--kubeconfig={self.kubeconfig}", "--leader-elect=false", "--secure-port=0")
+        if not self.machines:
+            self._start_daemon("kube-controller-manager", *common, "--controllers=serviceaccount")
+            return
         self._start_daemon("kube-scheduler", *common)
         self._start_daemon("kube-controller-manager", *common, f"--service-account-private-key-file={self._signer}",
                            f"--root-ca-file={self.authority}", f"--flex-volume-plugin-dir={self.root}/plugins-of-old",
                            "--node-monitor-grace-period=20s", "--pvclaimbinder-sync-period=2s")
         self._provisioner.start()
         wait_until(lambda: len(self.ready_machines()) == len(self.machines), f"the machines are ready; see {self.root}", 180)
-        if self.machines:
-            self._start_daemon(*proxy_command(self.kubeconfig, "n1"))  # it serves here, and only needs a node's name
+        self._start_daemon(*proxy_command(self.kubeconfig, "n1"))  # it serves here, and only needs a node's name
 
     def start_api_server(self):
         admin = self.root / "admin.pem"

@@ -41,11 +41,15 @@ def write_images(archive, programs):
     archive.write_bytes(tar_of({**files, "manifest.json": json.dumps(manifest).encode()}))
 
 
+def own_programs():
+    system = [Path("/usr"), *(path for name in ("alternatives", "java-*", "ssl", "ld.so.cache") for path in Path("/etc").glob(name))]
+    return {path: path for path in system}
+
+
 def write_base_spec(file, programs, shared):
-    """`shared`: more of this machine's paths for all containers, by their paths there."""
+    """`shared`: this machine's paths for all containers, by their paths there."""
     spec = json.loads(subprocess.run([programs / "usr/bin/ctr", "oci", "spec"], capture_output=True, check=True).stdout)
     del spec["process"]["rlimits"]
-    system = [Path("/usr"), *(path for name in ("alternatives", "java-*", "ssl", "ld.so.cache") for path in Path("/etc").glob(name))]
-    for inside, outside in {**{path: path for path in system}, **shared}.items():
+    for inside, outside in shared.items():
         spec["mounts"].append({"destination": str(inside), "source": str(outside), "type": "bind", "options": ["rbind", "ro"]})
     file.write_text(json.dumps(spec))

@@ -153,8 +153,10 @@ void Campaigns::check(const event::Event& event) {
     if (const auto lifetime = installation_.around.certificate_lifetime; lifetime && cluster->spec().security())
       expiring_from_[event.task_launch_intended().task_id()] = from_us(event.time_at_us()) + *lifetime * 5 / 6;
     const state::Node* node = state::find_node(*cluster, event.task_launch_intended().node());
-    const state::Evacuation* agent =
-        node == nullptr ? nullptr : state::find_downtime(fleet().head, node->place().agent_id());
+    // The scheduler gives one that roams another machine.
+    const state::Evacuation* agent = node == nullptr || node->place().roams()
+                                         ? nullptr
+                                         : state::find_downtime(fleet().head, node->place().agent_id());
     if (agent != nullptr && agent->downtime().stage() >= model::AGENT_STAGE_READY)
       journal_.violate(
           fmt::format("{} is launched on {}, which was called safe to stop", node->name(), agent->hostname()));

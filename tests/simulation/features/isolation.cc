@@ -77,6 +77,7 @@ void Isolation::check(const event::Event& event) {
 }
 
 void Isolation::check_launch(const state::Cluster& cluster, const event::TaskLaunchIntended& launch) {
+  if (launch.launch().in_pod()) return;  // its Pod confines it
   const auto confined = parse_confined_launch(launch.launch().command());
   const auto wrong = [&](std::string_view what) {
     journal_.violate(fmt::format("task {} {}", launch.task_id(), what));

@@ -6,6 +6,7 @@
 #include <boost/json/array.hpp>
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
+#include <utility>
 
 #include "core/base/json_reading.h"
 #include "core/base/url.h"
@@ -45,13 +46,14 @@ Kind kind_of_collection(const std::string& target) {
   return kind;
 }
 
-void merge(json::value& into, const json::value& changes) {
-  if (!changes.is_object()) return static_cast<void>(into = changes);
-  json::object& members = into.is_object() ? into.get_object() : into.emplace_object();
-  for (const auto& [key, value] : changes.get_object()) {
-    if (value.is_null()) members.erase(key);
-    if (!value.is_null()) merge(members[key], value);
-  }
+/// False when it was so already.
+bool merge(json::value& into, const json::value& changes) {
+  if (!changes.is_object()) return std::exchange(into, changes) != changes;
+  bool differs = !into.is_object();
+  json::object& members = differs ? into.emplace_object() : into.get_object();
+  for (const auto& [key, value] : changes.get_object())
+    differs |= value.is_null() ? members.erase(key) != 0 : merge(members[key], value);
+  return differs;
 }
 
 json::object in_metadata(const char* key, const std::string& value) {
@@ -181,9 +183,7 @@ const json::value& ModelApiServer::get(const std::string& path) const {
 
 void ModelApiServer::patch(const std::string& path, const json::value& changes) {
   Stored& stored = objects_.at(path);
-  const json::value before = stored.object;
-  merge(stored.object, changes);
-  if (stored.object != before) publish("MODIFIED", stored);
+  if (merge(stored.object, changes)) publish("MODIFIED", stored);
 }
 
 void ModelApiServer::erase(const std::string& path) { publish("DELETED", objects_.extract(path).mapped()); }

@@ -38,6 +38,11 @@ json::object reference_to(const json::value& claim) {
           {"uid", string_at(meta, {"uid"})}};
 }
 
+bool is_settled(const json::value& claim) {
+  return !is_deleted(claim) &&
+         json_at(claim, {"status", "capacity"}) == json_at(claim, {"spec", "resources", "requests"});
+}
+
 }  // namespace
 
 ModelKubernetes::ModelKubernetes(test::SimulationClock& clock, test::Prng own_prng, TaskRunner& runner,
@@ -102,7 +107,7 @@ void ModelKubernetes::schedule(const std::string& path) {
 }
 
 void ModelKubernetes::run_kubelet(const std::string& path) {
-  const json::value pod = api.get(path);
+  const json::value& pod = api.get(path);
   if (!is_ready(api.get(path_of(Kind::kMachine, {}, string_at(pod, {"spec", "nodeName"}))))) return;
   const std::string task = text_at(pod, {"metadata", "annotations", kubernetes::kTaskAnnotation});
   const auto container = containers_.find(text_at(pod, {"metadata", "uid"}));
@@ -141,6 +146,7 @@ void ModelKubernetes::provision(const std::string& claim_path, std::string_view 
 }
 
 void ModelKubernetes::tend_claim(const std::string& path) {
+  if (is_settled(api.get(path))) return;
   const json::value claim = api.get(path);
   const auto uses_it = [&](const std::string& pod) {
     return !string_at(api.get(pod), {"spec", "nodeName"}).empty() &&

@@ -70,11 +70,12 @@ void OnKubernetes::move() {
   model::MoveCluster& wish = *request.mutable_move();
   if (prng_.chance(5, 6)) wish.set_platform(cluster->spec().has_platform() ? std::string(model::kMesos) : kName);
   wish.set_release_proxies(wish.platform().empty() || prng_.chance(1, 2));
+  if (prng_.chance(1, 5)) request.set_rehearsal(model::REHEARSAL_ONLY);
   installation_.workload.ask(cluster->name(), std::move(request));
 }
 
 void OnKubernetes::disturb() {
-  switch (prng_.below(12)) {
+  switch (prng_.below(13)) {
     case 0: return lose_api_server();
     case 1: return lose_machine(true);
     case 2: return lose_machine(false);
@@ -86,6 +87,7 @@ void OnKubernetes::disturb() {
     case 8: return delete_one(prng_.chance(1, 2) ? Kind::kService : Kind::kQuota);
     case 9: return delete_one(prng_.chance(1, 2) ? Kind::kNamespace : Kind::kPolicy);
     case 10: return check_budgets();
+    case 11: return prng_.chance(1, 2) ? edit_service() : delete_one(Kind::kSecret);
     default:
       happen("watches_broken");
       ++model_.epoch;
@@ -99,6 +101,14 @@ void OnKubernetes::delete_one(Kind kind) {
   const std::string& path = prng_.pick(paths);
   happen(fmt::format("{}_deleted {}", names_of(kind).plural, path));
   model_.api.serve({"DELETE", path});
+}
+
+void OnKubernetes::edit_service() {
+  const std::vector<std::string> paths = model_.api.all(Kind::kService);
+  if (paths.empty()) return;
+  const std::string& path = prng_.pick(paths);
+  happen("service_edited " + path);
+  model_.api.patch(path, {{"spec", json::object{{"selector", json::object{{"app", "other"}}}}}});
 }
 
 void OnKubernetes::lose_api_server() {
@@ -129,6 +139,9 @@ void OnKubernetes::check(const event::Event& event) {
   constexpr std::uint64_t kNodesMax = 500;
   if (event.has_node_added() && ++counts_["nodes_added"] == kNodesMax)
     journal_.violate("nodes are added again and again");
+  if (event.operation_finished().detail().starts_with("Connections open")) ++counts_["networks_tried"];
+  const bool is_probe = event.has_rehearsal_intended() && event.rehearsal_intended().group().empty();
+  if (is_probe && ++probes_[event.operation_id()] > 2) journal_.violate("probes are started again and again");
 }
 
 /// Kubernetes is whole again. Only constraints, or more nodes than machines, can leave a node without one.
@@ -161,7 +174,8 @@ void OnKubernetes::check_destruction(const std::string& data) {
   const auto has_it = [&](const state::Node& node) {
     return state::is_reserved(node) && node.place().volume_id() == data;
   };
-  if (std::ranges::any_of(cluster->nodes(), has_it) || state::find_kept(*cluster, data) != nullptr)
+  const model::Kept* kept = state::find_kept(*cluster, data);
+  if (std::ranges::any_of(cluster->nodes(), has_it) || (kept != nullptr && kept->purge_seq() == 0))
     journal_.violate("volume " + data + " is destroyed without a release");
 }
 
@@ -204,6 +218,8 @@ void OnKubernetes::check_objects(const state::Cluster& cluster) {
         string_at(model_.api.get(path_of(Kind::kService, space, name)), {"spec", "clusterIP"}) !=
             node.place().address())
       journal_.violate(node.name() + " of " + cluster.name() + " is not where the log says");
+    if (!json_at(model_.api.get(path_of(Kind::kService, space, name)), {"spec", "selector", "app"}).is_null())
+      journal_.violate("the Service of " + node.name() + " of " + cluster.name() + " stays as it was edited");
     if (model_.api.get(path_of(Kind::kBudget, space, cluster.name())).is_null())
       journal_.violate("cluster " + cluster.name() + " has no disruption budget");
   }

@@ -21,6 +21,7 @@ class OnKubernetes final : public Feature {
   void move();
   void disturb();
   void delete_one(Kind kind);
+  void edit_service();
   void lose_api_server();
   void lose_machine(bool its_processes_too);
   void cordon();
@@ -34,6 +35,7 @@ class OnKubernetes final : public Feature {
 
   ModelKubernetes model_;
   std::uint64_t revision_before_ = 0;  // a minute ago
+  std::map<std::string, int> probes_;  // by operation
 };
 
 }  // namespace esaas::simulation

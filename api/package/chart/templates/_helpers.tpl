@@ -52,5 +52,5 @@ url = "http://@POD_IP@:9080"
 {{- include "esaas.keys" .Values.kafka }}
 {{- end }}
 
-{{ .Values.config }}
+{{ required "config needs at least one engine" .Values.config }}
 {{- end }}

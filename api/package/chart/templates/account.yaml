@@ -14,8 +14,8 @@ rules:
   - {apiGroups: [""], resources: [nodes], verbs: [list, watch]}
   - {apiGroups: [""], resources: [namespaces], verbs: [list, watch, create]}
   - {apiGroups: [""], resources: [persistentvolumes], verbs: [list, watch, patch]}
-  - {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [list, watch, create, patch, delete]}
-  - {apiGroups: [""], resources: [pods, services], verbs: [list, watch, create, delete]}
+  - {apiGroups: [""], resources: [persistentvolumeclaims, services], verbs: [list, watch, create, patch, delete]}
+  - {apiGroups: [""], resources: [pods], verbs: [list, watch, create, delete]}
   - {apiGroups: [""], resources: [pods/log], verbs: [get]}
   - {apiGroups: [""], resources: [secrets], verbs: [create, delete]}
   - {apiGroups: [""], resources: [events], verbs: [list]}

@@ -73,6 +73,7 @@ interface Props<R extends ChangeRoute> extends Change<R> {
   action: string;
   /** Offers to try the change on a throwaway node only. */
   rehearsable?: boolean;
+  rehearsalLabel?: string;
   /** Shown above the consequences. */
   summary?: ComponentChildren;
   /** How the form takes what would fit, for a group that does not. */
@@ -156,7 +157,7 @@ export function ChangeForm<R extends ChangeRoute>(props: Props<R>) {
           </button>
           {props.rehearsable && (
             <button type="button" disabled={!ready} onClick={() => sending.run(() => start("only"))}>
-              {t("Rehearse on a throwaway node")}
+              {props.rehearsalLabel ?? t("Rehearse on a throwaway node")}
             </button>
           )}
         </div>

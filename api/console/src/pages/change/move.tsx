@@ -19,6 +19,8 @@ function MoveForm({ cluster, others }: ClusterProps & { others: string[] }) {
       params={{ cluster: cluster.name }}
       cluster={cluster}
       body={body}
+      rehearsable={Boolean(body.platform)}
+      rehearsalLabel={t("Test the networks")}
       action={body.platform ? t("Move to {platform}", { platform: body.platform }) : t("Release the old proxies")}
     >
       <p>{t("The cluster is on {platform}. It serves while its nodes move.", { platform: platformOf(cluster) })}</p>
