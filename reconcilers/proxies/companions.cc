@@ -16,6 +16,7 @@
 #include "reconcilers/plan/kill_intent.h"
 #include "reconcilers/proxies/grants.h"
 #include "reconcilers/proxies/servers.h"
+#include "reconcilers/proxies/shielding.h"
 #include "reconcilers/proxies/upstream.h"
 
 namespace esaas::reconcile {
@@ -151,6 +152,7 @@ bool waits_for_proxies(const View& view) {
 /// Somebody waits for what the companions say.
 bool is_awaited(const View& view) {
   if (!servers_are_followed(view) || waits_for_proxies(view)) return true;
+  if (std::ranges::count(view.cluster().holds(), kWaitsForRequests, &state::Hold::rule) > 0) return true;
   const auto is_shielded = [](const Node& node) { return node.shielded_at_us() != 0 && may_run(node); };
   if (view.source() != nullptr && std::ranges::any_of(view.source()->nodes(), is_shielded)) return true;
   return std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {

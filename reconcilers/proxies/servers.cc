@@ -48,15 +48,18 @@ bool any_ready(const std::vector<event::ProxyServer>& servers) {
 }
 
 /// One that leaves may be drained for hours; until it stops it serves when nobody else can.
-void drain_leaving(const state::Cluster& cluster, std::vector<event::ProxyServer>& servers) {
+void drain_leaving(const View& view, const state::Cluster& cluster, std::vector<event::ProxyServer>& servers) {
   const auto leaves = [&](const event::ProxyServer& server) {
     return state::find_node(cluster, server.node())->removing();
   };
-  const bool others = std::ranges::any_of(
-      servers, [&](const event::ProxyServer& server) { return !server.drained() && !leaves(server); });
-  if (!others) return;
+  std::vector<std::string> others;
+  for (const event::ProxyServer& server : servers) {
+    if (!server.drained() && !leaves(server)) others.push_back(server_name(view.cluster(), server.node()));
+  }
+  if (others.empty()) return;
   for (event::ProxyServer& server : servers) {
-    if (leaves(server)) server.set_drained(true);
+    if (leaves(server) && !is_last_checked_server(view, server_name(view.cluster(), server.node()), others))
+      server.set_drained(true);
   }
 }
 
@@ -150,7 +153,7 @@ std::vector<event::ProxyServer> wanted_servers(const View& view) {
   }
   std::vector<event::ProxyServer> servers = std::move(coordinating);
   if (!any_ready(servers)) servers.insert(servers.end(), data.begin(), data.end());
-  drain_leaving(cluster, servers);
+  drain_leaving(view, cluster, servers);
   std::ranges::sort(servers, {}, &event::ProxyServer::node);
   if (servers.size() > kServersMax) servers.resize(kServersMax);
   if (kibana.size() > kKibanasMax) kibana.resize(kKibanasMax);

@@ -6,6 +6,7 @@
 #include "core/events/event.pb.h"
 #include "core/state/fleet_state.h"
 #include "core/state/following.h"
+#include "reconcilers/plan/held.h"
 #include "reconcilers/proxies/servers.h"
 
 namespace esaas::reconcile {
@@ -55,6 +56,14 @@ std::optional<std::uint32_t> requests_through(const View& view, const state::Clu
   return sessions == seen->second.sessions.end() ? 0 : sessions->second;
 }
 
+std::vector<std::string> other_servers(const state::Cluster& cluster, const Node& node) {
+  std::vector<std::string> others;
+  for (const event::ProxyServer& server : cluster.servers()) {
+    if (server.kind() != "kibana" && !server.drained() && server.node() != node.name()) others.push_back(server.node());
+  }
+  return others;
+}
+
 }  // namespace
 
 bool has_proxies(const state::Cluster& cluster) {
@@ -84,8 +93,24 @@ bool is_drained_by_proxies(const View& view, const Node& node) {
   });
 }
 
+bool is_last_checked_server(const View& view, const std::string& node, const std::vector<std::string>& others) {
+  if (others.empty() || view.input().proxies == nullptr) return false;
+  return std::ranges::any_of(view.cluster().nodes(), [&](const Node& proxy) {
+    const auto seen = view.input().proxies->find(proxy.name());
+    if (!is_joined(proxy) || seen == view.input().proxies->end()) return false;
+    const auto is_up = [&](const std::string& name) { return seen->second.up.contains(name); };
+    return is_up(node) && std::ranges::none_of(others, is_up);
+  });
+}
+
 bool shield(const View& view, Draft& draft, const Node& node) {
   if (is_drained_by_proxies(view, node)) return true;
+  if (node.shielded_at_us() == 0 && is_last_checked_server(view, node.name(), other_servers(view.cluster(), node)) &&
+      held_for(view, kWaitsForRequests, node) < kPatience) {
+    draft.hold(kWaitsForRequests, node.name(), {"No other node has passed the health check of every proxy yet.", {}},
+               view.now() + view.settings().poll_interval);
+    return false;
+  }
   if (node.shielded_at_us() == 0) {
     event::Event event;
     event.mutable_node_shielded()->set_node(node.name());

@@ -171,6 +171,19 @@ TEST(Servers, OneThatLeavesGetsNothingNewUnlessItIsTheLast) {
   EXPECT_THAT(beside.names(), ElementsAre("data-2"));
 }
 
+TEST(Servers, OneThatLeavesServesUntilAnotherHasPassedEachProxysCheck) {
+  Beside beside;
+  beside.scene.node("data-2").set_removing(true);
+  beside.seen["proxy-0"].up = {"data-0", "data-2"};
+  beside.seen["proxy-1"].up = {"data-2"};
+  EXPECT_THAT(beside.names(), ElementsAre("data-0", "data-1", "data-2"));
+  const auto stop = [&](const View& view, Draft& draft) { shield(view, draft, beside.scene.node("data-2")); };
+  EXPECT_THAT(beside.plan(stop).actions, IsEmpty());
+  beside.seen["proxy-1"].up.insert("data-1");
+  EXPECT_THAT(beside.names(), ElementsAre("data-0", "data-1", "data-2-"));
+  EXPECT_EQ(beside.plan(stop).actions.size(), 1U);
+}
+
 TEST(Servers, AreIntendedOnceAndThenWaitedFor) {
   Beside beside;
   EXPECT_THAT(beside.plan(reconcile_servers).actions, IsEmpty());
