@@ -96,8 +96,8 @@ class DockerLab:
     def _log(self, name):
         return (self.root / f"{name}.log").read_text()[-600:]
 
-    def run(self, *arguments):
-        done = subprocess.run([self.client, *arguments], env=self.environment, capture_output=True, text=True, timeout=300)
+    def run(self, *arguments, timeout=300):
+        done = subprocess.run([self.client, *arguments], env=self.environment, capture_output=True, text=True, timeout=timeout)
         if done.returncode != 0:
             raise RuntimeError(f"docker {arguments[0]}: {done.stdout}{done.stderr}")
         return done.stdout
