@@ -14,6 +14,7 @@
 #include "core/commands/second_chance.h"
 #include "core/events/event.pb.h"
 #include "core/model/request.h"
+#include "core/state/close_blocks.h"
 #include "core/state/companions.h"
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
@@ -162,7 +163,14 @@ Result<Events> cancel_beside(const state::Operation& operation, const state::Clu
   }
   if (operation.request().has_copy() || operation.request().has_switch_over())
     return cancelled(operation, context, what_stays_of_switch(operation, cluster));
-  return cancelled(operation, context, asked.told);
+  if (state::close_blocks_of(cluster, operation.id()).empty()) return cancelled(operation, context, asked.told);
+  if (!is_held(cluster, operation)) {
+    return fail(ErrorCode::kConflict,
+                operation.id() + " has blocked writes, and ends within a minute: open the indices again after that", "",
+                "answer_is_awaited");
+  }
+  return cancelled(operation, context,
+                   asked.told + " Writes to the indices may be blocked: set index.blocks.write to false on them.");
 }
 
 // ---- One that changed what is wanted ----

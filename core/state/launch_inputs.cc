@@ -93,6 +93,17 @@ bool needs_full_restart(const Cluster& cluster, const Node& node) {
          (runs != wanted && model::upgrade_path(runs, wanted).kind == model::UpgradeKind::kFullRestart);
 }
 
+std::string oldest_version(const Cluster& cluster) {
+  std::string oldest = cluster.spec().version();
+  for (const Node& node : cluster.nodes()) {
+    const model::NodeGroup* group = find_group(cluster.spec(), node.group());
+    if (node.task().state() != model::TASK_STATE_RUNNING || (group != nullptr && is_companion(*group))) continue;
+    const std::string& version = running_version(cluster, node);
+    if (model::is_older(version, oldest)) oldest = version;
+  }
+  return oldest;
+}
+
 void settle_inputs(Cluster& cluster) {
   for (Node& node : *cluster.mutable_nodes()) {
     if (node.has_task() && !node.task().has_inputs()) {

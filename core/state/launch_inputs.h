@@ -17,6 +17,8 @@ bool runs_as_wanted(const Cluster& cluster, const Node& node);
 
 /// The version of Elasticsearch that the node runs, or would run.
 const std::string& running_version(const Cluster& cluster, const Node& node);
+/// While a cluster is upgraded its master may run an older version than the node that is asked.
+std::string oldest_version(const Cluster& cluster);
 
 /// Before what is wanted changes: writes down, for each task that has no inputs, those that are wanted still.
 void settle_inputs(Cluster& cluster);

@@ -21,6 +21,9 @@ using model::equal;
 inline constexpr std::string_view kPathDisk = "path";
 inline constexpr std::string_view kMountDisk = "mount";
 
+/// A group's disk type names a profile of Mesos or a storage class of Kubernetes, and not how Mesos divides a disk.
+inline bool names_disk_class(std::string_view type) { return !type.empty() && type != kPathDisk && type != kMountDisk; }
+
 struct ChosenDisk {
   const OfferedDisk* disk = nullptr;  ///< null: the root disk. Borrowed of the offer.
   std::int64_t mib = 0;               ///< to be reserved

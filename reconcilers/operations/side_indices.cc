@@ -11,6 +11,8 @@
 #include "core/model/capabilities.h"
 #include "core/model/index_changes.h"
 #include "core/model/request.h"
+#include "core/state/launch_inputs.h"
+#include "reconcilers/operations/side_close.h"
 #include "reconcilers/operations/side_operation.h"
 #include "reconcilers/requests/index_patterns.h"
 
@@ -95,16 +97,20 @@ std::string value_of(const IndexInfo& index, const std::string& key) {
   return {};
 }
 
-/// What the request changes of the indices in `part`, for an undo.
-std::vector<event::SettingChange> changes_in(const View& view, std::string_view part, const Behind& behind,
-                                             const model::IndexValues& wanted) {
-  std::set<const IndexInfo*> reached;  // in the order of their names
+/// In the order of their names.
+Indices reached_by(const View& view, std::string_view part, const Behind& behind) {
+  std::set<const IndexInfo*> reached;
   for (const auto range : std::views::split(part, ',')) {
     const std::string_view name(range.begin(), range.end());
     if (const IndexInfo* index = find_index(view, name)) reached.insert(index);
     if (const auto found = behind.find(name); found != behind.end())
       reached.insert(found->second.begin(), found->second.end());
   }
+  return {reached.begin(), reached.end()};
+}
+
+/// What the request changes of them, for an undo.
+std::vector<event::SettingChange> changes_in(const Indices& reached, const model::IndexValues& wanted) {
   std::vector<event::SettingChange> changes;
   for (const IndexInfo* index : reached) {
     for (const auto& [key, after] : wanted) {
@@ -129,47 +135,57 @@ bool fit_the_log(const std::vector<event::SettingChange>& changes) {
   return bytes <= 4 * kChangesBytes;
 }
 
-}  // namespace
+std::unexpected<Error> failure(std::string why) { return fail(ErrorCode::kConflict, std::move(why)); }
 
-/// One request for as many names as fit into a path, one after the other.
-void ask_about_indices(SideOperation& operation, const command::IndexRequest& asked) {
+/// One request for as many names as fit into a path, one after the other. The sentence of the end; empty: not yet.
+Result<std::string> ask_in_parts(SideOperation& operation, const command::IndexRequest& asked) {
   const View& view = operation.view();
   const std::string purpose(model::kind_of(operation.request()));
   // Before the patterns are resolved once more: most passes only wait.
   for (const state::ElasticsearchRequest& request : view.cluster().requests()) {
-    if (request.operation() != operation.record().id() || request.accepted()) continue;
-    const RequestAnswered answer = operation.ask({.purpose = request.purpose(), .subject = request.subject()});
-    if (answer.progress == RequestProgress::kRefused) operation.fail(std::string(answer.why));
-    return;
+    if (request.operation() != operation.record().id() || request.purpose() != purpose || request.accepted()) continue;
+    const RequestAnswered answer = operation.ask({.purpose = purpose, .subject = request.subject()});
+    if (answer.progress == RequestProgress::kRefused) return failure(std::string(answer.why));
+    return "";
   }
   // Patterns are resolved from an answer that is newer than the operation.
-  if (operation.seen() == nullptr && std::ranges::any_of(*asked.indices, has_wildcard)) return;
-  if (auto why = refuse_costly_patterns(*asked.indices, view, operation.record())) return operation.fail(*why);
+  if (operation.seen() == nullptr && std::ranges::any_of(*asked.indices, has_wildcard)) return "";
+  if (auto why = refuse_costly_patterns(*asked.indices, view, operation.record())) return failure(*why);
   const model::IndexValues values = model::index_values_of(operation.request());
   const std::size_t names_max =
       std::max<std::size_t>(kChangesBytes / kChangeBytes / std::max<std::size_t>(values.size(), 1), 1);
   const Behind behind = indices_behind(view, *asked.indices);
   const auto parts = joined_in_parts(resolved(view, *asked.indices, behind, names_max), names_max);
-  if (parts.empty()) return operation.succeed("No index matches, so nothing was changed.");
+  if (parts.empty()) return "No index matches, so nothing was changed.";
   const RequestSeries series = operation.series(purpose);
-  const auto is_new = [&](const std::string& part) { return series.find(part) == nullptr; };
-  if (const auto part = std::ranges::find_if(parts, is_new); part != parts.end()) {
-    if (operation.seen() == nullptr) return;
-    if (auto why = refuse_many_requests(std::max(parts.size(), series.size() + 1))) return operation.fail(*why);
-    auto changes = changes_in(view, *part, behind, values);
-    if (!fit_the_log(changes)) {
-      return operation.fail("The present settings of " + *part + " are too long to be recorded for an undo.");
-    }
-    operation.ask(
-        {.purpose = purpose,
-         .subject = *part,
-         .method = std::string(asked.method),
-         .path = "/" + path_escaped(*part) + "/" + std::string(asked.action) + "?master_timeout=10s&timeout=10s",
-         .body = asked.body,
-         .changes = std::move(changes)});
-    return;
+  const auto part = std::ranges::find_if(parts, [&](const std::string& one) { return series.find(one) == nullptr; });
+  if (part == parts.end()) return std::string(asked.done);
+  if (operation.seen() == nullptr) return "";
+  if (auto why = refuse_many_requests(std::max(parts.size(), series.size() + 1))) return failure(*why);
+  const Indices reached = reached_by(view, *part, behind);
+  auto changes = changes_in(reached, values);
+  if (!fit_the_log(changes))
+    return failure("The present settings of " + *part + " are too long to be recorded for an undo.");
+  if (operation.request().has_close_indices() &&
+      !can::kCloseAfterWrites.contains(state::oldest_version(view.cluster()))) {
+    ESAAS_TRY(const bool are_stopped, stop_writes_for_close(operation, reached));
+    if (!are_stopped) return "";
   }
-  operation.succeed(std::string(asked.done));
+  operation.ask(
+      {.purpose = purpose,
+       .subject = *part,
+       .method = std::string(asked.method),
+       .path = "/" + path_escaped(*part) + "/" + std::string(asked.action) + "?master_timeout=10s&timeout=10s",
+       .body = asked.body,
+       .changes = std::move(changes)});
+  return "";
+}
+
+}  // namespace
+
+void ask_about_indices(SideOperation& operation, const command::IndexRequest& asked) {
+  const Result<std::string> outcome = ask_in_parts(operation, asked);
+  if (!outcome || !outcome->empty()) end_without_blocks(operation, outcome);
 }
 
 }  // namespace esaas::reconcile

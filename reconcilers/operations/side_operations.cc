@@ -4,6 +4,7 @@
 
 #include "core/commands/kinds.h"
 #include "core/model/request.h"
+#include "core/state/close_blocks.h"
 #include "core/state/kept.h"
 #include "reconcilers/operations/side_operation.h"
 #include "reconcilers/reservations/kept.h"
@@ -14,7 +15,8 @@ namespace {
 
 /// The operation can do nothing now, and says why.
 bool waits(const View& view, SideOperation& operation) {
-  if (operation.record().paused()) {
+  // A pause does not keep writers out of their indices.
+  if (operation.record().paused() && state::close_blocks_of(view.cluster(), operation.record().id()).empty()) {
     operation.hold(kSideOperationPaused, "It is paused: its next step waits until it is continued.");
     return true;
   }

@@ -8,6 +8,7 @@
 #include "core/commands/official_plugins.h"
 #include "core/commands/second_chance.h"
 #include "core/model/address.h"
+#include "core/model/capabilities.h"
 #include "core/model/index_changes.h"
 #include "core/model/remote_cluster.h"
 #include "core/model/request.h"
@@ -20,6 +21,7 @@
 #include "core/state/node_files.h"
 #include "core/state/platforms.h"
 #include "reconcilers/following/write_blocks.h"
+#include "reconcilers/offers/disks.h"
 #include "reconcilers/preview/fit_trial.h"
 #include "reconcilers/requests/index_replicas.h"
 #include "reconcilers/rollout/upgrade_obstacles.h"
@@ -251,6 +253,8 @@ Sentences of(const state::Cluster& cluster, const model::CloseIndices&) {
       told("Closed indices are unavailable until they are opened again; their data is kept.",
            "Before Elasticsearch 7.2 their shards do not move, so any operation that drains a node waits until they "
            "are opened.");
+  if (!can::kCloseAfterWrites.contains(cluster.spec().version()))
+    add_sentence(sentences, "Writes are blocked for some seconds first, so that none that is under way is lost.");
   if (cluster.has_followers())
     add_sentence(sentences, "A follower does not copy closed indices, and they block a planned switch to it.");
   return sentences;
@@ -361,7 +365,7 @@ Sentences of(const state::Cluster& cluster, const model::MoveCluster& request) {
     const bool is_to_mesos = request.platform() == model::kMesos;
     for (const model::NodeGroup& group : cluster.spec().node_groups()) {
       const std::string& type = group.disk_type();
-      if (type.empty() || type == "path" || type == "mount" || group.count() == 0) continue;
+      if (!names_disk_class(type) || group.count() == 0) continue;
       add_sentence(sentences, fmt::format("Group {} waits unless that platform has a {} called {}.", group.name(),
                                           is_to_mesos ? "disk profile" : "storage class", type));
     }

@@ -3,6 +3,7 @@
 
 #include "core/commands/decide.h"
 #include "core/commands/operation_queue.h"
+#include "core/state/close_blocks.h"
 #include "core/state/launch_inputs.h"
 #include "tests/core/requests.h"
 #include "tests/core/story.h"
@@ -150,11 +151,12 @@ TEST(Cancel, ARestartOfAllAtOnceUntilTheFirstWasToldToStop) {
   EXPECT_EQ(stopping.refusal(cancel_of(restart)).rule, "stop_of_all_has_begun");
 }
 
-std::uint64_t ask(Story& story, const std::string& operation, const std::string& path) {
+std::uint64_t ask(Story& story, const std::string& operation, const std::string& path,
+                  const std::string& purpose = "put_settings") {
   event::Event event;
   event.set_cluster("search");
   event.set_operation_id(operation);
-  event.mutable_elasticsearch_request_intended()->set_purpose("put_settings");
+  event.mutable_elasticsearch_request_intended()->set_purpose(purpose);
   event.mutable_elasticsearch_request_intended()->set_method("PUT");
   event.mutable_elasticsearch_request_intended()->set_path(path);
   return story.fold(event);
@@ -214,6 +216,19 @@ TEST(Cancel, AnOperationBesideOthersTellsWhatItAskedOfElasticsearch) {
   story.accept(cancel_of(settings));
   EXPECT_TRUE(story.cluster().side_operations().empty());
   EXPECT_TRUE(story.cluster().requests().empty());
+}
+
+TEST(Cancel, ACloseIsSeenThroughWhileItBlocksWritesUnlessTheClusterIsSilent) {
+  Story story;
+  story.given_search();
+  story.accept(test::submit_json(R"({"close_indices":{"indices":["a"]}})"));
+  const std::string close = story.cluster().side_operations(0);
+  answer(story, ask(story, close, "/a/_settings", state::kBlockForClose), true);
+  EXPECT_EQ(story.refusal(cancel_of(close)).rule, "answer_is_awaited");
+  hold(story, close);
+  EXPECT_THAT(detail_of_cancel(story, close), testing::HasSubstr("set index.blocks.write to false"));
+  answer(story, ask(story, close, "/a/_settings", state::kUnblockAfterClose), true);
+  EXPECT_THAT(detail_of_cancel(story, close), testing::EndsWith("took effect."));
 }
 
 TEST(Cancel, TakesBackWhatTheOperationChanged) {

@@ -1,4 +1,4 @@
-"""last_writes_test.py ESAAS: on 2.x all nodes stop under writes, and every copy of a shard has what was acknowledged."""
+"""last_writes_test.py ESAAS: on 2.x all nodes stop or an index closes under writes. Every copy has what was acknowledged."""
 
 import os
 import signal
@@ -44,6 +44,30 @@ def stop_under_writes(cluster, index, stop, start=None):
     cluster.report(f"{stop[0]}: all {sum(writer.acknowledged for writer in writers)} acknowledged documents are there")
 
 
+def close_under_writes(cluster, index, rounds=5):
+    """A write that reaches only the primary is lost if the replica takes its place at the opening."""
+    cluster.create_index(index, number_of_shards=SHARDS, number_of_replicas=1)
+    writers = [Writer(cluster.addresses, index, pause=0, kind=f"of{number}") for number in range(WRITERS)]
+    for writer in writers:
+        writer.start()
+    for _ in range(rounds):
+        cluster.ask(f"/_cluster/health/{index}?wait_for_status=green&timeout=50s")
+        enough = sum(writer.acknowledged for writer in writers) + 200
+        cluster.esaas.wait("writes are taken", lambda enough=enough: sum(writer.acknowledged for writer in writers) > enough)
+        cluster.do("indices close", index)
+        cluster.do("indices open", index)
+    for writer in writers:
+        writer.stop()
+    cluster.ask(f"/_cluster/health/{index}?wait_for_status=green&timeout=50s")
+    missing = [identifier for writer in writers for identifier in writer.missing(cluster.known[0])]
+    assert not missing, f"acknowledged documents are missing: {missing}"
+    cluster.ask(f"/{index}/_settings", {"index.blocks.write": True}, "PUT")
+    cluster.do("indices close", index)
+    assert cluster.ask(f"/{index}/_settings?flat_settings=true")[index]["settings"]["index.blocks.write"] == "true", "the owner's block"
+    cluster.ask(f"/{index}", method="DELETE")
+    cluster.report(f"{rounds} closes: all {sum(writer.acknowledged for writer in writers)} acknowledged documents are there")
+
+
 def stop_with_async_translog(cluster, index, *operations):
     """The translog is not synced during the test, and the shards have no replica."""
     cluster.create_index(index, number_of_shards=2, **{"translog.durability": "async", "translog.sync_interval": "1h"})
@@ -67,6 +91,7 @@ def main():
         esaas.start()
         esaas.run("tenant", "create", "shop")
         cluster = Side(esaas, "search").create_of("2.3.3", 2)
+        close_under_writes(cluster, "closed")
         stop_under_writes(cluster, "first", ["suspend"], "resume")
         stop_under_writes(cluster, "second", ["restart", "--full", "--confirm", "search"])
         stop_under_writes(cluster, "third", ["delete", "--keep", "1d", "--confirm", "search"], "undelete")

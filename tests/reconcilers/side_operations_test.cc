@@ -231,7 +231,7 @@ TEST(ReplicasOperation, EndsWhenSomethingElseChangesThemBack) {
 }
 
 TEST(IndicesOperation, ClosesByNameAndFailsInElasticsearchsOwnWords) {
-  SideScene side;
+  SideScene side(3, "6.8.23");
   model::Request request;
   request.mutable_close_indices()->add_indices("logs-*");
   request.mutable_close_indices()->add_indices("shop");
@@ -267,7 +267,7 @@ TEST(IndicesOperation, SendsNoPatternToElasticsearch) {
 }
 
 TEST(IndicesOperation, RecordsForAnUndoEachIndexThatAPatternReaches) {
-  for (const auto& [version, reached] : {std::pair{"2.3.3", ".kibana,aba"}, std::pair{"7.17.28", "aba"}}) {
+  for (const auto& [version, reached] : {std::pair{"6.8.23", ".kibana,aba"}, std::pair{"7.17.28", "aba"}}) {
     SideScene side(3, version);
     side.index(".kibana", 1);
     side.index("aba", 1);

@@ -6,6 +6,7 @@
 #include "core/state/network_trial.h"
 #include "core/state/node_facts.h"
 #include "reconcilers/kubernetes/objects/service_route.h"
+#include "reconcilers/offers/disks.h"
 
 namespace esaas::kubernetes {
 namespace {
@@ -39,8 +40,7 @@ json::object claim_manifest(const Owner& owner, const state::Node& node) {
   json::object spec{{"accessModes", json::array{"ReadWriteOnce"}}, {"resources", json::object{{"requests", size}}}};
   const model::NodeGroup* group = state::find_group(owner.cluster.spec(), node.group());
   const std::string& type = group == nullptr ? owner.options.storage_class : group->disk_type();
-  // "path" and "mount" say how Mesos divides a disk. Any other type names a class.
-  const std::string& name = type.empty() || type == "path" || type == "mount" ? owner.options.storage_class : type;
+  const std::string& name = reconcile::names_disk_class(type) ? type : owner.options.storage_class;
   if (!name.empty()) spec["storageClassName"] = name;
   json::object manifest = manifest_of_place(owner, Kind::kClaim, node);
   manifest["spec"] = std::move(spec);

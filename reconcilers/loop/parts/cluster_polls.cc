@@ -67,17 +67,6 @@ void forget_settings(reconcile::Observation& observation) {
   observation.transient_settings.reset();
 }
 
-/// While a cluster is upgraded its master may run an older version than the node that is asked.
-std::string oldest_version(const state::Cluster& cluster) {
-  std::string oldest = cluster.spec().version();
-  for (const state::Node& node : cluster.nodes()) {
-    if (node.task().state() != model::TASK_STATE_RUNNING || is_companion(cluster, node)) continue;
-    const std::string& version = state::running_version(cluster, node);
-    if (model::is_older(version, oldest)) oldest = version;
-  }
-  return oldest;
-}
-
 /// In the place of when a poll began. By the time of its answer, the name may be another tenant's cluster's.
 constexpr Time kOfADeletedCluster = Time::min();
 
@@ -99,7 +88,7 @@ bool is_in_a_wave(const state::Fleet& head, const std::string& cluster) {
 }  // namespace
 
 ClusterAddress address_of(const state::Cluster& cluster) {
-  ClusterAddress address{.cluster = cluster.name(), .version = oldest_version(cluster), .nodes = {}};
+  ClusterAddress address{.cluster = cluster.name(), .version = state::oldest_version(cluster), .nodes = {}};
   const bool needs_master = can::kAnswerLocally.contains(cluster.spec().version());
   for (const bool joined : {true, false}) {  // members are likeliest to answer
     for (const state::Node& node : cluster.nodes()) {

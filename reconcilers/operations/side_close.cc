@@ -1,0 +1,142 @@
+#include "reconcilers/operations/side_close.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <chrono>
+#include <ranges>
+#include <set>
+#include <vector>
+
+#include "core/events/event.pb.h"
+#include "core/state/close_blocks.h"
+
+namespace esaas::reconcile {
+namespace {
+
+constexpr char kFlushForClose[] = "flush_for_close";
+/// A write that has passed the block may still be on its way to the primary, where the flush would see it.
+constexpr Duration kBlockSettles = std::chrono::seconds{1};
+constexpr Duration kFlushPause = std::chrono::seconds{2};
+constexpr Duration kFlushTriedFor = std::chrono::seconds{30};
+
+using Requests = std::vector<const state::ElasticsearchRequest*>;
+
+Requests requests_of(const SideOperation& operation, std::string_view purpose) {
+  Requests requests;
+  for (const state::ElasticsearchRequest& request : operation.view().cluster().requests()) {
+    if (request.operation() == operation.record().id() && request.purpose() == purpose) requests.push_back(&request);
+  }
+  return requests;
+}
+
+/// Those that were asked already, and new ones for the names that they lack: patterns reach more as time goes on.
+std::vector<std::string> subjects_for(const Requests& asked, std::vector<std::string> names) {
+  std::vector<std::string> subjects;
+  std::set<std::string_view> covered;
+  for (const state::ElasticsearchRequest* request : asked) {
+    subjects.push_back(request->subject());
+    for (const auto name : std::views::split(request->subject(), ',')) covered.emplace(name.begin(), name.end());
+  }
+  std::erase_if(names, [&](const std::string& name) { return covered.contains(name); });
+  for (std::string& part : joined_in_parts(names)) subjects.push_back(std::move(part));
+  return subjects;
+}
+
+WantedRequest write_block(const SideOperation& operation, const std::string& indices, bool blocked) {
+  return {.operation = operation.record().id(),
+          .purpose = blocked ? state::kBlockForClose : state::kUnblockAfterClose,
+          .subject = indices,
+          .method = "PUT",
+          .path = "/" + path_escaped(indices) + "/_settings?master_timeout=10s&timeout=10s&ignore_unavailable=true",
+          .body = fmt::format(R"({{"index.blocks.write":{}}})", blocked)};
+}
+
+bool has_come(SideOperation& operation, Time moment) {
+  if (operation.view().now() >= moment) return true;
+  operation.check_at(moment);
+  return false;
+}
+
+/// Since when no write begins; nothing: not all blocks are in force yet.
+Result<std::optional<Time>> block(SideOperation& operation, std::vector<std::string> names) {
+  RequestSeries series = operation.series(state::kBlockForClose);
+  Time since = from_us(operation.record().started_at_us());
+  bool waits = false;
+  for (const std::string& subject : subjects_for(requests_of(operation, state::kBlockForClose), std::move(names))) {
+    const RequestAnswered answer = series.ask(write_block(operation, subject, true));
+    if (answer.progress == RequestProgress::kRefused) return fail(ErrorCode::kConflict, std::string(answer.why));
+    if (answer.progress == RequestProgress::kWaits) {
+      waits = true;
+      continue;
+    }
+    // A repetition that is still on its way would block the indices again after the end.
+    const Duration wait = may_have_been_sent_twice(operation.view(), *answer.request) ? kRequestLasts : kBlockSettles;
+    since = std::max(since, from_us(answer.request->answered_at_us()) + wait);
+  }
+  return waits ? std::nullopt : std::optional(since);
+}
+
+Result<bool> flush(SideOperation& operation, std::vector<std::string> names, Time since) {
+  RequestSeries series = operation.series(kFlushForClose);
+  bool is_done = true;
+  for (const std::string& subject : subjects_for(requests_of(operation, kFlushForClose), std::move(names))) {
+    const WantedRequest wanted{.operation = operation.record().id(),
+                               .purpose = kFlushForClose,
+                               .subject = subject,
+                               .method = "POST",
+                               .path = "/" + path_escaped(subject) + "/_flush/synced?filter_path=**.reason"};
+    const RequestAnswered answer = series.ask(wanted);
+    if (answer.progress == RequestProgress::kWaits) is_done = false;
+    if (answer.progress != RequestProgress::kRefused) continue;
+    const Time answered = from_us(answer.request->answered_at_us());
+    if (answered < since + kFlushTriedFor) {
+      is_done = false;
+      if (has_come(operation, answered + kFlushPause)) operation.note("ask_elasticsearch", intent_of(wanted));
+    } else if (answer.why.contains(" operations")) {
+      // "ongoing" or "pending". Other reasons, such as a shard without a primary, do not endanger a write.
+      return fail(ErrorCode::kConflict,
+                  "Writes are still under way, and a close could lose them. Try again later. Elasticsearch says: " +
+                      std::string(answer.why));
+    }
+  }
+  return is_done;
+}
+
+}  // namespace
+
+Result<bool> stop_writes_for_close(SideOperation& operation, std::span<const IndexInfo* const> indices) {
+  std::vector<std::string> open;
+  std::vector<std::string> writable;
+  for (const IndexInfo* index : indices) {
+    if (index->open) open.push_back(index->name);
+    if (index->open && !index->blocks_writes) writable.push_back(index->name);
+  }
+  const bool is_ending = !requests_of(operation, state::kUnblockAfterClose).empty();
+  ESAAS_TRY(const std::optional<Time> since, block(operation, is_ending ? std::vector<std::string>{} : writable));
+  if (!since || !has_come(operation, *since)) return false;
+  ESAAS_TRY(const bool is_flushed, flush(operation, is_ending ? std::vector<std::string>{} : open, *since));
+  if (is_ending) return fail(ErrorCode::kConflict, "The indices changed while they were closed: close them again.");
+  return is_flushed;
+}
+
+void end_without_blocks(SideOperation& operation, const Result<std::string>& outcome) {
+  RequestSeries series = operation.series(state::kUnblockAfterClose);
+  std::string left;
+  bool waits = false;
+  for (const auto* block : state::close_blocks_of(operation.view().cluster(), operation.record().id())) {
+    // Also one that was refused is lifted: an earlier repetition of it may have been accepted.
+    const RequestAnswered answer = block->answered() ? series.ask(write_block(operation, block->subject(), false))
+                                                     : operation.ask(write_block(operation, block->subject(), true));
+    waits = waits || answer.progress == RequestProgress::kWaits;
+    if (answer.progress == RequestProgress::kRefused && block->accepted() && left.empty()) {
+      left = fmt::format(" Writes to {} are still blocked: set index.blocks.write to false. Elasticsearch says: {}",
+                         block->subject(), answer.why);
+    }
+  }
+  if (waits) return;
+  if (outcome && left.empty()) return operation.succeed(*outcome);
+  operation.fail((outcome ? *outcome : outcome.error().detail) + left);
+}
+
+}  // namespace esaas::reconcile
