@@ -16,6 +16,7 @@
 #include "reconcilers/preview/contents_outlook.h"
 #include "reconcilers/preview/data_moved.h"
 #include "reconcilers/preview/outlook.h"
+#include "reconcilers/rules/rollout_rules.h"
 
 namespace esaas::api {
 namespace {
@@ -155,7 +156,7 @@ json::object to_json(const loop::Preview& preview) {
   auto& holds = object["holds"].emplace_array();
   for (const auto& hold : preview.holds) {
     // A dry run has no offers for a rehearsal, and has applied nothing that could be seen.
-    if (hold.rule() == "rehearsal_waits_for_room" || hold.why().ends_with("it is seen in the cluster.")) continue;
+    if (hold.rule() == "rehearsal_waits_for_room" || reconcile::only_awaits_next_look(hold)) continue;
     holds.emplace_back(esaas::to_json(hold)).as_object()["blocked_by"] = model::block_name(hold.rule());
   }
   return object;

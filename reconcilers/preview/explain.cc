@@ -218,7 +218,7 @@ int rank_of(const state::Hold& hold) {
   if (hold.rule() == kWaitsAfterFailure || hold.rule() == kAnswerIsTooLarge || hold.rule() == kWaitsForPlatform)
     return 0;
   if (is_of_a_policy(hold)) return 3;
-  return hold.why().ends_with("it is seen in the cluster.") ? 2 : 1;
+  return only_awaits_next_look(hold) ? 2 : 1;
 }
 
 /// Before 7.0 a master that was cut off when the other of two left may have stored that two are needed. What is stored

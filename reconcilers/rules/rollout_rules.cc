@@ -365,6 +365,10 @@ std::optional<Refusal> refuse_unassigned_shards(const View& view) {
                  std::move(basis)};
 }
 
+constexpr std::string_view kWhenSeen = "it is seen in the cluster.";
+
+bool only_awaits_next_look(const state::Hold& hold) { return hold.why().ends_with(kWhenSeen); }
+
 Refusal refuse_to_end(const View& view) {
   std::string why = "The change is applied. The operation ends when ";
   if (view.fresh() == nullptr) {
@@ -374,7 +378,7 @@ Refusal refuse_to_end(const View& view) {
   } else if (view.fresh()->health.initializing_shards() > 0) {
     why += "all copies of shards have started.";
   } else {
-    why += "it is seen in the cluster.";
+    why += kWhenSeen;
   }
   return {std::move(why), health_basis(view)};
 }

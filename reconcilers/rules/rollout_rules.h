@@ -43,5 +43,7 @@ inline constexpr NodeRule kAssignedRule{
 
 /// What an operation that has done its part waits for, by the cluster's health.
 Refusal refuse_to_end(const View& view);
+/// The hold is of `refuse_to_end`, and names no obstacle.
+bool only_awaits_next_look(const state::Hold& hold);
 
 }  // namespace esaas::reconcile
