@@ -36,10 +36,28 @@ std::optional<Refusal> version_is_known(const View& view, const LaunchSubject& s
   return Refusal{"The artifact catalogue has no " + model::engine_title(version) + ".", {}};
 }
 
+/// A node finds only the masters whose addresses it was started with, and those that it lacks could form the cluster
+/// without it. Half of them have one in common with every majority.
+std::optional<Refusal> half_of_masters_are_back(const View& view, const LaunchSubject& subject) {
+  const state::Operation* operation = view.input().operation;
+  if (operation == nullptr || !operation->request().has_undelete()) return std::nullopt;
+  std::uint32_t placed = 0;
+  std::uint32_t masters = 0;
+  for (const Node& node : view.cluster().nodes()) {
+    if (node.removing() || !node.ever_joined() || !view.is_master_eligible(node)) continue;
+    ++masters;
+    if (has_place(node) || place_of(node, subject.planned) != nullptr) ++placed;
+  }
+  if (2 * placed >= masters) return std::nullopt;
+  return Refusal{"Half of the master-eligible nodes must have their volumes back, because it needs their addresses.",
+                 {figure("masters", masters), figure("masters_with_a_place", placed)}};
+}
+
 std::optional<Refusal> all_masters_have_places(const View& view, const LaunchSubject& subject) {
   if (view.is_companion(subject.node)) return std::nullopt;
   if (view.has_formed()) {
     // After an undelete the masters may still wait for their volumes.
+    if (auto refusal = half_of_masters_are_back(view, subject)) return refusal;
     bool one_waits = false;
     for (const Node& node : view.cluster().nodes()) {
       if (!view.is_master_eligible(node)) continue;

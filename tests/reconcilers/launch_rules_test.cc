@@ -51,6 +51,14 @@ TEST_P(LaunchRules, RefuseByTheirNames) {
   EXPECT_EQ(refusal ? refusal->rule : "", GetParam().refused_by);
 }
 
+void undelete_without(Scene& scene, int places) {
+  scene.operation.set_id("op-9");
+  scene.operation.mutable_request()->mutable_undelete();
+  scene.node("data-3").set_attempt(1);
+  scene.node("data-3").set_ever_joined(true);
+  for (int i = 0; i < places; ++i) scene.cluster.mutable_nodes(i)->set_place_status(state::PLACE_STATUS_NONE);
+}
+
 void never_formed(Scene& scene) {
   scene.cluster.set_bootstrapped(false);
   for (auto& node : *scene.cluster.mutable_nodes()) {
@@ -94,6 +102,9 @@ INSTANTIATE_TEST_SUITE_P(
                scene.node("data-1").set_place_status(state::PLACE_STATUS_NONE);
              },
              "all_masters_placed_first"},
+        Case{"undelete_with_one_of_four_placed", [](Scene& scene) { undelete_without(scene, 3); },
+             "all_masters_placed_first"},
+        Case{"undelete_with_two_of_four_placed", [](Scene& scene) { undelete_without(scene, 2); }, ""},
         Case{"quorum_not_raised", [](Scene& scene) { scene.cluster.set_minimum_master_nodes_applied(2); },
              "minimum_master_nodes_first"},
         Case{"quorum_confirmed_and_not_seen", [](Scene& scene) { scene.observation.minimum_master_nodes = 2; },
