@@ -124,7 +124,11 @@ void release_place(const View& view, Draft& draft, const Node& node, const model
       draft.use(own->index);
       event::Event event = release_intended(view, node, *own, draft.next_seq());
       *event.mutable_warrant() = is_given_up(node) ? gate::as_decided(node.release_seq()) : warrant;
-      return draft.act("release_place", std::move(event));
+      draft.act("release_place", std::move(event));
+      // After an undelete it stays listed until its node joins, which one that has left never does.
+      if (state::find_kept(view.cluster(), node.place().volume_id()) != nullptr)
+        draft.act("end_keeping", kept_ended(node.place().volume_id(), "Its node has left the cluster."));
+      return;
     }
     default: {
       hold_for_refusal(view, draft, node);

@@ -101,6 +101,12 @@ void Ledger::remember_kill(const event::Event& event) {
   kills_.insert(task_id);
   const state::Cluster* cluster = state_.find_cluster(event.cluster());
   const state::Node* node = cluster == nullptr ? nullptr : state::find_node_by_task(*cluster, task_id);
+  // A Pod that starts after its task was given up makes room for the node's next one, on the same volume.
+  const state::Node* named =
+      cluster == nullptr ? nullptr : state::find_node(*cluster, event.task_kill_intended().node());
+  const bool is_given_up = node == nullptr || model::is_terminal(node->task().state());
+  if (is_given_up && named != nullptr && !named->removing() && model::is_scheduled(named->place()))
+    restarts_.insert(task_id);
   if (node == nullptr || node->removing()) return;
   const bool stops_all = cluster->phase() == state::CLUSTER_PHASE_SUSPENDED || cluster->has_full_restart();
   if (stops_all) suspensions_.insert(task_id);

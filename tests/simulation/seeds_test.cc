@@ -62,6 +62,8 @@ TEST(Seeds, RareCoincidencesHold) {
   holds(1975, replicated());                                   // after a refill, a generation comes again
   holds(712, with_time_for_features({.has_copies = true}));    // a lost proxy's server is another cluster's
   holds(194, with_time_for_features({.has_security = true}));  // security goes off under a change of a user
+  holds(1525, {.has_kubernetes = true});                       // a new volume is on a machine that another node takes
+  holds(2, with_time_for_features({.has_copies = true, .has_kubernetes = true}));  // a kept volume's node leaves
 }
 
 TEST(Seeds, AThousandFixedOnesHoldAllInvariants) {

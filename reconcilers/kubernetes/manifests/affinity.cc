@@ -177,8 +177,10 @@ json::object anti_affinity(const Owner& owner, const Node& node) {
     alike = json::array{"companion"};
     labels[kGroupLabel] = node.group();
   }
-  const json::object selector{{"matchLabels", std::move(labels)},
-                              {"matchExpressions", json::array{requirement(kProgramLabel, "In", std::move(alike))}}};
+  // A scheduler whose watch was broken can keep a deleted placeholder in its cache until it is restarted.
+  const json::array expressions{requirement(kProgramLabel, "In", std::move(alike)),
+                                requirement(kNodeLabel, "NotIn", json::array{object_name(node.place().volume_id())})};
+  const json::object selector{{"matchLabels", std::move(labels)}, {"matchExpressions", expressions}};
   const json::object term{{"topologyKey", kHostnameLabel}, {"labelSelector", selector}};
   if (program != "companion") return {{"requiredDuringSchedulingIgnoredDuringExecution", json::array{term}}};
   const json::object preference{{"weight", 100}, {"podAffinityTerm", term}};

@@ -1,6 +1,7 @@
 #include "reconcilers/kubernetes/platform/places.h"
 
 #include <algorithm>
+#include <chrono>
 
 #include "core/state/node_facts.h"
 #include "core/state/platforms.h"
@@ -74,11 +75,23 @@ void add_failure(const Subject& subject, std::string why, Events& events) {
   subject.name_in(events.emplace_back().mutable_place_failed()).set_why(std::move(why));
 }
 
+/// A new volume is made on the machine that the scheduler chose first, and binds the node to it. If the placeholder
+/// did not stay there, that machine may be taken by now.
+bool has_useless_volume(Round& round, const Subject& subject) {
+  constexpr Duration kPatience = std::chrono::minutes{1};
+  const Pod* pod = subject.site.pod;
+  const bool is_empty = !subject.node.create_operation().empty();
+  return is_empty && !roams(subject) && pod != nullptr && pod->is_unschedulable &&
+         round.waited_for(pod->meta.uid + " machine") >= kPatience;
+}
+
 void add_confirmation(Round& round, const Subject& subject, Events& events) {
   const Site& site = subject.site;
   const bool needs_volume = has_volume(subject.cluster, subject.node);
   if (needs_volume && subject.node.create_operation().empty() && site.volume == nullptr)
     return add_failure(subject, "Its kept volume no longer exists.", events);
+  if (has_useless_volume(round, subject))
+    return add_failure(subject, "Its new volume is on a machine that it cannot use. " + site.pod->obstacle, events);
   const Machine* machine = machine_of_pod(round, subject);
   if (machine == nullptr || site.service == nullptr || site.service->address.empty()) return;
   if (needs_volume && !has_safe_claim(site)) return;
