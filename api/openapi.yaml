@@ -4,7 +4,7 @@ openapi: 3.1.0
 info:
   title: ESaaS
   version: 1.0.0
-  summary: Elasticsearch as a service, on Mesos
+  summary: Elasticsearch as a service, on Mesos and Kubernetes
   description: |
     Names are snake_case. Moments are RFC 3339 in UTC. Changes answer 202 once they are durable in the event log; what they
     lead to is followed at `/v1/operations/{operation}`. Errors are RFC 9457 problem details that name the field and the
@@ -194,6 +194,7 @@ components:
         node: {type: string}
         url: {type: string}
         serves: {type: boolean}
+        former: {type: boolean, description: 'On a platform that the cluster has left; it serves until it is released, and is listed last'}
         kibana_url: {type: string}
     cluster_line:
       type: object

@@ -181,7 +181,7 @@ int run(int argc, char** argv, const Programs& programs) {
   if (first == "indexer" && argc == 3) return programs.indexer(argv[2]);
   if (first == "embedded-mesos") return programs.embedded_mesos({argv + 2, argv + argc});
 
-  CLI::App app("Elasticsearch as a service, on Mesos");
+  CLI::App app("Elasticsearch as a service, on Mesos and Kubernetes");
   app.name("esaas");
   app.footer(
       "Exit codes: 0 done, 1 the operation that was waited for failed or was cancelled, 2 wrong command line,\n"

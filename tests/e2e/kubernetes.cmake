@@ -4,6 +4,8 @@ foreach(name move operators operations isolation chart)
   story(kubernetes_${name} kubernetes kubernetes_${name})
   set_tests_properties(kubernetes_${name}_test PROPERTIES TIMEOUT 1500 RESOURCE_LOCK kubernetes)
 endforeach()
+story(kubernetes_move_failover kubernetes kubernetes_move failover)
+set_tests_properties(kubernetes_move_failover_test PROPERTIES TIMEOUT 1500 RESOURCE_LOCK kubernetes)
 story(kubernetes_client e2e kubernetes_client)
 
 foreach(platform embedded mesos kubernetes)

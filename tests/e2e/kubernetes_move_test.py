@@ -1,14 +1,17 @@
 """A cluster moves from a real Mesos to a real Kubernetes and back, while clients read and write through its proxies and the
 controller is killed in the middle of each move. No request fails and no document is lost. Each move has one trace, and the bill
-has no gap. Before that the networks are tested, and a move is paused and reversed; the way back is a campaign's."""
+has no gap. Before that the networks are tested, and a move is paused and reversed; the way back is a campaign's.
+With the argument `failover` the log is in Kafka, and a standby takes over at each kill."""
 
 import csv
 import subprocess
+import sys
 import time
 
 from documents import ask
+from kubernetes_pair import Pair
 from kubernetes_story import KubernetesStory
-from on_kubernetes import main
+from on_kubernetes import KubernetesInstallation, main
 from proxy_test import Clients
 
 
@@ -98,6 +101,8 @@ class Move(KubernetesStory):
         self.kill_in_the_middle("kube")
         self.finish(operation)
         assert self.platforms() == ["kube"] * 3 and self.platforms("proxy") == ["kube", "kube", "mesos", "mesos"]
+        assert [one.get("former", False) for one in self.esaas.json("cluster", "endpoints", self.name)] == [False, False, True, True]
+        assert "On the former platform: proxy-0, proxy-1" in self.esaas.run("cluster", "endpoints", self.name).stderr
         self.check_clients(clients, "to Kubernetes")
         self.check_trace(operation)
 
@@ -117,4 +122,4 @@ class Move(KubernetesStory):
         self.delete_for_good()
 
 
-main(Move, with_mesos=True, platform={"reaches": ["mesos"]})
+main(Move, with_mesos=True, platform={"reaches": ["mesos"]}, installation=Pair if sys.argv[2:] == ["failover"] else KubernetesInstallation)

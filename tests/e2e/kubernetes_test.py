@@ -43,6 +43,7 @@ class Life(KubernetesStory):
         self.scale_beyond_the_machines()
         self.end_writing()
         assert "started" in self.esaas.run("cluster", "logs", self.name, "data-1").stdout
+        assert "memory, any disk." in self.esaas.run("capacity").stdout
         self.check_ledger()
         self.delete_for_good()
         self.report("deleted")

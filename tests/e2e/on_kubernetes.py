@@ -69,12 +69,12 @@ def mesos_beside(lab, agents=4):
     return MesosLab([AgentSpec(cpus=4, mem_mib=2048, disk_mib=4096) for _ in range(agents)], first_agent_address=f"{NETWORK}.0.101")
 
 
-def main(story, versions=("2.3.3",), machines=3, with_mesos=False, platform=None):
+def main(story, versions=("2.3.3",), machines=3, with_mesos=False, platform=None, installation=KubernetesInstallation):
     """`story(esaas, lab).run()` with the binary that the command line names."""
     with contextlib.ExitStack() as stack:
         lab = stack.enter_context(kubernetes(versions, machines, with_mesos))
         master = stack.enter_context(mesos_beside(lab)).master.endpoint if with_mesos else None
-        esaas = KubernetesInstallation(sys.argv[1], lab, master, platform, version=versions[0], other_versions=versions[1:])
+        esaas = installation(sys.argv[1], lab, master, platform, version=versions[0], other_versions=versions[1:])
         stack.callback(esaas.close)
         esaas.start()
         story(esaas, lab).run()

@@ -326,6 +326,14 @@ int print_endpoints(const Session& session, const std::string& name) {
       std::cerr << session.prose("These addresses change when nodes move. For stable ones: esaas cluster proxies " +
                                  name);
   }
+  std::string former;
+  for (const json::value& item : items) {
+    if (item.as_object().contains("former")) former += (former.empty() ? "" : ", ") + cell(item.as_object(), "node");
+  }
+  if (!former.empty() && !session.json) {
+    std::cerr << session.prose("On the former platform: " + former + ". Move their clients to the others, then: " +
+                               "esaas cluster move " + name + " --release-proxies");
+  }
   return session.print_items(items, {{"NODE", "node"}, {"URL", "url"}, {"KIBANA", "kibana_url"}, {"SERVES", "serves"}});
 }
 

@@ -7,6 +7,7 @@
 
 #include "core/model/address.h"
 #include "core/state/fleet_state.h"
+#include "core/state/platforms.h"
 #include "reconcilers/companions/haproxy/launch.h"
 
 namespace esaas::api {
@@ -33,8 +34,11 @@ json::array endpoints_of(const state::Cluster& cluster) {
     if (has_kibana) endpoint["kibana_url"] = url + std::string(haproxy::kKibanaPath);
     // What was last heard of one that is out of sight says nothing.
     endpoint["serves"] = node.task().joined() && node.task().state() == model::TASK_STATE_RUNNING;
+    if (state::is_former_proxy(cluster, node)) endpoint["former"] = true;
     endpoints.push_back(std::move(endpoint));
   }
+  // Who takes the first must not get one that is about to go.
+  std::ranges::stable_partition(endpoints, [](const json::value& one) { return !one.as_object().contains("former"); });
   return endpoints;
 }
 

@@ -21,17 +21,31 @@ const RESOURCES = [
 ] as const;
 const USED_UP = { cpu: "CPU", memory: "Memory", disk: "Disk" } as const;
 
-const shareColumns = (): Column<Shares>[] =>
+/** Kubernetes does not say how much a storage class has, and the API gives an amount that no agent's disk reaches. */
+const isUnlimited = (amounts?: { disk_mib?: number }) => (amounts?.disk_mib ?? 0) >= 2 ** 32 - 1;
+
+const shareColumns = (hasAnyDisk: (shares: Shares) => boolean): Column<Shares>[] =>
   RESOURCES.map(([key, label, text]) => ({
     label: t(label),
-    view: ({ total, reserved, free }) => (
-      <div class="share">
-        <span>{t("{free} free", { free: text(free[key]) })}</span>
-        <progress aria-label={t(label)} max={total[key] || 1} value={(total[key] ?? 0) - (free[key] ?? 0)} />
-        <small>{t("{reserved} reserved of {total}", { reserved: text(reserved[key]), total: text(total[key]) })}</small>
-      </div>
-    ),
+    view: (shares) => {
+      const { total, reserved, free } = shares;
+      if (key === "disk_mib" && hasAnyDisk(shares))
+        return <span>{t("{reserved} reserved; storage classes set the limit", { reserved: text(reserved[key]) })}</span>;
+      const amounts = { reserved: text(reserved[key]), total: text(total[key]) };
+      return (
+        <div class="share">
+          <span>{t("{free} free", { free: text(free[key]) })}</span>
+          <progress aria-label={t(label)} max={total[key] || 1} value={(total[key] ?? 0) - (free[key] ?? 0)} />
+          <small>{t("{reserved} reserved of {total}", amounts)}</small>
+        </div>
+      );
+    },
   }));
+
+const largestNode = ({ largest_node: node }: Capacity) =>
+  isUnlimited(node)
+    ? t("{cpu} · {memory} memory · any disk", { cpu: cores(node?.cpus_milli), memory: mebibytes(node?.mem_mib) })
+    : resources(node);
 
 const agentColumns = (): Column<Capacity["items"][number]>[] => [
   {
@@ -43,7 +57,7 @@ const agentColumns = (): Column<Capacity["items"][number]>[] => [
       </>
     ),
   },
-  ...shareColumns(),
+  ...shareColumns(({ total }) => isUnlimited(total)),
   { label: t("Nodes"), numeric: true, text: ({ nodes }) => number(nodes) },
   { label: t("More that fit"), numeric: true, text: ({ more_nodes }) => number(more_nodes) },
 ];
@@ -89,7 +103,7 @@ export default function CapacityPage() {
       <Loaded query={query}>
         {(capacity) => (
           <>
-            <Facts<Shares> figures of={capacity} facts={shareColumns()} />
+            <Facts<Shares> figures of={capacity} facts={shareColumns(() => capacity.items.some(({ total }) => isUnlimited(total)))} />
             <Forecast {...capacity} />
             <Section title={t("What still fits")}>
               <div class="columns">
@@ -101,7 +115,7 @@ export default function CapacityPage() {
                   facts={[
                     { label: t("More nodes"), view: ({ more_nodes }) => <strong>{number(more_nodes)}</strong> },
                     { label: t("In one new cluster"), text: ({ more_in_one_cluster }) => number(more_in_one_cluster) },
-                    { label: t("Largest node"), text: ({ largest_node }) => resources(largest_node) },
+                    { label: t("Largest node"), text: largestNode },
                   ]}
                 />
               </div>
