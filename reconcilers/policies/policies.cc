@@ -10,6 +10,7 @@
 #include "reconcilers/policies/policy_runs.h"
 #include "reconcilers/policies/policy_shards.h"
 #include "reconcilers/policies/policy_snapshots.h"
+#include "reconcilers/policies/policy_zones.h"
 #include "reconcilers/requests/index_replicas.h"
 #include "reconcilers/requests/policy_requests.h"
 #include "reconcilers/requests/questions.h"
@@ -89,7 +90,7 @@ bool has_policies(const state::Cluster& cluster, const state::Tenant* tenant) {
   if (std::ranges::any_of(cluster.policy_runs(), [](const state::PolicyRun& run) { return !run.finished(); })) {
     return true;
   }
-  if (needs_upkeep(cluster) || has_lifecycle_work(cluster)) return true;
+  if (needs_upkeep(cluster) || has_lifecycle_work(cluster) || drains_among_zones(cluster)) return true;
   const model::Policies* policies = effective_policies(cluster, tenant);
   return policies != nullptr &&
          (policies->has_replicas_min() || policies->has_shards_per_node_max() || policies->has_snapshots());
@@ -105,6 +106,7 @@ void reconcile_policies(const View& view, Draft& draft) {
   const model::Policies* policies = effective_policies(view.cluster(), view.input().tenant);
   if (policies != nullptr && policies->has_replicas_min()) keep_replicas(view, draft, *policies);
   keep_shards_per_node(view, draft, policies);
+  keep_zone_awareness(view, draft);
   keep_snapshots(view, draft, policies != nullptr && policies->has_snapshots() ? &policies->snapshots() : nullptr);
   keep_lifecycle(view, draft);
   report_drift(view, draft);

@@ -110,11 +110,14 @@ class Move(KubernetesStory):
         clients.start()
         self.do("move", "--release-proxies")
         assert self.platforms("proxy") == ["kube", "kube"]
+        self.do("restart")  # now that all have a zone, the engine insists on one, which no agent has
         assert "between kube and mesos" in self.rehearse("mesos")
         self.esaas.run("campaign", "move", "--to", "mesos", "--all", "--watch", "1s", "--latency-percent", "10000")
         self.kill_in_the_middle("mesos")
         self.esaas.wait("it is back", lambda: self.platforms() == ["mesos"] * 3 and self.is_at_rest(), 400)
         self.check_clients(clients, "back to Mesos")
+        settings = ask(self.proxy_on("mesos"), "/_cluster/settings?flat_settings=true")
+        assert settings["transient"]["cluster.routing.allocation.awareness.attributes"] == "", settings
         assert not earlier.missing(self.proxy_on("mesos"))
         self.check_bill(began, time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime(time.time() - 1)))
         self.do("move", "--release-proxies")

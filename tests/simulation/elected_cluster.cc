@@ -257,7 +257,7 @@ bool ElectedCluster::put_setting(bool persistent, const std::string& key, const 
   } else if (key == kAllocationSetting) {
     constexpr std::string_view kValues[] = {"all", "primaries", "new_primaries", "none"};
     if (std::ranges::find(kValues, value) == std::end(kValues)) return false;
-  } else if (key != kExcludeSetting && key != kReadOnlySetting &&
+  } else if (key != kExcludeSetting && key != kReadOnlySetting && key != kAwarenessSetting &&
              (key != kRecoverySpeedSetting || oldest_version().major < 5)) {
     return false;
   }

@@ -209,6 +209,8 @@ inline constexpr char kAllocationSetting[] = "cluster.routing.allocation.enable"
 inline constexpr char kQuorumSetting[] = "discovery.zen.minimum_master_nodes";
 inline constexpr char kReadOnlySetting[] = "cluster.blocks.read_only";
 inline constexpr char kRecoverySpeedSetting[] = "indices.recovery.max_bytes_per_sec";
+/// It is stored, and has no effect in the model.
+inline constexpr char kAwarenessSetting[] = "cluster.routing.allocation.awareness.attributes";
 /// Before the name of a voting exclusion that is no member, and in place of the name of one that was made by its id.
 inline constexpr char kAbsent[] = "_absent_";
 inline constexpr std::size_t kExclusionsMax = 10;
