@@ -58,10 +58,11 @@ void Companions::end() {
     for (const model::NodeGroup& group : cluster.spec().node_groups()) {
       const auto& parameters = group.companion().parameters();
       const bool is_broken = !parameters.empty() && parameters[0].value() != kCompanionWorks;
-      const auto sets_it = [&](const std::string& id) {
-        return fleet().find_operation(id)->request().set_companion().name() == group.name();
+      const auto repairs_it = [&](const std::string& id) {
+        const model::SetCompanion& wanted = fleet().find_operation(id)->request().set_companion();
+        return wanted.name() == group.name() && wanted.parameters(0).value() == kCompanionWorks;
       };
-      if (is_broken && group.count() > 0 && std::ranges::none_of(cluster.queued_operations(), sets_it))
+      if (is_broken && group.count() > 0 && std::ranges::none_of(cluster.queued_operations(), repairs_it))
         set(name, group.name(), kCompanionWorks);
     }
   }
