@@ -156,7 +156,8 @@ bool begin_move(const View& view, Draft& draft, const Node& node, int index, con
 
 /// One that has stopped on a drained agent gives its place back when the agent is used again: nobody waits for that.
 bool is_busy(const View& view, const Node& node) {
-  if (node.has_growth() || node.has_restart()) return true;
+  // The restart of a companion with a broken definition never ends, and only its own operations wait for it.
+  if (node.has_growth() || (node.has_restart() && !view.has_kind(node))) return true;
   return node.removing() && !(is_stopped(node) && is_left(view, node.place().agent_id()));
 }
 

@@ -4,6 +4,7 @@
 // any time but within one of its own steps.
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>

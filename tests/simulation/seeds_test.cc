@@ -64,6 +64,8 @@ TEST(Seeds, RareCoincidencesHold) {
   holds(194, with_time_for_features({.has_security = true}));  // security goes off under a change of a user
   holds(1525, {.has_kubernetes = true});                       // a new volume is on a machine that another node takes
   holds(2, with_time_for_features({.has_copies = true, .has_kubernetes = true}));  // a kept volume's node leaves
+  holds(85, {.has_companions = true, .has_kubernetes = true});   // a resize beside a companion that crashes
+  holds(158, {.has_companions = true, .has_kubernetes = true});  // a placeholder's claim is deleted
 }
 
 TEST(Seeds, AThousandFixedOnesHoldAllInvariants) {

@@ -131,6 +131,9 @@ std::string tend_placeholder(Round& round, const Subject& subject, const Ground&
   const Pod* pod = subject.site.pod;
   const Owner owner = round.owner_of(subject.cluster);
   const auto affinity = affinity_of(owner, subject.node, round.fleet().head, round.cache.machines);
+  // A deleted claim stays for as long as a Pod has it, and only then can it be made again.
+  const bool holds_deleted_claim = subject.site.claim != nullptr && subject.site.claim->meta.is_deleted;
+  if (holds_deleted_claim) return pod == nullptr ? "" : round.remove(Kind::kPod, pod->meta);
   if (pod == nullptr) {
     if (!affinity) return affinity.error().detail;
     // The scheduler would refuse it, and look at it again only after a pause.
