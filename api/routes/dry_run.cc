@@ -16,7 +16,6 @@
 #include "reconcilers/preview/contents_outlook.h"
 #include "reconcilers/preview/data_moved.h"
 #include "reconcilers/preview/outlook.h"
-#include "reconcilers/rules/rollout_rules.h"
 
 namespace esaas::api {
 namespace {
@@ -155,8 +154,7 @@ json::object to_json(const loop::Preview& preview) {
   for (const auto& event : preview.next) next.push_back(present(event));
   auto& holds = object["holds"].emplace_array();
   for (const auto& hold : preview.holds) {
-    // A dry run has no offers for a rehearsal, and has applied nothing that could be seen.
-    if (hold.rule() == "rehearsal_waits_for_room" || reconcile::only_awaits_next_look(hold)) continue;
+    if (reconcile::is_only_of_dry_run(hold)) continue;
     holds.emplace_back(esaas::to_json(hold)).as_object()["blocked_by"] = model::block_name(hold.rule());
   }
   return object;

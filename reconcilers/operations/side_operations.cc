@@ -15,8 +15,8 @@ namespace {
 
 /// The operation can do nothing now, and says why.
 bool waits(const View& view, SideOperation& operation) {
-  // A pause does not keep writers out of their indices.
-  if (operation.record().paused() && state::close_blocks_of(view.cluster(), operation.record().id()).empty()) {
+  // A close that has blocked writes is seen through.
+  if (operation.record().paused() && operation.series(state::kBlockForClose).size() == 0) {
     operation.hold(kSideOperationPaused, "It is paused: its next step waits until it is continued.");
     return true;
   }

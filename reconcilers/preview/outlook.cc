@@ -5,6 +5,7 @@
 
 #include "reconcilers/requests/index_patterns.h"
 #include "reconcilers/rollout/upgrade_obstacles.h"
+#include "reconcilers/rules/rollout_rules.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -62,6 +63,10 @@ RestoreOutlook outlook_of(const model::RestoreSnapshot& wanted, const Observatio
     if (!is_there) outlook.lacks = "snapshot " + wanted.snapshot() + " has no index " + name;
   }
   return outlook;
+}
+
+bool is_only_of_dry_run(const state::Hold& hold) {
+  return hold.rule() == "rehearsal_waits_for_room" || only_awaits_next_look(hold);
 }
 
 }  // namespace esaas::reconcile

@@ -28,4 +28,7 @@ struct RestoreOutlook {
 
 RestoreOutlook outlook_of(const model::RestoreSnapshot& wanted, const Observation& seen);
 
+/// A dry run has no offers for a rehearsal, and has applied nothing that could be seen.
+bool is_only_of_dry_run(const state::Hold& hold);
+
 }  // namespace esaas::reconcile

@@ -203,7 +203,8 @@ TEST(Manual, ExplainsEachRuleAndWhetherItCanBeOverridden) {
   std::set<std::string> rules = all_rules();
   // Those of policies hold no operation.
   rules.insert({"policy_content_drift", "policy_drill", "policy_node_files", "policy_lifecycle", "policy_replicas_min",
-                "policy_repository_has_one_writer", "policy_shards_per_node_max", "policy_snapshots"});
+                "policy_repository_has_one_writer", "policy_shards_per_node_max", "policy_snapshots",
+                "policy_zone_awareness"});
   std::set<std::string> names;
   for (const std::string& rule : rules) names.emplace(model::block_name(rule));
   EXPECT_EQ(explained, names);

@@ -15,6 +15,10 @@ from on_kubernetes import KubernetesInstallation, main
 from proxy_test import Clients
 
 
+def utc(offset=0):
+    return time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime(time.time() + offset))
+
+
 class Move(KubernetesStory):
     def platforms(self, group="data"):
         """Of the nodes that have joined."""
@@ -76,11 +80,11 @@ class Move(KubernetesStory):
         trace = self.esaas.run("trace", operation).stdout
         assert trace.count("joined the cluster") >= 3 and "Platform kube is asked to place" in trace and "ended: succeeded" in trace, trace
 
-    def check_bill(self, began, ended):
-        """Three data nodes or more are billed as running at every moment."""
+    def check_bill(self, *moves):
+        """Three data nodes or more are billed as running at every moment between the start and the end of each move."""
         rows = list(csv.DictReader(self.esaas.run("usage", "--group", "interval", "--format", "csv").stdout.splitlines()))
         running = [row for row in rows if row["node"].startswith("data-") and row["kind"] == "node"]
-        for moment in (row["to"] for row in running if began < row["to"] < ended):
+        for moment in (row["to"] for row in running if any(began < row["to"] < ended for began, ended in moves)):
             assert sum(row["from"] <= moment < row["to"] for row in running) >= 3, (moment, running)
         assert len({row["node"] for row in running}) >= 9
         assert len(self.esaas.run("usage", "--format", "csv").stdout.splitlines()) == 2
@@ -91,7 +95,7 @@ class Move(KubernetesStory):
         ask(self.known[0], "/documents", {"settings": {"number_of_shards": 3, "number_of_replicas": 1}}, "PUT", timeout=30)
         ask(self.known[0], "/documents/document/first", {"number": 0}, "PUT", timeout=30)
         self.try_networks()
-        began = time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime())
+        began = utc()
 
         clients = Clients(self.proxy_on("mesos"), pause=0.05)
         clients.start()
@@ -110,8 +114,10 @@ class Move(KubernetesStory):
         clients.start()
         self.do("move", "--release-proxies")
         assert self.platforms("proxy") == ["kube", "kube"]
+        there = began, utc()
         self.do("restart")  # now that all have a zone, the engine insists on one, which no agent has
         assert "between kube and mesos" in self.rehearse("mesos")
+        began = utc()
         self.esaas.run("campaign", "move", "--to", "mesos", "--all", "--watch", "1s", "--latency-percent", "10000")
         self.kill_in_the_middle("mesos")
         self.esaas.wait("it is back", lambda: self.platforms() == ["mesos"] * 3 and self.is_at_rest(), 400)
@@ -119,7 +125,7 @@ class Move(KubernetesStory):
         settings = ask(self.proxy_on("mesos"), "/_cluster/settings?flat_settings=true")
         assert settings["transient"]["cluster.routing.allocation.awareness.attributes"] == "", settings
         assert not earlier.missing(self.proxy_on("mesos"))
-        self.check_bill(began, time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime(time.time() - 1)))
+        self.check_bill(there, (began, utc(-1)))
         self.do("move", "--release-proxies")
         self.check_ledger()
         self.delete_for_good()

@@ -22,8 +22,8 @@ class ZonedScene : public SideScene {
     for (int i = 0; i < 3; ++i) scene.cluster.mutable_nodes(i)->mutable_place()->set_zone(zones[std::size_t(i)]);
     scene.node("data-0").set_removing(true);
     index("logs", 1);
-    scene.observation.shards = {{.index = "logs", .primary = true, .node = "data-0"},
-                                {.index = "logs", .node = "data-1"}};
+    scene.observation.shards = {{"logs", 0, true, reconcile::ShardState::kStarted, "data-0", ""},
+                                {"logs", 0, false, reconcile::ShardState::kStarted, "data-1", ""}};
   }
 
   /// The bodies of its requests so far, after a look at a cluster with this transient value.
