@@ -38,18 +38,13 @@ Result<json::object> read_capacity(const Session& session, const CapacityOptions
   return capacity;
 }
 
-/// Kubernetes does not say how much a storage class has, and the API gives an amount that no agent's disk reaches.
-bool is_unlimited(const json::object& object, const std::string& path) {
-  const json::value* amount = value_at(object, path);
-  return path.ends_with("disk_mib") && amount != nullptr && amount->to_number<std::uint64_t>() >= UINT32_MAX;
-}
-
 std::string amount_of(const json::object& object, const std::string& path) { return human_cell(object, path, Time{}); }
 
 /// Not rounded, since it is typed into a command next.
 std::string exact_size(const json::object& object, const std::string& path) {
-  if (is_unlimited(object, path)) return "any";
   const auto mib = value_at(object, path)->to_number<std::uint64_t>();
+  // Kubernetes does not say how much a storage class has, and the API gives a size that no disk reaches.
+  if (mib > UINT32_MAX / 2) return "any";
   return mib % 1024 == 0 ? fmt::format("{}GiB", mib / 1024) : fmt::format("{}MiB", mib);
 }
 
@@ -63,7 +58,6 @@ std::string for_terminal(const Session& session, const json::object& capacity) {
   json::array rows = capacity.at("items").as_array();
   json::object& all = rows.emplace_back(json::object{{"hostname", "all"}}).as_object();
   for (const char* member : {"total", "reserved", "free", "more_nodes"}) all[member] = capacity.at(member);
-  bool has_unlimited = false;
   for (json::value& value : rows) {
     json::object& row = value.as_object();
     for (const auto& [name, member] :
@@ -71,9 +65,6 @@ std::string for_terminal(const Session& session, const json::object& capacity) {
       const auto of = [&, end = std::string(member)](const std::string& share) { return amount_of(row, share + end); };
       row[name] = fmt::format("{}/{}/{}", of("total"), of("reserved"), of("free"));
     }
-    const bool is_any = &row == &all ? has_unlimited : is_unlimited(row, "total.disk_mib");
-    if (is_any) row["disk"] = "any/" + amount_of(row, "reserved.disk_mib") + "/any";
-    has_unlimited = has_unlimited || is_any;
     if (cell(row, "is_evacuated") == "true") row["more_nodes"] = "evacuated";
   }
   return "Amounts are total/reserved/free.\n" +

@@ -21,30 +21,22 @@ const RESOURCES = [
 ] as const;
 const USED_UP = { cpu: "CPU", memory: "Memory", disk: "Disk" } as const;
 
-/** Kubernetes does not say how much a storage class has, and the API gives an amount that no agent's disk reaches. */
-const isUnlimited = (amounts?: { disk_mib?: number }) => (amounts?.disk_mib ?? 0) >= 2 ** 32 - 1;
-
-const shareColumns = (hasAnyDisk: (shares: Shares) => boolean): Column<Shares>[] =>
+const shareColumns = (): Column<Shares>[] =>
   RESOURCES.map(([key, label, text]) => ({
     label: t(label),
-    view: (shares) => {
-      const { total, reserved, free } = shares;
-      if (key === "disk_mib" && hasAnyDisk(shares))
-        return <span>{t("{reserved} reserved; storage classes set the limit", { reserved: text(reserved[key]) })}</span>;
-      const amounts = { reserved: text(reserved[key]), total: text(total[key]) };
-      return (
-        <div class="share">
-          <span>{t("{free} free", { free: text(free[key]) })}</span>
-          <progress aria-label={t(label)} max={total[key] || 1} value={(total[key] ?? 0) - (free[key] ?? 0)} />
-          <small>{t("{reserved} reserved of {total}", amounts)}</small>
-        </div>
-      );
-    },
+    view: ({ total, reserved, free }) => (
+      <div class="share">
+        <span>{t("{free} free", { free: text(free[key]) })}</span>
+        <progress aria-label={t(label)} max={total[key] || 1} value={(total[key] ?? 0) - (free[key] ?? 0)} />
+        <small>{t("{reserved} reserved of {total}", { reserved: text(reserved[key]), total: text(total[key]) })}</small>
+      </div>
+    ),
   }));
 
+/** Kubernetes does not say how much a storage class has, and the API gives a size that no disk reaches. */
 const largestNode = ({ largest_node: node }: Capacity) =>
-  isUnlimited(node)
-    ? t("{cpu} · {memory} memory · any disk", { cpu: cores(node?.cpus_milli), memory: mebibytes(node?.mem_mib) })
+  node && (node.disk_mib ?? 0) >= 2 ** 31
+    ? t("{cpu} · {memory} memory · any disk", { cpu: cores(node.cpus_milli), memory: mebibytes(node.mem_mib) })
     : resources(node);
 
 const agentColumns = (): Column<Capacity["items"][number]>[] => [
@@ -57,7 +49,7 @@ const agentColumns = (): Column<Capacity["items"][number]>[] => [
       </>
     ),
   },
-  ...shareColumns(({ total }) => isUnlimited(total)),
+  ...shareColumns(),
   { label: t("Nodes"), numeric: true, text: ({ nodes }) => number(nodes) },
   { label: t("More that fit"), numeric: true, text: ({ more_nodes }) => number(more_nodes) },
 ];
@@ -103,7 +95,7 @@ export default function CapacityPage() {
       <Loaded query={query}>
         {(capacity) => (
           <>
-            <Facts<Shares> figures of={capacity} facts={shareColumns(() => capacity.items.some(({ total }) => isUnlimited(total)))} />
+            <Facts<Shares> figures of={capacity} facts={shareColumns()} />
             <Forecast {...capacity} />
             <Section title={t("What still fits")}>
               <div class="columns">
