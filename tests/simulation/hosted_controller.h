@@ -4,7 +4,6 @@
 // any time but within one of its own steps.
 
 #include <functional>
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -46,8 +45,6 @@ struct Surroundings {
   esaas::kubernetes::Options kubernetes_options = {};
   model::Platforms platforms = {};
   std::function<void(const std::string& task_id)> check_kill = {};  ///< of effect_checks.h
-  /// By cluster: until when the deletion of one of its Pods may be on its way through a watch.
-  std::map<std::string, Time> unseen_loss_until = {};
 
   /// The connections of the controller that had the links are no more.
   void hang_up() const;

@@ -190,9 +190,6 @@ void Simulation::check_kill(const std::string& task) {
   const state::Node* node = state::find_node_by_task(*cluster, task);
   const bool swaps = ledger_.kill_is_a_swap(task) ||
                      (node != nullptr && node->has_kept_volume() && node->kept_volume() != node->place().volume_id());
-  // No controller can heed what it has not heard of. The documents must survive that all the same.
-  const auto unseen = around_.unseen_loss_until.find(cluster->name());
-  if (unseen != around_.unseen_loss_until.end() && clock_.now() <= unseen->second) return;
   if (!state::is_released(*cluster) && !swaps) effects_.check_kill(task);
 }
 

@@ -12,7 +12,7 @@ using std::chrono::seconds;
 
 Duration ApiLink::delay() {
   const bool is_late = model_.is_rough && model_.prng.chance(1, 12);
-  return model_.prng.between(milliseconds{1}, is_late ? kDelayMax : milliseconds{20});
+  return model_.prng.between(milliseconds{1}, milliseconds{is_late ? 4000 : 20});
 }
 
 void ApiLink::send(kubernetes::Call call, Answer answer) {

@@ -11,8 +11,6 @@ namespace esaas::simulation {
 
 class ApiLink final : public kubernetes::Link {
  public:
-  static constexpr std::chrono::milliseconds kDelayMax{4000};
-
   struct Host {
     std::function<bool()> goes_out;
     std::function<void(const std::function<void()>&)> step;  ///< runs it as an input of the controller

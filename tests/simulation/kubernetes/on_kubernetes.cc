@@ -100,10 +100,6 @@ void OnKubernetes::delete_one(Kind kind) {
   if (paths.empty() || !model_.is_api_up) return;
   const std::string& path = prng_.pick(paths);
   happen(fmt::format("{}_deleted {}", names_of(kind).plural, path));
-  if (kind == Kind::kPod) {
-    const std::string cluster = text_at(model_.api.get(path), {"metadata", "labels", kubernetes::kClusterLabel});
-    installation_.around.unseen_loss_until[cluster] = clock_.now() + ApiLink::kDelayMax;
-  }
   model_.api.serve({"DELETE", path});
 }
 
