@@ -104,7 +104,7 @@ asio::awaitable<Result<json::object>> preview_operation(const Call& call, loop::
   // The new version may refuse what is there.
   std::optional<reconcile::Observation> seen;
   if (before != nullptr && request.has_upgrade() && (previewed || reconcile::is_of_plugins(previewed.error()))) {
-    if (auto answer = co_await look_at(call, before->name(), {})) seen = std::move(*answer);
+    if (auto answer = co_await look_at(call, before->name(), reconcile::Questions())) seen = std::move(*answer);
   }
   if (!previewed) {
     Error refusal = std::move(previewed).error();

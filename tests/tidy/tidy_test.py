@@ -10,6 +10,7 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(Path(__file__).parent))
 import rules  # noqa: E402
+from awaits import miscompiled_awaits  # noqa: E402
 
 TOP = Path(__file__).resolve().parents[2]
 
@@ -91,6 +92,10 @@ class HouseRules(unittest.TestCase):
             problems += [f"{name}:{line_of(text, found.start())}: GCC 12 destroys such captures twice; name the lambda"
                          for found in pattern.finditer(text)]
         self.refuse(problems)
+
+    def test_no_braces_or_conditional_in_a_co_await_expression(self):
+        self.refuse([f"{name}:{line}: GCC 12 destroys aggregates and operands of ?: twice here; give them a name first"
+                     for name in SOURCES for line in miscompiled_awaits(without_comments(read(name)))])
 
     def test_sizes_of_files(self):
         problems = []

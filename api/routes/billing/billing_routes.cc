@@ -238,7 +238,7 @@ Answer publish_price_list(Call& call) {
     co_return fail(ErrorCode::kInvalidArgument, "id: is assigned by the server", "id", "unknown_field");
   }
   ESAAS_CO_TRY(publish.list, billing::read_price_list(std::move(object)));
-  auto answer = co_await answer_change(call, publish, options, {});
+  auto answer = co_await answer_change(call, publish, options, json::object());
   const bool may_begin_anew = !answer && answer.error().rule == "one_currency_a_month" &&
                               !publish.list.tenant().empty() && publish.list.effective_at_us() == 0;
   if (!may_begin_anew) co_return answer;
@@ -253,7 +253,7 @@ Answer publish_price_list(Call& call) {
   };
   ESAAS_CO_TRY(publish.has_used_nothing, co_await read(call, std::move(what)));
   if (!publish.has_used_nothing) co_return answer;
-  co_return co_await answer_change(call, std::move(publish), options, {});
+  co_return co_await answer_change(call, std::move(publish), options, json::object());
 }
 
 Answer get_rates(Call& call) {

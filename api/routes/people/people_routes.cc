@@ -87,7 +87,7 @@ Answer submit_for_person(Call& call) {
   ESAAS_CO_TRY(const auto object, read_object(call.request()));
   ESAAS_CO_CHECK(refuse_rest(object, "none"));
   command::Command named = Command{command::normal_user_name(call.parameters[0])};
-  co_return co_await answer_change(call, std::move(named), options, {});
+  co_return co_await answer_change(call, std::move(named), options, json::object());
 }
 
 }  // namespace

@@ -88,10 +88,10 @@ Deadline share_of(Deadline deadline, std::size_t nodes_left) {
 }
 
 asio::awaitable<Result<std::string>> get(Node& node, std::string_view target) {
-  auto answer = co_await node.request("GET", target, {});
+  auto answer = co_await node.request("GET", target, "");
   // From 8.x on the root is a module, which small builds lack.
   if (answer && answer->head.status == 405 && target == kRootPath)
-    answer = co_await node.request("GET", kLocalMasterPath, {});
+    answer = co_await node.request("GET", kLocalMasterPath, "");
   if (!answer) co_return std::unexpected(std::move(answer).error());
   if (answer->head.status != 200) {
     co_return fail(ErrorCode::kUnavailable,
@@ -158,7 +158,7 @@ asio::awaitable<void> ask_about_files(Node& node, const std::string& cluster, Ob
 asio::awaitable<void> ask_about_snapshots(Node& node, std::pair<std::string, std::string> asked,
                                           Observation& observation) {
   const auto& [repository, snapshot] = asked;
-  auto answer = co_await node.request("GET", snapshots_path(repository, snapshot), {});
+  auto answer = co_await node.request("GET", snapshots_path(repository, snapshot), "");
   if (!answer) co_return;
   if (answer->head.status == 404 && says_snapshot_is_missing(answer->body)) {
     observation.snapshots.push_back({repository, snapshot, "MISSING", reason_of_error(answer->body)});
@@ -179,7 +179,7 @@ asio::awaitable<Result<void>> ask_about_uses(Node& node, const std::string& vers
   ESAAS_CO_CHECK(add_write_aliases(aliases, uses));
   if (std::ranges::count(observation.indices, kStateManagementIndex, &reconcile::IndexInfo::name) != 0) {
     const std::string path = managed_indices_path(version);
-    ESAAS_CO_TRY(const auto managed, co_await node.request("GET", path, {}));
+    ESAAS_CO_TRY(const auto managed, co_await node.request("GET", path, ""));
     // The index outlives the plugin.
     if (!managed.body.contains("no handler found")) ESAAS_CO_CHECK(add_managed_indices(managed.body, uses));
   }
@@ -192,7 +192,7 @@ asio::awaitable<Result<void>> ask_about_uses(Node& node, const std::string& vers
 
 asio::awaitable<void> ask_about_definition(Node& node, const std::string& path, Observation& observation) {
   constexpr std::size_t kDefinitionBytesMax = std::size_t{1} << 20;
-  auto answer = co_await node.request("GET", path, {});
+  auto answer = co_await node.request("GET", path, "");
   if (!answer || (answer->head.status != 200 && answer->head.status != 404)) co_return;
   if (answer->body.size() > kDefinitionBytesMax) co_return;
   observation.definitions[path] = answer->head.status == 200 ? std::move(answer->body) : std::string();
@@ -212,7 +212,7 @@ asio::awaitable<void> ask_besides(Node& node, const std::string& cluster, const 
   }
   for (const std::string& path : questions.definitions) co_await ask_about_definition(node, path, observation);
   if (!questions.explain) co_return;
-  auto answer = co_await node.request("GET", kExplainPath, {});
+  auto answer = co_await node.request("GET", kExplainPath, "");
   if (!answer || answer->head.status != 200) co_return;
   if (auto explanation = parse_explanation(answer->body)) observation.allocation_explanation = std::move(*explanation);
   observation.asked.explain = true;

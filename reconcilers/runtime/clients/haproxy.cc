@@ -55,7 +55,8 @@ class Conversation : public std::enable_shared_from_this<Conversation> {
     const std::string& host = question.host;
     auto address = co_await resolve(host);
     if (!address) co_return std::unexpected(address.error());
-    auto error = co_await stream_.connect({*address, static_cast<std::uint16_t>(question.port)});
+    const asio::ip::tcp::endpoint to(*address, static_cast<std::uint16_t>(question.port));
+    auto error = co_await stream_.connect(to);
     if (error) co_return failed("connect", error);
     error = co_await stream_.handshake(host);
     if (error) co_return failed("TLS handshake", error);
