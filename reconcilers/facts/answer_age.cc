@@ -19,15 +19,19 @@ bool leaves_with_replicas(const View& view, const state::Node& node) {
   return node.removing() && view.copies_on(node) > 0;
 }
 
-/// This plan is the one that a quick answer caused, not one between two answers.
+constexpr Duration kStrictFor = std::chrono::minutes{1};
+
+/// This plan is the one that the answer caused, not one between two answers.
+bool follows_its_answer(const View& view, Time due) {
+  constexpr Duration kNextPlan = std::chrono::milliseconds{100};
+  constexpr int kAgePerDelay = 10;
+  const Duration delay = std::min(age(view), view.now() - view.fresh()->arrived_at);
+  return delay <= kNextPlan + slack(view, due + kStrictFor) / kAgePerDelay;
+}
+
 bool follows_a_quick_answer(const View& view, Time due) {
   constexpr Duration kQuick = std::chrono::milliseconds{200};
-  constexpr Duration kNextPlan = std::chrono::milliseconds{100};
-  constexpr Duration kStrictFor = std::chrono::minutes{1};
-  constexpr int kAgePerDelay = 10;
-  const Duration grown = slack(view, due + kStrictFor);
-  const Duration delay = std::min(age(view), view.now() - view.fresh()->arrived_at);
-  return age(view) <= kQuick + grown && delay <= kNextPlan + grown / kAgePerDelay;
+  return age(view) <= kQuick + slack(view, due + kStrictFor) && follows_its_answer(view, due);
 }
 
 }  // namespace
@@ -45,8 +49,10 @@ bool is_recent_after_settings(const View& view, const state::Node& node) {
 
 bool is_recent_after_proxies(const View& view, const state::Node& node) {
   constexpr Duration kDueAfter = std::chrono::seconds{30};
-  return node.shielded_at_us() == 0 ||
-         age(view) <= view.settings().poll_interval + slack(view, from_us(node.shielded_at_us()) + kDueAfter);
+  if (node.shielded_at_us() == 0) return true;
+  const Time due = from_us(node.shielded_at_us()) + kDueAfter;
+  if (age(view) > view.settings().poll_interval + slack(view, due)) return false;
+  return !leaves_with_replicas(view, node) || follows_its_answer(view, due);
 }
 
 bool is_recent_for_replicas(const View& view, const state::Node& node, Duration waited) {

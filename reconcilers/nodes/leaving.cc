@@ -122,6 +122,10 @@ void leave_without_having_joined(const View& view, Draft& draft, const Node& nod
   if (view.holds_data(node) || may_vote) {
     if (auto refusal = refuse_unseen(view)) return draft.hold(kHealthKnown, node.name(), std::move(*refusal));
   }
+  if (auto refusal = first_refusal(kUnjoinedStopRules, view, node)) {
+    draft.check_soon();
+    return draft.hold(refusal->rule, node.name(), std::move(refusal->refusal));
+  }
   if (view.holds_data(node) && view.fresh() != nullptr && !is_seen_to_stay_out(view, node)) return draft.check_soon();
   if (view.holds_data(node) || (may_vote && may_have_met_a_master(view, node))) {
     const Time formed_by = from_us(node.task().launched_at_us()) + kFormsUnseen;

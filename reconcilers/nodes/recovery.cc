@@ -311,15 +311,15 @@ void restart_stranger(const View& view, Draft& draft, const Node& node) {
 
 /// A kill that was lost on its way comes late, and by then the node may be one that can not be missed: another has died
 /// that held the other copy, say, or shards were moved back to a drained one because an old list of exclusions came
-/// last. What is suspended, released or deleted stops as a whole, and what never joined has nothing.
+/// last. What is suspended, released or deleted stops as a whole.
 std::optional<NamedRefusal> refusal_to_stop_now(const View& view, const Node& node) {
   const bool is_told_alone = view.cluster().phase() == state::CLUSTER_PHASE_RUNNING &&
                              !state::is_released(view.cluster()) && !view.cluster().has_full_restart() &&
                              !view.is_companion(node);
   if (!is_told_alone || swaps_its_volume(node)) return std::nullopt;
   if (!node.removing()) return first_refusal(is_joined(node) ? kRolloutStopRules : kStrangerRules, view, node);
-  if (view.keeps_nothing(node) || !node.ever_joined()) return std::nullopt;
-  return first_refusal(kLateStopRules, view, node);
+  if (view.keeps_nothing(node)) return std::nullopt;
+  return first_refusal(node.ever_joined() ? kLateStopRules : kUnjoinedStopRules, view, node);
 }
 
 void repeat_kill(const View& view, Draft& draft, const Node& node) {

@@ -133,9 +133,19 @@ bool may_get_its_vote_back(const View& view, const Node& node) {
          !is_joined(node) && view.now() < from_us(node.task().launched_at_us()) + view.settings().join_patience;
 }
 
+Refusal must_join_first() { return {"The node is starting, and must join to hand its vote over.", {}}; }
+
+/// A new master gets a vote as it joins, before any answer tells of it. Several that are stopped just then take the
+/// majority with them.
+std::optional<Refusal> not_about_to_vote(const View& view, const Node& node) {
+  if (!view.is_master_eligible(node) || !keeps_voting_configuration(view) || !view.has_formed()) return std::nullopt;
+  if (node.task().state() != model::TASK_STATE_RUNNING) return std::nullopt;
+  if (view.now() >= from_us(node.task().state_since_at_us()) + view.settings().join_patience) return std::nullopt;
+  return must_join_first();
+}
+
 std::optional<Refusal> vote_is_handed_over(const View& view, const Node& node) {
-  if (may_get_its_vote_back(view, node))
-    return Refusal{"The node is starting, and must join to hand its vote over.", {}};
+  if (may_get_its_vote_back(view, node)) return must_join_first();
   if (!may_have_vote(view, node)) return std::nullopt;
   std::string why = "The node is still in the voting configuration and must be excluded before it leaves.";
   if (keeps_lost_vote(view)) {
@@ -192,6 +202,7 @@ constexpr NodeRule kLastCopy{kKeepsLastCopy, "Stopping the last started copy of 
                              not_the_last_copy};
 constexpr NodeRule kHandsVote{
     kHandsVoteOver, "A voting node that disappears still counts towards the required majority.", vote_is_handed_over};
+constexpr NodeRule kNotAboutToVote{kHandsVote.name, kHandsVote.why, not_about_to_vote};
 constexpr NodeRule kQuorum{kKeepsQuorum, "Without a quorum the cluster has no master and does nothing.", quorum_stays};
 constexpr NodeRule kOne{"one_node_at_a_time", "Two nodes that stop together may hold both copies of a shard.",
                         one_at_a_time};
@@ -209,6 +220,7 @@ constexpr std::array kRestart{kKnown, kNotRed, kOne, kQuorum, kLastCopy, kAssign
 constexpr std::array kFullNode{kKnown, kOne};
 constexpr std::array kStop{kKnown, kNotRed, kNoClosed, kLastCopy, kNoCopy, kOthersAnswer, kOne, kHandsVote, kQuorum};
 constexpr std::array kLateStop{kKnown, kNotRed, kNoClosed, kLastCopy, kNoCopy, kOthersAnswer, kHandsVote, kQuorum};
+constexpr std::array kUnjoinedStop{kNotAboutToVote};
 
 }  // namespace
 
@@ -221,6 +233,7 @@ const std::span<const NodeRule> kRestartRules = kRestart;
 const std::span<const NodeRule> kFullNodeRules = kFullNode;
 const std::span<const NodeRule> kStopRules = kStop;
 const std::span<const NodeRule> kLateStopRules = kLateStop;
+const std::span<const NodeRule> kUnjoinedStopRules = kUnjoinedStop;
 const std::span<const NodeRule> kAbsenceRules = kAbsence;
 
 std::optional<Refusal> refuse_last_copy(const View& view, const Node& node) { return not_the_last_copy(view, node); }

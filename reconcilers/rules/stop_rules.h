@@ -1,6 +1,6 @@
 #pragma once
 // When a node may be drained, stopped and given up. All of them fail closed: what is not known
-// refuses. A node that never joined needs none of them: nothing of the cluster is on it.
+// refuses. A node that never joined needs few of them: nothing of the cluster is on it.
 
 #include <span>
 
@@ -32,6 +32,8 @@ extern const std::span<const NodeRule> kExclusionRules;
 extern const std::span<const NodeRule> kStopRules;
 /// Before that kill is sent once more because it seems to be lost: the same, but for the turn that it has had.
 extern const std::span<const NodeRule> kLateStopRules;
+/// Before each kill of a node that leaves and has never joined.
+extern const std::span<const NodeRule> kUnjoinedStopRules;
 
 /// Before the task of a node that has joined is killed to be launched again at once, with its data. The last is
 /// kKeepsLastCopy: some of its refusals never pass (growth.h).

@@ -373,6 +373,18 @@ TEST(Leaving, AStopThatWaitedForProxiesNeedsARecentAnswerAndInTheEndTakesASlowOn
   EXPECT_TRUE(is_stopped(seconds{60}, seconds{4}));
 }
 
+TEST(Leaving, ANodeWithReplicasThatWaitedForProxiesStopsAsAnAnswerArrives) {
+  using std::chrono::milliseconds;
+  Scene scene = leaving_with_a_replica();
+  scene.node("data-1").mutable_task()->set_kill_intended(false);
+  scene.node("data-1").set_shielded_at_us(to_us(scene.now - std::chrono::seconds{30}));
+  scene.observation.observed_at = scene.now - milliseconds{900};
+  scene.observation.arrived_at = scene.now - milliseconds{800};
+  EXPECT_FALSE(scene.plans("stop_node")) << "the other copy may have died since";
+  scene.observation.arrived_at = scene.now;
+  EXPECT_TRUE(scene.plans("stop_node"));
+}
+
 TEST(Leaving, SeveralNodesDrainAtOnceAndStopOneAfterAnother) {
   World world(8);
   world.create({World::group("data", 6)});

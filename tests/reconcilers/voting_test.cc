@@ -40,6 +40,14 @@ Scene leaving_master() {
   return made;
 }
 
+/// It has run for long enough to have joined, and was never seen as a member.
+void make_a_stranger(Scene& scene, state::Node& node) {
+  node.set_ever_joined(false);
+  node.mutable_task()->set_joined(false);
+  node.mutable_task()->set_state_since_at_us(to_us(scene.now - scene.settings.join_patience));
+  std::erase(scene.observation.nodes, node.name());
+}
+
 std::vector<std::string> excluded_by(const Scene& scene) {
   for (const auto& action : scene.plan().actions) {
     for (const auto& event : action.events) {
@@ -89,19 +97,35 @@ TEST(Voting, ANewMasterThatMayHaveGotAVoteUnseenIsNotStoppedInSilence) {
   Scene scene = leaving_master();
   scene.cluster.mutable_spec()->mutable_node_groups(0)->clear_roles();
   scene.cluster.mutable_spec()->mutable_node_groups(0)->add_roles(model::NODE_ROLE_MASTER);
-  scene.node("data-3").set_ever_joined(false);
-  scene.node("data-3").mutable_task()->set_joined(false);
-  std::erase(scene.observation.nodes, "data-3");
+  make_a_stranger(scene, scene.node("data-3"));
   EXPECT_TRUE(scene.plans("stop_node"));
   scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
   EXPECT_FALSE(scene.plans("stop_node"));
 }
 
+TEST(Voting, ANewMasterThatIsAboutToJoinIsGivenTimeToHandItsVoteOver) {
+  for (const bool is_repeated : {false, true}) {
+    Scene scene = leaving_master();
+    state::Node& node = scene.node("data-3");
+    make_a_stranger(scene, node);
+    node.mutable_task()->set_state_since_at_us(to_us(scene.now));
+    node.mutable_task()->set_kill_intended(is_repeated);
+    const auto stops_after = [&](Duration running) {
+      scene.observation.observed_at = scene.now = from_us(node.task().state_since_at_us()) + running;
+      return scene.plans("stop_node") ||
+             std::ranges::any_of(scene.plan().repeats, &event::Event::has_task_kill_intended);
+    };
+    EXPECT_FALSE(stops_after(std::chrono::seconds{20}));
+    EXPECT_TRUE(scene.holds("vote_is_handed_over", "data-3"));
+    EXPECT_TRUE(stops_after(scene.settings.join_patience)) << "one that never joins leaves all the same";
+    node.mutable_task()->set_state(model::TASK_STATE_STAGING);
+    EXPECT_TRUE(stops_after(std::chrono::seconds{20})) << "it has no process yet";
+  }
+}
+
 TEST(Voting, ANewDataNodeThatMayHaveJoinedARestartedMasterIsNotStopped) {
   Scene scene = leaving_master();
-  scene.node("data-3").set_ever_joined(false);
-  scene.node("data-3").mutable_task()->set_joined(false);
-  std::erase(scene.observation.nodes, "data-3");
+  make_a_stranger(scene, scene.node("data-3"));
   scene.cluster.clear_exclusions_intended();
   scene.cluster.add_exclusions_intended("data-3");
   *scene.cluster.mutable_exclusions_applied() = scene.cluster.exclusions_intended();
