@@ -52,8 +52,11 @@ def duration(seconds: float) -> str:
 
 
 class Progress:
-    def __init__(self, steps: dict[str, float], unit: str, seconds_after: float, seconds_min: float = 0) -> None:
+    """`at_once`: the weights are seconds, of which so many pass at once. That is the estimate until enough is done."""
+
+    def __init__(self, steps: dict[str, float], unit: str, seconds_after: float, seconds_min: float = 0, at_once: int = 0) -> None:
         self.steps, self.unit, self.seconds_after, self.seconds_min = steps, unit, seconds_after, seconds_min
+        self.at_once = at_once
         self.left = dict(steps)
         self.began = time.monotonic()
         self.done = 0.0
@@ -71,9 +74,12 @@ class Progress:
         elapsed = time.monotonic() - self.began
         left = sum(list(self.left.values()))
         text = f"{len(self.steps) - len(self.left)} of {len(self.steps)} {self.unit} in {int(elapsed) // 60}:{int(elapsed) % 60:02}"
-        if self.done <= left / 30:  # too little to go by
+        if self.done > left / 30:
+            seconds = self.seconds_for_done * (self.done + left) / self.done - elapsed
+        elif self.at_once:
+            seconds = (self.done + left) / self.at_once - elapsed
+        else:  # too little to go by
             return text
-        seconds = self.seconds_for_done * (self.done + left) / self.done - elapsed
         if seconds < 0:
             return f"{text}, longer than expected"
         with_later = f" ({duration(seconds + self.seconds_after)} with what follows)" if self.seconds_after else ""
@@ -82,7 +88,7 @@ class Progress:
 
 def main(log: Path, seconds_after: float, command: list[str]) -> int:
     progress = (Progress(build_steps(command), "steps", seconds_after, SECONDS_FROM_CACHE) if command[0] == "ninja"
-                else Progress(test_steps(command), "tests", seconds_after))
+                else Progress(test_steps(command), "tests", seconds_after, at_once=int(command[command.index("-j") + 1])))
     is_terminal = sys.stdout.isatty()
     ended = threading.Event()
 

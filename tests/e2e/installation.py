@@ -63,11 +63,14 @@ def java_home(version=None):
 
 
 def free_port():
-    """Of none that the system gives to whoever connects: it has to be free again whenever the controller was killed."""
+    """Of none that the system gives to whoever connects: it has to be free again whenever the controller was killed. Its server
+    may not listen yet, so an abstract socket keeps other calls, of any test, from taking it until this process ends."""
     while True:
         port = random.randrange(20000, 30000)
-        with socket.socket() as probe, contextlib.suppress(OSError):
+        with socket.socket() as probe, socket.socket(socket.AF_UNIX) as claim, contextlib.suppress(OSError):
+            claim.bind(f"\0esaas-test-port-{port}")
             probe.bind(("127.0.0.1", port))
+            claim.detach()
             return port
 
 

@@ -61,7 +61,7 @@ class Move(KubernetesStory):
         operation = self.esaas.json("cluster", "move", self.name, "--to", "kube")["operation_id"]
         self.esaas.wait("a node runs on Kubernetes", lambda: "kube" in self.platforms())
         self.esaas.run("operation", "pause", operation)
-        time.sleep(8)
+        self.wait_said("The operation is paused: its next step waits until it is continued.")
         assert self.platforms().count("mesos") >= 2, self.platforms()
         self.esaas.run("operation", "cancel", operation)
         self.esaas.wait("all is back", lambda: self.platforms() == ["mesos"] * 3 and self.is_at_rest(), 300)

@@ -2,8 +2,6 @@
 API server, reboot a machine and cut one off. No acknowledged document is lost. The controller's account can do no more than it needs, and
 another installation's namespace is left alone. At rest it only watches."""
 
-import time
-
 from documents import ask
 from kubernetes_story import KubernetesStory
 from on_kubernetes import IMAGE, NAMESPACE, PODS, Refused, main
@@ -16,9 +14,16 @@ class Operators(KubernetesStory):
         name, pod = sorted(self.esaas.pods(self.name).items())[0]
         return name, pod["metadata"]["name"], self.lab.machines[pod["spec"]["nodeName"]]
 
+    def shards(self):
+        return self.esaas.cluster(self.name)["health"]["active_shards"]
+
     def rest(self):
+        """The controller notices three new indices, one after the other, so it has polled and planned three times."""
         before = self.lab.requests_of_the_controller()
-        time.sleep(20)
+        for _ in range(3):
+            shards = self.shards()
+            ask(self.known[0], f"/seen-{shards}", {"settings": {"number_of_shards": 1}}, "PUT", timeout=30)
+            self.esaas.wait("the new index is seen", lambda: self.shards() == shards + 2)  # noqa: B023
         assert before and self.lab.requests_of_the_controller() == before
 
     def check_account(self):
@@ -128,7 +133,7 @@ class Operators(KubernetesStory):
         attempts = self.attempts()
         machine.cut_off()
         self.esaas.wait("it is unreachable", lambda: self.esaas.nodes(self.name)[name]["task"]["state"] == "unreachable")
-        time.sleep(5)
+        self.wait_said("Its task may still be running, so the node is not started elsewhere.")
         machine.cut_off(False)
         self.wait_whole(3, "connected again")
         assert self.attempts() == attempts

@@ -30,6 +30,11 @@ class TimeLeft(unittest.TestCase):
         self.finish("g", 60)
         self.assertEqual(self.progress.line(), "7 of 10 steps in 1:00, about 3 min left")
 
+    def test_goes_by_the_usual_seconds_until_a_test_has_ended(self):
+        self.progress = SCRIPT["Progress"](dict.fromkeys("abcdefghij", 120), "tests", 0, at_once=2)
+        self.now += 60
+        self.assertEqual(self.progress.line(), "0 of 10 tests in 1:00, about 9 min left")
+
     def test_promises_no_end_once_its_estimate_has_passed(self):
         self.finish("abcdefghi", 10)
         self.now += 60

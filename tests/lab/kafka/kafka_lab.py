@@ -120,7 +120,8 @@ broker.heartbeat.interval.ms=300
             if self.process.poll() is not None:
                 break
             time.sleep(0.1)
-        raise AssertionError("Kafka does not start: " + (self.root / "output").read_text()[-3000:])
+        said = (self.root / "output").read_text()[-3000:]
+        raise AssertionError(f"Kafka does not listen on {self.address}; its exit code is {self.process.poll()}. {said}")
 
     def kill(self):
         """As a crash would."""
