@@ -77,7 +77,7 @@ class Operations(KubernetesStory):
             step()
             self.wait_whole(3, step.__name__)
             self.learn_addresses()
-            assert (self.volumes(), self.addresses()) == (volumes, addresses)
+            assert (self.volumes(), self.addresses()) == (volumes, addresses), self.esaas.run("cluster", "timeline", self.name).stdout
             self.report(step.__name__)
         self.drain("n2")  # the only machine of its zone, so its node is replaced
         self.learn_addresses()

@@ -187,12 +187,20 @@ json::object anti_affinity(const Owner& owner, const Node& node) {
   return {{"preferredDuringSchedulingIgnoredDuringExecution", json::array{preference}}};
 }
 
+/// By default the scheduler would count no Pod on a machine that this one avoids, and those are all of its group.
 json::object zone_spread(const Owner& owner, const Node& node) {
-  const json::object labels{{kClusterLabel, owner.cluster.name()}, {kGroupLabel, node.group()}};
+  json::object selector{
+      {"matchLabels", json::object{{kClusterLabel, owner.cluster.name()}, {kGroupLabel, node.group()}}}};
+  const Node* replaced = state::find_node(owner.cluster, node.replaces());
+  if (replaced != nullptr && state::has_place(*replaced)) {
+    const json::array name{object_name(replaced->place().volume_id())};
+    selector["matchExpressions"] = json::array{requirement(kNodeLabel, "NotIn", name)};
+  }
   return {{"maxSkew", 1},
           {"topologyKey", kZoneLabel},
           {"whenUnsatisfiable", "ScheduleAnyway"},
-          {"labelSelector", json::object{{"matchLabels", labels}}}};
+          {"nodeAffinityPolicy", "Ignore"},
+          {"labelSelector", std::move(selector)}};
 }
 
 }  // namespace
