@@ -7,6 +7,7 @@ from kubernetes_story import KubernetesStory
 from on_kubernetes import IMAGE, NAMESPACE, PODS, Refused, main
 
 AS_THE_CONTROLLER = "--as=system:serviceaccount:search:esaas"
+SPARE_INDICES = ("first", "second", "third")
 
 
 class Operators(KubernetesStory):
@@ -14,16 +15,17 @@ class Operators(KubernetesStory):
         name, pod = sorted(self.esaas.pods(self.name).items())[0]
         return name, pod["metadata"]["name"], self.lab.machines[pod["spec"]["nodeName"]]
 
-    def shards(self):
-        return self.esaas.cluster(self.name)["health"]["active_shards"]
+    def wait_seen(self):
+        shards = ask(self.known[0], "/_cluster/health")["active_shards"]
+        self.esaas.wait(f"{shards} shards are seen", lambda: self.esaas.cluster(self.name)["health"]["active_shards"] == shards)
 
     def rest(self):
-        """The controller notices three new indices, one after the other, so it has polled and planned three times."""
+        """The controller notices three deletions, one after the other, so it has polled and planned three times."""
+        self.wait_seen()
         before = self.lab.requests_of_the_controller()
-        for _ in range(3):
-            shards = self.shards()
-            ask(self.known[0], f"/seen-{shards}", {"settings": {"number_of_shards": 1}}, "PUT", timeout=30)
-            self.esaas.wait("the new index is seen", lambda: self.shards() == shards + 2)  # noqa: B023
+        for index in SPARE_INDICES:
+            ask(self.known[0], f"/{index}", None, "DELETE", timeout=30)
+            self.wait_seen()
         assert before and self.lab.requests_of_the_controller() == before
 
     def check_account(self):
@@ -148,6 +150,8 @@ class Operators(KubernetesStory):
     def run(self):
         self.create_three()
         self.write_without_replicas()
+        for index in SPARE_INDICES:
+            ask(self.known[0], f"/{index}", {"settings": {"number_of_shards": 1}}, "PUT", timeout=30)
         self.begin_writing(pause=0.05)
         for step in (self.rest, self.check_account, self.leave_foreign_namespace, self.evict, self.drain, self.delete_claim,
                      self.delete_secret_of_a_waiting_pod, self.edit_service, self.correct_a_wrong_image,
