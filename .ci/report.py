@@ -64,11 +64,11 @@ def add_test(test: ElementTree.Element, results: Path, totals: Totals) -> None:
         totals.passed += 1
 
 
-def show_output(test: ElementTree.Element) -> None:
+def show_output(test: ElementTree.Element, when: str = "") -> None:
     """GoogleTest's lines of passed cases are left out."""
     lines = [line for line in (test.findtext("system-out") or "").strip().splitlines()
              if line and not re.match(r"\[( RUN      |       OK |-{10})\]", line)]
-    print(f"== the end of what {test.get('name')} said", *(f"  {line[:300]}" for line in lines[-40:]), sep="\n")
+    print(f"== the end of what {test.get('name')} said{when}", *(f"  {line[:300]}" for line in lines[-40:]), sep="\n")
 
 
 def add_run(folder: Path, totals: Totals) -> None:
@@ -83,6 +83,8 @@ def add_run(folder: Path, totals: Totals) -> None:
             if second is not None and second.get("status") == "run":
                 totals.unsteady.append(f"{test.get('name')} passed only the second time")
                 test = second
+            elif second is not None and second.findtext("system-out") != test.findtext("system-out"):
+                show_output(second, " the second time")
         add_test(test, folder / "results", totals)
 
 

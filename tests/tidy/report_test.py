@@ -52,6 +52,10 @@ class Report(unittest.TestCase):
         code, lines = self.verdict("test -e tried || { touch tried; exit 1; }")
         self.assertEqual((code, lines[-2:]), (0, ["unsteady: one passed only the second time", "2 passed, 0 failed, 0 skipped"]))
 
+    def test_a_second_failure_of_another_kind_is_shown_too(self):
+        _, lines = self.verdict("test -e tried && echo another || echo one; touch tried; exit 1")
+        self.assertEqual(lines[1:4], ["  one", "== the end of what one said the second time", "  another"])
+
     def test_a_skip_shows_its_reason_however_much_came_before(self):
         self.assertEqual(self.verdict("seq 5000; echo 'skipped: it needs root' >&2; exit 77"),
                          (0, ["skipped: one: it needs root", "1 passed, 0 failed, 1 skipped"]))
