@@ -71,6 +71,7 @@ class Operations(KubernetesStory):
 
     def run(self):
         self.create_three("--disk-type", "network")
+        assert {"n2", "n3"} < set(self.machines().values()), f"not one node in each zone: {self.machines()}"
         volumes, addresses = self.volumes(), self.addresses()
         self.begin_writing(pause=0.02)
         for step in (self.grow, self.drain_within_a_zone, self.upgrade):

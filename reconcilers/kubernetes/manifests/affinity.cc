@@ -187,15 +187,16 @@ json::object anti_affinity(const Owner& owner, const Node& node) {
   return {{"preferredDuringSchedulingIgnoredDuringExecution", json::array{preference}}};
 }
 
-/// By default the scheduler would count no Pod on a machine that this one avoids, and those are all of its group.
+/// By default the scheduler would count no Pod on a machine that this one avoids, and those are all of its group. It
+/// must not count the node's own earlier Pod, which its cache may still have, nor the node that this one replaces.
 json::object zone_spread(const Owner& owner, const Node& node) {
-  json::object selector{
-      {"matchLabels", json::object{{kClusterLabel, owner.cluster.name()}, {kGroupLabel, node.group()}}}};
+  json::array uncounted{object_name(node.place().volume_id())};
   const Node* replaced = state::find_node(owner.cluster, node.replaces());
-  if (replaced != nullptr && state::has_place(*replaced)) {
-    const json::array name{object_name(replaced->place().volume_id())};
-    selector["matchExpressions"] = json::array{requirement(kNodeLabel, "NotIn", name)};
-  }
+  if (replaced != nullptr && state::has_place(*replaced))
+    uncounted.emplace_back(object_name(replaced->place().volume_id()));
+  json::object selector{
+      {"matchLabels", json::object{{kClusterLabel, owner.cluster.name()}, {kGroupLabel, node.group()}}},
+      {"matchExpressions", json::array{requirement(kNodeLabel, "NotIn", std::move(uncounted))}}};
   return {{"maxSkew", 1},
           {"topologyKey", kZoneLabel},
           {"whenUnsatisfiable", "ScheduleAnyway"},
