@@ -63,7 +63,9 @@ class Operations(KubernetesStory):
         self.lab.kubectl("uncordon", machine)
 
     def drain_within_a_zone(self):
-        self.drain(next(machine for machine in self.machines().values() if machine in ("n1", "n4")))
+        """Several times, since a drain ends only if it asks for the Pod while that is away."""
+        for _ in range(3):
+            self.drain(next(machine for machine in self.machines().values() if machine in ("n1", "n4")))
 
     def upgrade(self):
         self.do("upgrade", "2.4.6")

@@ -177,6 +177,14 @@ bool has_outdated_rival(const Round& round, const Subject& subject) {
   });
 }
 
+/// A drain asks again and again to evict a Pod by its name, kubectl every 5 s and the cluster autoscaler every 10 s. It
+/// would never end if it found the node's next Pod under that name, so the name stays free for so long.
+bool waits_for_drain_to_notice(Round& round, const Subject& subject) {
+  const Machine* left = round.cache.machines.find({}, subject.node.place().hostname());
+  return left != nullptr && left->is_cordoned && subject.node.place().roams() &&
+         round.waited_for(subject.place() + " drained") < std::chrono::seconds{10};
+}
+
 std::string launch_task(Round& round, const Subject& subject, const Ground& ground, const model::LaunchSpec& launch) {
   const Site& site = subject.site;
   if (!ground.is_ready || has_outdated_rival(round, subject)) return ground.obstacle;
@@ -197,6 +205,7 @@ std::string launch_task(Round& round, const Subject& subject, const Ground& grou
             : secret_manifest(owner, subject.node, launch, Kind::kService, &site.service->meta)));
   }
   if (site.pod != nullptr) return round.remove(Kind::kPod, site.pod->meta);
+  if (waits_for_drain_to_notice(round, subject)) return {};
   if (site.growth != nullptr || (has_volume(subject.cluster, subject.node) && !has_safe_claim(site))) return {};
   const auto affinity = affinity_of(owner, subject.node, round.fleet().head, round.cache.machines);
   if (!affinity) return affinity.error().detail;
