@@ -17,7 +17,9 @@ void change_closed_log(const std::filesystem::path& directory, Change&& change) 
   const auto path = (directory / "db").string();
   ASSERT_TRUE(rocksdb::DB::ListColumnFamilies({}, path, &names).ok());
   std::vector<rocksdb::ColumnFamilyDescriptor> descriptors;
-  for (const auto& name : names) descriptors.emplace_back(name, rocksdb::ColumnFamilyOptions());
+  rocksdb::ColumnFamilyOptions family;
+  family.compression = rocksdb::kNoCompression;  // the default is Snappy, which no log has
+  for (const auto& name : names) descriptors.emplace_back(name, family);
   std::vector<rocksdb::ColumnFamilyHandle*> handles;
   rocksdb::DB* db = nullptr;
   ASSERT_TRUE(rocksdb::DB::Open({}, path, descriptors, &handles, &db).ok());
