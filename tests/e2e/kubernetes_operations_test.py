@@ -56,16 +56,10 @@ class Operations(KubernetesStory):
         self.do("resize", "--disk-mib", "2048")
         assert [claim["status"]["capacity"]["storage"] for claim in self.objects("pvc")] == ["2Gi"] * 3
 
-    def drain(self, machine):
-        self.lab.kubectl("drain", machine, "--delete-emptydir-data", "--timeout=300s")
-        self.esaas.wait("it is left", lambda: machine not in self.machines().values())
-        self.wait_whole(3, "drained")
-        self.lab.kubectl("uncordon", machine)
-
     def drain_within_a_zone(self):
         """Several times, since a drain ends only if it asks for the Pod while that is away."""
         for _ in range(3):
-            self.drain(next(machine for machine in self.machines().values() if machine in ("n1", "n4")))
+            self.drain_machine(next(machine for machine in self.machines().values() if machine in ("n1", "n4")))
 
     def upgrade(self):
         self.do("upgrade", "2.4.6")
@@ -82,7 +76,7 @@ class Operations(KubernetesStory):
             self.learn_addresses()
             assert (self.volumes(), self.addresses()) == (volumes, addresses), self.esaas.run("cluster", "timeline", self.name).stdout
             self.report(step.__name__)
-        self.drain("n2")  # the only machine of its zone, so its node is replaced
+        self.drain_machine("n2")  # the only machine of its zone, so its node is replaced
         self.learn_addresses()
         self.end_writing()
         self.delete_for_good()

@@ -42,6 +42,12 @@ class KubernetesStory(ClusterStory):
         self.esaas.wait(f"{names} start again, {why}", lambda: all(self.attempts().get(name, 0) > before[name] for name in names), 240)
         self.wait_whole(count, why)
 
+    def drain_machine(self, machine):
+        self.lab.kubectl("drain", machine, "--delete-emptydir-data", "--timeout=300s")
+        self.esaas.wait("it is left", lambda: machine not in self.machines().values())
+        self.wait_whole(3, "drained")
+        self.lab.kubectl("uncordon", machine)
+
     def wait_said(self, words):
         self.esaas.wait(f"why says: {words}", lambda: words in " ".join(self.esaas.run("why", "cluster", self.name).stdout.split()))
 

@@ -9,12 +9,6 @@ class Zones(KubernetesStory):
     def zones(self):
         return sorted(node["place"]["zone"] for node in self.esaas.nodes(self.name).values())
 
-    def replace_the_node_on(self, machine):
-        self.lab.kubectl("drain", machine, "--delete-emptydir-data", "--timeout=300s")
-        self.esaas.wait("it is left", lambda: machine not in self.machines().values())
-        self.wait_whole(3, "replaced")
-        self.lab.kubectl("uncordon", machine)
-
     def run(self):
         self.esaas.run("tenant", "create", "shop")
         self.create_of(self.esaas.version, 1)
@@ -23,7 +17,7 @@ class Zones(KubernetesStory):
             assert len(set(self.zones())) == count, self.machines()
         self.report("scaled out")
         for machine in sorted(self.machines().values()):
-            self.replace_the_node_on(machine)
+            self.drain_machine(machine)
             assert self.zones() == ["z1", "z2", "z3"], self.machines()
         self.report("replaced")
 

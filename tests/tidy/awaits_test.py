@@ -1,4 +1,4 @@
-"""Each of WRONG destroys an object twice when GCC 12.2 compiles it; none of RIGHT does."""
+"""The rule finds braces and ?: in the full expression of a co_await, and nowhere else."""
 
 import unittest
 
