@@ -10,6 +10,7 @@
 #include "core/state/launch_inputs.h"
 #include "core/state/node_files.h"
 #include "reconcilers/facts/group_members.h"
+#include "reconcilers/facts/logins.h"
 #include "reconcilers/facts/master_count.h"
 #include "reconcilers/facts/votes.h"
 #include "reconcilers/plan/held.h"
@@ -52,6 +53,8 @@ bool is_rolled_out(const View& view) {
     return view.has_kind(node) || (!node.has_restart() && state::runs_as_wanted(cluster, node));
   });
 }
+
+bool serves_as_wanted(const View& view) { return is_converged(view) && !awaits_logins(view); }
 
 bool has_status(const View& view, model::HealthStatus status) {
   return view.fresh() != nullptr && view.fresh()->health.status() == status;
@@ -135,7 +138,7 @@ std::optional<Outcome> outcome_of_restore(const View& view, const std::string& v
 
 std::optional<Outcome> outcome_of_keystore(const View& view) {
   const auto failure = state::outcome_of_reload(view.cluster());
-  if (!failure || !is_converged(view)) return failure_of(view);
+  if (!failure || !serves_as_wanted(view)) return failure_of(view);
   if (failure->empty()) return succeeded("Every node has loaded the keystore.");
   return Outcome{model::OPERATION_STATUS_FAILED, "The nodes have the new values, but cannot use them: " + *failure};
 }
@@ -148,7 +151,7 @@ std::optional<Outcome> outcome_of_move(const View& view) {
     if (!state::is_former_proxy(cluster, node) || node.removing()) return failure_of(view);
     has_former_proxies = true;
   }
-  if (!is_converged(view) || !view.is_known_and_not_red() || !servers_are_followed(view)) return failure_of(view);
+  if (!serves_as_wanted(view) || !view.is_known_and_not_red() || !servers_are_followed(view)) return failure_of(view);
   const std::string moved = "Every node runs on platform " + std::string(model::platform_of(cluster.spec())) + ".";
   if (!has_former_proxies) return succeeded(moved);
   return succeeded(moved + " The old proxies serve until: esaas cluster move " + cluster.name() + " --release-proxies");
@@ -187,23 +190,24 @@ std::optional<Outcome> outcome_of(const View& view, const state::Operation& oper
                          ".");
       return succeeded("Every task is stopped; reservations and data are kept.");
     case Kind::kCreate:
-      if (is_converged(view) && is_as_green_as_can_be(view)) return succeeded("Every node has joined.");
+      if (serves_as_wanted(view) && is_as_green_as_can_be(view)) return succeeded("Every node has joined.");
       break;
     case Kind::kUpgrade:
       // Not before the indices were looked at, and the snapshot was taken (upgrade.h).
       if (view.cluster().spec().version() != operation.request().upgrade().version()) break;
-      if (is_converged(view) && is_well_again(view)) {
+      if (serves_as_wanted(view) && is_well_again(view)) {
         return succeeded("Every node runs " + view.cluster().spec().version() + ".");
       }
       break;
     case Kind::kRestart:
     case Kind::kSecurity:
     case Kind::kConfigure:
-      if (is_converged(view) && is_well_again(view)) return succeeded("Every node was restarted and has joined again.");
+      if (serves_as_wanted(view) && is_well_again(view))
+        return succeeded("Every node was restarted and has joined again.");
       break;
     case Kind::kInstallPlugin:
     case Kind::kRemovePlugin:
-      if (is_converged(view) && is_well_again(view) && plugins_are_there(view)) {
+      if (serves_as_wanted(view) && is_well_again(view) && plugins_are_there(view)) {
         return succeeded("Every node was restarted with these plugins.");
       }
       break;
@@ -229,7 +233,7 @@ std::optional<Outcome> outcome_of(const View& view, const state::Operation& oper
     case Kind::kResize:
     case Kind::kUndelete:
     case Kind::kResume:
-      if (is_converged(view) && view.is_known_and_not_red()) return succeeded("The change is applied.");
+      if (serves_as_wanted(view) && view.is_known_and_not_red()) return succeeded("The change is applied.");
       break;
   }
   return failure_of(view);

@@ -100,6 +100,15 @@ struct SnapshotInfo {
   std::vector<std::string> indices = {};
 };
 
+/// Where a node listens for HTTP.
+struct NodeAddress {
+  std::string name;
+  std::string host;
+  std::uint32_t port = 0;
+
+  friend bool operator==(const NodeAddress&, const NodeAddress&) = default;
+};
+
 /// What is asked besides, because somebody waits for it.
 struct Questions {
   bool nodes = false;    ///< versions, plugins, attributes, disks
@@ -110,6 +119,7 @@ struct Questions {
   std::vector<std::pair<std::string, std::string>> snapshots;
   std::string uses_in = {};                   ///< the engine's version, to ask for each IndexUse; empty: not asked
   std::vector<std::string> definitions = {};  ///< paths of templates, pipelines and aliases
+  std::vector<NodeAddress> logins = {};       ///< each of these is asked whether it has loaded its users
 
   friend bool operator==(const Questions&, const Questions&) = default;
 };
@@ -161,6 +171,8 @@ struct Observation {
   std::string why_no_uses = {};                            ///< they were asked for in vain
   /// The engine's answers by path; empty for what it does not have.
   std::map<std::string, std::string, std::less<>> definitions = {};
+  /// The members among Questions::logins that did not say yes.
+  std::vector<std::string> without_logins = {};
 };
 
 }  // namespace esaas::reconcile

@@ -3,11 +3,14 @@
 #include <algorithm>
 #include <chrono>
 
+#include "core/model/address.h"
+#include "core/model/capabilities.h"
 #include "core/state/contents.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/node_facts.h"
 #include "core/state/node_files.h"
+#include "core/state/security.h"
 #include "reconcilers/engines/rest/content.h"
 #include "reconcilers/engines/rest/parcels.h"
 #include "reconcilers/requests/policy_requests.h"
@@ -20,6 +23,8 @@ namespace {
 constexpr Duration kExplainAfter = std::chrono::seconds{30};
 /// A repository that can be read has told of a snapshot by then.
 constexpr Duration kToldWithin = std::chrono::minutes{1};
+/// A node that has not loaded its users so long after its start is not waited for (law 9).
+constexpr Duration kLoginsWithin = std::chrono::minutes{5};
 /// Elasticsearch's word for the snapshots that are being taken. It knows them without reading the repository.
 constexpr std::string_view kRunning = "_current";
 
@@ -45,6 +50,16 @@ bool asks_about_nodes(const state::Cluster& cluster, std::span<const state::Oper
 bool has_been_unassigned(const state::Cluster& cluster, Time now) {
   const model::Health& health = cluster.health();
   return health.unassigned_shards() > 0 && now - from_us(cluster.health_since_at_us()) > kExplainAfter;
+}
+
+std::vector<NodeAddress> nodes_loading_users(const state::Cluster& cluster, Time now) {
+  std::vector<NodeAddress> nodes;
+  for (const state::Node& node : cluster.nodes()) {
+    if (!state::may_run(node) || now - from_us(node.task().state_since_at_us()) >= kLoginsWithin) continue;
+    if (!state::runs_secured(cluster, node) || !can::kSecurityPlugin.contains(cluster.spec().version())) continue;
+    nodes.push_back({node.name(), std::string(model::address_of(node.place())), node.place().http_port()});
+  }
+  return nodes;
 }
 
 void add_question(Questions& questions, const std::string& repository, const std::string& snapshot) {
@@ -86,6 +101,7 @@ Questions questions_for(const state::Cluster& cluster, std::span<const state::Op
   questions.nodes = asks_about_nodes(cluster, operations);
   questions.explain = has_been_unassigned(cluster, now);
   questions.files = questions.explain && cluster.has_outage();
+  questions.logins = nodes_loading_users(cluster, now);
   if (!state::outcome_of_reload(cluster)) questions.definitions.push_back(es::parcels_path(cluster));
   for (const state::Operation* operation : operations) {
     const model::Request& request = operation->request();

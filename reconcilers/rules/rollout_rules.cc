@@ -15,6 +15,7 @@
 #include "reconcilers/facts/growing.h"
 #include "reconcilers/facts/health.h"
 #include "reconcilers/facts/last_copies.h"
+#include "reconcilers/facts/logins.h"
 #include "reconcilers/facts/master_count.h"
 #include "reconcilers/facts/shard_facts.h"
 #include "reconcilers/facts/shard_limits.h"
@@ -136,7 +137,7 @@ std::optional<Refusal> others_have_joined(const View& view, const Node& node) {
     if (is_joined(other) && view.is_listed(other)) continue;
     return Refusal{other.name() + " has not joined again: until it has, no other node may stop.", {}};
   }
-  return std::nullopt;
+  return refuse_before_logins(view, node);
 }
 
 std::optional<Refusal> no_primary_starts(const View& view, const Node&) { return refuse_starting_primary(view); }
@@ -377,6 +378,8 @@ Refusal refuse_to_end(const View& view) {
     why += "no shard is unassigned any more." + settings_in_the_way(view);
   } else if (view.fresh()->health.initializing_shards() > 0) {
     why += "all copies of shards have started.";
+  } else if (awaits_logins(view)) {
+    why += "every node has loaded its users.";
   } else {
     why += kWhenSeen;
   }

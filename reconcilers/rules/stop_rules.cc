@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "reconcilers/facts/last_copies.h"
+#include "reconcilers/facts/logins.h"
 #include "reconcilers/facts/shard_limits.h"
 #include "reconcilers/facts/votes.h"
 #include "reconcilers/plan/voter_id.h"
@@ -169,7 +170,7 @@ std::optional<Refusal> one_at_a_time(const View& view, const Node& node) {
                        ": only one node of a cluster may be down at a time.",
                    {}};
   }
-  return std::nullopt;
+  return refuse_before_logins(view, node);
 }
 
 std::optional<Refusal> masters_have_joined(const View& view, const Node& node) {

@@ -256,6 +256,10 @@ INSTANTIATE_TEST_SUITE_P(
              "restarted_nodes_have_joined", "restarted_nodes_have_joined"},
         Case{"another_is_not_listed", [](Scene& scene) { std::erase(scene.observation.nodes, "data-1"); },
              "restarted_nodes_have_joined", "restarted_nodes_have_joined"},
+        Case{"another_takes_no_logins", [](Scene& scene) { scene.observation.without_logins = {"data-1"}; },
+             "restarted_nodes_have_joined", "restarted_nodes_have_joined"},
+        Case{"neither_takes_logins", [](Scene& scene) { scene.observation.without_logins = {"data-1", "data-3"}; }, "",
+             ""},
         Case{"another_waits_for_its_first_place",
              [](Scene& scene) {
                auto& node = *scene.cluster.add_nodes();

@@ -125,6 +125,8 @@ INSTANTIATE_TEST_SUITE_P(
              "one_node_at_a_time"},
         Case{"another_has_not_come_back", [](Scene& scene) { scene.node("data-2").mutable_task()->set_joined(false); },
              "", "one_node_at_a_time"},
+        Case{"another_takes_no_logins", [](Scene& scene) { scene.observation.without_logins = {"data-2"}; }, "",
+             "one_node_at_a_time"},
         Case{"too_few_other_masters",
              [](Scene& scene) {
                scene.observation.minimum_master_nodes = 4;

@@ -6,6 +6,7 @@
 
 #include "core/model/address.h"
 #include "reconcilers/companions/launch.h"
+#include "reconcilers/engines/launch/secured.h"
 #include "reconcilers/engines/launch/shell_text.h"
 
 namespace esaas::haproxy {
@@ -137,7 +138,8 @@ std::string sampling_part() {
 
 std::string check_part(bool secure) {
   // OpenSearch is a member before it can check passwords, and says 503 here until then. Elasticsearch says 401.
-  if (secure) return "    option httpchk GET /_plugins/_security/health\n    http-check expect rstatus ^[1-4]\n";
+  if (secure)
+    return fmt::format("    option httpchk GET {}\n    http-check expect rstatus ^[1-4]\n", es::kSecurityHealthPath);
   // A proxy that the controller cannot reach keeps its servers, and another cluster may get their ports. A check
   // cannot test a variable, so its pattern is "cluster_name" only if the answer names another cluster.
   return fmt::format(

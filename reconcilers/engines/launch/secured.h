@@ -20,6 +20,8 @@ inline constexpr char kControllerName[] = "esaas";
 /// The common name of every node's certificate.
 inline constexpr char kNodeName[] = "node";
 inline constexpr char kSecurityPlugin[] = "opensearch-security";
+/// The plugin answers 503 here until the node can check passwords.
+inline constexpr char kSecurityHealthPath[] = "/_plugins/_security/health";
 
 /// Shell commands, ending in " && ", that move the variables to node.key, node.crt and ca.crt in ./conf.
 std::string write_credentials();

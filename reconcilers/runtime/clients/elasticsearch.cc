@@ -15,6 +15,7 @@
 
 #include "core/base/assert.h"
 #include "core/base/text.h"
+#include "reconcilers/engines/launch/secured.h"
 #include "reconcilers/engines/rest/index_uses.h"
 #include "reconcilers/engines/rest/observation_parser.h"
 #include "reconcilers/engines/rest/questions_parser.h"
@@ -218,6 +219,29 @@ asio::awaitable<void> ask_besides(Node& node, const std::string& cluster, const 
   observation.asked.explain = true;
 }
 
+/// Silence is no yes: a node opens its HTTP port after it has joined.
+asio::awaitable<bool> takes_logins(Node& node) {
+  const auto connected = co_await node.connect();
+  if (!connected) co_return false;
+  const auto answer = co_await node.request("GET", kSecurityHealthPath, "");
+  co_return answer.has_value() && answer->head.status < 500;
+}
+
+/// Only each node itself knows.
+asio::awaitable<void> ask_about_logins(asio::io_context& context, const Target& target,
+                                       const std::vector<reconcile::NodeAddress>& nodes, Deadline deadline,
+                                       Observation& observation) {
+  constexpr std::chrono::seconds kEach{2};  // the rest of the observation ages meanwhile
+  for (const reconcile::NodeAddress& asked : nodes) {
+    if (std::ranges::count(observation.nodes, asked.name) == 0) continue;
+    const Endpoint endpoint{asked.host, asked.port};
+    Node node(context, target, endpoint, std::min(deadline, std::chrono::steady_clock::now() + kEach));
+    const bool is_ready = co_await takes_logins(node);
+    if (!is_ready) observation.without_logins.push_back(asked.name);
+  }
+  observation.asked.logins = nodes;
+}
+
 /// The first node that answers says it for the cluster.
 asio::awaitable<bool> has_no_master(asio::io_context& context, const Target& target, Deadline deadline) {
   std::size_t nodes_left = target.endpoints.size();
@@ -261,6 +285,7 @@ asio::awaitable<void> observe_target(asio::io_context& context, Client::Clock cl
       continue;
     }
     co_await ask_besides(node, target.cluster, questions, *observation);
+    co_await ask_about_logins(context, target, questions.logins, end, *observation);
     callback(std::move(*observation));
     co_return;
   }

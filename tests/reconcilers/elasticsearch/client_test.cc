@@ -119,6 +119,20 @@ TEST_F(ElasticsearchClient, BelievesOnlyTheMasterWhereNodesAnswerFromTheirOwnSta
   EXPECT_EQ(observe({first.endpoint(), second.endpoint(), nobody()}).health.status(), model::HEALTH_STATUS_UNKNOWN);
 }
 
+TEST_F(ElasticsearchClient, AsksEachNewMemberWhetherItTakesLogins) {
+  FakeNode master(context, answer_like_2_3_3);
+  FakeNode ready(context, [](const std::string&, const std::string&) { return FakeNode::http(200, "{}"); });
+  FakeNode loading(context, [](const std::string&, const std::string&) { return FakeNode::http(503, "{}"); });
+  reconcile::Questions questions;
+  questions.logins = {{"data-0", "127.0.0.1", loading.endpoint().port},
+                      {"data-1", "127.0.0.1", ready.endpoint().port},
+                      {"data-2", "127.0.0.1", nobody().port},
+                      {"no-member", "127.0.0.1", loading.endpoint().port}};
+  const Observation seen = observe({master.endpoint()}, std::chrono::seconds{8}, questions);
+  EXPECT_THAT(seen.without_logins, ElementsAre("data-0", "data-2"));
+  EXPECT_THAT(loading.requests(), ElementsAre(StartsWith("GET /_plugins/_security/health")));
+}
+
 TEST_F(ElasticsearchClient, NobodyToAskIsUnknown) {
   EXPECT_EQ(observe({}).health.status(), model::HEALTH_STATUS_UNKNOWN);
   EXPECT_EQ(observe({nobody(), nobody()}).health.status(), model::HEALTH_STATUS_UNKNOWN);
