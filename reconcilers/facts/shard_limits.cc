@@ -378,6 +378,17 @@ std::string describe_missing_majorities(const View& view) {
       listed(names), view.cluster().name());
 }
 
+/// For those that nodes/abandoned_shards.h leaves to a person.
+std::string describe_missing_files(const View& view) {
+  std::set<std::string> indices;
+  for (const ShardName& shard : view.fresh()->shards_without_files) indices.insert(shard.index);
+  if (indices.empty()) return {};
+  return fmt::format(
+      " No node has files of some shards of {}. Restore their volume or a snapshot, or start them empty if they never "
+      "had documents: see cluster_is_red in the manual.",
+      listed({indices.begin(), indices.end()}, kIndicesShown));
+}
+
 std::string describe_settings_in_the_way(const View& view) {
   std::string why;
   if (const std::string_view enable = owners_allocation(view); !enable.empty()) {
@@ -391,7 +402,7 @@ std::string describe_settings_in_the_way(const View& view) {
   const bool is_whole = std::ranges::all_of(
       view.cluster().nodes(), [&](const Node& node) { return !view.holds_data(node) || view.is_listed(node); });
   if (moves || !is_whole) return why;
-  why += describe_missing_majorities(view);
+  why += describe_missing_majorities(view) + describe_missing_files(view);
   auto indices = by_name(*view.fresh());
   std::set<std::string> named;
   for (const ShardCopy& copy : shards) {

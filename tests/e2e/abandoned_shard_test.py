@@ -5,6 +5,7 @@ import pathlib
 import sys
 import time
 
+from documents import start_shards_without_files
 from followers import Side, installed, says
 
 HOUR_MS = 3_600_000
@@ -51,6 +52,15 @@ def main():
         assert status_of(cluster, "old") == "red", "an older index may be on a disk that is not mounted"
         says(cluster.show("why", "cluster"), "policy_start_abandoned_shards")
         cluster.report("the new index has started, and the old one waits for a person")
+
+        esaas.run("cluster", "delete", "a", "--keep", "1h", "--confirm", "a", "--wait")
+        undelete = esaas.json("cluster", "undelete", "a")["operation_id"]
+        esaas.wait("the exit is named", lambda: "No node has files of some shards of old." in str(cluster.holds()), timeout=240)
+        cluster.learn_addresses()
+        start_shards_without_files(cluster.known[0])
+        esaas.run("operation", "wait", undelete)
+        assert (cluster.count("new"), cluster.count("orders"), cluster.count("old")) == (3, 20, 0)
+        cluster.report("an undelete names the shards that it waits for, and ends when they are started")
 
 
 if __name__ == "__main__":

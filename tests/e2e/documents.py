@@ -46,6 +46,15 @@ def has_no_master(address):
         return False
 
 
+def start_shards_without_files(address):
+    """On Elasticsearch 2, as the manual says under cluster_is_red."""
+    node = next(iter(ask(address, "/_nodes/data:true/none")["nodes"]))
+    stores = ask(address, "/_shard_stores?status=red")["indices"]
+    commands = [{"allocate": {"index": index, "shard": int(number), "node": node, "allow_primary": True}}
+                for index, each in stores.items() for number, shard in each["shards"].items() if not shard["stores"]]
+    ask(address, "/_cluster/reroute", {"commands": commands}, "POST", timeout=30)
+
+
 class Client(threading.Thread):
     """Does the same again and again until it is stopped."""
 

@@ -8,6 +8,7 @@
 #include "core/state/evolve_cluster.h"
 #include "core/state/evolve_elasticsearch.h"
 #include "core/state/outage.h"
+#include "reconcilers/facts/shard_limits.h"
 #include "reconcilers/reconcile.h"
 #include "tests/reconcilers/scene.h"
 
@@ -107,6 +108,17 @@ TEST(AbandonedShards, AVolumeThatWasGivenUpBeforeTheClusterTurnedRedMayHaveThem)
     if (is_replaced) scene.observation.nodes.emplace_back("data-1");
     EXPECT_THAT(scene.tries_in(5), IsEmpty());
   }
+}
+
+TEST(AbandonedShards, ThatAreLeftToAPersonAreNamedOnceEveryNodeHasLooked) {
+  Abandoned scene;
+  const auto advice = [&] {
+    const reconcile::Input input = scene.input();
+    return reconcile::settings_in_the_way(reconcile::View(input));
+  };
+  EXPECT_THAT(advice(), testing::HasSubstr("No node has files of some shards of new."));
+  std::erase(scene.observation.nodes, "data-1");
+  EXPECT_THAT(advice(), IsEmpty());
 }
 
 TEST(AbandonedShards, NothingIsStartedThatMayHaveHadDocuments) {

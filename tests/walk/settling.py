@@ -10,7 +10,7 @@ import time
 import owners
 from checker import DocumentsMissing, check_documents, demand_exit
 from cluster_story import USER
-from documents import ask
+from documents import ask, start_shards_without_files
 from service import DOUBLE, SINGLE
 from world import REPOSITORY, NotNow, Refused, count_of, need, stage_of
 
@@ -232,6 +232,8 @@ class Settling:
                 self.take("copy anew", name, f"lost a shard of its copy of {red[1]}", self.delete_copy, service, cluster, red[1])
             if "close and open its index" in hold["why"] and unchanged_seconds > 30:
                 self.take("reopen", name, hold["why"], self.reopen_moving_indices, service, cluster)
+            if "or start them empty" in hold["why"] and name not in world.given_up and unchanged_seconds > 60:
+                self.take("start empty", name, hold["why"], self.start_empty, service, cluster)
             if "lower its replicas" in hold["why"]:
                 self.keep_one_replica(service, cluster, hold["why"])
             act, after_seconds = EXITS.get(hold["rule"], (None, 0))
@@ -256,6 +258,11 @@ class Settling:
             indices = need({shard["index"] for shard in shards if shard["state"] in ("RELOCATING", "INITIALIZING")})
             for verb in ("close", "open"):
                 self.begun.add(self.world.request("cluster", "indices", verb, cluster["name"], *indices))
+
+    def start_empty(self, service, cluster):
+        """It confirms no loss: the checker still demands every acknowledged document of these indices."""
+        with contextlib.suppress(OSError):
+            start_shards_without_files(self.world.node_address(service, cluster))
 
     def delete_copy(self, service, follower, index):
         """The source has the index, and the checker reads it there."""
