@@ -51,11 +51,22 @@ if(ESAAS_SANITIZE_ADDRESS)
   add_link_options(-fsanitize=address,undefined)
 endif()
 if(ESAAS_QUICK_SANITIZERS)
-  add_compile_options(-D_GLIBCXX_ASSERTIONS)
+  add_compile_definitions(_GLIBCXX_ASSERTIONS ESAAS_QUICK_SANITIZERS)
   # Each inlined copy of a function is instrumented and compiled again, so only accessors are inlined.
-  foreach(option inline-threshold=25 inlinehint-threshold=25 fast-isel experimental-debug-variable-locations=false)
-    add_compile_options("SHELL:-mllvm -${option}")
+  set(for_all inline-threshold=25 inlinehint-threshold=25 fast-isel experimental-debug-variable-locations=false)
+  # The edge waits for sockets, so better machine code would not repay its making.
+  set(for_edge optimize-regalloc=0 regalloc=fast disable-cgp disable-machine-cse disable-machine-sink disable-lsr disable-copyprop)
+  set(for_tests asan-use-stack-safety=0 asan-max-inline-poisoning-size=16)
+  foreach(options for_all for_edge for_tests)
+    list(TRANSFORM ${options} PREPEND "SHELL:-mllvm -")
   endforeach()
+  list(APPEND for_tests -fsanitize-address-outline-instrumentation -g0)
+  # Nearly every line has a check of a pointer, and a message for each would take a seventh of the build.
+  add_compile_options(${for_all} -fsanitize-trap=null,alignment,pointer-overflow,object-size
+                      -fno-sanitize-address-globals-dead-stripping)
+  add_library(esaas_asan_options OBJECT tests/support/asan_options.cc)
+  target_compile_options(esaas_asan_options PRIVATE -fno-sanitize=all)
+  link_libraries($<TARGET_OBJECTS:esaas_asan_options>)
   # The tests start thousands of commands, and each would relocate the sanitizers' tables.
   string(APPEND CMAKE_EXE_LINKER_FLAGS " -no-pie")
 endif()
@@ -224,11 +235,11 @@ set(edge_headers ${common_headers} <fstream> <iostream> <thread>
     <boost/asio/use_awaitable.hpp> <boost/asio/write.hpp>)
 esaas_precompile(common HEADERS ${common_headers})
 # UBSan's check of object sizes only exists with optimisation, and has not been tried on the libraries of the edge.
-esaas_precompile(edge HEADERS ${edge_headers} OPTIONS $<$<BOOL:${ESAAS_QUICK_SANITIZERS}>:-fno-sanitize=object-size>)
+esaas_precompile(edge HEADERS ${edge_headers} OPTIONS ${for_edge} $<$<BOOL:${ESAAS_QUICK_SANITIZERS}>:-fno-sanitize=object-size>)
 # A test runs each line once, so optimising it costs more than it saves.
 esaas_precompile(test HEADERS ${edge_headers} <core/events/event.pb.h> <reconcilers/mesos/wire/scheduler.pb.h>
                  <reconcilers/mesos/wire/master.pb.h> <gmock/gmock.h> <gtest/gtest.h>
-                 DEPS esaas_event_proto esaas_mesos_proto GTest::gmock OPTIONS -O0)
+                 DEPS esaas_event_proto esaas_mesos_proto GTest::gmock OPTIONS -O0 ${for_tests})
 
 # Reads and writes the description of the API. Debian's has PyYAML where another one that comes first may lack it.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)

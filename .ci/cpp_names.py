@@ -108,7 +108,7 @@ class File:
             return
         for name in declared(statement) if statement else []:
             if statement.startswith(("using ", "namespace ")):
-                self.aliases[Name(space, name)] = statement
+                self.aliases[Name(space, name)] = re.sub(r"^using\s*::\s*(?=testing\b)", "using ", statement)  # tests write both
             elif is_anonymous or (self.path.suffix == ".cc" and has_internal_linkage(statement)):
                 self.private.add(Name(space, name))
             else:

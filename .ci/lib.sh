@@ -18,6 +18,9 @@ elif [ "$(id -u)" = 0 ]; then cache=/var/cache/esaas
 else cache=${XDG_CACHE_HOME:-$HOME/.cache}/esaas; fi
 export ESAAS_CACHE=$cache
 
+# Maven only downloads here, and would spend most of its time on optimising itself.
+export MAVEN_OPTS=${MAVEN_OPTS:--XX:TieredStopAtLevel=1 -XX:+UseSerialGC}
+
 say() { printf '\n== %s\n' "$*"; }
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }
 # skip REASON: this machine cannot have something, and REASON says what to do about it. A download that fails is no skip.

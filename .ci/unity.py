@@ -15,7 +15,7 @@ from pathlib import Path
 
 from cpp_names import TOP, Name, read
 
-GROUP_BYTES_MAX = 600_000
+GROUP_BYTES_MAX = 800_000
 EVENTS = '"core/events/event.pb.h"'
 LIBC = ctypes.CDLL(None)
 

@@ -120,8 +120,9 @@ set(plain_seeds FewSeeds.Plain:FewSeeds.LeadOut)
 esaas_add_test(simulation_test simulation simulation_test --gtest_filter=${plain_seeds})
 esaas_add_test(simulation_features_test simulation simulation_test --gtest_filter=FewSeeds.*-${plain_seeds})
 # These two cost half of a simulation's time. The unit tests have them, and so has a failed seed that is run again by hand.
+# With no frame at all, LeakSanitizer would report nothing.
 set_property(TEST simulation_test simulation_features_test APPEND
-             PROPERTY ENVIRONMENT ASAN_OPTIONS=malloc_context_size=0:detect_stack_use_after_return=0)
+             PROPERTY ENVIRONMENT ASAN_OPTIONS=malloc_context_size=2:detect_stack_use_after_return=0)
 esaas_add_test(long_simulation_test long-simulation simulation_test --gtest_filter=Seeds.*)
 set_tests_properties(long_simulation_test PROPERTIES TIMEOUT 1800)
 

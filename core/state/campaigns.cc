@@ -11,10 +11,10 @@ namespace {
 
 using model::CampaignStep;
 
-const std::string& name_of(const CampaignStep& step) { return step.target().name(); }
+const std::string& target_name_of(const CampaignStep& step) { return step.target().name(); }
 
 CampaignStep* step_of(Campaign& campaign, std::string_view target) {
-  const auto found = std::ranges::find(*campaign.mutable_steps(), target, name_of);
+  const auto found = std::ranges::find(*campaign.mutable_steps(), target, target_name_of);
   return found == campaign.mutable_steps()->end() ? nullptr : &*found;
 }
 
@@ -71,7 +71,7 @@ void count_in(model::CampaignCounts& counts, model::StepStatus status) {
 /// A target whose step failed is the first to be tried again.
 void end_step(Campaign& campaign, const event::CampaignStepChanged& payload) {
   auto& steps = *campaign.mutable_steps();
-  const auto step = std::ranges::find(steps, payload.target(), name_of);
+  const auto step = std::ranges::find(steps, payload.target(), target_name_of);
   if (step == steps.end()) {
     if (take_waiting(campaign, payload.target())) count_in(*campaign.mutable_counts(), payload.status());
     return;
@@ -119,7 +119,7 @@ Campaign* find_campaign(Fleet& head, std::string_view id) {
 }
 
 const CampaignStep* find_step(const Campaign& campaign, std::string_view target) {
-  const auto found = std::ranges::find(campaign.steps(), target, name_of);
+  const auto found = std::ranges::find(campaign.steps(), target, target_name_of);
   return found == campaign.steps().end() ? nullptr : &*found;
 }
 

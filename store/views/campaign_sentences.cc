@@ -9,7 +9,7 @@ namespace esaas::store {
 namespace {
 
 std::string because(const std::string& why) { return why.empty() ? "." : ": " + why; }
-std::string moment(std::int64_t at_us) { return to_rfc3339(from_us(at_us)).substr(0, 19) + "Z"; }
+std::string moment_text(std::int64_t at_us) { return to_rfc3339(from_us(at_us)).substr(0, 19) + "Z"; }
 
 }  // namespace
 
@@ -24,8 +24,8 @@ std::string say(const event::WindowsSet& e) {
          because(e.reason());
 }
 std::string say(const event::FreezeDeclared& e) {
-  return fmt::format("Changes are frozen from {} until {}{}", moment(e.freeze().begins_at_us()),
-                     moment(e.freeze().expires_at_us()), because(e.freeze().reason()));
+  return fmt::format("Changes are frozen from {} until {}{}", moment_text(e.freeze().begins_at_us()),
+                     moment_text(e.freeze().expires_at_us()), because(e.freeze().reason()));
 }
 std::string say(const event::FreezeLifted& e) {
   return fmt::format("Freeze {} was lifted{}", e.freeze(), because(e.reason()));
@@ -57,7 +57,7 @@ std::string say(const event::CampaignStepChanged& e) {
   }
 }
 std::string say(const event::CampaignWatchBegan& e) {
-  return fmt::format("Wave {} is watched until {}.", e.wave(), moment(e.until_at_us()));
+  return fmt::format("Wave {} is watched until {}.", e.wave(), moment_text(e.until_at_us()));
 }
 std::string say(const event::CampaignWaitChanged& e) {
   return e.why().empty() ? "The campaign has stopped waiting." : "The campaign waits: " + e.why();
@@ -80,7 +80,7 @@ std::string say(const event::AgentStageChanged& e) {
 }
 std::string say(const event::AgentReady& e) {
   return "Agent " + e.hostname() + " is safe to stop" +
-         (e.deadline_at_us() == 0 ? "." : ", and must be back by " + moment(e.deadline_at_us()) + ".");
+         (e.deadline_at_us() == 0 ? "." : ", and must be back by " + moment_text(e.deadline_at_us()) + ".");
 }
 
 }  // namespace esaas::store

@@ -1,0 +1,4 @@
+// UBSan's checks of pointers end in an illegal instruction (decision 0043), whose stack ASan is to print.
+
+// NOLINTNEXTLINE(bugprone-reserved-identifier,readability-identifier-naming): the name is ASan's
+extern "C" const char* __asan_default_options() { return "handle_sigill=1"; }
