@@ -14,14 +14,14 @@ auto* find_by(Items& items, const std::string& name, const std::string& (*key)(c
   return found == items.end() ? nullptr : &*found;
 }
 
-const std::string& name_of(const SinkState& one) { return one.sink().name(); }
+const std::string& name_of_sink(const SinkState& one) { return one.sink().name(); }
 
 void end_backup(FleetState& state, const std::string& name) {
   if (state.head.backup().name() == name) state.head.clear_backup();
 }
 
 SinkState* sink_of(FleetState& state, const std::string& name) {
-  return find_by(*state.head.mutable_sinks(), name, &name_of);
+  return find_by(*state.head.mutable_sinks(), name, &name_of_sink);
 }
 
 /// With the month in which it was deleted its books are complete, and it is forgotten.
@@ -88,7 +88,7 @@ void apply(FleetState& state, const event::SinkConfigured& payload, const event:
   if (sink == nullptr) {
     auto& sinks = *state.head.mutable_sinks();
     sinks.Add()->mutable_sink()->set_name(wanted.name());
-    std::ranges::sort(sinks, {}, &name_of);
+    std::ranges::sort(sinks, {}, &name_of_sink);
     sink = sink_of(state, wanted.name());
   }
   *sink->mutable_sink() = wanted;
@@ -100,7 +100,7 @@ void apply(FleetState& state, const event::SinkConfigured& payload, const event:
 
 void apply(FleetState& state, const event::SinkRemoved& payload, const event::Event&) {
   auto& sinks = *state.head.mutable_sinks();
-  const auto found = std::ranges::find(sinks, payload.name(), &name_of);
+  const auto found = std::ranges::find(sinks, payload.name(), &name_of_sink);
   if (found != sinks.end()) sinks.erase(found);
 }
 

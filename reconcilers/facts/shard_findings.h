@@ -19,7 +19,7 @@ struct ShardFindings {
   std::optional<std::optional<Refusal>> without_room;
   std::optional<std::optional<Refusal>> full_cluster;
   std::optional<std::map<std::string_view, std::uint32_t>> to_move;
-  std::optional<std::string> settings_in_the_way;
+  std::optional<std::string> why_unassigned;
   std::optional<std::map<std::string_view, LastCopies>> last_copies;
 };
 

@@ -389,7 +389,7 @@ std::string describe_missing_files(const View& view) {
       listed({indices.begin(), indices.end()}, kIndicesShown));
 }
 
-std::string describe_settings_in_the_way(const View& view) {
+std::string describe_why_unassigned(const View& view) {
   std::string why;
   if (const std::string_view enable = owners_allocation(view); !enable.empty()) {
     why = fmt::format(" {} was set to {} outside esaas: until it is removed, Elasticsearch assigns {}.",
@@ -489,9 +489,9 @@ Refusal refuse_while_moving(const View& view, const Node& node) {
       {figure(std::string(kFigure), told)}};
 }
 
-std::string settings_in_the_way(const View& view) {
+std::string why_unassigned(const View& view) {
   if (view.fresh() == nullptr) return {};
-  return once(findings_of(view).settings_in_the_way, [&] { return describe_settings_in_the_way(view); });
+  return once(findings_of(view).why_unassigned, [&] { return describe_why_unassigned(view); });
 }
 
 }  // namespace esaas::reconcile

@@ -51,8 +51,8 @@ std::uint32_t copies_to_move(const View& view, const state::Node& node);
 /// That the node waits for them. How many are left is said anew each time that half of them are gone.
 Refusal refuse_while_moving(const View& view, const state::Node& node);
 
-/// The settings of somebody else by which copies stay unassigned, with the indices; empty when there are none. Begins
-/// with a space, to follow a sentence.
-std::string settings_in_the_way(const View& view);
+/// What keeps copies unassigned, with the indices: somebody else's settings, or files that no node has. Empty when
+/// neither does. Begins with a space, to follow a sentence.
+std::string why_unassigned(const View& view);
 
 }  // namespace esaas::reconcile

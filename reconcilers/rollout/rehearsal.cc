@@ -206,7 +206,7 @@ Outcome outcome_of(const Node& node) {
   return {is_its_own ? event::REHEARSAL_OUTCOME_FAILED : event::REHEARSAL_OUTCOME_UNKNOWN, why};
 }
 
-void end(Draft& draft, const Rehearsal& rehearsal, Outcome outcome) {
+void end_rehearsal(Draft& draft, const Rehearsal& rehearsal, Outcome outcome) {
   event::Event event;
   event.set_operation_id(rehearsal.operation());
   event::RehearsalEnded& payload = *event.mutable_rehearsal_ended();
@@ -242,14 +242,14 @@ void follow(const View& view, Draft& draft, const Rehearsal& rehearsal) {
     const bool has_words = node.has_failure() || task.state() != model::TASK_STATE_FAILED || task.kill_intended();
     const Time words_due = from_us(task.state_since_at_us()) + kWordsPatience;
     if (!has_words && is_wanted(view, rehearsal) && view.now() < words_due) return draft.check_at(words_due);
-    return end(draft, rehearsal, outcome_of(node));
+    return end_rehearsal(draft, rehearsal, outcome_of(node));
   }
   const Time due = from_us(task.launched_at_us()) + view.settings().rehearsal_max;
   if (task.kill_intended()) {
     const Time repeated = from_us(task.kill_intended_at_us()) + view.settings().kill_repeat;
     // Its agent may never come back; should it, the node there has ended by itself.
     if (is_out_of_sight(node))
-      return end(draft, rehearsal, {event::REHEARSAL_OUTCOME_UNKNOWN, "Its agent is unreachable."});
+      return end_rehearsal(draft, rehearsal, {event::REHEARSAL_OUTCOME_UNKNOWN, "Its agent is unreachable."});
     if (view.now() >= repeated) draft.repeat(kill_of(rehearsal, {}));
     return draft.check_at(std::max(repeated, view.now() + view.settings().kill_repeat));
   }

@@ -40,7 +40,7 @@ std::optional<Refusal> health_known_unless_new(const View& view, const Node& nod
 std::optional<Refusal> not_red(const View& view, const Node&) {
   if (view.fresh() == nullptr || view.is_known_and_not_red()) return std::nullopt;
   return Refusal{
-      "The cluster is red: some primary is not active, and this node may be needed for it." + settings_in_the_way(view),
+      "The cluster is red: some primary is not active, and this node may be needed for it." + why_unassigned(view),
       health_basis(view)};
 }
 
@@ -362,8 +362,7 @@ std::optional<Refusal> refuse_unassigned_shards(const View& view) {
   basis.push_back(figure("copies_starting", starting));
   basis.push_back(figure("copies_waiting", waiting));
   if (!example.empty()) basis.push_back(figure("index", std::string(example)));
-  return Refusal{"Copies of shards are not assigned and started again yet." + settings_in_the_way(view),
-                 std::move(basis)};
+  return Refusal{"Copies of shards are not assigned and started again yet." + why_unassigned(view), std::move(basis)};
 }
 
 constexpr std::string_view kWhenSeen = "it is seen in the cluster.";
@@ -375,7 +374,7 @@ Refusal refuse_to_end(const View& view) {
   if (view.fresh() == nullptr) {
     why += "the cluster answers.";
   } else if (view.fresh()->health.unassigned_shards() > 0) {
-    why += "no shard is unassigned any more." + settings_in_the_way(view);
+    why += "no shard is unassigned any more." + why_unassigned(view);
   } else if (view.fresh()->health.initializing_shards() > 0) {
     why += "all copies of shards have started.";
   } else if (awaits_logins(view)) {

@@ -28,7 +28,7 @@ std::optional<Refusal> not_red(const View& view, const Node&) {
   if (view.is_known_and_not_red()) return std::nullopt;
   const std::string missing = view.fresh() == nullptr ? "" : indices_without_primary(*view.fresh());
   return Refusal{
-      "The cluster is red: some primary is not active, so no node may leave." + missing + settings_in_the_way(view),
+      "The cluster is red: some primary is not active, so no node may leave." + missing + why_unassigned(view),
       health_basis(view)};
 }
 

@@ -18,7 +18,7 @@ namespace fs = std::filesystem;
 
 constexpr std::string_view kSuffix = ".state";
 
-std::unexpected<Error> io_error(const fs::path& path, const std::error_code& error) {
+std::unexpected<Error> folder_error(const fs::path& path, const std::error_code& error) {
   return fail(ErrorCode::kInternal, "cannot use " + path.string() + ": " + error.message());
 }
 
@@ -58,7 +58,7 @@ Result<void> PastStates::list() {
     if (!fs::exists(folder, error)) return {};
   } else {
     fs::create_directories(folder, error);
-    if (error) return io_error(folder, error);
+    if (error) return folder_error(folder, error);
     remove_other_versions(options_.directory);
   }
   for (fs::directory_iterator entry(folder, error), end; !error && entry != end; entry.increment(error)) {
@@ -69,7 +69,7 @@ Result<void> PastStates::list() {
     const auto parsed = std::from_chars(name.data(), last, seq);
     if (parsed.ec == std::errc{} && parsed.ptr == last && seq != 0) kept_.insert(seq);
   }
-  if (error) return io_error(folder, error);
+  if (error) return folder_error(folder, error);
   return {};
 }
 

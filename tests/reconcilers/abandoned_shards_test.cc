@@ -114,7 +114,7 @@ TEST(AbandonedShards, ThatAreLeftToAPersonAreNamedOnceEveryNodeHasLooked) {
   Abandoned scene;
   const auto advice = [&] {
     const reconcile::Input input = scene.input();
-    return reconcile::settings_in_the_way(reconcile::View(input));
+    return reconcile::why_unassigned(reconcile::View(input));
   };
   EXPECT_THAT(advice(), testing::HasSubstr("No node has files of some shards of new."));
   std::erase(scene.observation.nodes, "data-1");

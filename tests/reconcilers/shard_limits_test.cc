@@ -201,7 +201,7 @@ TEST(ShardLimits, AShardThatWaitsForAMajorityOfCopiesNamesTheWayOut) {
     limits.scene.cluster.mutable_spec()->set_version(version);
     index.replicas = replicas;
     const reconcile::Input input = limits.scene.input();
-    return reconcile::settings_in_the_way(reconcile::View(input));
+    return reconcile::why_unassigned(reconcile::View(input));
   };
   EXPECT_THAT(told("2.3.3", 2), HasSubstr("a shard of reopened only when it finds a majority"));
   EXPECT_EQ(told("2.3.3", 1), "");
@@ -217,12 +217,12 @@ TEST(ShardLimits, ShardsThatSettingsKeepUnassignedNameThem) {
   reconcile::IndexInfo& stuck = limits.scene.observation.indices.emplace_back();
   stuck.name = "stuck";
   const reconcile::Input input = limits.scene.input();
-  EXPECT_EQ(reconcile::settings_in_the_way(reconcile::View(input)), "");
+  EXPECT_EQ(reconcile::why_unassigned(reconcile::View(input)), "");
   stuck.filters = {"require.box=hot"};
-  EXPECT_THAT(reconcile::settings_in_the_way(reconcile::View(input)),
+  EXPECT_THAT(reconcile::why_unassigned(reconcile::View(input)),
               HasSubstr("stuck (index.routing.allocation.require.box=hot)"));
   limits.scene.observation.allocation_enable = "none";
-  EXPECT_THAT(reconcile::settings_in_the_way(reconcile::View(input)),
+  EXPECT_THAT(reconcile::why_unassigned(reconcile::View(input)),
               HasSubstr("cluster.routing.allocation.enable was set to none"));
   limits.scene.observation.health.set_status(model::HEALTH_STATUS_RED);
   const auto refusal =

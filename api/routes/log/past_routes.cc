@@ -62,7 +62,7 @@ bool may_see(const command::Caller& caller, const store::Difference& difference)
   return auth::may_see(caller, difference.tenant);
 }
 
-json::object present(const store::Difference& difference) {
+json::object present_difference(const store::Difference& difference) {
   json::object object{{"object", difference.object}, {"change", store::name_of(difference.kind)}};
   const std::pair<const char*, const std::string*> texts[] = {{"name", &difference.name},
                                                               {"tenant", &difference.tenant},
@@ -76,13 +76,15 @@ json::object present(const store::Difference& difference) {
   return object;
 }
 
-json::object present(const store::Moment& moment) { return {{"seq", moment.seq}, {"at", to_rfc3339(moment.at)}}; }
+json::object present_moment(const store::Moment& moment) {
+  return {{"seq", moment.seq}, {"at", to_rfc3339(moment.at)}};
+}
 
-json::object present(const DiffAnswer& answer) {
+json::object present_diff(const DiffAnswer& answer) {
   json::array items;
-  for (const store::Difference& difference : answer.diff.differences) items.push_back(present(difference));
-  return {{"from", present(answer.from)},
-          {"to", present(answer.to)},
+  for (const store::Difference& difference : answer.diff.differences) items.push_back(present_difference(difference));
+  return {{"from", present_moment(answer.from)},
+          {"to", present_moment(answer.to)},
           {"items", std::move(items)},
           {"truncated", answer.diff.truncated}};
 }
@@ -141,7 +143,7 @@ Answer get_diff(Call& call) {
     return answer;
   };
   ESAAS_CO_TRY(const auto answer, co_await foundation.reads.run<DiffAnswer>(call.exchange, std::move(read)));
-  if (request.format == "json") co_return http::json_response(present(answer));
+  if (request.format == "json") co_return http::json_response(present_diff(answer));
   http::Response response;
   response.content_type = "text/plain; charset=utf-8";
   response.body = to_text(answer);

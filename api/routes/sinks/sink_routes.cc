@@ -61,8 +61,8 @@ Result<Turn> take_sink_turn(const Call& call, const std::string& name) {
 }
 
 /// 202 with the seq, or what a dry run shows.
-Answer answer_change(const Call& call, loop::Submission submission, Turn turn, bool dry_run, const std::string& name,
-                     json::array warnings = {}) {
+Answer answer_sink_change(const Call& call, loop::Submission submission, Turn turn, bool dry_run,
+                          const std::string& name, json::array warnings = {}) {
   if (dry_run) co_return co_await answer_preview(call, std::move(submission));
   ESAAS_CO_TRY(const auto accepted, co_await submit_in_turn(call, std::move(submission), std::move(turn)));
   json::object body{{"name", name}, {"seq", accepted.seq}};
@@ -136,8 +136,8 @@ Answer put_sink(Call& call) {
   ESAAS_CO_TRY(sink, co_await call.foundation.reads.run<model::Sink>(call.exchange, std::move(refer)));
   json::array warnings = warnings_of(sink);
   auto submission = make_submission(call, std::move(configure), options);
-  auto answer =
-      co_await answer_change(call, std::move(submission), std::move(turn), options.dry_run, name, std::move(warnings));
+  auto answer = co_await answer_sink_change(call, std::move(submission), std::move(turn), options.dry_run, name,
+                                            std::move(warnings));
   if (came_to_nothing(answer)) co_await forget(call, kept);
   co_return answer;
 }
@@ -154,7 +154,7 @@ Answer remove_sink(Call& call) {
   const std::string name = remove.name;
   ESAAS_CO_TRY(Turn turn, take_sink_turn(call, name));
   auto submission = make_submission(call, std::move(remove), options);
-  co_return co_await answer_change(call, std::move(submission), std::move(turn), options.dry_run, name);
+  co_return co_await answer_sink_change(call, std::move(submission), std::move(turn), options.dry_run, name);
 }
 
 }  // namespace esaas::api
