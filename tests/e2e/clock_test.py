@@ -11,6 +11,7 @@ import struct
 import sys
 import time
 from datetime import datetime, timezone
+from pathlib import Path
 
 from installation import Installation
 
@@ -95,6 +96,8 @@ class Clocks:
         time.sleep(2)
         died = time.time()
         os.kill(node, 9)
+        self.esaas.wait("the agent has seen its end", lambda: not Path(f"/proc/{node}").exists())
+        gone = time.time()
         time.sleep(8)  # an outage that must not be billed
         self.esaas.start()
         self.esaas.wait("the node runs again",
@@ -102,7 +105,7 @@ class Clocks:
         # Until Mesos has told of all, a file ends where the controller did.
         self.esaas.wait("its end is known", lambda: not self.first_use()["open"], timeout=10)
         first = self.first_use()
-        assert abs(moment(first["to"]) - died) < 1.5, (first, died)
+        assert is_between(moment(first["to"]), died, gone), (first, died, gone)
 
     def run(self):
         self.esaas.start()

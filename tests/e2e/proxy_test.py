@@ -241,18 +241,11 @@ class Proxies(ClusterStory):
             return answer.read()
 
     def all_events(self, token):
-        """The whole log as it is streamed: until nothing has come for a while."""
-        request = urllib.request.Request(f"http://127.0.0.1:{self.esaas.port}/v1/events?from=1",
+        """The whole log as it is streamed. With `at` the stream ends."""
+        request = urllib.request.Request(f"http://127.0.0.1:{self.esaas.port}/v1/tenants",
                                          headers={"Authorization": f"Bearer {token}"})
-        events = b""
-        try:
-            with urllib.request.urlopen(request, timeout=3) as stream:
-                until = time.monotonic() + 10
-                while time.monotonic() < until:
-                    events += stream.read1(65536)
-        except TimeoutError:
-            pass
-        return events
+        with urllib.request.urlopen(request, timeout=10) as answer:
+            return self.show(f"/v1/events?at={answer.headers['ESaaS-Log-Seq']}", token)
 
     def nothing_tells_the_password(self):
         """Everything that is kept or shown, processes and sandboxes included."""

@@ -169,7 +169,6 @@ class Placement(ClusterStory):
         assert not is_unreachable(), "Mesos was not late"
         self.esaas.wait("the master tells of the task", is_unreachable, timeout=60)
         after_mesos = time.time() - began
-        assert after_elasticsearch < after_mesos, (after_elasticsearch, after_mesos)
         for each in (empty, lost):
             each.start()
         self.wait_whole(4, "after two machines were lost")

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <map>
 
 #include "core/events/event.pb.h"
 #include "core/model/capabilities.h"
@@ -210,13 +211,23 @@ TEST_P(ElasticsearchContract, KeepsOnAnExcludedNodeWhatHasNowhereToGo) {
   ASSERT_TRUE(becomes(0, model::HEALTH_STATUS_GREEN, 2));
   ASSERT_EQ(lab_->http(0, "PUT", "/books", R"({"settings":{"number_of_shards":1,"number_of_replicas":1}})").status,
             200);
+  // One of its shards leaves the node, which shows that the exclusion has taken effect.
+  ASSERT_EQ(lab_->http(0, "PUT", "/notes", R"({"settings":{"number_of_shards":2,"number_of_replicas":0}})").status,
+            200);
   ASSERT_TRUE(becomes(0, model::HEALTH_STATUS_GREEN, 2));
+  const auto holds = [&](const std::map<std::string, ShardState>& expected) {
+    const auto seen = observe(*lab_, 0);
+    if (!seen) return false;
+    std::map<std::string, ShardState> held;
+    for (const auto& copy : seen->shards) {
+      if (copy.node == "node-1") held[copy.index] = copy.state;
+    }
+    return held == expected;
+  };
+  ASSERT_TRUE(
+      lab_->eventually([&] { return holds({{"books", ShardState::kStarted}, {"notes", ShardState::kStarted}}); }));
   ASSERT_EQ(exclude("node-1").status, 200);
-  lab_->pass(std::chrono::seconds{3});
-  const auto seen = observe(*lab_, 0);
-  ASSERT_TRUE(seen);
-  EXPECT_TRUE(std::ranges::any_of(
-      seen->shards, [](const auto& copy) { return copy.node == "node-1" && copy.state == ShardState::kStarted; }));
+  EXPECT_TRUE(lab_->eventually([&] { return holds({{"books", ShardState::kStarted}}); }));
 }
 
 TEST_P(ElasticsearchContract, TellsTheStatisticsThatMetricsAreMadeOf) {

@@ -193,7 +193,7 @@ TEST_P(AgentsContract, OtherRegionsAreOfferedToTheRegionAwareOnly) {
   const auto offer = ours.take_offer();
   ASSERT_TRUE(offer);
   EXPECT_EQ(place_of(*offer), "r1/z1");
-  EXPECT_TRUE(ours.stays_without_offers(std::chrono::seconds(1)));
+  EXPECT_TRUE(ours.is_passed_over());
 }
 
 TEST_P(AgentsContract, ReservationIsRefinedForASubroleAndComesOffLayerByLayer) {

@@ -10,7 +10,6 @@
 namespace esaas::contract {
 namespace {
 
-using std::chrono::milliseconds;
 using std::chrono::seconds;
 using ::testing::HasSubstr;
 
@@ -401,7 +400,7 @@ TEST_P(MesosContract, DeclinedOffersStayAwayUntilRevived) {
     ASSERT_TRUE(offer) << "two agents are expected";
     ours->decline(*offer, 600);
   }
-  EXPECT_TRUE(ours->stays_without_offers(milliseconds(1500)));
+  EXPECT_TRUE(ours->is_passed_over());
   ours->expect_taken(ours->make(Call::REVIVE));
   EXPECT_TRUE(ours->take_offer());
 }
@@ -419,7 +418,7 @@ TEST_P(MesosContract, SuppressedRoleKeepsItsOffersAndGetsNoNewOnes) {
   ASSERT_TRUE(one && other);
   ours->expect_taken(ours->make(Call::SUPPRESS));
   ours->decline(*one, 0);
-  EXPECT_TRUE(ours->stays_without_offers(milliseconds(1500)));
+  EXPECT_TRUE(ours->is_passed_over());
   ours->expect_taken(ours->make(Call::REVIVE));
   EXPECT_TRUE(ours->take_offer());
 }
@@ -427,7 +426,7 @@ TEST_P(MesosContract, SuppressedRoleKeepsItsOffersAndGetsNoNewOnes) {
 TEST_P(MesosContract, SubscriptionMayBeginSuppressed) {
   Framework ours(master_, role_, encoding());
   ours.subscribe({role_});
-  EXPECT_TRUE(ours.stays_without_offers(milliseconds(1500)));
+  EXPECT_TRUE(ours.is_passed_over());
   ours.subscribe();
   EXPECT_TRUE(ours.take_offer());
 }
@@ -485,7 +484,7 @@ TEST_P(MesosContract, TooLittleIsNotOfferedUnlessTheFrameworkSaysSo) {
   // Below both 0.01 cpus and 32 MB; disk and ports do not count.
   ours->accept(*offer, {launch(*offer, "t1", {scalar("cpus", 3.991, role_), scalar("mem", 4065, role_)})});
   ASSERT_TRUE(ours->next_status("t1", wire::TASK_RUNNING));
-  EXPECT_TRUE(ours->stays_without_offers(milliseconds(1500)));
+  EXPECT_TRUE(ours->is_passed_over());
 
   Call update = ours->make(Call::UPDATE_FRAMEWORK);
   auto* info = update.mutable_update_framework()->mutable_framework_info();

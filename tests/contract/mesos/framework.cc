@@ -140,8 +140,17 @@ std::optional<wire::Offer> Framework::take_offer(double cpus, const std::functio
   return std::nullopt;
 }
 
-bool Framework::stays_without_offers(std::chrono::milliseconds timeout) {
-  return !next([](const Event& event) { return event.type() == Event::OFFERS; }, timeout).has_value();
+bool Framework::is_passed_over() {
+  Framework witness(master_, role_, encoding_);
+  (*witness.info.mutable_offer_filters())[role_].mutable_min_allocatable_resources();
+  witness.subscribe();
+  const auto offer = witness.take_offer(0);
+  if (!offer) return false;
+  // While the filter lasts only this framework could get the resources, and it would keep them.
+  witness.decline(*offer, 1);
+  const auto is_same = [&](const wire::Offer& each) { return each.agent_id().value() == offer->agent_id().value(); };
+  return witness.take_offer(0, is_same) &&
+         !next([](const Event& event) { return event.type() == Event::OFFERS; }, std::chrono::milliseconds(10));
 }
 
 void Framework::accept(const wire::Offer& offer, const std::vector<Operation>& operations, double refuse_seconds) {

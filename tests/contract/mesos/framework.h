@@ -43,8 +43,8 @@ class Framework {
                                                       std::chrono::milliseconds timeout = std::chrono::seconds(15));
   /// An offer that holds at least these, waiting for one if there is none. Taken out of the kept ones.
   std::optional<wire::Offer> take_offer(double cpus = 0.1, const std::function<bool(const wire::Offer&)>& wanted = {});
-  /// No offer comes in this time.
-  bool stays_without_offers(std::chrono::milliseconds timeout);
+  /// No offer has come, though another framework of the role got free resources, declined them, and got them again.
+  bool is_passed_over();
   /// Answers `offer` with these operations.
   void accept(const wire::Offer& offer, const std::vector<Operation>& operations, double refuse_seconds = 0);
   void decline(const wire::Offer& offer, double refuse_seconds);

@@ -8,7 +8,6 @@ controller the orders that are seen here.
 import json
 import os
 import sys
-import time
 import unittest
 import urllib.request
 
@@ -20,13 +19,17 @@ from scheduler import Scheduler  # noqa: E402
 
 SKIPPED = 77
 ADDRESS = "127.0.9.51"
-REMOVAL_INTERVAL = 5.0
 
 
 def agent_of(event):
     """Which agent the event is about; an offer's is not in a RESCIND."""
     body = event[event["type"].lower()]
     return body.get("agent_id") or body.get("status", {}).get("agent_id")
+
+
+def metrics_of(lab):
+    with urllib.request.urlopen(f"http://{lab.master.endpoint}/metrics/snapshot", timeout=10) as answer:
+        return json.loads(answer.read())
 
 
 class LostAgents(unittest.TestCase):
@@ -73,19 +76,21 @@ class LostAgents(unittest.TestCase):
         self.assertEqual(orders[paused.address][0], "UPDATE", "else the task is told of first")
 
     def test_with_a_removal_limit_the_second_loss_is_told_late(self):
-        flags = {"agent_removal_rate_limit": f"1/{REMOVAL_INTERVAL:.0f}secs"}
-        with MesosLab(2, first_agent_address=ADDRESS, master_flags=flags) as lab:
+        with MesosLab(2, first_agent_address=ADDRESS, master_flags={"agent_removal_rate_limit": "1/10secs"}) as lab:
             scheduler, _ = self.prepare(lab)
-            began = time.monotonic()
             for agent in lab.agents:
-                agent.kill()
-            moments = []
-            for _ in lab.agents:
-                status = scheduler.wait("UPDATE", timeout=30)["status"]
-                self.assertEqual(status["state"], "TASK_UNREACHABLE")
-                moments.append(time.monotonic() - began)
-        print(f"two agents killed at once: told after {moments[0]:.1f} s and {moments[1]:.1f} s")
-        self.assertGreater(moments[1] - moments[0], REMOVAL_INTERVAL - 1)
+                agent.pause()  # the removal of a killed one may be scheduled twice
+
+            def removals():
+                metrics = metrics_of(lab)
+                return metrics["master/slave_unreachable_scheduled"], metrics["master/slave_unreachable_completed"]
+
+            self.assertEqual(scheduler.wait("UPDATE", timeout=30)["status"]["state"], "TASK_UNREACHABLE")
+            wait_until(lambda: removals() == (2, 1), "the second removal waits for its turn", 30)
+            self.assertEqual(scheduler.wait("UPDATE", timeout=30)["status"]["state"], "TASK_UNREACHABLE")
+            self.assertEqual(removals(), (2, 2))
+            for agent in lab.agents:
+                agent.resume()
 
     def test_rate_limits_count_no_call_that_comes_over_http(self):
         limits = {"limits": [{"principal": "slow", "qps": 0.1, "capacity": 1}]}
@@ -93,8 +98,7 @@ class LostAgents(unittest.TestCase):
             scheduler = Scheduler(lab.master.endpoint, "es-slow", principal="slow")
             for _ in range(50):
                 scheduler.call("REVIVE")
-            with urllib.request.urlopen(f"http://{lab.master.endpoint}/metrics/snapshot", timeout=10) as answer:
-                metrics = json.loads(answer.read())
+            metrics = metrics_of(lab)
             scheduler.offer(lab.agents[0].address)
             self.assertNotIn("ERROR", [event["type"] for event in scheduler.events])
         self.assertEqual(metrics["frameworks/slow/messages_received"], 0, "the limiter is there, and has seen nothing")

@@ -88,7 +88,11 @@ TEST_F(ClientFollowing, SilenceOfZookeeperLeavesTheSubscriptionAlone) {
   live.client.start(info());
   accept(live, one_);
   server_.kill();
-  EXPECT_FALSE(live.run_until([&] { return !live.disconnections.empty(); }, std::chrono::seconds(3)));
+  const auto noticed = ::testing::Contains(HasSubstr("the last known leading master is kept"));
+  ASSERT_TRUE(live.run_until([&] { return ::testing::Value(live.notes, noticed); }));
+  live.client.send(calls::revive({}));
+  ASSERT_TRUE(live.run_until([&] { return one_.calls().size() == 1; }));
+  EXPECT_THAT(live.disconnections, ElementsAre());
   EXPECT_TRUE(live.client.ready());
 }
 

@@ -10,6 +10,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <boost/asio/executor_work_guard.hpp>
+
 #include "tests/lab/zookeeper/with_server.h"
 
 namespace esaas::mesos {
@@ -199,7 +201,10 @@ TEST_F(ZookeeperDetectorTest, WrongPasswordIsSaidOnceAndNotShown) {
   as_user.group.password = "wr0ng";
   begin(as_user);
   ASSERT_TRUE(notes("may not be read by user \"mesos\" with this password"));
-  run_until([] { return false; }, milliseconds(500));
+  // All that runs from here on is further tries: a timer and ZooKeeper's answers for each.
+  const auto waits_for_answers = boost::asio::make_work_guard(io_);
+  io_.restart();
+  for (int handlers = 0; handlers < 8; ++handlers) ASSERT_EQ(io_.run_one_for(std::chrono::seconds(20)), 1U);
   EXPECT_EQ(told_.notes.size(), 1U);
   EXPECT_THAT(told_.notes.front(), Not(HasSubstr("wr0ng")));
   EXPECT_THAT(told_.leaders, ElementsAre());
@@ -212,7 +217,8 @@ TEST_F(ZookeeperDetectorTest, NothingIsToldAfterItsEnd) {
     if (i % 2 == 0) run_until([] { return false; }, milliseconds(5 * i));
     detector_.reset();
     const auto known = told_.leaders.size();
-    run_until([] { return false; }, milliseconds(20));
+    io_.restart();
+    io_.run();  // all that it had posted
     EXPECT_EQ(told_.leaders.size(), known);
   }
 }

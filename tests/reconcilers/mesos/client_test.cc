@@ -68,6 +68,20 @@ class ClientTest : public ::testing::Test {
     ASSERT_TRUE(live.run_until([&] { return live.subscriptions.size() > before; }));
   }
 
+  /// Both ends are on this thread and on loopback, so all that was sent has been handled when nothing is ready.
+  void deliver_all() {
+    io_.restart();
+    io_.poll();
+  }
+
+  /// Without the master no timer and no socket is left, so the client will never do anything again.
+  bool runs_out_of_work() {
+    master_.stop();
+    io_.restart();
+    io_.run_for(seconds(20));
+    return io_.stopped();
+  }
+
   boost::asio::io_context io_;
   FakeMaster master_{io_};
 };
@@ -79,7 +93,8 @@ TEST_F(ClientTest, SubscribesConfirmsAndDelivers) {
   accept_subscription(live);
   master_.push(offers_event());
   EXPECT_EQ(live.confirmations, std::vector<bool>{true});
-  EXPECT_FALSE(live.run_until([&] { return !live.events.empty(); }, milliseconds(100)));
+  deliver_all();
+  EXPECT_TRUE(live.events.empty());
   EXPECT_FALSE(live.client.ready());
 
   live.client.confirm_framework_id_durable();
@@ -186,7 +201,7 @@ TEST_F(ClientTest, ConnectionThatThePeerClosedWhileIdleIsReplaced) {
     live->client.send(calls::revive({}),
                       [&](const Call&, const Result<void>& result) { accepted = result.has_value(); });
     ASSERT_TRUE(live->run_until([&] { return accepted; }));
-    live->run_until([] { return false; }, milliseconds(20));  // the close arrives
+    deliver_all();  // the close arrives
   }
   EXPECT_THAT(live->failures, IsEmpty());
 }
@@ -367,8 +382,10 @@ TEST_F(ClientTest, StopLeavesQuietly) {
   EXPECT_FALSE(live->stop_reason.has_value()) << "never from inside stop";
   ASSERT_TRUE(live->run_until([&] { return live->stop_reason.has_value(); }));
   EXPECT_EQ(live->stop_reason, StopReason::kRequested);
+  deliver_all();
   EXPECT_THAT(master_.calls(), IsEmpty()) << "no TEARDOWN";
-  EXPECT_FALSE(live->run_until([&] { return master_.subscriptions() > 1; }, milliseconds(100)));
+  EXPECT_TRUE(runs_out_of_work());
+  EXPECT_EQ(master_.subscriptions(), 1U);
 }
 
 /// Destroys the client from inside a callback.
@@ -404,10 +421,8 @@ TEST_F(ClientTest, MayBeDestroyedInsideACallback) {
   master_.push(offers_event());
   master_.push(offers_event());
   ASSERT_TRUE(run([&] { return handler.destroyed; }));
-  for (int i = 0; i < 20; ++i) {
-    io_.restart();
-    io_.run_one_for(milliseconds(2));
-  }
+  deliver_all();
+  EXPECT_TRUE(runs_out_of_work());
   EXPECT_EQ(handler.events_after, 0);
 }
 
