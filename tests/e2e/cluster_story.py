@@ -11,6 +11,8 @@ USER, PASSWORD = "tester", "a-password-for-tests"
 class ClusterStory:
     """One cluster, called `name`. With `data_group` only that group's nodes are addresses for clients."""
 
+    secured_address = Secured  # a handshake for each request, which notices a wrong certificate at once
+
     def __init__(self, esaas, name, data_group=None):
         self.esaas, self.name, self.data_group = esaas, name, data_group
         self.known = []
@@ -28,7 +30,7 @@ class ClusterStory:
         return list(self.known)
 
     def reach(self, address):
-        return Secured(address, self.authority, USER, PASSWORD) if self.authority else address
+        return self.secured_address(address, self.authority, USER, PASSWORD) if self.authority else address
 
     def endpoint(self):
         return self.reach(self.esaas.json("cluster", "endpoints", self.name)[0]["url"].split("://")[1])

@@ -2,9 +2,13 @@
 that it is there, and a watch on the cluster's health."""
 
 import base64
+import functools
 import http.client
+import io
 import json
+import queue
 import random
+import select
 import ssl
 import threading
 import time
@@ -25,14 +29,41 @@ class Secured(str):
         return secured
 
 
+class KeptAlive(Secured):
+    """A secured address whose connections are used again. A handshake costs a node more than the request behind it."""
+
+    def __init__(self, *_):
+        self._idle = queue.SimpleQueue()
+
+    def open(self, request, timeout):
+        """Like urlopen."""
+        try:
+            connection = self._idle.get_nowait()
+        except queue.Empty:
+            connection = http.client.HTTPSConnection(self, context=self.tls)
+        connection.timeout = timeout
+        if connection.sock:
+            connection.sock.settimeout(timeout)
+            if select.select([connection.sock], [], [], 0)[0]:  # the node has closed it
+                connection.close()
+        connection.request(request.get_method(), request.selector, request.data, request.headers)
+        answer = connection.getresponse()
+        body = io.BytesIO(answer.read())
+        self._idle.put(connection)
+        if answer.status >= 300:
+            raise urllib.error.HTTPError(request.full_url, answer.status, answer.reason, answer.headers, body)
+        return body
+
+
 def ask(address, path, body=None, method=None, timeout=5):
     """OSError when there is no whole answer, or one of another status than 2xx. A body of bytes is sent as it is."""
     tls = getattr(address, "tls", None)
     request = urllib.request.Request(f"{'https' if tls else 'http'}://{address}{path}", method=method,
                                      headers={"Content-Type": "application/json", **getattr(address, "headers", {})},
                                      data=body if body is None or isinstance(body, bytes) else json.dumps(body).encode())
+    send = address.open if isinstance(address, KeptAlive) else functools.partial(urllib.request.urlopen, context=tls)
     try:
-        with urllib.request.urlopen(request, timeout=timeout, context=tls) as answer:
+        with send(request, timeout=timeout) as answer:
             return json.loads(answer.read() or b"{}")
     except http.client.HTTPException as cut_off:  # whoever answered was killed meanwhile
         raise ConnectionError(repr(cut_off)) from cut_off

@@ -7,7 +7,7 @@ import contextlib
 import hashlib
 import sys
 
-from documents import ask
+from documents import KeptAlive, ask
 from engines import CURRENT, OLD, ROLL_REPLICAS_BACK, named
 from installation import Installation
 from plugin_archives import plugin_of
@@ -19,6 +19,8 @@ SETTING = "indices.fielddata.cache.size"
 
 
 class OperationsUnderWrites(UnderWrites):
+    secured_address = KeptAlive
+
     # --- operations that restart the nodes one after the other ---
 
     def restart(self):
