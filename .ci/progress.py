@@ -1,7 +1,8 @@
 """progress.py LOG SECONDS_AFTER COMMAND...: runs ninja or ctest, keeps its output in LOG, and shows how far it is and how
 long it will take. SECONDS_AFTER is what the caller expects of its later steps. Exits as the command does.
 
-Steps are weighed, since they differ a hundredfold: a compilation by the size of its sources, a test by its COST.
+Steps are weighed, since they differ a hundredfold: a compilation by the size of its sources, a test by its COST and by
+how many of ctest's slots it takes.
 """
 
 import json
@@ -44,7 +45,8 @@ def build_steps(command: list[str]) -> dict[str, float]:
 def test_steps(command: list[str]) -> dict[str, float]:
     at = command.index("--output-junit")
     tests = json.loads(output_of(*command[:at], *command[at + 2:], "--show-only=json-v1") or '{"tests": []}')["tests"]
-    return {test["name"]: next((one["value"] for one in test["properties"] if one["name"] == "COST"), 10) for test in tests}
+    properties = {test["name"]: {one["name"]: one["value"] for one in test["properties"]} for test in tests}
+    return {name: each.get("COST", 10) * each.get("PROCESSORS", 1) for name, each in properties.items()}
 
 
 def duration(seconds: float) -> str:

@@ -1,6 +1,7 @@
 """What .ci/progress.py says of the time left, on a clock that the test moves."""
 
 import runpy
+import tempfile
 import unittest
 from pathlib import Path
 from unittest import mock
@@ -34,6 +35,13 @@ class TimeLeft(unittest.TestCase):
         self.progress = SCRIPT["Progress"](dict.fromkeys("abcdefghij", 120), "tests", 0, at_once=2)
         self.now += 60
         self.assertEqual(self.progress.line(), "0 of 10 tests in 1:00, about 9 min left")
+
+    def test_counts_the_slots_that_a_test_takes(self):
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, "CTestTestfile.cmake").write_text(
+                "add_test(a true)\nadd_test(b true)\nset_tests_properties(a b PROPERTIES COST 1800 PROCESSORS 2)\n")
+            steps = SCRIPT["test_steps"](["ctest", "--test-dir", folder, "--output-junit", "unused"])
+        self.assertEqual(SCRIPT["Progress"](steps, "tests", 0, at_once=4).line(), "0 of 2 tests in 0:00, about 30 min left")
 
     def test_promises_no_end_once_its_estimate_has_passed(self):
         self.finish("abcdefghi", 10)
