@@ -78,10 +78,9 @@ build() {
 # in $reports for report.py, which gives the verdict.
 run_tests() {
   local folder=$repo/.build/$1 labels=$2 at_once=$3 into=${reports:?}/$1-${2%%|*}; shift 3
-  rm -rf "$folder/results" "$into"
-  mkdir -p "$into" "$folder/results"
-  run_ctest "$folder" "$into/first" -j "$at_once" -L "^($labels)\$" "$@" || true
-  mv "$folder/results" "$into/"
+  rm -rf "$into"
+  mkdir -p "$into"
+  run_ctest "$folder" "$into/first" -j "$at_once" -L "^($labels)\$" "$@"
 }
 
 # run_real_tests PRESET LABELS [CTEST-ARGUMENT...]: real parts wait much of the time, so more run at once than there are cores. A
@@ -94,35 +93,43 @@ run_real_tests() {
   run_tests "$1" "$2" $((jobs + 2)) "${@:3}"
   grep -q 'status="fail"' "$into/first.junit" || return 0
   say "once more, one at a time: those that failed"
-  run_ctest "$folder" "$into/again" -j 1 --rerun-failed || true
-  [ ! -d "$folder/results" ] || cp -r "$folder/results" "$into/"
+  run_ctest "$folder" "$into/again" -j 1 --rerun-failed
 }
 
-run_ctest() {
+# run_ctest BUILD STEM CTEST-ARGUMENT...: the sanitizers report into files, because a test may expect a command to fail, or never
+# read the log of a server.
+run_ctest() (
+  findings=$(mktemp -d /tmp/esaas-findings.XXXXXX)
+  chmod 1777 "$findings"  # some programs run as other users
+  export ASAN_OPTIONS=${ASAN_OPTIONS:-}:log_exe_name=1:log_path=$findings/of TSAN_OPTIONS=${TSAN_OPTIONS:-}:log_path=$findings/of
+  unset "${!GTEST_@}" RC_PARAMS LSAN_OPTIONS  # the caller's would narrow the run
+  rm -rf "$1/results"
+  mkdir "$1/results"
   python3 -B "$scripts/progress.py" "$2.log" "$seconds_after" ctest --test-dir "$1" --no-tests=error --output-on-failure \
-    --test-output-truncation head --test-output-size-passed 4096 --output-junit "$2.junit" "${@:3}"
-}
+    --test-output-truncation head --test-output-size-passed 4096 --output-junit "$2.junit" "${@:3}" || true
+  mv "$1/results" "$2.results"
+  mv "$findings" "$2.findings"
+)
 
 # fetched NAME PINS INSTALL: has the function INSTALL make a folder of what the file PINS names, keeps it in the cache and prints
 # where. Quick when it is there.
-fetched() {
-  local name=$1 pins=$2 install=$3 folder work
+fetched() (
+  name=$1 pins=$2 install=$3
   folder=$cache/$name-$(sha256sum "$pins" | cut -c 1-12)
   if [ ! -d "$folder" ]; then
     mkdir -p "$cache"
     work=$(mktemp -d "$cache/fetching-$name.XXXXXX")
+    trap 'rm -rf "$work"' EXIT
     echo "fetching $name into $folder" >&2
-    if ! "$install" "$work/made" "$pins" >"$work/log" 2>&1; then
+    if ! ("$install" "$work/made" "$pins") >"$work/log" 2>&1; then
       tail -n 20 "$work/log" >&2
-      rm -rf "$work"
       die "$name could not be fetched"
     fi
     mv -T "$work/made" "$folder" 2>/dev/null || [ -d "$folder" ]  # a test that runs beside this one may have been first
-    rm -rf "$work"
   fi
   chmod -R a+rX "$folder" 2>/dev/null || true
   echo "$folder"
-}
+)
 
 # from_maven COORDINATES FOLDER
 from_maven() {
@@ -131,12 +138,25 @@ from_maven() {
   die "Maven could not fetch $1"
 }
 
-install_for_python() { python3 -m venv "$1" && timeout 400 "$1/bin/python" -m pip -q install --no-compile -r "$2"; }
+# A virtual environment works only with the interpreter that made it.
+interpreter() { python3 -c 'import os, sys; print(os.path.realpath(sys.executable), sys.version)'; }
+
+# Debian's own Python has no pip, and each copy takes seconds to install, so one virtual environment has it for all.
+install_pip() { python3 -m venv "$1"; }
+python_with_pip() {
+  local folder
+  folder=$(fetched pip <(interpreter) install_pip) && echo "$folder/bin/python"
+}
+
+install_for_python() {
+  unset PYTHONPATH  # pip would not install what it finds there
+  python3 -m venv --without-pip "$1" && timeout 400 "$(python_with_pip)" -m pip --python "$1" -q install --no-compile -r "$2"
+}
 install_for_node() {
   mkdir "$1" && cp "$(dirname "$2")/package.json" "$2" "$1/" &&
     (cd "$1" && timeout 300 npm ci --no-audit --no-fund --ignore-scripts)
 }
 
 # python_tools NAME PINS: a virtual environment. node_packages NAME PINS: node_modules, by a package-lock.json.
-python_tools() { fetched "$1" "$2" install_for_python; }
+python_tools() { fetched "$1-$(interpreter | sha256sum | cut -c 1-6)" "$2" install_for_python; }
 node_packages() { fetched "$1" "$2" install_for_node; }

@@ -34,7 +34,11 @@ esaas_library(esaas_test_models PRECOMPILED common
 set(peers api/fake_front.cc api/test_api.cc api/test_client.cc contract/mesos/framework.cc contract/mesos/raw_client.cc
     core/story.cc lab/zookeeper/group_member.cc monitor/monitored_fleet.cc reconcilers/elasticsearch/fake_node.cc
     reconcilers/http_client/certificates.cc reconcilers/mesos/fake_master.cc)
-esaas_library(esaas_test_peers PRECOMPILED edge
+set(peers_headers edge)
+if(ESAAS_QUICK_SANITIZERS)  # only benches need them optimised
+  set(peers_headers test)
+endif()
+esaas_library(esaas_test_peers PRECOMPILED ${peers_headers}
   SOURCES ${peers}
   DEPS esaas_test_models esaas_server esaas_embedded GTest::gtest
   PRIVATE_DEPS ${ZOOKEEPER_MT})
@@ -72,6 +76,8 @@ esaas_test_program(core_test
   SOURCES core/*.cc properties/*.cc scaling/*.cc support/*_test.cc EXCEPT ${peers}
   DEPS rapidcheck)
 esaas_unit_test(core_test SHARDS 2)
+# support/sanitizers_test.cc commits faults, and reads their reports.
+set_tests_properties(core_test_0 core_test_1 PROPERTIES ENVIRONMENT_MODIFICATION ASAN_OPTIONS=string_append::log_path=stderr)
 
 esaas_test_program(store_test
   SOURCES store/*_test.cc store/fault_file_system.cc store/tampering.cc

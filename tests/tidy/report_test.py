@@ -1,10 +1,12 @@
 """What .ci/report.py makes of the results of a real ctest: nothing that went wrong may look green."""
 
+import os
 import subprocess
 import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 CI = Path(__file__).resolve().parents[2] / ".ci"
 RUN = '. "$0/lib.sh"; repo=$1 reports=$1/reports; scratch_for_engines() { echo /tmp; }; java_home() { :; }; run_real_tests x e2e'
@@ -16,6 +18,13 @@ def cases(*inner):
 
 
 PASSED = 'status="run" result="completed">'
+FAILED = PASSED + "<failure/>"
+SKIPPED = 'status="run" result="skipped"><skipped message="a.cc:1&#x0A;it needs root"/>'
+FAULTY = "int main(int count, char**) { int* freed = new int; delete freed; return count > 1 ? count << 40 : *freed; }"
+
+
+def first_then(first, second):
+    return f"if test -e tried; then {second}; else touch tried; {first}; exit 1; fi"
 
 
 class Report(unittest.TestCase):
@@ -61,11 +70,39 @@ class Report(unittest.TestCase):
                          (0, ["skipped: one: it needs root", "1 passed, 0 failed, 1 skipped"]))
 
     def test_a_skipped_case_shows_its_reason(self):
-        skipped = 'status="run" result="skipped"><skipped message="a.cc:1&#x0A;it needs root"/>'
-        self.assertEqual(self.verdict(cases(skipped))[1][0], "skipped: one Suite.Case0: it needs root")
+        self.assertEqual(self.verdict(cases(SKIPPED))[1][0], "skipped: one Suite.Case0: it needs root")
 
     def test_a_skip_without_a_reason_fails(self):
         self.assertEqual(self.verdict("exit 77")[0], 1)
+
+    def test_a_skip_does_not_erase_a_failure(self):
+        for script in (first_then(cases(FAILED), cases(SKIPPED)), cases(FAILED) + "; echo 'skipped: it needs root'; exit 77"):
+            self.assertIn("failed: one Suite.Case0", self.verdict(script)[1])
+        self.assertEqual(self.verdict(first_then(cases(FAILED, SKIPPED), cases(PASSED, SKIPPED)))[0], 0)
+
+    def test_a_case_that_never_ran_fails(self):
+        lines = self.verdict(cases('status="notrun">', 'timestamp="1970-01-01T00:00:00.000" ' + PASSED))[1]
+        self.assertEqual(lines[-1], "1 passed, 2 failed, 0 skipped")
+
+    def test_a_program_that_exits_in_a_case_fails(self):
+        self.assertIn("failed: one: it ended in the middle of a case", self.verdict("echo '[ RUN      ] Suite.Case'")[1])
+
+    def test_results_that_were_cut_off_fail(self):
+        self.assertIn("failed: one: it has no case", self.verdict(": >results/one.xml")[1])
+
+    def test_the_callers_filter_does_not_reach_the_tests(self):
+        with mock.patch.dict(os.environ, GTEST_FILTER="-Suite.*"):
+            self.assertEqual(self.verdict('test -z "$GTEST_FILTER"')[0], 0)
+
+    def test_a_finding_of_a_sanitizer_fails_wherever_it_was(self):
+        with tempfile.TemporaryDirectory() as folder:
+            faulty = f"{folder}/faulty"
+            subprocess.run(["clang++-19", "-w", "-fsanitize=address,undefined", "-o", faulty, "-xc++", "-"], input=FAULTY.encode(), check=True)
+            for script, fault in ((f"! {faulty} 2>/dev/null", "heap-use-after-free"), (f"{faulty} 1 2>/dev/null; true", "shift exponent"),
+                                  (first_then(faulty, "true"), "heap-use-after-free"),
+                                  (first_then(f"ASAN_OPTIONS= {faulty}", "true"), "heap-use-after-free")):
+                code, lines = self.verdict(script)
+                self.assertEqual((code, fault in "".join(lines)), (1, True), lines)
 
 
 if __name__ == "__main__":
