@@ -125,7 +125,7 @@ def tell_move(esaas, api):
 
 
 def main():
-    esaas = Installation(sys.argv[1], first_agent_address="127.0.67.241", agents=1)
+    esaas = Installation(sys.argv[1], first_agent_address="127.0.67.241", agents=1, unpacked=True)
     try:
         offer_probing_companion(esaas)
         with (esaas.root / "esaas.toml").open("a") as config:

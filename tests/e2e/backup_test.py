@@ -135,7 +135,7 @@ def killed_while_it_restores(esaas, data, random_numbers):
 
 def main(binary):
     random_numbers = random.Random(7)
-    first = Installation(binary, first_agent_address="127.0.86.11", agents=3)
+    first = Installation(binary, first_agent_address="127.0.86.11", agents=3, unpacked=True)
     second = None
     try:
         with_backups(first, first.root / "backups")
@@ -154,7 +154,7 @@ def main(binary):
 
         # The machine is gone, and Mesos is not.
         port = int((first.data / "embedded-mesos/port").read_text())
-        second = Installation(binary, master=f"127.0.0.1:{port}")
+        second = Installation(binary, master=f"127.0.0.1:{port}", unpacked=True)
         killed_while_it_restores(first, second.data, random_numbers)
         shutil.copy(first.data / "admin-token", second.data / "admin-token")
         second.start()

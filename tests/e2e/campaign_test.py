@@ -136,7 +136,8 @@ class Campaign:
 
 def main():
     clusters, nodes = map(int, sys.argv[2:])
-    esaas = Installation(sys.argv[1], first_agent_address=f"127.0.91.{10 * clusters + 1}", agents=4 * nodes, other_versions=[NEW])
+    esaas = Installation(sys.argv[1], first_agent_address=f"127.0.91.{10 * clusters + 1}", agents=4 * nodes, other_versions=[NEW],
+                         unpacked=True)
     try:
         with (esaas.root / "esaas.toml").open("a") as config:
             config.write("[monitoring]\ninterval_s = 2\n")

@@ -1,7 +1,6 @@
 # The life of a cluster, and what runs beside its nodes.
 story(main_job e2e main_job)
 story(elasticsearch_operations e2e elasticsearch_operations)
-story(undo_and_why e2e undo_and_why)
 story(second_chance e2e second_chance)
 story(former_source copies former_source)
 foreach(name life_cycle stale_copy restored_secrets preemptible_node repositories two_installations owners_settings)

@@ -4,6 +4,7 @@ of 2.3.3 unless another version is named.
 Settings and their undo, a setting that it does not take, replicas, closing and opening of indices, a repository, a snapshot
 and its restore into a second cluster, refusals in Elasticsearch's own words, and policies: an index without a replica is
 given one, a limit of shards on a node is kept, and a scheduled snapshot is taken. No node restarts in all of it.
+On 2.x the story of undo_and_why.py comes first, on the same cluster.
 """
 
 import sys
@@ -12,6 +13,7 @@ from cluster_story import ClusterStory
 from documents import ask
 from engines import CURRENT, OLD, named
 from installation import Installation
+from undo_and_why import UndoAndWhy
 
 DOCUMENTS = 50
 RATE = "indices.recovery.max_bytes_per_sec"
@@ -168,6 +170,9 @@ class Operations(ClusterStory):
     def run(self):
         self.esaas.start()
         self.create_three()
+        if self.is_2x:
+            UndoAndWhy(self.esaas, self.name).tell()
+            self.learn_addresses()
         attempts = self.attempts()
         self.settings()
         self.wrong_settings()
@@ -189,7 +194,7 @@ class Operations(ClusterStory):
 def main():
     version = named(sys.argv[2]) if len(sys.argv) > 2 else "2.3.3"
     address = f"127.0.26.{11 + 10 * (OLD + CURRENT).index(version)}"
-    esaas = Installation(sys.argv[1], first_agent_address=address, version=version)
+    esaas = Installation(sys.argv[1], first_agent_address=address, version=version, unpacked=True)
     try:
         Operations(esaas, "search").run()
     finally:

@@ -2,6 +2,7 @@
 
 OLD = ["2.3.3", "2.4.6", "5.6.16", "6.8.23", "7.17.28"]
 CURRENT = ["8.19.0", "9.2.0", "opensearch 1.3.20", "opensearch 2.19.1", "opensearch 3.5.0"]
+CAN_BE_UNPACKED = ["2.3.3", "2.4.6"]  # by .ci/fetch-unpacked
 NEED_NEW_JAVA = ["9.2.0", "opensearch 3.5.0"]
 LOSE_PRIMARY_TERMS = ["opensearch 2.19.1", "opensearch 3.5.0"]
 # These roll a replica back when its primary changes; with the setting that says what a node without a master refuses.

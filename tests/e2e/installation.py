@@ -4,7 +4,7 @@ import contextlib
 import http.client
 import json
 import os
-import random
+import re
 import shutil
 import signal
 import socket
@@ -18,8 +18,12 @@ from pathlib import Path
 
 import engines
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
+from ports import free_port  # noqa: E402
+
 TOP = Path(__file__).resolve().parents[2]
 SKIPPED = 77
+CRASHES = (-signal.SIGABRT, -signal.SIGBUS, -signal.SIGILL, -signal.SIGSEGV)
 
 # Most stories hand their nodes files from anywhere, or ask the embedded Mesos themselves.
 UNCONFINED = "confine = false"
@@ -62,29 +66,18 @@ def java_home(version=None):
     skip("there is no Java 17: run .ci/setup, or set ESAAS_JAVA_HOME")
 
 
-def free_port():
-    """Of none that the system gives to whoever connects: it has to be free again whenever the controller was killed. Its server
-    may not listen yet, so an abstract socket keeps other calls, of any test, from taking it until this process ends."""
-    while True:
-        port = random.randrange(20000, 30000)
-        with socket.socket() as probe, socket.socket(socket.AF_UNIX) as claim, contextlib.suppress(OSError):
-            claim.bind(f"\0esaas-test-port-{port}")
-            probe.bind(("127.0.0.1", port))
-            claim.detach()
-            return port
-
-
 class Installation:
     """Everything lives below `self.root`; `close` ends what was started, whatever the test left behind. The embedded Mesos is
     part of it, unless `master` (host:port) names a running one; what runs there is its owner's to end. The catalogue has
-    `version` and `other_versions`, each with repositories below `self.repositories`. `isolation` has the keys of that table."""
+    `version` and `other_versions`, each with repositories below `self.repositories`. `isolation` has the keys of that table.
+    With `unpacked`, nodes of 2.x start from the folder of .ci/fetch-unpacked, which is for stories that start many."""
 
     def __init__(self, binary, first_agent_address=None, agents=5, version="2.3.3", master=None,
-                 embedded_settings="", other_versions=(), isolation=UNCONFINED, limits=False, x_pack=False):
+                 embedded_settings="", other_versions=(), isolation=UNCONFINED, limits=False, x_pack=False, unpacked=False):
         # Who is told to stop cleans up all the same.
         signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
         self.binary = Path(binary).resolve()
-        self.version, self.x_pack = version, x_pack
+        self.version, self.x_pack, self.unpacked = version, x_pack, unpacked
         # Tasks run as a user that is not root, and have to reach their sandboxes.
         self.root = Path(tempfile.mkdtemp(prefix="esaas-e2e-"))
         self.root.chmod(0o755)
@@ -121,20 +114,23 @@ task_user = "{user}"
 
     def artifact(self, version):
         """The catalogue's entry."""
-        security, archive = "", elasticsearch_archive(version)
-        if self.x_pack and version == engines.HAS_X_PACK:
-            security, archive = "security = true\n", fetched_tool("elasticsearch", version, "x-pack")
+        keys, archive = "", elasticsearch_archive(version)
+        if self.unpacked and version in engines.CAN_BE_UNPACKED:
+            home = fetched_tool("unpacked", version)
+            keys, archive = f'directory = "{home}"\n', home / "licence.tar.gz"
+        elif self.x_pack and version == engines.HAS_X_PACK:
+            keys, archive = "security = true\n", fetched_tool("elasticsearch", version, "x-pack")
         elif version == engines.HAS_SECURITY_PLUGIN:
-            security = f'[[opensearch.plugins]]\nname = "opensearch-security"\nuri = "file://{fetched_tool("plugin", version)}"\n'
+            keys = f'[[opensearch.plugins]]\nname = "opensearch-security"\nuri = "file://{fetched_tool("plugin", version)}"\n'
         elif engines.product(version) == "opensearch":
-            security = "security = false\n"
+            keys = "security = false\n"
         return f"""[[{engines.product(version)}]]
 version = "{engines.number(version)}"
 uri = "file://{archive}"
 java_home = "{java_home(version)}"
 profile = "small"
 repository_root = "{self.repositories}"
-{security}"""
+{keys}"""
 
     def absent_kubernetes(self):
         """The table of a platform `kube` at a port on which nothing listens."""
@@ -169,6 +165,18 @@ repository_root = "{self.repositories}"
         """As a crash would."""
         self.server.send_signal(signal.SIGKILL)
         self.server.wait()
+        assert not self.crash(), self.crash()
+
+    def crash(self):
+        """The end of the controller's log if it has crashed."""
+        if self.server is None or self.server.poll() not in CRASHES:
+            return ""
+        return "the controller has crashed:\n" + (self.root / "esaas.log").read_text(errors="replace")[-2000:]
+
+    def findings_in_tasks(self):
+        """Of the sanitizers. A task that runs this program does not get their options, and is started again if it dies."""
+        texts = (log.read_text(errors="replace") for log in self.data.glob("embedded-mesos/tasks/*/*/sandbox/stderr"))
+        return "".join(text[-8000:] for text in texts if re.search(r"SUMMARY: \w+Sanitizer", text))
 
     def stop(self):
         self.server.send_signal(signal.SIGTERM)
@@ -262,5 +270,7 @@ repository_root = "{self.repositories}"
         for pid in self.processes() + self.companions("esaas", "indexer.json") + [pid for program in programs for pid in self.companions(program)]:
             with contextlib.suppress(ProcessLookupError):  # it ended by itself
                 os.kill(pid, signal.SIGKILL)
+        unnoticed = self.crash() + self.findings_in_tasks()
         if os.environ.get("ESAAS_KEEP") != "1":
             shutil.rmtree(self.root, ignore_errors=True)
+        assert not unnoticed, unnoticed

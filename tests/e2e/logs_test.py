@@ -173,7 +173,7 @@ def main():
         kafka = stack.enter_context(running_kafka())
         kafka.create_topic("app", 1)
         esaas = Installation(binary, f"127.0.142.{10 * int(number(version)[0]) + 5 * (product(version) == 'opensearch') + 1}",
-                             agents=2, version=version, embedded_settings="mem_mib = 4096\n")
+                             agents=2, version=version, embedded_settings="mem_mib = 4096\n", unpacked=True)
         stack.callback(esaas.close)
         story = Logs(esaas)
         story.begin(1, tables=[kafka.table("logs")])

@@ -82,7 +82,7 @@ def check_replay(esaas):
 
 
 def main():
-    esaas = Installation(sys.argv[1], first_agent_address="127.0.84.11", agents=2)
+    esaas = Installation(sys.argv[1], first_agent_address="127.0.84.11", agents=2, unpacked=True)
     try:
         esaas.start()
         esaas.run("tenant", "create", "shop")

@@ -56,7 +56,7 @@ class SecondChance(ClusterStory):
 
 
 def main():
-    esaas = Installation(sys.argv[1], first_agent_address="127.0.36.11", agents=2)
+    esaas = Installation(sys.argv[1], first_agent_address="127.0.36.11", agents=2, unpacked=True)
     try:
         esaas.start()
         story = SecondChance(esaas, "search")

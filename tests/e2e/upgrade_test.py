@@ -66,7 +66,8 @@ def main():
     binary = sys.argv[1]
     before, after = map(named, sys.argv[2:])
     row = list(PATHS).index((before, after))
-    esaas = Installation(binary, first_agent_address=f"127.0.20.{11 + 10 * row}", version=before, other_versions=[after], isolation="")
+    esaas = Installation(binary, first_agent_address=f"127.0.20.{11 + 10 * row}", version=before, other_versions=[after], isolation="",
+                         unpacked=True)
     try:
         story = Upgrade(esaas, after)
         # Red while all nodes start is what was announced.

@@ -18,16 +18,16 @@ def mirror():
 
 
 def proxies():
-    """What apt asks through; debootstrap reads the environment."""
+    """What apt asks through; mmdebstrap reads the environment."""
     told = subprocess.run(["apt-config", "shell", "proxy", "Acquire::http::Proxy"], capture_output=True, text=True).stdout
     named = told.partition("'")[2].partition("'")[0]
     return {"http_proxy": named} if named else {}
 
 
 def make_system(root):
-    made = subprocess.run(["debootstrap", "--variant=minbase", SUITE, root, mirror()], capture_output=True, text=True,
+    made = subprocess.run(["mmdebstrap", "--variant=minbase", SUITE, root, mirror()], capture_output=True, text=True,
                           env={**os.environ, **proxies()})
-    assert made.returncode == 0, "debootstrap failed: " + (made.stderr or made.stdout)[-2000:]
+    assert made.returncode == 0, "mmdebstrap failed: " + (made.stderr or made.stdout)[-2000:]
     (root / "etc/apt/sources.list").unlink()
     shutil.copytree("/etc/apt", root / "etc/apt", dirs_exist_ok=True)
     shutil.copy("/etc/resolv.conf", root / "etc/resolv.conf")
@@ -50,4 +50,5 @@ def make_system_with_packages(folder, build):
 def run_in(root, *words):
     """In namespaces of its own, so that nothing of it outlives the command. It has this machine's network."""
     subprocess.run(["unshare", "--mount", "--pid", "--fork", "--kill-child", "/bin/sh", "-c", ENTER, root, *words], check=True, timeout=800,
-                   env={**os.environ, "PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "DEBIAN_FRONTEND": "noninteractive"})
+                   env={**os.environ, "PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "DEBIAN_FRONTEND": "noninteractive",
+                        "ASAN_OPTIONS": os.environ.get("ASAN_OPTIONS", "") + ":log_path=stderr"})  # a file would go with the root

@@ -42,7 +42,7 @@ StandardOutput=file:/dev/ttyS1
 
 
 def add_story(root):
-    for folder in ("e2e", "lab/mesos", "package"):
+    for folder in ("e2e", "lab/mesos", "package", "support"):
         (root / "opt/tests" / folder).mkdir(parents=True, exist_ok=True)
         for script in (TOP / "tests" / folder).glob("*.py"):
             shutil.copy(script, root / "opt/tests" / folder)
@@ -74,8 +74,8 @@ def boot(root, folder):
 
 
 def main():
-    if os.getuid() != 0 or platform.machine() != "x86_64" or not (shutil.which("debootstrap") and shutil.which("qemu-system-x86_64")):
-        skip("it needs root on x86_64, and debootstrap and QEMU from .ci/setup")
+    if os.getuid() != 0 or platform.machine() != "x86_64" or not (shutil.which("mmdebstrap") and shutil.which("qemu-system-x86_64")):
+        skip("it needs root on x86_64, and mmdebstrap and QEMU from .ci/setup")
     with tempfile.TemporaryDirectory(prefix="esaas-booted-") as scratch:
         root = make_system_with_packages(Path(scratch), Path(sys.argv[1]).resolve())
         run_in(root, "/bin/sh", "-ec", PREPARE)

@@ -28,8 +28,8 @@ def check_prefix(build, prefix):
 
 
 def main():
-    if os.getuid() != 0 or shutil.which("debootstrap") is None:
-        skip("it needs root, and debootstrap from .ci/setup")
+    if os.getuid() != 0 or shutil.which("mmdebstrap") is None:
+        skip("it needs root, and mmdebstrap from .ci/setup")
     build = Path(sys.argv[1]).resolve()
     with tempfile.TemporaryDirectory(prefix="esaas-package-") as scratch:
         folder = Path(scratch)

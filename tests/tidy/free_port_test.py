@@ -6,15 +6,15 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-E2E = Path(__file__).resolve().parents[1] / "e2e"
-sys.path.insert(0, str(E2E))
-from installation import free_port  # noqa: E402
+SUPPORT = Path(__file__).resolve().parents[1] / "support"
+sys.path.insert(0, str(SUPPORT))
+from ports import free_port  # noqa: E402
 
 DRAWS_THE_SAME = """
-import sys, random, installation
+import sys, random, ports
 taken, draw = [int(sys.argv[1])], random.randrange
 random.randrange = lambda *bounds: taken.pop() if taken else draw(*bounds)
-print(installation.free_port())
+print(ports.free_port())
 """
 
 
@@ -26,7 +26,7 @@ class FreePort(unittest.TestCase):
 
     def test_is_not_given_to_another_test(self):
         first = free_port()
-        other = subprocess.run([sys.executable, "-B", "-c", DRAWS_THE_SAME, str(first)], cwd=E2E, capture_output=True, check=True)
+        other = subprocess.run([sys.executable, "-B", "-c", DRAWS_THE_SAME, str(first)], cwd=SUPPORT, capture_output=True, check=True)
         self.assertNotEqual(int(other.stdout), first)
 
 

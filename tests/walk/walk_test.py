@@ -16,7 +16,7 @@ sys.path[1:1] = [str(Path(__file__).resolve().parents[1] / folder) for folder in
 import engines  # noqa: E402
 import on_kubernetes  # noqa: E402
 from checker import Violation  # noqa: E402
-from installation import UNCONFINED, Installation, can_confine, skip  # noqa: E402
+from installation import UNCONFINED, Installation, can_confine, fetched_tool, skip  # noqa: E402
 from journal import Journal  # noqa: E402
 from mesos_lab import AgentSpec, MesosLab, Unavailable, make_file_system  # noqa: E402
 from service import DOUBLE, SINGLE, Service  # noqa: E402
@@ -163,10 +163,11 @@ def run(world, options):
 
 def walk_on_kubernetes(options, journal):
     with contextlib.ExitStack() as stack:
-        lab = stack.enter_context(on_kubernetes.kubernetes(options.engines, AGENTS, options.moves))
+        homes = [fetched_tool("unpacked", version) for version in options.engines if version in engines.CAN_BE_UNPACKED]
+        lab = stack.enter_context(on_kubernetes.kubernetes(options.engines, AGENTS, options.moves, {home: home for home in homes}))
         mesos = stack.enter_context(on_kubernetes.mesos_beside(lab, AGENTS)) if options.moves else None
         esaas = on_kubernetes.KubernetesInstallation(options.program, lab, mesos and mesos.master.endpoint, mesos and {"reaches": ["mesos"]},
-                                                     version=options.engines[0], other_versions=options.engines[1:])
+                                                     version=options.engines[0], other_versions=options.engines[1:], unpacked=True)
         stack.callback(esaas.close)
         run(World(esaas, mesos, journal, options.engines, kubernetes=lab), options)
 
@@ -178,7 +179,8 @@ def walk_on_mesos(options, journal):
     except Unavailable as reason:
         skip(reason)
     with contextlib.closing(lab), contextlib.closing(Installation(
-            options.program, master=lab.master.endpoint, version=options.engines[0], other_versions=options.engines[1:])) as esaas:
+            options.program, master=lab.master.endpoint, version=options.engines[0], other_versions=options.engines[1:],
+            unpacked=True)) as esaas:
         world = World(esaas, lab, journal, options.engines)
         isolate(world)
         mount_disks(world)

@@ -13,14 +13,17 @@ import json
 import os
 import shutil
 import signal
-import socket
 import subprocess
+import sys
 import tempfile
 import time
 import urllib.error
 import urllib.request
 from dataclasses import dataclass, field
 from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "support"))
+from ports import free_port  # noqa: E402
 
 TOP = Path(__file__).resolve().parents[3]
 
@@ -41,12 +44,6 @@ def programs():
         raise Unavailable("Mesos is published for x86_64 only: use such a machine, or name a master in ESAAS_MESOS_MASTER")
     fetched.check_returncode()
     return Path(fetched.stdout.strip())
-
-
-def free_port(address):
-    with socket.socket() as probe:
-        probe.bind((address, 0))
-        return probe.getsockname()[1]
 
 
 def wait_until(condition, what, timeout):

@@ -19,6 +19,9 @@ import tempfile
 import time
 from pathlib import Path
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "support"))
+from ports import free_port  # noqa: E402
+
 SKIPPED = 77
 INSTALLED = Path("/usr/share/java/zookeeper.jar")
 # What the server loads, of all that libzookeeper-java depends on.
@@ -79,12 +82,6 @@ def classpath():
     names = ["zookeeper", "zookeeper-jute", "slf4j-api", "slf4j-simple", "netty-all", "metrics-core", "snappy-java",
              "commons-cli", "commons-io"]
     return ":".join(str(jars / f"{name}.jar") for name in names)
-
-
-def free_port():
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
 
 
 class ZookeeperLab:

@@ -1,16 +1,14 @@
-"""undo_and_why_test.py ESAAS: what goes wrong is explained and taken back, on three nodes of 2.3.3 with documents.
+"""What goes wrong is explained and taken back, on three nodes of 2.3.3 with documents.
 
 A configuration with which no node starts is refused in Elasticsearch's own words; another one is undone while it is under
 way. A scale that would leave too few nodes for the replicas waits, names the rule with its figures, goes on when the replicas are
-fewer, and is undone from the log. No acknowledged document is lost.
+fewer, and is undone from the log. No acknowledged document is lost. It shares the cluster of elasticsearch_operations_test.py.
 """
 
 import json
-import sys
 
 from cluster_story import ClusterStory
 from documents import ask
-from installation import Installation
 
 
 class UndoAndWhy(ClusterStory):
@@ -78,9 +76,9 @@ class UndoAndWhy(ClusterStory):
         assert again.returncode != 0 and "already undone" in again.stderr, again.stderr
         self.report("the scale undone, once")
 
-    def run(self):
-        self.esaas.start()
-        self.create_three()
+    def tell(self):
+        """It leaves the cluster as it found it: three nodes without an index."""
+        self.learn_addresses()
         # Before anybody watches: an index that is made is red until its first copies are there.
         ask(self.known[0], "/everywhere", {"settings": {"number_of_shards": 1, "number_of_replicas": 2}}, "PUT")
         self.wait_whole(3, "with an index on every node")
@@ -90,20 +88,4 @@ class UndoAndWhy(ClusterStory):
         self.change_of_mind()
         self.scale_that_waits()
         self.end_writing()
-        self.delete()
-        self.esaas.stop()
-        done = self.esaas.run("log", "fold", "--data-dir", str(self.esaas.data))
-        assert "equal" in done.stdout, done.stdout
-
-
-def main():
-    esaas = Installation(sys.argv[1], first_agent_address="127.0.33.11")
-    try:
-        UndoAndWhy(esaas, "search").run()
-    finally:
-        esaas.close()
-    print("1 passed, 0 failed")
-
-
-if __name__ == "__main__":
-    main()
+        ask(self.known[0], "/documents,everywhere", method="DELETE", timeout=30)
