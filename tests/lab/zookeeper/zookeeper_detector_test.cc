@@ -4,13 +4,12 @@
 
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
-
-#include <boost/asio/executor_work_guard.hpp>
 
 #include "tests/lab/zookeeper/with_server.h"
 
@@ -201,10 +200,12 @@ TEST_F(ZookeeperDetectorTest, WrongPasswordIsSaidOnceAndNotShown) {
   as_user.group.password = "wr0ng";
   begin(as_user);
   ASSERT_TRUE(notes("may not be read by user \"mesos\" with this password"));
-  // All that runs from here on is further tries: a timer and ZooKeeper's answers for each.
-  const auto waits_for_answers = boost::asio::make_work_guard(io_);
-  io_.restart();
-  for (int handlers = 0; handlers < 8; ++handlers) ASSERT_EQ(io_.run_one_for(std::chrono::seconds(20)), 1U);
+  std::set<std::string> requests;
+  const auto has_tried_again = [&] {
+    requests.merge(server_.last_requests());
+    return requests.size() >= 8;
+  };
+  ASSERT_TRUE(run_until(has_tried_again));
   EXPECT_EQ(told_.notes.size(), 1U);
   EXPECT_THAT(told_.notes.front(), Not(HasSubstr("wr0ng")));
   EXPECT_THAT(told_.leaders, ElementsAre());

@@ -95,7 +95,7 @@ bool ZookeeperServer::start_on(std::uint16_t port) {
   std::ofstream(config, std::ios::trunc) << "tickTime=200\nmaxSessionTimeout=20000\ndataDir="
                                          << (root_ / "data").string() << "\nclientPort=" << port
                                          << "\nclientPortAddress=127.0.0.1\nadmin.enableServer=false\n"
-                                            "4lw.commands.whitelist=ruok\n";
+                                            "4lw.commands.whitelist=ruok,cons\n";
   const std::string log = (root_ / "log").string();
   std::vector<std::string> words{program.java,
                                  "-Xmx64m",
@@ -118,7 +118,7 @@ bool ZookeeperServer::start_on(std::uint16_t port) {
   if (failed == 0) pid_ = pid;
   const auto deadline = std::chrono::steady_clock::now() + kStartTimeout;
   while (failed == 0 && std::chrono::steady_clock::now() < deadline) {
-    if (answers(port)) return true;
+    if (ask(port, "ruok") == "imok") return true;
     std::this_thread::sleep_for(std::chrono::milliseconds(20));
   }
   std::cerr << "ZooKeeper did not start; its log:\n" << std::ifstream(log).rdbuf();
@@ -137,16 +137,30 @@ void ZookeeperServer::forget_all() {
   std::filesystem::remove_all(root_ / "data", ignored);
 }
 
-bool ZookeeperServer::answers(std::uint16_t port) {
+std::string ZookeeperServer::ask(std::uint16_t port, const char* command) {
   const int socket = ::socket(AF_INET, SOCK_STREAM, 0);
   const sockaddr_in address = loopback(port);
   const timeval limit{.tv_sec = 1, .tv_usec = 0};
   ::setsockopt(socket, SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof limit);
-  std::array<char, 8> text{};
-  const bool well = ::connect(socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0 &&
-                    ::send(socket, "ruok", 4, MSG_NOSIGNAL) == 4 && ::recv(socket, text.data(), text.size(), 0) == 4;
+  std::string answer;
+  if (::connect(socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0 &&
+      ::send(socket, command, 4, MSG_NOSIGNAL) == 4) {
+    std::array<char, 1024> text{};
+    for (ssize_t size = 0; (size = ::recv(socket, text.data(), text.size(), 0)) > 0;) {
+      answer.append(text.data(), static_cast<std::size_t>(size));
+    }
+  }
   ::close(socket);
-  return well && std::string_view(text.data(), 4) == "imok";
+  return answer;
+}
+
+std::set<std::string> ZookeeperServer::last_requests() const {
+  std::set<std::string> ids;
+  std::istringstream connections(ask(port_, "cons"));
+  for (std::string field; std::getline(connections, field, ',');) {
+    if (field.starts_with("lcxid=")) ids.insert(field);
+  }
+  return ids;
 }
 
 }  // namespace esaas::mesos::testing

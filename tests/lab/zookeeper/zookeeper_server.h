@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "reconcilers/mesos/endpoint.h"
@@ -39,10 +40,13 @@ class ZookeeperServer {
   void forget_all();
 
   [[nodiscard]] Endpoint endpoint() const { return {"127.0.0.1", port_}; }
+  /// The id of the last request of each session; pings do not count.
+  [[nodiscard]] std::set<std::string> last_requests() const;
 
  private:
   bool start_on(std::uint16_t port);
-  static bool answers(std::uint16_t port);
+  /// One of the commands of four letters. Empty without an answer.
+  static std::string ask(std::uint16_t port, const char* command);
 
   std::filesystem::path root_;
   std::uint16_t port_ = 0;
