@@ -16,7 +16,7 @@ sys.path[1:1] = [str(Path(__file__).resolve().parents[1] / folder) for folder in
 import engines  # noqa: E402
 import on_kubernetes  # noqa: E402
 from checker import Violation  # noqa: E402
-from installation import UNCONFINED, Installation, can_confine, fetched_tool, skip  # noqa: E402
+from installation import UNCONFINED, Installation, can_confine, skip  # noqa: E402
 from journal import Journal  # noqa: E402
 from mesos_lab import AgentSpec, MesosLab, Unavailable, make_file_system  # noqa: E402
 from service import DOUBLE, SINGLE, Service  # noqa: E402
@@ -163,11 +163,10 @@ def run(world, options):
 
 def walk_on_kubernetes(options, journal):
     with contextlib.ExitStack() as stack:
-        homes = [fetched_tool("unpacked", version) for version in options.engines if version in engines.CAN_BE_UNPACKED]
-        lab = stack.enter_context(on_kubernetes.kubernetes(options.engines, AGENTS, options.moves, {home: home for home in homes}))
+        lab = stack.enter_context(on_kubernetes.kubernetes(options.engines, AGENTS, options.moves))
         mesos = stack.enter_context(on_kubernetes.mesos_beside(lab, AGENTS)) if options.moves else None
         esaas = on_kubernetes.KubernetesInstallation(options.program, lab, mesos and mesos.master.endpoint, mesos and {"reaches": ["mesos"]},
-                                                     version=options.engines[0], other_versions=options.engines[1:], unpacked=True)
+                                                     version=options.engines[0], other_versions=options.engines[1:])
         stack.callback(esaas.close)
         run(World(esaas, mesos, journal, options.engines, kubernetes=lab), options)
 
