@@ -240,13 +240,6 @@ class Proxies(ClusterStory):
         with urllib.request.urlopen(request, timeout=10) as answer:
             return answer.read()
 
-    def all_events(self, token):
-        """The whole log as it is streamed. With `at` the stream ends."""
-        request = urllib.request.Request(f"http://127.0.0.1:{self.esaas.port}/v1/tenants",
-                                         headers={"Authorization": f"Bearer {token}"})
-        with urllib.request.urlopen(request, timeout=10) as answer:
-            return self.show(f"/v1/events?at={answer.headers['ESaaS-Log-Seq']}", token)
-
     def nothing_tells_the_password(self):
         """Everything that is kept or shown, processes and sandboxes included."""
         needles = [PLANTED.encode(), base64.b64encode(f"anna:{PLANTED}".encode()).rstrip(b"=")[:24]]
@@ -261,7 +254,7 @@ class Proxies(ClusterStory):
                 assert not any(needle in content for needle in needles), f"the password is in {path}"
         token = (self.esaas.data / "admin-token").read_text().strip()
         shown = {path: self.show(path, token) for path in ("/metrics", "/v1/audit", "/v1/clusters/" + CLUSTER, "/v1/operations")}
-        shown["/v1/events"] = self.all_events(token)
+        shown["/v1/events"] = self.show("/v1/events?at=now", token)  # with `at` the stream ends
         shown["the export of usage"] = self.esaas.run("usage", "--format", "jsonl").stdout.encode()
         for where, content in shown.items():
             assert content and not any(needle in content for needle in needles), f"the password is in {where}"
