@@ -1,4 +1,4 @@
-# The random walk: a short one for .ci/test, and 2,000 steps for the part `walk` of .ci/full.
+# The random walk: a short one for .ci/test, and long ones for the parts `walk-*` of .ci/full.
 esaas_script_test(walk_checker_test unit checker_test.py)
 
 # walk(NAME LABEL LAST_BYTE_OF_THE_FIRST_AGENT OPTION...)
@@ -7,11 +7,11 @@ function(walk name label agent)
 endfunction()
 
 walk(walk e2e 11 --seed 2 --steps 40 --nodes 2)
-foreach(seed 1 2 3)
-  walk(walk_${seed} walk ${seed}6 --seed ${seed} --steps 600)
-endforeach()
-walk(walk_secured walk 46 --seed 4 --steps 200 --pause 2 --nodes 1 --engines opensearch-2.19.1)
+walk(walk_1 walk-1 16 --seed 1 --steps 600)
+walk(walk_2 walk-1 26 --seed 2 --steps 600)
+walk(walk_3 walk-2 36 --seed 3 --steps 600)
+walk(walk_secured walk-2 46 --seed 4 --steps 200 --pause 2 --nodes 1 --engines opensearch-2.19.1)
 walk(walk_kubernetes walk-kubernetes 56 --seed 5 --steps 1000 --kubernetes)
 walk(walk_moves walk-moves 66 --seed 6 --steps 200 --nodes 2 1 --kubernetes --moves)
-set_tests_properties(walk_kubernetes_test walk_moves_test PROPERTIES TIMEOUT 5400 PROCESSORS 2)
+set_tests_properties(walk_kubernetes_test walk_moves_test PROPERTIES TIMEOUT 5400 PROCESSORS 4)
 set_tests_properties(walk_1_test walk_2_test walk_3_test walk_secured_test PROPERTIES TIMEOUT 3600 PROCESSORS 2)
