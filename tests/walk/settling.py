@@ -45,6 +45,12 @@ def open_indices(world, cluster, hold):
     return world.request("cluster", "indices", "open", cluster["name"], "*")
 
 
+def open_on_target(world, cluster, hold):
+    """An index that was closed before a switch. A copy that is stalled for another reason has no exit here."""
+    named = need(re.search(r"index (\S+) cannot be copied: it is closed on the target", hold["why"]))
+    return world.request("cluster", "indices", "open", cluster["name"], named[1])
+
+
 def abort_snapshot(world, cluster, hold):
     """Elasticsearch 2 never ends a snapshot whose master died."""
     named = need(re.search(rf"{REPOSITORY}/([\w-]+)", hold["why"]))
@@ -62,6 +68,7 @@ EXITS = {
     "waits_for_offer": (make_smaller, 0),
     "waits_for_room_to_grow": (make_smaller, 0),
     "closed_indices_do_not_move": (open_indices, 0),
+    "copy_is_stalled": (open_on_target, 30),
     "no_snapshot_in_progress": (abort_snapshot, 30),
     "side_operation_waits_for_shards": (cancel_restore, 30),
     "side_operation_waits_for_snapshot": (abort_snapshot, 30),
