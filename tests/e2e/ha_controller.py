@@ -138,6 +138,13 @@ class Controller:
             return None
         return (answer.body.get("role") or "alone") if answer.status == 200 else None
 
+    def stands_by(self):
+        """Whether it is ready or not."""
+        try:
+            return self.request("GET", "/readyz").headers["ESaaS-Role"] == "standby"
+        except BROKEN:
+            return False
+
     def run(self, *words, check=True, timeout=300):
         environment = dict(os.environ, ESAAS_SERVER=self.url, ESAAS_TOKEN_FILE=str(self.lab.token_file))
         if self.certificates:

@@ -103,7 +103,8 @@ class Standbys(HaStory):
         self.lab.kafka.kill()
         under_way = leader.request("POST", "/v1/tenants", {"name": "under-way"})  # the term ends while it waits
         assert under_way.status == 503, under_way
-        self.lab.wait("nobody leads", lambda: all(each.role() != "leader" for each in self.lab.controllers), 30)
+        # Not to be ready is too little: between the end of its lease and its new role, a leader refuses reads too.
+        self.lab.wait("all stand by", lambda: all(each.stands_by() for each in self.lab.controllers), 30)
         for each in self.lab.controllers:
             def change(controller=each):
                 answer = controller.request("POST", "/v1/tenants", {"name": "never"})
