@@ -59,10 +59,18 @@ class Receiver:
         self.secret, self.random = secret, random.Random(seed)
         self.lock = threading.Lock()
         self.deliveries, self.refused, self.is_down, self.mistakes = [], 0, False, []
+        self.connections = set()
         receiver = self
 
         class Handler(BaseHTTPRequestHandler):
             protocol_version = "HTTP/1.1"
+
+            def handle(self):
+                receiver.connections.add(self)
+                try:
+                    super().handle()
+                finally:
+                    receiver.connections.remove(self)
 
             def do_POST(self):
                 body = self.rfile.read(int(self.headers["Content-Length"]))
@@ -289,7 +297,7 @@ class Sinks:
 
     def crash(self):
         self.esaas.kill()
-        time.sleep(0.2)  # what was on its way is answered
+        self.esaas.wait("what was on its way is answered", lambda: not self.cloud.connections)
         self.cloud.restarted()
         self.esaas.start()
 
