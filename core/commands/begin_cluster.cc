@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/commands/begin.h"
+#include "core/commands/cancel.h"
 #include "core/commands/set_aside.h"
 #include "core/commands/validate_settings.h"
 #include "core/events/event.pb.h"
@@ -50,6 +51,7 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
     *events.back().mutable_warrant() = warrant;
     return events;
   }
+  for (const std::string& beside : cluster.side_operations()) leave_close_blocks(cluster, beside, events);
   if (cluster.has_following()) {
     events.emplace_back().mutable_following_changed()->set_why("It is deleted, and follows no longer.");
     *events.back().mutable_warrant() = warrant;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 
 #include "core/commands/begin.h"
 #include "core/commands/checks.h"
@@ -169,8 +170,11 @@ Result<Events> cancel_beside(const state::Operation& operation, const state::Clu
                 operation.id() + " has blocked writes, and ends within a minute: open the indices again after that", "",
                 "answer_is_awaited");
   }
-  return cancelled(operation, context,
-                   asked.told + " Writes to the indices may be blocked: set index.blocks.write to false on them.");
+  Events events;
+  leave_close_blocks(cluster, operation.id(), events);
+  events.push_back(
+      cancelled(operation, context, asked.told + " Its write blocks are lifted when the cluster answers.").front());
+  return events;
 }
 
 // ---- One that changed what is wanted ----
@@ -402,6 +406,13 @@ Result<Events> cancel(const state::FleetState& state, const state::Operation& op
   Events events = specification_back(*cluster, operation.spec_before());
   for (event::Event& event : cancel_restore(*cluster, request.restore_kept())) events.push_back(std::move(event));
   return taken_back(state, operation, *cluster, context, std::move(events));
+}
+
+void leave_close_blocks(const state::Cluster& cluster, std::string_view operation, Events& events) {
+  for (const state::ElasticsearchRequest* block : state::close_blocks_of(cluster, operation)) {
+    event::WriteBlocksLeft& left = *events.emplace_back().mutable_write_blocks_left();
+    for (const auto name : std::views::split(block->subject(), ',')) left.add_indices(name.data(), name.size());
+  }
 }
 
 }  // namespace esaas::command

@@ -12,6 +12,7 @@
 //   all else        what it changed of what is wanted is as it was when it began (Operation.spec_before), and the
 //                   reconcilers bring back the nodes that were changed already; its end says which (decision 0027)
 
+#include <string_view>
 #include <vector>
 
 #include "core/base/result.h"
@@ -27,5 +28,8 @@ Result<std::vector<event::Event>> cancel(const state::FleetState& state, const s
 /// The events that take back a change of settings, plugins or keys, with which perhaps no node starts. Empty for an
 /// operation of another kind.
 std::vector<event::Event> configuration_back(const state::Cluster& cluster, const state::Operation& operation);
+
+/// For a close that ends early: hands its write blocks to the cluster, which lifts them when it answers.
+void leave_close_blocks(const state::Cluster& cluster, std::string_view operation, std::vector<event::Event>& events);
 
 }  // namespace esaas::command

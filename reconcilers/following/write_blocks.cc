@@ -49,7 +49,7 @@ void reconcile_write_blocks(const View& view, Draft& draft) {
   const Time again = from_us(answer.request->answered_at_us()) + kLiftAgainAfter;
   if (view.now() >= again) return draft.act("ask_elasticsearch", intent_of(wanted));
   draft.hold(kWritesAreBlocked, "",
-             {"A switch left write blocks, which cannot be lifted yet: " + std::string(answer.why), {}}, again);
+             {"An operation left write blocks, which cannot be lifted yet: " + std::string(answer.why), {}}, again);
 }
 
 }  // namespace esaas::reconcile

@@ -1,6 +1,6 @@
 #pragma once
-// The write blocks of a switch that the copier will not lift, because the follower has left or leads again. The cluster
-// that has them lifts them itself, whenever it can. Pure.
+// The write blocks of a switch that the copier will not lift, because the follower has left or leads again, and those
+// of a close that was cut short. The cluster that has them lifts them itself, whenever it can. Pure.
 
 #include <vector>
 

@@ -52,6 +52,12 @@ WantedRequest write_block(const SideOperation& operation, const std::string& ind
           .body = fmt::format(R"({{"index.blocks.write":{}}})", blocked)};
 }
 
+bool is_to_be_unblocked(const state::Cluster& cluster, std::span<const IndexInfo* const> indices) {
+  const auto& left = cluster.write_blocks().indices();
+  const std::set<std::string_view> names(left.begin(), left.end());
+  return std::ranges::any_of(indices, [&](const IndexInfo* index) { return names.contains(index->name); });
+}
+
 bool has_come(SideOperation& operation, Time moment) {
   if (operation.view().now() >= moment) return true;
   operation.check_at(moment);
@@ -106,6 +112,8 @@ Result<bool> flush(SideOperation& operation, std::vector<std::string> names, Tim
 }  // namespace
 
 Result<bool> stop_writes_for_close(SideOperation& operation, std::span<const IndexInfo* const> indices) {
+  // A block that is about to be lifted would look like the owner's, and protect nothing.
+  if (is_to_be_unblocked(operation.view().cluster(), indices)) return false;
   std::vector<std::string> open;
   std::vector<std::string> writable;
   for (const IndexInfo* index : indices) {

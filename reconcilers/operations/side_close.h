@@ -1,7 +1,7 @@
 #pragma once
 // What a close needs on engines that do not wait for writes in flight (can::kCloseAfterWrites): a write block, then a
-// synced flush, which succeeds only when no write is under way. The block is lifted before the operation ends, however
-// it ends. A block of the index's owner stays.
+// synced flush, which succeeds only when no write is under way. The block is lifted before the operation ends, or
+// after a cancel or a delete by following/write_blocks.h. A block of the index's owner stays.
 
 #include <span>
 #include <string>

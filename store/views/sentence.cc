@@ -515,7 +515,9 @@ std::string say(const event::ClusterUserChanged& e) {
 }
 std::string say(const event::FollowingChanged& e) { return e.why().empty() ? "The copy changed its stage." : e.why(); }
 std::string say(const event::IndexDropIntended& e) { return "Index " + e.index() + " is to be deleted."; }
-std::string say(const event::WriteBlocksLeft&) { return "A switch left write blocks, which the cluster lifts itself."; }
+std::string say(const event::WriteBlocksLeft&) {
+  return "An operation left write blocks, which the cluster lifts itself.";
+}
 std::string say(const event::ClusterKeysReplaced&) { return "The cluster gets a new certificate authority."; }
 std::string say(const event::NodeResized& e) {
   return "Node " + e.node() + " is to have " + size_of(e.resources()) + ".";

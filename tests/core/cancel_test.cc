@@ -152,11 +152,12 @@ TEST(Cancel, ARestartOfAllAtOnceUntilTheFirstWasToldToStop) {
 }
 
 std::uint64_t ask(Story& story, const std::string& operation, const std::string& path,
-                  const std::string& purpose = "put_settings") {
+                  const std::string& purpose = "put_settings", const std::string& subject = "") {
   event::Event event;
   event.set_cluster("search");
   event.set_operation_id(operation);
   event.mutable_elasticsearch_request_intended()->set_purpose(purpose);
+  event.mutable_elasticsearch_request_intended()->set_subject(subject);
   event.mutable_elasticsearch_request_intended()->set_method("PUT");
   event.mutable_elasticsearch_request_intended()->set_path(path);
   return story.fold(event);
@@ -226,9 +227,27 @@ TEST(Cancel, ACloseIsSeenThroughWhileItBlocksWritesUnlessTheClusterIsSilent) {
   answer(story, ask(story, close, "/a/_settings", state::kBlockForClose), true);
   EXPECT_EQ(story.refusal(cancel_of(close)).rule, "answer_is_awaited");
   hold(story, close);
-  EXPECT_THAT(detail_of_cancel(story, close), testing::HasSubstr("set index.blocks.write to false"));
+  EXPECT_THAT(detail_of_cancel(story, close), testing::HasSubstr("lifted when the cluster answers"));
   answer(story, ask(story, close, "/a/_settings", state::kUnblockAfterClose), true);
   EXPECT_THAT(detail_of_cancel(story, close), testing::EndsWith("took effect."));
+}
+
+TEST(Cancel, ACloseThatIsCutShortLeavesItsBlocksToTheCluster) {
+  for (const bool by_delete : {false, true}) {
+    Story story;
+    story.given_search();
+    story.accept(test::submit_json(R"({"close_indices":{"indices":["*"]}})"));
+    const std::string close = story.cluster().side_operations(0);
+    answer(story, ask(story, close, "/a,b/_settings", state::kBlockForClose, "a,b"), true);
+    ask(story, close, "/c/_settings", state::kBlockForClose, "c");
+    hold(story, close);
+    if (by_delete) {
+      story.accept(test::submit_json(R"({"delete":{"confirm":"search","keep_s":60}})"));
+    } else {
+      story.accept(cancel_of(close));
+    }
+    EXPECT_THAT(story.cluster().write_blocks().indices(), testing::ElementsAre("a", "b", "c")) << by_delete;
+  }
 }
 
 TEST(Cancel, TakesBackWhatTheOperationChanged) {

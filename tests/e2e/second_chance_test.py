@@ -1,6 +1,7 @@
 """second_chance_test.py ESAAS: a deleted cluster comes back with its documents, on one node of 2.3.3.
 
 Protection refuses the delete. Without it the cluster stops, outlasts a crash of the controller, and is undeleted on its volume.
+The delete interrupts the close of an index, whose write block must not stay.
 """
 
 import sys
@@ -15,6 +16,9 @@ DOCUMENTS = 20
 class SecondChance(ClusterStory):
     def phases(self):
         return [one["phase"] for one in self.esaas.json("cluster", "list")]
+
+    def refuses_writes(self):
+        return bool(ask(self.known[0], "/_cluster/state/blocks", timeout=30)["blocks"])
 
     def fill(self):
         self.esaas.run("tenant", "create", "shop")
@@ -34,6 +38,8 @@ class SecondChance(ClusterStory):
     def deleted_and_undeleted(self):
         self.esaas.run("tenant", "retention", "shop", "3d")
         assert self.esaas.json("tenant", "retention", "shop")["keep_s"] == 3 * 86_400
+        self.esaas.run("cluster", "indices", "close", self.name, "books")
+        self.esaas.wait("the close has begun", self.refuses_writes)
         self.do("delete", "--confirm", self.name)
         assert self.phases() == ["deleted"] and not self.esaas.processes(), self.phases()
         kept = self.esaas.run("kept", "list", self.name).stdout
@@ -42,8 +48,11 @@ class SecondChance(ClusterStory):
         self.esaas.kill()
         self.esaas.start()
         self.do("undelete")
+        self.do("indices open", "books")  # on a slow machine the close was first
         self.wait_whole(1, "after the undelete")
         self.learn_addresses()
+        self.esaas.wait("the write block is lifted", lambda: not self.refuses_writes())
+        ask(self.known[0], "/_cluster/health?wait_for_status=green", timeout=60)
         ask(self.known[0], "/books/_refresh", method="POST", timeout=30)
         assert ask(self.known[0], "/books/_count", timeout=30)["count"] == DOCUMENTS
         self.report("undeleted with all its documents")

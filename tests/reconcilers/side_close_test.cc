@@ -134,6 +134,15 @@ TEST(CloseOnOldEngines, NamesABlockThatStays) {
   EXPECT_THAT(side.outcome(), testing::AllOf(StartsWith("failed"), HasSubstr("Writes to logs are still blocked")));
 }
 
+TEST(CloseOnOldEngines, DoesNotRelyOnABlockThatIsAboutToBeLifted) {
+  CloseScene side;
+  side.index("left", 1).blocks_writes = true;
+  side.scene.cluster.mutable_write_blocks()->add_indices("left");
+  side.close("left");
+  side.pass(seconds{2});
+  EXPECT_THAT(side.lines(), ElementsAre(is_block_of("left", "false")));
+}
+
 TEST(CloseOnNewEngines, IsOneRequest) {
   CloseScene side("6.8.23");
   side.close();
