@@ -49,6 +49,8 @@ def check_past(esaas, created, whole_seq):
         assert int(span["endTimeUnixNano"]) > int(span["startTimeUnixNano"]), span
     then = esaas.json("--at", str(whole_seq), "cluster", "show", CLUSTER)
     assert then["health"]["status"] in ("green", "yellow"), then["health"]
+    cited = re.findall(r"\(event (\d+)\)", esaas.run("--at", str(whole_seq), "why", "cluster", CLUSTER).stdout)
+    assert max(map(int, cited)) <= whole_seq, (cited, whole_seq)
     told = esaas.run("diff", "--from", str(whole_seq)).stdout
     assert "nodes[data-1].task.task_id" in told, told
     print("the past and what differs since are told", flush=True)

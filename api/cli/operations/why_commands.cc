@@ -26,7 +26,7 @@ int print_why(const Session& session, const std::string& path) {
   }
   const auto client = session.connect();
   if (!client) return print_error(client.error());
-  auto reply = (*client)->send({.target = path + "?format=text"});
+  auto reply = (*client)->send({.target = session.as_of(path + "?format=text")});
   if (!reply) return print_error(reply.error());
   const auto good = expect_success(std::move(*reply));
   if (!good) return print_error(good.error());
