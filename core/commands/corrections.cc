@@ -8,11 +8,13 @@
 
 #include "core/commands/checks.h"
 #include "core/commands/operation_holds.h"
+#include "core/commands/second_chance.h"
 #include "core/events/event.pb.h"
 #include "core/model/request.h"
 #include "core/model/rule_names.h"
 #include "core/model/task_state.h"
 #include "core/state/companions.h"
+#include "core/state/kept.h"
 #include "core/state/launch_inputs.h"
 
 namespace esaas::command {
@@ -140,7 +142,10 @@ std::string why_makes_room(const state::Cluster& cluster, const state::Operation
 std::string why_brings_data_back(const state::Cluster& cluster, const state::Operation& active,
                                  const model::Request& request) {
   if (!request.has_restore_kept() || model::runs_alongside(request)) return {};
-  if (active.paused() || active.request().has_delete_() || active.request().has_restore_kept()) return {};
+  if (active.paused() || active.request().has_delete_()) return {};
+  // Restores add up, except on the only master, where the second is the way back from the first.
+  const model::Kept* kept = state::find_kept(cluster, request.restore_kept().name());
+  if (active.request().has_restore_kept() && (kept == nullptr || node_that_swaps(cluster, *kept) == nullptr)) return {};
   const auto health = cluster.health().status();
   if (health == model::HEALTH_STATUS_GREEN || health == model::HEALTH_STATUS_YELLOW) return {};
   const auto holds = [&](const state::Hold& hold) { return holds_operation(hold, active, cluster); };

@@ -1,5 +1,8 @@
 #include "reconcilers/facts/returning.h"
 
+#include <algorithm>
+
+#include "core/model/capabilities.h"
 #include "reconcilers/facts/health.h"
 
 namespace esaas::reconcile {
@@ -13,6 +16,17 @@ using state::Node;
 bool has_ended_once(const Node& node) {
   if (node.failures() != 0) return node.failures() == 1;
   return is_stopped(node) ? node.attempt() > 0 && !node.task().kill_intended() : node.attempt() > 1;
+}
+
+/// Since when the masters that stay could have elected one, as after a resume. One that keeps failing is no news.
+Time silent_despite_masters_since(const View& view) {
+  std::int64_t since_us = view.cluster().health_since_at_us();
+  for (const Node& node : view.cluster().nodes()) {
+    if (node.removing() || !view.is_master_eligible(node) || node.failures() > 1) continue;
+    since_us = std::max(since_us, node.task().state_since_at_us());
+  }
+  const state::Operation* operation = view.input().operation;
+  return from_us(operation == nullptr ? since_us : std::max(since_us, operation->started_at_us()));
 }
 
 }  // namespace
@@ -29,6 +43,11 @@ bool may_have_joined_unseen(const View& view, const Node& node) {
   return !shows_every_shard(view) || (is_stopped(node) && !view.answers_without(node));
 }
 
+bool may_have_stale_copies(const View& view, const Node& node) {
+  return node.removing() && view.holds_data(node) && node.drain() == state::DRAIN_STATUS_FINISHED &&
+         can::kPromoteStaleCopies.contains(view.cluster().spec().version());
+}
+
 bool must_start_again(const View& view, const Node& node) {
   if (!node.removing() || !is_stopped(node) || !is_reserved(node) || is_given_up(node)) return false;
   if (view.keeps_nothing(node)) return false;
@@ -39,7 +58,9 @@ bool must_start_again(const View& view, const Node& node) {
     return view.answers_without(node) && !shows_every_shard(view);
   }
   const bool was_silent = view.fresh() == nullptr && view.cluster().health().status() == model::HEALTH_STATUS_UNKNOWN;
-  return was_silent && view.now() >= from_us(view.cluster().health_since_at_us()) + view.settings().unanswered_max;
+  const Time since = may_have_stale_copies(view, node) ? silent_despite_masters_since(view)
+                                                       : from_us(view.cluster().health_since_at_us());
+  return was_silent && view.now() >= since + view.settings().unanswered_max;
 }
 
 }  // namespace esaas::reconcile

@@ -16,6 +16,9 @@ std::optional<Refusal> refuse_unseen(const View& view);
 /// Its first task ended unseen, and the cluster is red, silent, or has not yet answered without it.
 bool may_have_joined_unseen(const View& view, const state::Node& node);
 
+/// It is drained, but files of shards that have moved on may be left, which this engine would make primaries.
+bool may_have_stale_copies(const View& view, const state::Node& node);
+
 /// A stopped node that leaves is needed once more.
 bool must_start_again(const View& view, const state::Node& node);
 

@@ -184,7 +184,8 @@ void reconcile_launches(const View& view, Draft& draft, std::vector<PlannedPlace
     const Node& node = *one.node;
     std::vector<event::Event> events;
     events.push_back(place_intended(view, one, offer, draft.next_seq()));
-    if (!model::is_scheduled(one.place) && may_launch(view, draft, {node, planned})) {
+    if (!model::is_scheduled(one.place) && !may_have_stale_copies(view, node) &&
+        may_launch(view, draft, {node, planned})) {
       auto launch = launch_intended(view, draft, node, planned, offer, draft.next_seq() + 1);
       if (launch) events.push_back(std::move(*launch));
     }

@@ -22,7 +22,8 @@
 // is active elsewhere), it need not come back: its drain is finished. Without it means: asked after
 // it stopped, and it is not listed; what was seen before shows copies that are gone and a quorum
 // that may be. If the cluster is red or silent, it is started again on its own volume, because it
-// may hold the only copy, or be the vote that an election lacks.
+// may hold the only copy, or be the vote that an election lacks. A drained node of 2.x waits for the
+// others first, also after an undelete: a stale copy on it could become the primary.
 //
 // A node that ended before it was ever seen as a member may have been one between two looks, and have taken a shard. So
 // in a red cluster it is started once more, and has time to join. One that ends a second time is taken for empty.

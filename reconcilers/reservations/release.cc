@@ -20,6 +20,9 @@ namespace {
 
 using state::Node;
 
+/// A new index makes a cluster red for a moment.
+constexpr Duration kRedPassesWithin = std::chrono::seconds{10};
+
 event::Event release_intended(const View& view, const Node& node, const OwnOffer& own, std::uint64_t seq) {
   const std::string& cluster = view.cluster().name();
   event::Event event;
@@ -37,6 +40,10 @@ event::Event release_intended(const View& view, const Node& node, const OwnOffer
   return event;
 }
 
+bool is_drained(const View& view, const Node& node) {
+  return !view.holds_data(node) || node.drain() == state::DRAIN_STATUS_FINISHED;
+}
+
 /// Holds by the rule that refuses.
 bool may_give_up(const View& view, Draft& draft, const Node& node) {
   if (is_given_up(node) || view.is_companion(node)) return true;
@@ -51,7 +58,7 @@ bool may_give_up(const View& view, Draft& draft, const Node& node) {
   }
   if (view.cluster().phase() != state::CLUSTER_PHASE_RUNNING) return false;
   if (must_start_again(view, node)) return false;
-  if (view.holds_data(node) && node.drain() != state::DRAIN_STATUS_FINISHED) return false;
+  if (!is_drained(view, node)) return false;
   if (auto refusal = first_refusal(kReleaseRules, view, node)) {
     draft.hold(refusal->rule, node.name(), std::move(refusal->refusal));
     return false;
@@ -60,6 +67,16 @@ bool may_give_up(const View& view, Draft& draft, const Node& node) {
   if (view.answers_without(node)) return true;
   draft.check_soon();
   return false;
+}
+
+/// It has left, and has its place only because the cluster stays red.
+bool is_left_behind(const View& view, const Node& node) {
+  if (view.keeps_nothing(node) || !node.ever_joined() || !is_drained(view, node)) return false;
+  if (!is_reserved(node) || is_given_up(node) || awaits_growth_answer(node)) return false;
+  const state::Cluster& cluster = view.cluster();
+  if (cluster.phase() != state::CLUSTER_PHASE_RUNNING || !view.answers_without(node)) return false;
+  return !view.is_known_and_not_red() && cluster.health().status() == model::HEALTH_STATUS_RED &&
+         view.now() >= from_us(cluster.health_since_at_us()) + kRedPassesWithin;
 }
 
 /// What was added to a place that grows is given back with it: one offer must show all, unless it never does.
@@ -143,6 +160,9 @@ void reconcile_release(const View& view, Draft& draft) {
     if (!has_place(node)) {
       // After an undelete it starts once more, to be drained.
       if (!node.has_kept_volume() || !node.ever_joined()) release_place(view, draft, node, {});
+    } else if (is_left_behind(view, node) && !first_refusal(kKeepRules, view, node)) {
+      keep_place(draft, node, view.now(), false,
+                 "Node " + node.name() + " left before the cluster turned red. Any shards on it may be outdated.");
     } else if (may_give_up(view, draft, node)) {
       release_or_keep(view, draft, node);
     }

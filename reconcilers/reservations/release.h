@@ -4,6 +4,9 @@
 // that ever held anything gives its place back only when it is drained (or holds no data) and the
 // cluster answers and is not red without it; a cluster that is being deleted, by its confirmed
 // name, needs no guard.
+//
+// In a cluster that stays red, a node that has left is forgotten, and its volume is kept until the cluster has every
+// shard. With a place it would count towards the quorum, and block the new master that may bring the missing shard.
 
 #include "reconcilers/plan/draft.h"
 

@@ -13,6 +13,7 @@
 #include "reconcilers/facts/certificates.h"
 #include "reconcilers/facts/drained.h"
 #include "reconcilers/facts/master_count.h"
+#include "reconcilers/facts/returning.h"
 #include "reconcilers/facts/votes.h"
 
 namespace esaas::reconcile {
@@ -135,24 +136,13 @@ bool lacks_its_vote(const View& view, std::uint32_t needed) {
   return static_cast<std::uint32_t>(votes) + 1 == required;
 }
 
-/// Masters that were drained and stopped, and keep their places only because the cluster is red. They will not join,
-/// and the new node may bring the missing shard. The quorum still counts them.
-std::uint32_t masters_left_behind(const View& view) {
-  if (view.fresh() == nullptr || view.fresh()->health.status() != model::HEALTH_STATUS_RED) return 0;
-  return static_cast<std::uint32_t>(std::ranges::count_if(view.cluster().nodes(), [&](const Node& node) {
-    const bool is_empty = !view.holds_data(node) || node.drain() == state::DRAIN_STATUS_FINISHED;
-    return view.is_master_eligible(node) && node.removing() && node.ever_joined() && is_empty && is_stopped(node) &&
-           has_place(node) && !is_given_up(node);
-  }));
-}
-
 std::optional<Refusal> quorum_is_raised(const View& view, const LaunchSubject& subject) {
   if (!is_new_master(view, subject.node)) return std::nullopt;
   const MasterCount masters = count_masters(view);
   // A single one may be silent for want of the vote of one that left, and this is the vote.
   const bool is_second = masters.possible <= 1 && !keeps_voting_configuration(view);
   if (!keeps_voting_configuration(view) && lacks_its_vote(view, quorum(masters.to_be_ready_for))) return std::nullopt;
-  if (masters.joined + masters_left_behind(view) < masters.possible && !is_second) {
+  if (masters.joined < masters.possible && !is_second) {
     return Refusal{"Every master-eligible node must be joined before one more starts.",
                    {figure("joined", masters.joined), figure("could_be_up", masters.possible)}};
   }
@@ -214,7 +204,7 @@ std::optional<Refusal> newer_copies_are_back(const View& view, const LaunchSubje
                        how_to_give_up(view, *first),
                    {}};
   }
-  if (!was_ended_by_drain(node) || !view.holds_data(node)) return std::nullopt;
+  if (!(was_ended_by_drain(node) && view.holds_data(node)) && !may_have_stale_copies(view, node)) return std::nullopt;
   if (!can::kPromoteStaleCopies.contains(view.cluster().spec().version())) return std::nullopt;
   const auto& nodes = view.cluster().nodes();
   const auto newer =

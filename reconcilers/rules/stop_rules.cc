@@ -214,6 +214,7 @@ constexpr NodeRule kMastersJoined{"masters_have_joined_first",
 constexpr std::array kRemoval{kKnown, kNotRed};
 constexpr std::array kLoss{kKnown, kKnownWithout, kNotRed, kNoClosed};
 constexpr std::array kRelease{kKnown, kNotRed, kNoClosed, kMastersJoined};
+constexpr std::array kKeep{kKnown, kMastersJoined};
 constexpr std::array kDrain{kKnown, kNotRed, kNoClosed, kRoom};
 constexpr std::array kExclusion{kKnown, kNotRed, kNoClosed, kRoomForMore, kDiskRoom};
 constexpr std::array kAbsence{kKnown, kNotRed, kQuorum};
@@ -228,6 +229,7 @@ constexpr std::array kUnjoinedStop{kNotAboutToVote};
 const std::span<const NodeRule> kRemovalRules = kRemoval;
 const std::span<const NodeRule> kLossRules = kLoss;
 const std::span<const NodeRule> kReleaseRules = kRelease;
+const std::span<const NodeRule> kKeepRules = kKeep;
 const std::span<const NodeRule> kDrainRules = kDrain;
 const std::span<const NodeRule> kExclusionRules = kExclusion;
 const std::span<const NodeRule> kRestartRules = kRestart;

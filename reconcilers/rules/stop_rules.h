@@ -23,6 +23,8 @@ extern const std::span<const NodeRule> kRemovalRules;
 extern const std::span<const NodeRule> kLossRules;
 /// Before the place of a node that left is given back.
 extern const std::span<const NodeRule> kReleaseRules;
+/// Before a node that left is forgotten while its volume is kept.
+extern const std::span<const NodeRule> kKeepRules;
 /// While a data node is drained.
 extern const std::span<const NodeRule> kDrainRules;
 /// Before it is excluded from allocation, which begins to drain it: those, and what is known of disks only then.

@@ -236,7 +236,7 @@ TEST(Cancel, ACloseThatIsCutShortLeavesItsBlocksToTheCluster) {
   for (const bool by_delete : {false, true}) {
     Story story;
     story.given_search();
-    story.accept(test::submit_json(R"({"close_indices":{"indices":["*"]}})"));
+    story.accept(test::submit_json(R"({"close_indices":{"indices":["a","b","c"]}})"));
     const std::string close = story.cluster().side_operations(0);
     answer(story, ask(story, close, "/a,b/_settings", state::kBlockForClose, "a,b"), true);
     ask(story, close, "/c/_settings", state::kBlockForClose, "c");

@@ -51,19 +51,6 @@ TEST_P(LaunchRules, RefuseByTheirNames) {
   EXPECT_EQ(refusal ? refusal->rule : "", GetParam().refused_by);
 }
 
-/// A further master was drained and stopped, and then the cluster turned red.
-void red_behind_a_leaver(Scene& scene) {
-  auto& node = *scene.cluster.add_nodes();
-  node = scene.cluster.nodes(0);
-  node.set_name("data-4");
-  node.mutable_place()->set_agent_id("agent-4");
-  node.set_removing(true);
-  node.set_drain(state::DRAIN_STATUS_FINISHED);
-  node.mutable_task()->set_state(model::TASK_STATE_KILLED);
-  node.mutable_task()->set_joined(false);
-  scene.observation.health.set_status(model::HEALTH_STATUS_RED);
-}
-
 void undelete_without(Scene& scene, int places) {
   scene.operation.set_id("op-9");
   scene.operation.mutable_request()->mutable_undelete();
@@ -123,19 +110,6 @@ INSTANTIATE_TEST_SUITE_P(
         Case{"quorum_confirmed_and_not_seen", [](Scene& scene) { scene.observation.minimum_master_nodes = 2; },
              "minimum_master_nodes_first"},
         Case{"another_master_is_away", [](Scene& scene) { scene.node("data-0").mutable_task()->set_joined(false); },
-             "minimum_master_nodes_first"},
-        Case{"red_behind_a_leaver", red_behind_a_leaver, ""},
-        Case{"red_behind_a_leaver_and_quorum_not_raised",
-             [](Scene& scene) {
-               red_behind_a_leaver(scene);
-               scene.cluster.set_minimum_master_nodes_applied(2);
-             },
-             "minimum_master_nodes_first"},
-        Case{"red_behind_a_leaver_and_another_master_away",
-             [](Scene& scene) {
-               red_behind_a_leaver(scene);
-               scene.node("data-0").mutable_task()->set_joined(false);
-             },
              "minimum_master_nodes_first"},
         Case{"no_answer", [](Scene& scene) { scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN); },
              "minimum_master_nodes_first"},

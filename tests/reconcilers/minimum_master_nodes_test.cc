@@ -273,6 +273,8 @@ TEST(MinimumMasterNodes, AMasterThatIsGivenUpIsNotStartedAgainForItsVote) {
   scene.cluster.mutable_health()->set_status(model::HEALTH_STATUS_UNKNOWN);
   scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
   scene.cluster.set_health_since_at_us(to_us(scene.now - std::chrono::minutes{2}));
+  EXPECT_FALSE(scene.plans("launch_node")) << "the other master has only just started";
+  scene.now += std::chrono::minutes{1};
   EXPECT_TRUE(scene.plans("launch_node"));
   scene.node("data-1").set_release_seq(900);  // a release that failed: the place is still reserved
   EXPECT_FALSE(scene.plans("launch_node"));

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/commands/decide.h"
 #include "core/gate/gate.h"
 #include "core/model/ids.h"
 #include "core/state/kept.h"
@@ -346,6 +347,102 @@ TEST_F(SecondChanceStory, TheOnlyMasterSwapsItsVolumeForTheRestoredOneAndTheOthe
   EXPECT_FALSE(is_kept(first));
   EXPECT_TRUE(is_kept(second) && is_on_disk(second));
 }
+
+TEST_F(SecondChanceStory, TheWayBackFromASwapDoesNotWaitForIt) {
+  begin(1);
+  const std::string first = lose_and_find("data-0");
+  const std::string second = world_.node("data-0").place().volume_id();
+  restore(first);
+  world_.elasticsearch_is_silent = true;
+  run();
+  ASSERT_EQ(volumes(), (Volumes{{"data-0", first}})) << world_.show();
+  run(world_.settings.unanswered_max);
+  restore(second);
+  const command::Context context{.now = world_.now, .caller = {}, .next_seq = world_.state.seq() + 1};
+  for (event::Event& event : command::start_next_operation(world_.state, world_.cluster(), context))
+    append(std::move(event));
+  run();
+  EXPECT_EQ(volumes(), (Volumes{{"data-0", second}})) << world_.show();
+  EXPECT_TRUE(is_kept(first));
+}
+
+/// A scale-in has stopped its node, and the only copy of a shard is lost before that node's place is given back.
+/// The parameter is the number of masters that stay.
+class RedBehindALeaver : public SecondChanceStory, public testing::WithParamInterface<std::uint32_t> {
+ protected:
+  void SetUp() override {
+    begin(GetParam() + 1);
+    left_ = world_.node(leaver_).place().volume_id();
+    world_.scale("data", GetParam());
+    for (int i = 0; i < 40 && !state::is_stopped(world_.node(leaver_)); ++i) world_.round();
+    ASSERT_TRUE(state::is_stopped(world_.node(leaver_))) << world_.show();
+    world_.indices["orders"] = {.replicas = 0, .shards = {{}}};
+  }
+
+  [[nodiscard]] std::ptrdiff_t launches_of_leaver() const {
+    return std::ranges::count(world_.log, leaver_, [](const auto& one) { return one.task_launch_intended().node(); });
+  }
+
+  const std::string leaver_ = "data-" + std::to_string(GetParam());
+  std::string left_;
+};
+
+TEST_P(RedBehindALeaver, ItLeavesTheQuorumAndItsVolumeIsKeptWhileTheClusterIsRed) {
+  run();
+  run(std::chrono::days{4});
+  EXPECT_FALSE(world_.has_node(leaver_)) << world_.show();
+  EXPECT_EQ(world_.minimum_master_nodes, 2U);
+  EXPECT_TRUE(is_kept(left_) && is_on_disk(left_));
+  world_.indices.erase("orders");
+  run();
+  EXPECT_FALSE(is_kept(left_) || is_on_disk(left_));
+}
+
+TEST_P(RedBehindALeaver, ALostVolumeIsRestored) {
+  const std::string lost = world_.node("data-0").place().volume_id();
+  world_.declare_gone("data-0");
+  world_.declare_lost("data-0");
+  run();
+  world_.see_agents_again();
+  run();
+  if (!world_.cluster().active_operation().empty()) world_.give_up_operation();  // as the controller does for a restore
+  restore(lost);
+  run();
+  EXPECT_THAT(volumes(), testing::Contains(testing::Pair(testing::_, lost))) << world_.show();
+  EXPECT_EQ(world_.joined().size(), GetParam() + 1);
+  EXPECT_EQ(launches_of_leaver(), 1);
+}
+
+TEST_P(RedBehindALeaver, AnUndeleteDoesNotStartItsStaleCopies) {
+  delete_keeping(3600);
+  run();
+  run(std::chrono::minutes{10});
+  ASSERT_TRUE(world_.has_node(leaver_));
+  undelete();
+  run();
+  EXPECT_EQ(world_.joined().size(), GetParam()) << world_.show();
+  EXPECT_EQ(launches_of_leaver(), 1);
+  EXPECT_TRUE(is_kept(left_) && !world_.has_node(leaver_));
+}
+
+TEST_P(RedBehindALeaver, ItDoesNotStartWhileNewerCopiesAreAway) {
+  world_.now += std::chrono::seconds{1};
+  world_.lose_agent_of("data-0");
+  run();
+  run(std::chrono::minutes{2});
+  EXPECT_TRUE(world_.has_hold("waits_for_newest_copy")) << world_.show();
+  EXPECT_EQ(launches_of_leaver(), 1);
+}
+
+TEST_P(RedBehindALeaver, ItStartsWhenAnElectionLacksItsVote) {
+  world_.strangers.insert("data-1");
+  world_.end_task("data-1", model::TASK_STATE_FAILED);
+  run();
+  run(std::chrono::minutes{2});
+  EXPECT_EQ(launches_of_leaver(), 2) << world_.show();
+}
+
+INSTANTIATE_TEST_SUITE_P(Masters, RedBehindALeaver, testing::Values(2, 3));
 
 TEST_F(SecondChanceStory, WhatAClusterKeepsGoesWithIt) {
   begin();
