@@ -4,7 +4,7 @@ The third master is drained and stopped, but not yet released. Then the machine 
 comes back. Two masters cannot require three votes, so the restore of its volume needs the stopped one out of the count.
 """
 
-from followers import Side, says
+from followers import Side, operation_in, says
 from real_mesos import main
 
 DOCUMENTS = 20
@@ -25,14 +25,19 @@ class RedScaleIn(Side):
         return [one["name"] for one in self.esaas.json("kept", "list", self.name)]
 
     def turn_red_behind_the_leaver(self, volume):
-        """Its agent is paused, so that the kill arrives when the cluster is red."""
+        """Its agent is paused, so that the kill arrives when the cluster is red. An undelete must not start its stale copies."""
         agent = self.agent_of("data-2")
         agent.pause()
         self.esaas.run("cluster", "scale", self.name, "2")
         self.esaas.wait("data-2 is to stop", lambda: self.node("data-2")["task"].get("kill_intended"))
         self.create_index("nowhere", **{"routing.allocation.require._name": "nobody"})
+        deletion = operation_in(self.esaas.run("cluster", "delete", self.name, "--keep", "1d", "--confirm", self.name))
         agent.resume()
+        self.esaas.run("operation", "wait", deletion, "--timeout", "120")
+        self.esaas.run("cluster", "undelete", self.name)
         self.esaas.wait("data-2 is forgotten", lambda: "data-2" not in self.esaas.nodes(self.name))
+        launches = self.esaas.run("--at", "now", "events", "--kind", "task_launch_intended").stdout
+        assert launches.count(" node=data-2 ") == 1, launches
         says(self.show("kept", "list"), volume, "may be outdated")
         self.report("data-2 is drained and stopped, the cluster is red, and the volume is kept")
 
@@ -44,9 +49,7 @@ class RedScaleIn(Side):
         self.esaas.wait("data-0 has joined elsewhere", lambda: (node := self.node("data-0")).get("task", {}).get("joined")
                         and node["place"]["agent_id"] != agent_id, timeout=240)
         self.learn_addresses()
-        self.ask("/nowhere/_settings", {"index.routing.allocation.require._name": ""}, "PUT")
-        self.wait_count("nowhere", 0)
-        assert self.ask("/_cluster/health")["status"] == "red"
+        assert self.ask("/_cluster/health/orders")["status"] == "red"
         agent.start()
         self.lab.wait_ready()
         self.esaas.run("ledger")  # asks the master now, and not at the next period
@@ -65,6 +68,7 @@ class RedScaleIn(Side):
         self.lose_and_find(volumes["data-0"])
         assert volumes["data-2"] in self.kept()
         self.esaas.run("kept", "restore", self.name, volumes["data-0"], "--wait", "--timeout", "120")
+        self.ask("/nowhere", method="DELETE")
         self.wait_whole(3, "with the restored volume")
         self.wait_count("orders", DOCUMENTS)
         assert self.ask("/_cluster/settings?flat_settings")["persistent"]["discovery.zen.minimum_master_nodes"] == "2"
