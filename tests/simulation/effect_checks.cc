@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/base/contains.h"
 #include "core/commands/set_aside.h"
 #include "core/model/ids.h"
 #include "core/state/kept.h"
@@ -19,6 +20,8 @@ using mesos::wire::scheduler::Event;
 
 /// No decision rests on what is older.
 constexpr Duration kOldestAnswer = std::chrono::seconds{35};
+/// Not even the quickest answer tells of a death that is so recent.
+constexpr Duration kQuickestAnswer = std::chrono::milliseconds{100};
 
 /// The roles that resources are allocated to or reserved for.
 void collect_roles(const google::protobuf::RepeatedPtrField<mesos::wire::Resource>& resources,
@@ -268,7 +271,10 @@ void EffectChecks::check_kill(const std::string& task_id) {
   const auto shards = ledger_.kill_is_a_restart(task_id)
                           ? known_last_copies(process->second, is_rollout || ledger_.kill_is_a_suspension(task_id))
                           : elasticsearch_.last_copies_on(parsed->cluster, process->second.volume);
+  const auto just_died = elasticsearch_.volumes_of_deaths_after(parsed->cluster, clock_.now() - kQuickestAnswer);
+  const auto last_before = elasticsearch_.missing_from(parsed->cluster, just_died);
   for (const std::string& shard : shards) {
+    if (!contains(last_before, shard)) continue;
     journal_.violate("node of task " + task_id + " is stopped while it holds the last copy of " + shard);
   }
 }

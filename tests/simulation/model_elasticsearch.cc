@@ -84,6 +84,7 @@ void ModelElasticsearch::end(const std::string& process, bool failed, const std:
     joined->set_responsive(found->second.node_id, false);
     detect_later(cluster, timings_.fault_detection);
   }
+  if (found->second.state == State::kUp) died_at_[{cluster, found->second.volume}] = clock_.now();
   processes_.erase(found);
   tell_exit({process, failed, why});
 }
@@ -240,6 +241,14 @@ std::vector<std::string> ModelElasticsearch::missing_from(const std::string& clu
       missing.push_back(key.index + "/" + std::to_string(key.shard));
   }
   return missing;
+}
+
+std::set<std::string> ModelElasticsearch::volumes_of_deaths_after(const std::string& cluster, Time moment) const {
+  std::set<std::string> volumes;
+  for (const auto& [place, died_at] : died_at_) {
+    if (place.first == cluster && died_at > moment) volumes.insert(place.second);
+  }
+  return volumes;
 }
 
 }  // namespace esaas::simulation

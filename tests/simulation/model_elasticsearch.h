@@ -156,6 +156,8 @@ class ModelElasticsearch {
   /// Shards with acknowledged documents that none of these volumes holds in full.
   [[nodiscard]] std::vector<std::string> missing_from(const std::string& cluster,
                                                       const std::set<std::string>& volumes) const;
+  /// Of the cluster's nodes that died after this moment. One that was told to stop is not among them.
+  [[nodiscard]] std::set<std::string> volumes_of_deaths_after(const std::string& cluster, Time moment) const;
 
  private:
   using Component = std::vector<ElasticsearchProcess*>;
@@ -201,6 +203,7 @@ class ModelElasticsearch {
   std::map<std::string, DataDirectory> directories_;  // by volume; references stay valid
   std::map<std::string, Clusters> clusters_;          // by name
   std::set<std::string> isolated_;
+  std::map<std::pair<std::string, std::string>, Time> died_at_;  // by cluster and volume
   std::set<std::string> silent_;
   std::set<std::string> forming_;
   std::vector<Routes> routes_;

@@ -58,6 +58,7 @@ TEST(Seeds, RareCoincidencesHold) {
     const SeedSummary summary = run_seeds({.first = seed, .count = 1, .jobs = 1, .options = options});
     EXPECT_EQ(summary.failed, 0U) << summary.text;
   };
+  holds(1279, {});                                             // the other copy dies just as a leaving node is stopped
   holds(1562, replicated());                                   // Kafka goes back while a claimant is paused
   holds(1975, replicated());                                   // after a refill, a generation comes again
   holds(712, with_time_for_features({.has_copies = true}));    // a lost proxy's server is another cluster's
