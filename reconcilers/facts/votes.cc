@@ -74,7 +74,9 @@ bool may_have_vote(const View& view, const Node& node) {
   if (voters == nullptr || contains(*voters, node.name())) return true;
   if (!node.removing() || !is_joined(node)) return false;
   const auto& excluded = view.cluster().voting_exclusions_applied();
-  return !contains(excluded, node.name()) && std::ranges::none_of(excluded, is_id);
+  // A request that clears the list may have taken effect without an answer.
+  const bool is_excluded = contains(excluded, node.name()) && !view.cluster().voting_exclusions_intended().empty();
+  return !is_excluded && std::ranges::none_of(excluded, is_id);
 }
 
 }  // namespace esaas::reconcile

@@ -81,6 +81,8 @@ void reconcile_voting(const View& view, Draft& draft) {
   std::ranges::copy_if(before, std::back_inserter(names),
                        [&](const std::string& name) { return is_unknown_member(view, name); });
   const bool is_confirmed = std::ranges::equal(before, cluster.voting_exclusions_applied());
+  // The list is cleared to the end first, or the old confirmation of a name would pass for a new one.
+  if (before.empty() && !is_confirmed) names.clear();
   // Elasticsearch takes names or ids. A lost vote goes first: without it the others may be too few to take over that of
   // a node that leaves.
   bool is_by_id = std::ranges::any_of(before, is_id);

@@ -93,6 +93,16 @@ TEST(Voting, OneWithoutAVoteIsExcludedTooBeforeItIsStopped) {
   EXPECT_TRUE(scene.plans("stop_node"));
 }
 
+TEST(Voting, AnExclusionThatIsBeingClearedIsSetAgainBeforeTheStop) {
+  Scene scene = leaving_master();
+  scene.observation.voting_configuration = {{"data-0", "data-1", "data-2"}};
+  scene.cluster.add_voting_exclusions_applied("data-3");
+  EXPECT_FALSE(scene.plans("stop_node"));
+  EXPECT_THAT(excluded_by(scene), ElementsAre("no change"));
+  scene.cluster.clear_voting_exclusions_applied();
+  EXPECT_THAT(excluded_by(scene), ElementsAre("data-3"));
+}
+
 TEST(Voting, ANewMasterThatMayHaveGotAVoteUnseenIsNotStoppedInSilence) {
   Scene scene = leaving_master();
   scene.cluster.mutable_spec()->mutable_node_groups(0)->clear_roles();
