@@ -60,6 +60,7 @@ TEST(Seeds, RareCoincidencesHold) {
   };
   holds(1279, {});                                             // the other copy dies just as a leaving node is stopped
   holds(495, {.evacuates = true});  // a node that left is back while its voting exclusion is cleared
+  holds(45, with_time_for_features({.has_lifecycle = true}));  // a failed snapshot is tried again at rest
   holds(1562, replicated());                                   // Kafka goes back while a claimant is paused
   holds(1975, replicated());                                   // after a refill, a generation comes again
   holds(712, with_time_for_features({.has_copies = true}));    // a lost proxy's server is another cluster's

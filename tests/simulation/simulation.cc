@@ -508,11 +508,17 @@ void Simulation::check_failovers() {
 
 void Simulation::check_quiet() {
   const std::uint64_t before = log_.last_seq();
+  // A lifecycle rule whose snapshot has failed tries again after a pause, and then catches up.
+  std::set<std::string> retrying;
+  for (const auto& [name, cluster] : ledger_.state().clusters) {
+    if (std::ranges::count(cluster.holds(), "policy_lifecycle", &state::Hold::rule) > 0) retrying.insert(name);
+  }
   pass(options_.quiet);
   for (std::uint64_t seq = before + 1; seq <= log_.last_seq(); ++seq) {
     const auto event = log_.read_one(seq);
     // By chance more offers are on hand at once than ever before: that is told once for each agent at the most.
     if (event && event->hold_began().rule() == "waits_for_offer") continue;
+    if (event && retrying.contains(event->cluster()) && event->DebugString().contains("policy_lifecycle")) continue;
     journal_.violate(fmt::format("the log grew from {} to {} while nothing happened", before, log_.last_seq()));
     return;
   }
