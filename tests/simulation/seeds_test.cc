@@ -59,7 +59,7 @@ TEST(Seeds, RareCoincidencesHold) {
     EXPECT_EQ(summary.failed, 0U) << summary.text;
   };
   holds(1279, {});                                             // the other copy dies just as a leaving node is stopped
-  holds(495, {.evacuates = true});  // a node that left is back while its voting exclusion is cleared
+  holds(495, {.evacuates = true});                             // a leaver is back while its exclusion is cleared
   holds(45, with_time_for_features({.has_lifecycle = true}));  // a failed snapshot is tried again at rest
   holds(1562, replicated());                                   // Kafka goes back while a claimant is paused
   holds(1975, replicated());                                   // after a refill, a generation comes again
