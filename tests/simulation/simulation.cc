@@ -13,6 +13,7 @@
 #include "core/state/node_facts.h"
 #include "reconcilers/mesos/protocol/resources.h"
 #include "reconcilers/mesos/scheduler/quota_work.h"
+#include "reconcilers/policies/policy_lifecycle.h"
 #include "reconcilers/proxies/shielding.h"
 #include "tests/reconcilers/loop/on_mesos.h"
 #include "tests/simulation/controller_process.h"
@@ -511,7 +512,8 @@ void Simulation::check_quiet() {
   // A lifecycle rule whose snapshot has failed tries again after a pause, and then catches up.
   std::set<std::string> retrying;
   for (const auto& [name, cluster] : ledger_.state().clusters) {
-    if (std::ranges::count(cluster.holds(), "policy_lifecycle", &state::Hold::rule) > 0) retrying.insert(name);
+    const bool is_held = std::ranges::count(cluster.holds(), "policy_lifecycle", &state::Hold::rule) > 0;
+    if (is_held || reconcile::has_lifecycle_work(cluster)) retrying.insert(name);
   }
   pass(options_.quiet);
   for (std::uint64_t seq = before + 1; seq <= log_.last_seq(); ++seq) {
