@@ -77,7 +77,7 @@ es::LaunchInput launch_input(const View& view, const Node& node, const model::La
         (place != nullptr || other.has_kept_volume()))
       ++input.nodes_with_shards;
     if (place == nullptr || !view.is_master_eligible(other)) continue;
-    // One that leaves may be the elected master still, or the only one. After an undelete it starts once more.
+    // One that leaves may be the elected master still, or the only one. After an undelete it may start again.
     if (other.removing() && !may_run(other) && !must_start_again(view, other) && !other.has_kept_volume()) continue;
     input.seed_hosts.push_back(model::address_of(*place) + ":" + std::to_string(place->transport_port()));
   }

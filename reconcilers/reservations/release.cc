@@ -158,7 +158,7 @@ void reconcile_release(const View& view, Draft& draft) {
   for (const Node& node : view.cluster().nodes()) {
     if (!node.removing() || !is_stopped(node)) continue;
     if (!has_place(node)) {
-      // After an undelete it starts once more, to be drained.
+      // After an undelete it may start again, to be drained.
       if (!node.has_kept_volume() || !node.ever_joined()) release_place(view, draft, node, {});
     } else if (is_left_behind(view, node) && !first_refusal(kKeepRules, view, node)) {
       keep_place(draft, node, view.now(), false,
