@@ -1333,6 +1333,7 @@ components:
       additionalProperties: false
       properties:
         group: {type: string, description: 'Only this one; empty, every group of Elasticsearch'}
+        node: {type: string, description: Only this node}
         full: {type: boolean, description: All at once}
         confirm: {type: string, description: "The cluster's name, for a full restart"}
         authority: {type: string, enum: [add, use, drop], description: 'The next step in replacing the certificate authority: trust a new one too, sign with it, stop trusting the old one'}
@@ -1607,6 +1608,8 @@ components:
         shards_per_node_max: {type: integer, minimum: 1}
         snapshots: {$ref: '#/components/schemas/asked.SnapshotSchedule'}
         correct: {type: boolean, description: 'Correct violations; default: only report them'}
+        node_start_s: {type: integer, minimum: 1, description: 'How long a node may take to start before it counts as late; absent: 600'}
+        node_stop_s: {type: integer, minimum: 1, description: "How long a node may take to stop before it is killed; absent: the engine's default"}
     set_policies:
       type: object
       description: Without policies a cluster has none of its own, and those of its tenant count
@@ -1759,6 +1762,7 @@ components:
         rate_max_mib: {type: integer, minimum: 0, maximum: 100000, description: 'MiB of the source that are read in a second; absent or 0: no limit'}
         queries: {type: array, maxItems: 100, description: Compared besides the recorded ones, items: {$ref: '#/components/schemas/asked.SearchQuery'}}
         accept_differences: {type: boolean, description: Switch although queries are answered differently}
+        max_block_s: {type: integer, minimum: 1, maximum: 604800, description: 'If the switch has not committed after so long, it fails, the write block is lifted and the copy keeps following; absent: no limit'}
         reason: {type: string, maxLength: 500}
     limit_copy:
       type: object
@@ -1782,6 +1786,7 @@ components:
         confirm: {type: string, description: The cluster's name}
         queries: {type: array, maxItems: 100, description: Compared besides the recorded ones, items: {$ref: '#/components/schemas/asked.SearchQuery'}}
         accept_differences: {type: boolean, description: Switch although queries are answered differently}
+        max_block_s: {type: integer, minimum: 1, maximum: 604800, description: 'If the switch has not committed after so long, it fails, the write block is lifted and the copy keeps following; absent: no limit'}
         reason: {type: string, maxLength: 500}
     release:
       type: object

@@ -16,6 +16,7 @@
 #include "reconcilers/preview/contents_outlook.h"
 #include "reconcilers/preview/data_moved.h"
 #include "reconcilers/preview/outlook.h"
+#include "reconcilers/preview/write_block.h"
 
 namespace esaas::api {
 namespace {
@@ -139,6 +140,11 @@ asio::awaitable<Result<json::object>> preview_operation(const Call& call, loop::
     if (outlook && !outlook->open.empty())
       told.push_back("It would fail, because index " + outlook->open +
                      " is open. Close it first: esaas cluster indices close " + name + " " + outlook->open);
+  }
+  if (before != nullptr && model::is_about_following(request)) {
+    const auto meters = call.foundation.front.status().copy_tallies;
+    const auto meter = meters != nullptr && meters->contains(name) ? meters->at(name) : nullptr;
+    for (const std::string& line : reconcile::write_block_outlook(*before, request, meter.get())) told.push_back(line);
   }
   if (!told.empty()) object["consequences"] = json::array(told.begin(), told.end());
   auto fit = co_await fit_of(call, before, *previewed, request, is_single);

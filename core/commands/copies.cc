@@ -19,7 +19,7 @@ constexpr int kQueriesMax = 100;
 constexpr std::uint32_t kLagSecondsMax = 604'800;
 constexpr std::uint32_t kRateMibMax = 100'000;
 constexpr std::size_t kQueryBytesMax = 8192;
-constexpr Duration kRescuePatience = std::chrono::minutes{1};
+constexpr std::uint32_t kBlockSecondsMax = 604'800;
 
 std::unexpected<Error> unfit(std::string why) {
   return fail(ErrorCode::kConflict, std::move(why), "", "fits_following");
@@ -43,6 +43,16 @@ Result<void> validate_queries(const google::protobuf::RepeatedPtrField<model::Se
     }
   }
   return {};
+}
+
+std::unexpected<Error> refuse_block_limit() {
+  return refuse("max_block_s", "applies only to a planned switch from a source that ESaaS manages", "fits_following");
+}
+
+Result<void> validate_block_limit(const auto& request, bool blocks_writes) {
+  if (!request.has_max_block_s()) return {};
+  if (!blocks_writes) return refuse_block_limit();
+  return in_range(request.max_block_s(), 1, kBlockSecondsMax, "max_block_s");
 }
 
 Result<void> check_copy(const state::FleetState& state, const state::Cluster& target, const std::string& name) {
@@ -109,6 +119,7 @@ Result<void> check_follower_of_url(const state::Cluster& cluster, const model::R
     ESAAS_CHECK(must_run(cluster));
     return validate_confirm(request.release().confirm(), cluster.name(), "later writes to the source are not copied");
   }
+  if (request.switch_over().has_max_block_s()) return refuse_block_limit();
   return check_forced_switch(cluster, request);
 }
 
@@ -160,10 +171,14 @@ Result<void> validate(const model::CopyCluster& request) {
   }
   ESAAS_CHECK(in_range(request.rate_max_mib(), 0, kRateMibMax, "rate_max_mib"));
   if (request.has_lag_max_s()) ESAAS_CHECK(in_range(request.lag_max_s(), 1, kLagSecondsMax, "lag_max_s"));
+  ESAAS_CHECK(validate_block_limit(request, !request.standby() && !model::is_url(request.source())));
   return validate_queries(request.queries());
 }
 
-Result<void> validate(const model::SwitchCluster& request) { return validate_queries(request.queries()); }
+Result<void> validate(const model::SwitchCluster& request) {
+  ESAAS_CHECK(validate_block_limit(request, !request.force()));
+  return validate_queries(request.queries());
+}
 
 Result<void> validate(const model::LimitCopy& request) {
   if (!request.has_rate_max_mib()) return refuse("rate_max_mib", "is required", "required");
@@ -210,13 +225,6 @@ bool waits_for_rescue(const state::Cluster& cluster, const model::Request& reque
   const model::HealthStatus health = cluster.health().status();
   return cluster.following().stage() == model::COPY_STAGE_RESCUING && cluster.phase() == state::CLUSTER_PHASE_RUNNING &&
          (health == model::HEALTH_STATUS_GREEN || health == model::HEALTH_STATUS_YELLOW) && hang_of(cluster) == nullptr;
-}
-
-bool has_rescue_stalled(const state::Cluster& cluster, Time now) {
-  const std::int64_t since_us = cluster.following().since_at_us();
-  return std::ranges::any_of(cluster.holds(), [&](const state::Hold& hold) {
-    return hold.rule() == kCopyIsStalled && now >= from_us(std::max(hold.since_at_us(), since_us)) + kRescuePatience;
-  });
 }
 
 Result<void> check_following(const state::FleetState& state, const state::Cluster& cluster,

@@ -4,7 +4,6 @@
 #include <string_view>
 
 #include "core/base/result.h"
-#include "core/base/time.h"
 #include "core/commands/begin.h"
 #include "core/commands/decide.h"
 #include "core/state/fleet_state.h"
@@ -27,7 +26,5 @@ Result<void> check_following(const state::FleetState& state, const state::Cluste
 
 /// The request would destroy a former source that answers, and that may have writes which are nowhere else.
 bool waits_for_rescue(const state::Cluster& cluster, const model::Request& request);
-/// For so long that nothing waits for it any more.
-bool has_rescue_stalled(const state::Cluster& cluster, Time now);
 
 }  // namespace esaas::command

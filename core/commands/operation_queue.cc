@@ -157,7 +157,7 @@ Events start_next_operation(const state::FleetState& state, const state::Cluster
   };
   const auto may_start = [&](const state::Cluster& seen, const state::Operation* operation) {
     if (operation == nullptr) return false;
-    if (waits_for_rescue(seen, operation->request()) && !has_rescue_stalled(seen, context.now)) return false;
+    if (waits_for_rescue(seen, operation->request())) return false;
     if (operation->request().has_delete_()) return true;
     if (model::runs_alongside(operation->request())) return !running.contains(lane_of(operation->request()));
     if (seen.active_operation().empty()) return true;

@@ -76,13 +76,16 @@ void apply(Cluster& cluster, const event::WriteBlocksLeft& payload, const event:
 }
 
 void apply(Cluster& cluster, const event::FollowingChanged& payload, const event::Event& event) {
+  // A last pass that blocks more indices repeats its start time, from which the block's limit counts.
+  const bool keeps_start = cluster.following().stage() == model::COPY_STAGE_LAST_PASS &&
+                           payload.after().since_at_us() == cluster.following().since_at_us();
   cluster.clear_following();
   cluster.set_revision(event.seq());
   if (!payload.has_after()) return;
   model::Following& following = *cluster.mutable_following();
   following = payload.after();
   following.set_seq(event.seq());
-  following.set_since_at_us(event.time_at_us());
+  if (!keeps_start) following.set_since_at_us(event.time_at_us());
 }
 
 void apply(Cluster& cluster, const event::FollowerAdded& payload, const event::Event&) {

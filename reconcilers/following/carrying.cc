@@ -159,7 +159,7 @@ bool carry_repositories(const View& view, Draft& draft) {
         series.ask({.purpose = std::string(kCarryRepository),
                     .subject = theirs.name(),
                     .method = "PUT",
-                    .path = "/_snapshot/" + path_escaped(theirs.name()) + "?master_timeout=10s&timeout=20s",
+                    .path = "/_snapshot/" + path_escaped(theirs.name()) + "?master_timeout=60s&timeout=60s",
                     .body = es::repository_body(location_for(view, theirs), theirs.read_only())});
     is_done = is_done && answer.progress == RequestProgress::kRefused;
   }

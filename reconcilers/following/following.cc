@@ -73,6 +73,15 @@ std::vector<std::string> shown(const std::vector<std::string>& texts, std::strin
   return lines;
 }
 
+std::string progress_text(const CopyProgress& progress) {
+  const auto mib = [](std::uint64_t bytes) { return static_cast<double>(bytes) / (1 << 20); };
+  const std::string done = fmt::format("Copied {:.1f} of {:.1f} MiB", mib(progress.bytes), mib(progress.bytes_total));
+  if (progress.bytes_per_s == 0) return done + ". No documents were read since the last report.";
+  const auto left = static_cast<std::int64_t>((progress.bytes_total - progress.bytes) / progress.bytes_per_s);
+  return fmt::format("{} at {:.2f} MiB a second; about {} left.", done, mib(progress.bytes_per_s),
+                     to_text(std::chrono::seconds{left + 1}));
+}
+
 /// For the end of a switch's sentence.
 std::string left_behind(const View& view) {
   std::string text;
@@ -325,6 +334,9 @@ class Follower {
       return act({following_ended("The copy was cancelled.")},
                  gate::by_request(view_.cluster().revision(), "A person cancelled the copy."));
     }
+    // The report is of the stage before until the first pass has ended.
+    if (const CopyReport* newest = view_.input().copy; operation_ && newest != nullptr && newest->progress)
+      operation_->hold(kSideOperationWaitsForShards, progress_text(*newest->progress));
     const CopyResult* result = work();
     if (result == nullptr) return;
     const bool is_whole = result->troubles.empty();
@@ -402,9 +414,27 @@ class Follower {
     operation_->fail("The last pass failed, so the address stays: " + why);
   }
 
+  /// Gives the switch up if writes have been blocked for as long as its request allows.
+  bool exceeds_block_limit() {
+    const std::chrono::seconds limit{std::max(request().copy().max_block_s(), request().switch_over().max_block_s())};
+    if (limit.count() == 0) return false;
+    if (const Time end = from_us(next_.since_at_us()) + limit; view_.now() < end) {
+      draft_.check_at(end);
+      return false;
+    }
+    enter(model::COPY_STAGE_UNBLOCKING, "The write block has reached its limit.");
+    operation_->fail(
+        fmt::format("The switch did not commit within {}, so the write block is being lifted. The address "
+                    "stays, and the copy keeps following.",
+                    to_text(limit)));
+    return true;
+  }
+
   void last_pass() {
     if (!wants_switch()) return enter(model::COPY_STAGE_UNBLOCKING, "The switch is no longer wanted.");
+    if (exceeds_block_limit()) return;
     if (report_ == nullptr) return order();
+    if (!report_->result && report_->result.error().rule == copy::kWritesHaveEnded) return order();
     if (!report_->result) return fail_last_pass(report_->result.error().detail);
     const CopyResult& result = *report_->result;
     for (const std::string& index : result.writable) {

@@ -21,9 +21,9 @@ event::Event follower_added(const std::string& source, const std::string& follow
 
 event::Event stage_changed(const state::Cluster& cluster, model::Following after, model::CopyStage stage,
                            std::string why) {
+  if (stage != model::COPY_STAGE_LAST_PASS || after.stage() != stage) after.clear_since_at_us();
   after.set_stage(stage);
   after.clear_seq();
-  after.clear_since_at_us();
   if (stage == model::COPY_STAGE_FOLLOWING) after.clear_blocked();
   event::Event event;
   event.set_cluster(cluster.name());

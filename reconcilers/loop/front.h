@@ -19,6 +19,7 @@
 #include "reconcilers/engines/rest/request_answer.h"
 #include "reconcilers/loop/fair_shares.h"
 #include "reconcilers/loop/survey.h"
+#include "reconcilers/plan/copy_meter.h"
 #include "reconcilers/plan/observation.h"
 #include "reconcilers/reservations/ledger.h"
 
@@ -96,8 +97,8 @@ struct TokenView {
   std::string person = {};  ///< empty for a service
 };
 
-/// By follower: about how many documents it has so far. The copy counts on its own threads.
-using CopyTallies = std::map<std::string, std::shared_ptr<const std::atomic<std::uint64_t>>>;
+/// By follower: what its copy has measured. The copy counts on its own threads.
+using CopyTallies = std::map<std::string, std::shared_ptr<const copy::Meter>>;
 
 struct PlatformState {
   std::string name;

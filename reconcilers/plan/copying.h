@@ -2,6 +2,7 @@
 // What a follower asks of the copier, and what came of it. Kept in memory only: the log has the stages. Plain values.
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -9,6 +10,7 @@
 #include "core/base/result.h"
 #include "core/base/time.h"
 #include "core/events/fwd.h"
+#include "reconcilers/plan/copy_meter.h"
 
 namespace esaas::reconcile {
 
@@ -26,6 +28,7 @@ struct CopyOrder {
   std::string restore = {};                           ///< the one of them that is to be copied to the source
   std::string restore_for = {};                       ///< the operation that asks for that
   std::vector<std::string> tiers = {};                ///< that the follower has nodes of
+  std::shared_ptr<copy::Meter> meter = {};            ///< added by the loop; a plan leaves it null
 };
 
 struct CopyResult {
@@ -44,6 +47,14 @@ struct CopyResult {
   std::optional<Result<void>> restored = {};
   std::string restored_for = {};
   std::optional<Time> recalled = {};
+  std::uint64_t changes = 0;  ///< documents that the pass wrote or deleted
+};
+
+/// A sample of the first copy that is running.
+struct CopyProgress {
+  std::uint64_t bytes = 0;
+  std::uint64_t bytes_total = 0;
+  std::uint64_t bytes_per_s = 0;  ///< since the previous sample
 };
 
 struct CopyReport {
@@ -51,6 +62,7 @@ struct CopyReport {
   Time ended_at = {};
   Result<CopyResult> result = {};
   std::optional<Time> complete_at = {};  ///< the follower has all that its source acknowledged before then
+  std::optional<CopyProgress> progress = {};
 };
 
 }  // namespace esaas::reconcile

@@ -72,8 +72,8 @@ class FollowingTest : public testing::Test {
     return story_.cluster(name).following().stage();
   }
 
-  void until_the_last_pass() {
-    story_.accept(on("next", R"({"copy":{"source":"search"}})"));
+  void until_the_last_pass(const std::string& request = R"({"copy":{"source":"search"}})") {
+    story_.accept(on("next", request));
     EXPECT_EQ(answer({}), model::COPY_STAGE_COMPARING);
     EXPECT_EQ(answer(CopyResult{.writable = {"books"}}), model::COPY_STAGE_LAST_PASS);
   }
@@ -152,6 +152,30 @@ TEST_F(FollowingTest, AFailedLastPassLiftsTheBlock) {
   answer(fail(ErrorCode::kUnavailable, "no answer"));
   EXPECT_TRUE(ended_.detail().ends_with("no answer"));
   expect_unblocking();
+}
+
+TEST_F(FollowingTest, TheLimitOfABlockCountsFromItsFirstIndex) {
+  until_the_last_pass(R"({"copy":{"source":"search","max_block_s":100}})");
+  story_.now += std::chrono::seconds{60};
+  EXPECT_EQ(answer(CopyResult{.writable = {"created-meanwhile"}}), model::COPY_STAGE_LAST_PASS);
+  story_.now += std::chrono::seconds{40};
+  EXPECT_EQ(answer({}), model::COPY_STAGE_FOLLOWING);
+  EXPECT_TRUE(ended_.detail().starts_with("The switch did not commit within 1m40s")) << ended_.detail();
+  EXPECT_EQ(story_.refusal(on("next", R"({"switch_over":{"max_block_s":0}})")).field, "max_block_s");
+  EXPECT_EQ(story_.refusal(on("next", R"({"switch_over":{"force":true,"max_block_s":5}})")).field, "max_block_s");
+}
+
+TEST_F(FollowingTest, TheLastPassWaitsForRunningWritesHoweverLongTheyTake) {
+  until_the_last_pass();
+  EXPECT_EQ(answer(fail(ErrorCode::kDeadlineExceeded, "", {}, copy::kWritesHaveEnded)), model::COPY_STAGE_LAST_PASS);
+  story_.now += std::chrono::hours{1};
+  EXPECT_EQ(answer({}), model::COPY_STAGE_UNSPECIFIED);
+}
+
+TEST_F(FollowingTest, AFirstCopyShowsBytesRateAndTimeLeft) {
+  story_.accept(on("next", R"({"copy":{"source":"search"}})"));
+  report_.progress = {10 << 20, 250 << 20, 2 << 20};
+  EXPECT_TRUE(settle().holds.at(0).why.ends_with("Copied 10.0 of 250.0 MiB at 2.00 MiB a second; about 2m1s left."));
 }
 
 TEST_F(FollowingTest, ADifferenceUnderTheBlockLiftsIt) {
@@ -344,17 +368,18 @@ TEST_F(FollowingTest, ADeleteDoesNotWaitForAFormerSourceThatFallsSilent) {
   EXPECT_EQ(story_.cluster().phase(), state::CLUSTER_PHASE_DELETING);
 }
 
-TEST_F(FollowingTest, ADeleteWaitsAMinuteForARescueThatHasStalled) {
+TEST_F(FollowingTest, ADeleteWaitsForAStalledRescueUntilAPersonDetaches) {
   force_switch();
   story_.accept(test::submit_delete("search"));
   event::Event stalled;
   stalled.set_cluster("search");
   stalled.mutable_hold_began()->set_rule("copy_is_stalled");
   story_.fold(stalled);
-  story_.now += std::chrono::seconds{59};
+  story_.now += std::chrono::hours{100};
   start_queued();
   EXPECT_EQ(story_.cluster().phase(), state::CLUSTER_PHASE_RUNNING);
-  story_.now += std::chrono::seconds{1};
+  story_.accept(on("search", R"({"release":{"detach":true,"confirm":"search"}})"));
+  settle("search");
   start_queued();
   EXPECT_EQ(story_.cluster().phase(), state::CLUSTER_PHASE_DELETING);
 }

@@ -17,7 +17,7 @@ namespace json = boost::json;
 struct CopyOptions {
   std::string cluster, source, confirm, queries;
   bool standby = false, failover = false, force = false, accept_differences = false, detach = false;
-  std::optional<std::uint32_t> lag_max_s, rate_max_mib;
+  std::optional<std::uint32_t> lag_max_s, rate_max_mib, max_block_s;
   ChangeOptions change;
 };
 
@@ -39,6 +39,7 @@ int run_with_queries(const Session& session, const CopyOptions& options, std::st
   if (!queries) return print_error(queries.error());
   body["queries"] = *queries;
   body["accept_differences"] = options.accept_differences;
+  if (options.max_block_s) body["max_block_s"] = *options.max_block_s;
   return run_change(session, options.change, "POST", cluster_path(options.cluster, path), body);
 }
 
@@ -122,6 +123,10 @@ void add_copy_commands(CLI::App& cluster, Session& session, Action& action) {
         "YAML or JSON list of searches (path, body) to compare besides the recorded ones; kept in the audit log");
     command->add_flag("--accept-differences", options->accept_differences,
                       "Switch despite differences that would block it");
+    command
+        ->add_option("--max-block", options->max_block_s,
+                     "Lift the write block and keep following if the switch takes longer, like 30s")
+        ->transform(in_unit(Unit::kSeconds));
   }
   for (CLI::App* command : {copy, limit, over, release}) add_change_options(*command, options->change);
 }

@@ -30,7 +30,7 @@ std::optional<std::uint64_t> copied_of(const Call& call, const state::Cluster& c
   if (cluster.following().stage() != model::COPY_STAGE_COPYING || is_of_the_past(call)) return std::nullopt;
   const auto tallies = call.foundation.front.status().copy_tallies;
   if (tallies == nullptr || !tallies->contains(cluster.name())) return std::nullopt;
-  return tallies->at(cluster.name())->load();
+  return tallies->at(cluster.name())->documents.load();
 }
 
 /// The parts of one cluster in the order of their keys. They came at once before there were pages of them: without

@@ -15,6 +15,9 @@ inline constexpr char kDirectWrites[] = "esaas-direct-writes";
 inline constexpr char kDirectWritesAreKeptHere[] =
     "Clients have written to the copy. It has those writes in index esaas-direct-writes.";
 
+/// The rule of the error that a job returns while earlier writes are still running.
+inline constexpr char kWritesHaveEnded[] = "writes_have_ended";
+
 /// Indices of the engine, its plugins and the copier.
 inline bool is_system_name(std::string_view name) {
   return name.starts_with('.') || name.starts_with("top_queries-") || name.starts_with("security-auditlog-") ||

@@ -1,6 +1,7 @@
 #include "reconcilers/loop/parts/copies.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/events/event.pb.h"
 #include "core/model/remote_cluster.h"
@@ -15,17 +16,42 @@ namespace {
 
 using reconcile::CopyTask;
 
+/// Each sample changes a hold, which is logged, so samples get rarer as a copy goes on.
+constexpr Duration kSampleAfterMin = std::chrono::seconds{10};
+constexpr Duration kSampleAfterMax = std::chrono::minutes{5};
+
+/// An idle pass says little about the next one that has work, so it replaces no measurement.
+void measure_pass(copy::Meter& meter, const reconcile::CopyResult& result, Duration duration) {
+  if (result.changes > 0 || meter.pass_us < 0) meter.pass_us = duration.count();
+}
+
 }  // namespace
 
 void Copies::order(const std::string& follower, reconcile::CopyOrder order, Time now) {
   const model::Following& following = journal_.state().find_cluster(follower)->following();
+  if (const auto job = under_way_.find(follower); job != under_way_.end()) return sample(follower, job->second, now);
   // After a forced switch, the last job of the other direction may still be ending.
-  if (under_way_.contains(follower) || under_way_.contains(following.source())) return;
+  if (under_way_.contains(following.source())) return;
   if (order.task == CopyTask::kMark && marked_[follower] == following.seq()) return;
   // What a controller before this one knew, the follower has written down.
   if (following.stage() == model::COPY_STAGE_FOLLOWING && !reports_.contains(follower)) order.task = CopyTask::kRecall;
-  under_way_.emplace(follower, UnderWay{following, std::move(order), now});
+  std::shared_ptr<copy::Meter>& meter = meters_[follower];
+  if (meter == nullptr) meter = std::make_shared<copy::Meter>();
+  order.meter = meter;
+  under_way_.emplace(follower, UnderWay{following, std::move(order), now, now, meter->bytes_read});
   journal_.when_durable([this, follower] { start(follower); });
+}
+
+void Copies::sample(const std::string& follower, UnderWay& job, Time now) {
+  const Duration elapsed = now - job.sampled_at;
+  const copy::Meter& meter = *job.order.meter;
+  const std::uint64_t total = meter.bytes_total;
+  if (job.following.stage() != model::COPY_STAGE_COPYING || total == 0) return;
+  if (elapsed < std::clamp((now - job.began_at) / 4, kSampleAfterMin, kSampleAfterMax)) return;
+  const std::uint64_t before = std::exchange(job.bytes_read, meter.bytes_read.load());
+  const auto seconds = static_cast<std::uint64_t>(std::chrono::round<std::chrono::seconds>(elapsed).count());
+  reports_[follower].progress = {std::min(meter.bytes.load(), total), total, (job.bytes_read - before) / seconds};
+  job.sampled_at = now;
 }
 
 void Copies::start(const std::string& follower) {
@@ -68,6 +94,7 @@ void Copies::answered(const std::string& follower, Result<reconcile::CopyResult>
   report = {ordered.following.seq(), now, std::move(result), report.complete_at};
   const model::CopyStage stage = ordered.following.stage();
   if (!report.result || stage == model::COPY_STAGE_UNBLOCKING || stage == model::COPY_STAGE_RESCUING) return;
+  if (stage == model::COPY_STAGE_FOLLOWING) measure_pass(*ordered.order.meter, *report.result, now - ordered.began_at);
   if (report.result->is_complete) report.complete_at = ordered.began_at;
   std::vector<event::Event> events;
   for (const event::ClusterUserChanged& change : ordered.order.users)
@@ -122,6 +149,7 @@ void Copies::changed(const std::string& name) {
       job != under_way_.end() && (!copies || (job->second.following.stage() == model::COPY_STAGE_LAST_PASS &&
                                               job->second.following.seq() != cluster->following().seq()));
   if (!copies) marked_.erase(name);
+  if (!copies) meters_.erase(name);
   const bool has_ended = !copies && reports_.erase(name) != 0;
   if (has_ended) complete_times_ = nullptr;
   if (has_ended || is_given_up) ports_.copy_stop(name);

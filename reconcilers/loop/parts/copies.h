@@ -37,7 +37,10 @@ class Copies {
     model::Following following;
     reconcile::CopyOrder order;
     Time began_at;
+    Time sampled_at;
+    std::uint64_t bytes_read;  // at that time
   };
+  void sample(const std::string& follower, UnderWay& job, Time now);
   void start(const std::string& follower);
   void change_limit(const std::string& follower, UnderWay& job, std::uint32_t rate_max_mib);
 
@@ -46,6 +49,7 @@ class Copies {
   Ports& ports_;
   std::map<std::string, UnderWay> under_way_;  // by follower
   std::map<std::string, reconcile::CopyReport> reports_;
+  std::map<std::string, std::shared_ptr<copy::Meter>> meters_;
   std::map<std::string, std::uint64_t> marked_;  // by follower: the stage in which its source was marked
   mutable std::shared_ptr<const std::map<std::string, Time>> complete_times_;  // null: to be made anew
 };

@@ -4,26 +4,14 @@
 #include "reconcilers/runtime/copy/copier.h"
 #include "reconcilers/runtime/copy/inventory.h"
 #include "reconcilers/runtime/copy/markers.h"
+#include "reconcilers/runtime/copy/parts.h"
 
 namespace esaas::copy {
 namespace {
 
-/// Lists of index names, each short enough for a request line.
-std::vector<std::string> paths_for(const std::vector<std::string>& indices) {
-  std::vector<std::string> paths;
-  for (const std::string& index : indices) {
-    if (paths.empty() || paths.back().size() > 2000) {
-      paths.push_back(path_of(index));
-    } else {
-      paths.back().append(",").append(escaped(index));
-    }
-  }
-  return paths;
-}
-
-Result<std::set<std::string>> running_writes(const Side& side) {
-  ESAAS_TRY(const Json json, ask(side, "GET", "/_tasks?actions=" + escaped("indices:data/write/*")));
-  if (!array_at(json, {"node_failures"}).empty())
+Result<std::set<std::string>> running_tasks(const Side& side, std::string_view actions) {
+  ESAAS_TRY(const Json json, ask(side, "GET", "/_tasks?actions=" + escaped(actions)));
+  if (!array_at(json, {"node_failures"}).empty() || !array_at(json, {"task_failures"}).empty())
     return fail(ErrorCode::kUnavailable, "not all nodes listed their writes");
   std::set<std::string> tasks;
   for (const auto& node : object_at(json, {"nodes"})) {
@@ -44,18 +32,25 @@ Result<void> set_write_block(const Side& side, const std::vector<std::string>& i
   return {};
 }
 
-}  // namespace
-
-Result<void> await_running_writes(const Side& side) {
-  ESAAS_TRY(auto waiting, running_writes(side));
+Result<void> await_tasks(const Side& side, std::string_view actions) {
+  constexpr int kLooksMax = 20;
+  ESAAS_TRY(auto waiting, running_tasks(side, actions));
   for (int attempt = 0; !waiting.empty(); ++attempt) {
-    if (attempt == 20) return fail(ErrorCode::kDeadlineExceeded, "writes that began earlier are still running");
+    if (attempt == kLooksMax) {
+      return fail(ErrorCode::kDeadlineExceeded,
+                  "writes that began earlier are still running, such as task " + *waiting.begin(), {},
+                  kWritesHaveEnded);
+    }
     back_off(attempt);
-    ESAAS_TRY(const auto running, running_writes(side));
+    ESAAS_TRY(const auto running, running_tasks(side, actions));
     std::erase_if(waiting, [&](const std::string& task) { return !running.contains(task); });
   }
   return {};
 }
+
+}  // namespace
+
+Result<void> await_running_writes(const Side& side) { return await_tasks(side, "indices:data/write/*"); }
 
 Result<void> block_writes(const Side& side, const std::vector<std::string>& indices) {
   Inventory inventory;
@@ -99,8 +94,16 @@ Result<void> unblock_writes(const Side& side, const std::vector<std::string>& in
     if (is_true(index->second.settings, {"blocks.write"}) || !is_true(index->second.settings, {"blocks.read_only"}))
       (is_flooded(index->second) ? flooded : present).push_back(name);
   }
-  ESAAS_CHECK(set_write_block(side, present, false, false));
-  ESAAS_CHECK(set_write_block(side, flooded, false, true));
+  const auto lift = [&]() -> Result<void> {
+    ESAAS_CHECK(set_write_block(side, present, false, false));
+    return set_write_block(side, flooded, false, true);
+  };
+  if (!present.empty() || !flooded.empty()) {
+    ESAAS_CHECK(lift());
+    // The master may still be working on the block of a job that was stopped, and would set it again.
+    ESAAS_CHECK(await_tasks(side, "indices:admin/block/add*,indices:admin/settings/update*"));
+    ESAAS_CHECK(lift());
+  }
   return write_marker(side, kBlockedMarker, marked);
 }
 

@@ -107,7 +107,8 @@ struct PassRun : PassContext {
     if (found == known.target.indices.end() || found->second.uuid != known.receipts_uuid) {
       ESAAS_CHECK(check_target_follows());
       known.indices.clear();
-      ESAAS_TRY(const Place place, open_receipts(to));
+      ESAAS_TRY(const auto on_source, read_activity(from, known.source));
+      ESAAS_TRY(const Place place, open_receipts(to, on_source));
       ESAAS_TRY(const Index index, read_index(to, kReceipts));
       known.receipts_type = place.type;
       known.receipts_uuid = index.uuid;
@@ -136,10 +137,20 @@ struct PassRun : PassContext {
     return {};
   }
 
+  void reset_meter(Activities& on_source) const {
+    if (terms.meter == nullptr) return;
+    std::uint64_t total = 0;
+    for (const auto& [name, index] : known.source.indices) total += index.is_system() ? 0 : on_source[name].bytes;
+    terms.meter->bytes = 0;
+    terms.meter->bytes_total = total;
+  }
+
   /// Returns whether it was copied.
   Result<bool> follow(const Index& index, Activities& on_source, Activities& on_target) {
-    if (terms.tally != nullptr) *terms.tally = pass.documents;
+    const std::uint64_t bytes_before = terms.meter == nullptr ? 0 : terms.meter->bytes.load();
+    if (terms.meter != nullptr) terms.meter->documents = pass.documents;
     const Result<void> outcome = copy_index(*this, index, on_source[index.name], on_target);
+    if (terms.meter != nullptr) terms.meter->bytes = bytes_before + (outcome ? on_source[index.name].bytes : 0);
     if (outcome) known.copied_at[index.name] = terms.began_at.value_or(Time{});
     ESAAS_CHECK(note(outcome));
     return outcome.has_value();
@@ -208,8 +219,10 @@ struct PassRun : PassContext {
     if (is_changed) {
       ESAAS_TRY(known.blocked_for_switch, read_marker(from, kBlockedMarker));
     }
-    ESAAS_TRY(auto on_source, read_activity(from, known.source.readable()));
-    ESAAS_TRY(auto on_target, read_activity(to, known.target.readable()));
+    ESAAS_TRY(auto on_source, read_activity(from, known.source));
+    ESAAS_TRY(auto on_target, read_activity(to, known.target));
+    unanswered = false;  // an answer that was too large has been read in parts
+    reset_meter(on_source);
     std::set<std::string> copied;
     for (const std::string& name : known.source.closed) ESAAS_CHECK(note_closed(name));
     for (const auto& [name, index] : known.source.indices) {
@@ -222,7 +235,10 @@ struct PassRun : PassContext {
       if (!is_system_name(name)) ESAAS_CHECK(follow_stream(name, stream, on_source, on_target));
     }
     // After the indices, so that a template does not shape indices that are older than it.
-    if (is_changed) ESAAS_CHECK(copy_templates(from, to, terms.tiers, known.templates));
+    if (known.checks_templates) ESAAS_CHECK(forget_missing_templates(to, known.templates));
+    if (is_changed || known.checks_templates)
+      ESAAS_CHECK(copy_templates(from, to, known.source, terms.tiers, known.templates));
+    known.checks_templates = false;
     known.defined_state = known.source.state;
     for (const auto& [path, each] : known.templates) {
       notes.insert(each.notes.begin(), each.notes.end());
@@ -251,6 +267,8 @@ struct PassRun : PassContext {
 
 struct Copier::Memory {
   Knowledge known;
+  std::string uuid;
+  std::string uuid_state;  ///< the cluster state in which `uuid` was read
 };
 
 Copier::Copier() : memory_(std::make_unique<Memory>()) {}
@@ -258,7 +276,25 @@ Copier::~Copier() = default;
 
 void Copier::forget() { memory_->known = {}; }
 
-void Copier::forget_comparisons() { memory_->known.probed.clear(); }
+void Copier::forget_comparisons() {
+  memory_->known.probed.clear();
+  memory_->known.checks_templates = true;
+}
+
+Result<std::string> Copier::cluster_uuid(const Side& side) {
+  ESAAS_TRY(const Json version, ask(side, "GET", "/_cluster/state/version"));
+  const std::string state = text_at(version, {"state_uuid"});
+  if (!state.empty() && state == memory_->uuid_state) return memory_->uuid;
+  std::string uuid = text_at(version, {"cluster_uuid"});
+  if (is_one_of(uuid, {"", "_na_"})) {
+    // Old engines have it only here, and render every mapping before they filter.
+    ESAAS_TRY(const Json all, ask(side, "GET", "/_cluster/state/metadata?filter_path=metadata.cluster_uuid"));
+    uuid = text_at(all, {"metadata", "cluster_uuid"});
+  }
+  if (is_one_of(uuid, {"", "_na_"})) return fail(ErrorCode::kUnavailable, "The source has no master.");
+  memory_->uuid_state = state;
+  return memory_->uuid = std::move(uuid);
+}
 
 Result<Parity> Copier::compare_contents(const Side& from, const Side& to) {
   Knowledge& known = memory_->known;

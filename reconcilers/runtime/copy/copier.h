@@ -2,7 +2,6 @@
 // Copier: keeps the indices of one cluster equal to those of another, across engines, by their REST APIs alone.
 // Blocking and thread-compatible. Every call may be repeated, also by a new Copier after a crash.
 
-#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -17,6 +16,7 @@
 #include "core/gate/gate.h"
 #include "reconcilers/engines/copy/index_names.h"
 #include "reconcilers/engines/rest/request_answer.h"
+#include "reconcilers/plan/copy_meter.h"
 
 namespace esaas::copy {
 
@@ -59,8 +59,7 @@ struct Terms {
   bool has_receipts = false;            ///< whatever the target has of the source, a pass has put there
   bool is_source_foreign = false;       ///< nothing is written to it, and its write blocks are not copied
   std::size_t shards_at_once = 1;       ///< with 1, every request is made on the caller's thread
-  /// For other threads: about how many documents the target has, of the indices that the pass has reached. May be null.
-  std::atomic<std::uint64_t>* tally = nullptr;
+  Meter* meter = nullptr;
 };
 
 /// How the target differs from the source after a pass, as sentences.
@@ -90,7 +89,10 @@ class Copier {
   /// After a pass: carries over cluster settings, and compares definitions and the answers to generated queries. Those
   /// run once for each distinct mapping, until `forget_comparisons`.
   Result<Parity> compare_contents(const Side& from, const Side& to);
+  /// The next pass also restores templates and pipelines that the target has lost.
   void forget_comparisons();
+  /// Costs one small request while the cluster state stays the same.
+  Result<std::string> cluster_uuid(const Side& side);
   /// After a pass: one sentence for each query that the clusters answer differently. Search terms and documents are
   /// never quoted.
   Result<std::vector<std::string>> compare(const Side& from, const Side& to, const std::vector<Query>& queries) const;
@@ -108,7 +110,8 @@ Result<std::optional<Time>> read_complete_at(const Side& follower);
 /// Copies the documents of a follower's kept index that the leader lacks. From then on it counts as a copy.
 Result<void> restore_index(const Side& follower, const Side& leader, const std::string& name);
 
-/// Returns when the writes have ended that were under way at the call.
+/// Returns when the writes have ended that were under way at the call. After about 10 s it fails with the rule
+/// kWritesHaveEnded, and the caller tries again.
 Result<void> await_running_writes(const Side& side);
 /// Returns when no write to these indices is in flight any more. Indices that are gone are skipped.
 Result<void> block_writes(const Side& side, const std::vector<std::string>& indices);

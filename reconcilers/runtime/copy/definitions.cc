@@ -191,11 +191,11 @@ Result<Index> read_started(const Side& side, const std::string& name) {
   return read_index(side, name);
 }
 
-Result<Place> own_index(const Side& side, const std::string& name, const std::string& keyword,
-                        const std::string& terms) {
+Result<Place> own_index(const Side& side, const std::string& name, const OwnLayout& layout) {
+  const auto& [keyword, terms, numbers, shards] = layout;
   auto found = read_index(side, name);
   if (failed_with(found, ErrorCode::kNotFound)) {
-    Object settings{{"number_of_shards", 1}, {"auto_expand_replicas", "0-1"}};
+    Object settings{{"number_of_shards", shards}, {"auto_expand_replicas", "0-1"}};
     if (name.starts_with('.') && can::kHiddenIndices.contains(side.version)) settings["hidden"] = true;
     // The copier refreshes it before each search.
     if (!terms.empty()) settings["refresh_interval"] = "30s";
@@ -227,6 +227,9 @@ Result<Place> own_index(const Side& side, const std::string& name, const std::st
     words["analyzer"] = "whitespace";
     words["index_options"] = "docs";
     fields[terms] = std::move(words);
+  }
+  for (const std::string& number : numbers) {
+    if (json_at(index.mappings, {type, "properties", number}).is_null()) fields[number] = Object{{"type", "long"}};
   }
   if (!fields.empty()) ESAAS_CHECK(put_mapping(side, name, type, Object{{"dynamic", false}, {"properties", fields}}));
   return Place{side, name, type};

@@ -11,10 +11,15 @@ namespace esaas::copy {
 /// Refuses an index that the engine `to` cannot hold faithfully.
 Result<void> check_copyable(const Index& index, const std::string& to);
 
-/// Returns the copier's own index of this name, created if need be. Only the fields `keyword` and `terms` are
-/// searchable; `terms` holds words with spaces between them.
-Result<Place> own_index(const Side& side, const std::string& name, const std::string& keyword,
-                        const std::string& terms = {});
+/// Only the fields that it names are searchable.
+struct OwnLayout {
+  std::string keyword;
+  std::string terms = {};  ///< holds words with spaces between them
+  std::vector<std::string> numbers = {};
+  std::int64_t shards = 1;
+};
+/// Returns the copier's own index of this name, created if need be.
+Result<Place> own_index(const Side& side, const std::string& name, const OwnLayout& layout);
 /// Waits until its primaries are started, and reads it.
 Result<Index> read_started(const Side& side, const std::string& name);
 

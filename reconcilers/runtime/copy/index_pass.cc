@@ -115,7 +115,7 @@ struct IndexPass : PassContext {
     return activity[name];
   }
 
-  Result<void> note_filling(const Followed& followed, const std::map<std::string, Activity>& shards) const {
+  Result<void> note_filling(const Followed& followed, const CopiedShards& shards) const {
     ESAAS_CHECK(note_progress(followed, [&](Checkpoint& checkpoint) {
       checkpoint.shards = shards;
       checkpoint.is_filling = !shards.empty();
@@ -154,7 +154,7 @@ struct IndexPass : PassContext {
         .page = page_size(followed.source, followed, activity),
         .bytes_max = room,
         .shards_at_once = terms.shards_at_once,
-        .tally = terms.tally,
+        .meter = terms.meter,
         .update_mappings = [&] { return update_mappings(followed); },
         .keep_direct_writes =
             [&](const Documents& direct) { return leftovers().keep_direct_writes(followed.target, direct); },
@@ -176,7 +176,8 @@ struct IndexPass : PassContext {
                 for (const auto& [number, shard] : activity.shards)
                   checkpoint.operations +=
                       can::kSequenceNumbers.contains(from.version) ? shard.checkpoint + 1 : shard.operations;
-                checkpoint.shards = activity.shards;
+                for (const auto& [number, shard] : followed.progress.shards)
+                  checkpoint.shards[number] = shard.copied.value_or(Copied());
                 checkpoint.documents = followed.progress.documents;
               }));
     return {};

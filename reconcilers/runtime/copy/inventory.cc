@@ -4,6 +4,7 @@
 
 #include "core/model/capabilities.h"
 #include "reconcilers/engines/copy/translation.h"
+#include "reconcilers/runtime/copy/parts.h"
 
 namespace esaas::copy {
 namespace {
@@ -11,6 +12,12 @@ namespace {
 constexpr char kNotRecoveredBlock[] = "1";
 constexpr char kClosedBlock[] = "4";
 constexpr char kMetadataBlock[] = "9";
+constexpr std::size_t kDefinitionsInOnePart = 100;
+constexpr std::size_t kPartBytes = 16 << 20;
+constexpr std::size_t kStatisticsInOnePart = 2000;
+constexpr char kStatistics[] =
+    "/_stats/docs,store,indexing?level=shards&filter_path=_shards.total,**.docs.count,**.size_in_bytes,**.index_total,"
+    "**.delete_total,**.index_current,**.delete_current,**.routing,**.commit.id,**.history_uuid,**.seq_no";
 
 Index index_from(const Side& side, const std::string& name, const Json& json) {
   Object types = object_at(json, {"mappings"});
@@ -48,6 +55,49 @@ Activity activity_from(const Side& side, const Json& shard) {
     activity.checkpoint = number_at(shard, {"seq_no", "global_checkpoint"}, -1);
   }
   return activity;
+}
+
+void add_activities(const Side& side, const Json& json, Activities& all) {
+  for (const auto& entry : object_at(json, {"indices"})) {
+    IndexActivity& index = all[std::string(entry.key())];
+    const Json& sums = json_at(entry.value(), {"primaries"});
+    const std::int64_t bytes = number_at(sums, {"store", "size_in_bytes"});
+    index.bytes = static_cast<std::uint64_t>(bytes);
+    index.documents = number_at(sums, {"docs", "count"});
+    index.bytes_per_document = bytes / std::max<std::int64_t>(1, index.documents);
+    index.in_flight = number_at(sums, {"indexing", "index_current"}) + number_at(sums, {"indexing", "delete_current"});
+    for (const auto& shard : object_at(entry.value(), {"shards"})) {
+      for (const Json& one : array_at(shard.value())) {
+        if (is_true(one, {"routing", "primary"}) &&
+            is_one_of(text_at(one, {"routing", "state"}), {"STARTED", "RELOCATING"})) {
+          index.shards[std::string(shard.key())] = activity_from(side, one);
+        }
+      }
+    }
+  }
+}
+
+/// `bytes_per_index` is what an earlier read has measured, or 0.
+Result<void> add_indices(const Side& side, std::size_t bytes_per_index, Inventory& inventory) {
+  const std::string all = inventory.sealed.empty() ? "/*" : inventory.readable();
+  ESAAS_TRY(const Json listed, ask(side, "GET", all + "/_settings/index.number_of_shards?" + all_open(side)));
+  std::vector<std::string> names;
+  for (const auto& entry : object_at(listed)) names.emplace_back(entry.key());
+  const auto add = [&](const Json& indices) {
+    for (const auto& entry : object_at(indices)) {
+      const std::string name(entry.key());
+      inventory.indices[name] = index_from(side, name, entry.value());
+    }
+  };
+  const PartsRead read{
+      .side = side,
+      .whole = all + "?" + all_open(side) + with_types(side, "&"),
+      .endpoint = "?ignore_unavailable=true" + with_types(side, "&"),
+      .part_max = std::clamp<std::size_t>(kPartBytes / (bytes_per_index + 1), 1, kDefinitionsInOnePart),
+      .visit = add};
+  ESAAS_TRY(const std::size_t bytes, read_in_parts(read, names));
+  inventory.bytes_per_index = bytes / std::max<std::size_t>(1, names.size());
+  return {};
 }
 
 Stream stream_from(const Json& json) {
@@ -125,12 +175,7 @@ Result<void> update_inventory(const Side& side, Inventory& inventory) {
     if (is_sealed) fresh.sealed.emplace(entry.key());
     if ((is_closed || is_sealed) && !is_system_name(entry.key())) fresh.closed.emplace(entry.key());
   }
-  const std::string path = fresh.sealed.empty() ? "/*" : fresh.readable();
-  ESAAS_TRY(const Json indices, ask(side, "GET", path + "?" + all_open(side) + with_types(side, "&")));
-  for (const auto& entry : object_at(indices)) {
-    const std::string name(entry.key());
-    fresh.indices[name] = index_from(side, name, entry.value());
-  }
+  ESAAS_CHECK(add_indices(side, inventory.bytes_per_index, fresh));
   ESAAS_CHECK(add_streams(side, object_at(state, {"blocks", "indices"}), fresh));
   inventory = std::move(fresh);
   return {};
@@ -163,24 +208,23 @@ std::int64_t IndexActivity::operations() const {
 
 Result<Activities> read_activity(const Side& side, const std::string& path) {
   const std::string query = path.empty() || path.starts_with("/*,-") ? "&" + all_open(side) : "";
-  ESAAS_TRY(const auto text, ask_text(side, "GET", path + "/_stats/docs,store,indexing?level=shards" + query, ""));
+  ESAAS_TRY(const auto text, ask_text(side, "GET", path + kStatistics + query, ""));
   ESAAS_TRY(const Json json, parse_json(text));
   Activities all;
-  for (const auto& entry : object_at(json, {"indices"})) {
-    IndexActivity& index = all[std::string(entry.key())];
-    const Json& sums = json_at(entry.value(), {"primaries"});
-    index.bytes_per_document =
-        number_at(sums, {"store", "size_in_bytes"}) / std::max<std::int64_t>(1, number_at(sums, {"docs", "count"}));
-    index.in_flight = number_at(sums, {"indexing", "index_current"}) + number_at(sums, {"indexing", "delete_current"});
-    for (const auto& shard : object_at(entry.value(), {"shards"})) {
-      for (const Json& one : array_at(shard.value())) {
-        if (is_true(one, {"routing", "primary"}) &&
-            is_one_of(text_at(one, {"routing", "state"}), {"STARTED", "RELOCATING"})) {
-          index.shards[std::string(shard.key())] = activity_from(side, one);
-        }
-      }
-    }
-  }
+  add_activities(side, json, all);
+  return all;
+}
+
+Result<Activities> read_activity(const Side& side, const Inventory& inventory) {
+  std::vector<std::string> names;
+  for (const auto& [name, index] : inventory.indices) names.push_back(name);
+  Activities all;
+  const PartsRead read{.side = side,
+                       .whole = inventory.readable() + kStatistics + "&" + all_open(side),
+                       .endpoint = std::string(kStatistics) + "&ignore_unavailable=true",
+                       .part_max = kStatisticsInOnePart,
+                       .visit = [&](const Json& json) { add_activities(side, json, all); }};
+  ESAAS_CHECK(read_in_parts(read, names));
   return all;
 }
 

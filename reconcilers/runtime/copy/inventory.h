@@ -44,8 +44,9 @@ struct Inventory {
   std::string state;  ///< the id of the cluster state
   std::map<std::string, Index> indices;
   Streams streams;
-  std::set<std::string> closed;  ///< and those of `sealed`, for neither can be read; no system indices
-  std::set<std::string> sealed;  ///< with index.blocks.metadata, which fails every request that names them
+  std::set<std::string> closed;     ///< and those of `sealed`, for neither can be read; no system indices
+  std::set<std::string> sealed;     ///< with index.blocks.metadata, which fails every request that names them
+  std::size_t bytes_per_index = 0;  ///< of their definitions
 
   /// "/INDICES" for all that can be read; empty if that is all.
   [[nodiscard]] std::string readable() const;
@@ -70,6 +71,8 @@ struct Activity {
 
 struct IndexActivity {
   std::map<std::string, Activity> shards;
+  std::uint64_t bytes = 0;     ///< of the primaries on disk
+  std::int64_t documents = 0;  ///< nested ones too
   std::int64_t bytes_per_document = 0;
   std::int64_t in_flight = 0;
 
@@ -80,5 +83,7 @@ using Activities = std::map<std::string, IndexActivity>;
 
 /// `path` is "/INDICES", or empty for all. Shards that do not answer are missing.
 Result<Activities> read_activity(const Side& side, const std::string& path);
+/// Of all indices that can be read.
+Result<Activities> read_activity(const Side& side, const Inventory& inventory);
 
 }  // namespace esaas::copy

@@ -95,8 +95,8 @@ std::unexpected<Error> lacks_shards(const std::vector<std::string>& indices) {
 
 /// Tells the passes which indices of the former leader are copies that they may delete, and that the documents are
 /// saved. If that cannot be written down, as on a full disk, the passes keep both instead.
-void note_copies(const Side& former, const std::map<std::string, Checkpoint>& copies) {
-  const auto receipts = open_receipts(former);
+void note_copies(const Side& former, const Activities& activity, const std::map<std::string, Checkpoint>& copies) {
+  const auto receipts = open_receipts(former, activity);
   for (const auto& [name, checkpoint] : copies) {
     if (!receipts || !write_checkpoint(*receipts, name, checkpoint)) return;
   }
@@ -132,7 +132,7 @@ Result<void> rescue_all(const Side& former, const Side& leader, const std::strin
   ESAAS_CHECK(update_inventory(former, old));
   ESAAS_TRY(const Place receipts, open_receipts(leader));
   ESAAS_TRY(const auto at_switch, read_marker(leader, kLeadsMarker));
-  ESAAS_TRY(auto activity, read_activity(former, old.readable()));
+  ESAAS_TRY(auto activity, read_activity(former, old));
   ESAAS_TRY(const auto copy_names, names_of_copies(receipts, old));
   std::map<std::string, Checkpoint> copies;
   std::vector<std::string> red;
@@ -165,7 +165,7 @@ Result<void> rescue_all(const Side& former, const Side& leader, const std::strin
   if (!red.empty()) return lacks_shards(red);
   // Checkpoints from an earlier time as a follower would pass its indices off as copies.
   ESAAS_CHECK(ask_if_there(former, "DELETE", path_of(kReceipts)));
-  note_copies(former, copies);
+  note_copies(former, activity, copies);
   return {};
 }
 
@@ -190,7 +190,7 @@ Result<void> keep_lost(const Vault& vault, const Index& index, const Documents& 
     records.push_back(
         {.id = digest_of(vault.occasion + "/" + index.name + "/" + document.key()), .source = serialize(record)});
   }
-  ESAAS_TRY(const Place place, own_index(vault.side, vault.index, "switch"));
+  ESAAS_TRY(const Place place, own_index(vault.side, vault.index, {.keyword = "switch"}));
   return write_documents(place, records);
 }
 

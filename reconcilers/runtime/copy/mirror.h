@@ -15,13 +15,13 @@ struct Mirror {
   std::int64_t page;
   std::size_t bytes_max;  ///< for the entries
   std::size_t shards_at_once;
-  std::atomic<std::uint64_t>* tally;  ///< as in Terms
+  Meter* meter;  ///< may be null
   /// Called between taking a snapshot and writing from it, since its documents may have new fields.
   std::function<Result<void>()> update_mappings;
   /// Takes documents of the target that have no receipt, before they are overwritten or deleted.
   std::function<Result<void>(const Documents&)> keep_direct_writes;
   /// Writes down how far a first copy is. Without shards: that the next one has to compare everything.
-  std::function<Result<void>(const std::map<std::string, Activity>&)> note_filling;
+  std::function<Result<void>(const CopiedShards&)> note_filling;
 };
 
 /// `activity` must have been read before the call.

@@ -34,6 +34,7 @@ struct Knowledge {
   Inventory target;
   std::string defined_state;  ///< the source's cluster state whose templates and marker have been read
   CopiedTemplates templates;
+  bool checks_templates = false;  ///< the next pass looks whether the target still has them
   std::set<std::string> blocked_for_switch;
   std::string receipts_uuid;
   std::string receipts_type;

@@ -11,13 +11,13 @@
 namespace esaas::copy {
 
 struct Progress {
+  /// Only where the source has no sequence numbers.
   struct Entry {
     std::uint64_t fingerprint = 0;
-    std::int64_t sequence = -1;
     std::uint64_t seen_in_round = 0;
   };
   struct Shard {
-    std::optional<Activity> copied;
+    std::optional<Copied> copied;
     std::unordered_map<std::string, Entry> entries;  ///< by Document::key; of all its documents, or of none
     std::size_t bytes = 0;                           ///< of the entries, estimated
     bool has_entries = false;
@@ -29,8 +29,9 @@ struct Progress {
   std::map<std::string, Shard> shards;
   std::uint64_t round = 0;
   std::uint64_t documents = 0;
-  bool is_checked = false;  ///< the target has been compared as a whole
-  bool is_filling = false;  ///< it was empty, and its first copy has not ended
+  bool is_checked = false;                ///< the target has been compared as a whole
+  bool is_filling = false;                ///< it was empty, and its first copy has not ended
+  std::optional<bool> routes_alike = {};  ///< a document has the same shard number on both sides; absent: not asked yet
 
   [[nodiscard]] bool covers(const Side& side, const IndexActivity& activity) const;
   [[nodiscard]] std::size_t bytes() const;

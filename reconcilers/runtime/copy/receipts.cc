@@ -2,9 +2,12 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "core/model/capabilities.h"
 #include "reconcilers/runtime/copy/definitions.h"
 #include "reconcilers/runtime/copy/refresh.h"
+#include "reconcilers/runtime/copy/sequence_map.h"
 #include "reconcilers/runtime/copy/sheets.h"
 #include "reconcilers/runtime/copy/streams.h"
 
@@ -15,6 +18,10 @@ constexpr char kCompleteAt[] = "complete";
 /// In the place of an index's name, which has no slash.
 constexpr char kOfCheckpoints[] = "/checkpoints";
 constexpr std::string_view kCheckpointPrefix = "index:";
+/// A shard holds 2.1 billion documents, so the source can grow twentyfold even if each gets a receipt of its own.
+constexpr std::int64_t kDocumentsPerShard = 100'000'000;
+constexpr std::int64_t kShardsMax = 1024;
+constexpr std::size_t kSheetLinesMin = 16;
 
 Documents receipts_for(const std::string& index, const Documents& documents) {
   Documents receipts;
@@ -35,9 +42,11 @@ Result<Checkpoint> checkpoint_from(const Document& document) {
                         .documents = static_cast<std::uint64_t>(number_at(json, {"copy_documents"})),
                         .is_filling = is_true(json, {"copy_filling"})};
   for (const Json& one : array_at(json, {"copy_shards"})) {
-    checkpoint.shards[text_at(one, {"number"})] = {text_at(one, {"node"}), text_at(one, {"history"}),
-                                                   number_at(one, {"operations"}), number_at(one, {"deletes"}),
-                                                   number_at(one, {"checkpoint"})};
+    checkpoint.shards[text_at(one, {"number"})] = {
+        {text_at(one, {"node"}), text_at(one, {"history"}), number_at(one, {"operations"}), number_at(one, {"deletes"}),
+         number_at(one, {"checkpoint"})},
+        static_cast<MapState>(number_at(one, {"map"})),
+        is_true(one, {"settled"})};
   }
   return checkpoint;
 }
@@ -45,7 +54,7 @@ Result<Checkpoint> checkpoint_from(const Document& document) {
 /// Visits the stored documents, whether receipts or sheets.
 Result<void> scan_stored(const Place& receipts, const std::string& index, bool with_source,
                          const std::function<Result<void>(Documents&)>& visit) {
-  constexpr std::int64_t kPage = 500;  // a sheet may have 64 long ids
+  constexpr std::int64_t kPage = 250;  // a stored document may have 128 long ids
   ESAAS_CHECK(refresh(receipts));
   const Object query{{"term", Object{{"copy_index", index}}}};
   return scan(receipts, {.query = query, .with_source = with_source, .page = with_source ? kPage : kPageMax}, visit);
@@ -53,7 +62,15 @@ Result<void> scan_stored(const Place& receipts, const std::string& index, bool w
 
 }  // namespace
 
-Result<Place> open_receipts(const Side& side) { return own_index(side, kReceipts, "copy_index", kSheetTerms); }
+Result<Place> open_receipts(const Side& side, const Activities& expected) {
+  std::int64_t documents = 0;
+  for (const auto& [name, index] : expected) documents += index.documents;
+  return own_index(side, kReceipts,
+                   {.keyword = "copy_index",
+                    .terms = kSheetTerms,
+                    .numbers = {kRangeStart, kRangeCount},
+                    .shards = std::min(1 + documents / kDocumentsPerShard, kShardsMax)});
+}
 
 Document receipt_for(const std::string& index, const Document& document) {
   const std::string key = document.key();
@@ -78,6 +95,14 @@ Result<Documents> without_receipt(const Place& receipts, const std::string& inde
 
 Result<void> write_receipts(const Place& receipts, const std::string& index, const Documents& documents) {
   return write_documents(receipts, receipts_for(index, documents));
+}
+
+Result<void> write_new_receipts(const Place& receipts, const std::string& index, const Documents& documents) {
+  if (documents.size() < kSheetLinesMin) return write_receipts(receipts, index, documents);
+  // A client's delete on the follower leaves a receipt behind, which would outrank the sheet.
+  ESAAS_TRY(const auto found, look_up(receipts, receipts_for(index, documents), false));
+  const bool has_old = std::ranges::any_of(found, [](const auto& one) { return one.has_value(); });
+  return has_old ? write_receipts(receipts, index, documents) : write_sheets(receipts, index, documents);
 }
 
 Result<void> delete_receipts(const Place& receipts, const std::string& index, const Documents& documents) {
@@ -137,7 +162,9 @@ Result<void> write_checkpoint(const Place& receipts, const std::string& index, c
                             {"history", shard.history},
                             {"operations", shard.operations},
                             {"deletes", shard.deletes},
-                            {"checkpoint", shard.checkpoint}});
+                            {"checkpoint", shard.checkpoint},
+                            {"map", static_cast<int>(shard.map)},
+                            {"settled", shard.is_settled}});
   }
   Document document = checkpoint_address(index);
   document.source = serialize(Object{{"copy_index", kOfCheckpoints},

@@ -13,11 +13,14 @@
 
 namespace esaas::copy {
 
-Result<Place> open_receipts(const Side& side);
+/// If the index has to be created, it is sized for the documents of `expected`.
+Result<Place> open_receipts(const Side& side, const Activities& expected = {});
 Document receipt_for(const std::string& index, const Document& document);
 /// Those of the documents whose current content has no receipt.
 Result<Documents> without_receipt(const Place& receipts, const std::string& index, const Documents& documents);
 Result<void> write_receipts(const Place& receipts, const std::string& index, const Documents& documents);
+/// The same for documents that are new on the follower, which share sheets if there are many.
+Result<void> write_new_receipts(const Place& receipts, const std::string& index, const Documents& documents);
 Result<void> delete_receipts(const Place& receipts, const std::string& index, const Documents& documents);
 /// Visits the addresses of the documents that have a receipt.
 Result<void> scan_receipts(const Place& receipts, const std::string& index,
@@ -25,6 +28,21 @@ Result<void> scan_receipts(const Place& receipts, const std::string& index,
 Result<void> forget_receipts(const Place& receipts, const std::string& index);
 /// Deletes an index of the follower with its receipts.
 Result<void> drop_index(const gate::Permit& permit, const Place& receipts, const Index& index);
+
+/// The state of a shard's SequenceMap. The numbers are stored.
+enum class MapState : std::uint8_t {
+  kNone = 0,
+  kComplete = 1,
+  kImpossible = 2,  ///< the shard has documents without a sequence number
+};
+
+/// The reading of a shard up to which it is copied.
+struct Copied : Activity {
+  MapState map = MapState::kNone;
+  /// Every write that the pass saw has reached all in-sync copies, so a new primary cannot take one back.
+  bool is_settled = false;
+};
+using CopiedShards = std::map<std::string, Copied>;
 
 struct Checkpoint {
   std::string source_uuid;
@@ -36,8 +54,8 @@ struct Checkpoint {
   std::string saved_stamp = {};
 
   // From these a new Copier goes on.
-  std::map<std::string, Activity> shards = {};  ///< of the source, as far as they are copied
-  std::int64_t target_operations = -1;          ///< how many the follower's index had taken by then
+  CopiedShards shards = {};             ///< of the source, as far as they are copied
+  std::int64_t target_operations = -1;  ///< how many the follower's index had taken by then
   std::uint64_t documents = 0;
   bool is_filling = false;  ///< the first copy is under way
 };

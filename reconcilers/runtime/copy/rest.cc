@@ -28,7 +28,12 @@ std::string path_of(std::string_view index, std::string_view rest) {
 std::string digest_of(std::string_view text) { return to_hex(to_bytes(blake2b_256(text)).substr(0, 16)); }
 
 Result<std::string> ask_text(const Side& side, const std::string& method, const std::string& path, std::string body) {
-  ESAAS_TRY(auto answer, side.request(method, path, std::move(body)));
+  return body_of(side, method, path, side.request(method, path, std::move(body)));
+}
+
+Result<std::string> body_of(const Side& side, const std::string& method, const std::string& path,
+                            Result<es::RequestAnswer> outcome) {
+  ESAAS_TRY(auto answer, std::move(outcome));
   if (answer.status / 100 == 2) return std::move(answer.body);
   const Json json = parse_json(answer.body).value_or(Json());
   const std::string type = text_at(json, {"error", "type"});

@@ -16,6 +16,8 @@ std::string path_of(std::string_view index, std::string_view rest = {});
 std::string digest_of(std::string_view text);
 
 /// The body of a successful answer. 400 is kInvalidArgument, 404 is kNotFound, and other statuses are kUnavailable.
+Result<std::string> body_of(const Side& side, const std::string& method, const std::string& path,
+                            Result<es::RequestAnswer> outcome);
 Result<std::string> ask_text(const Side& side, const std::string& method, const std::string& path, std::string body);
 /// Also fails when a shard failed or a change was not acknowledged.
 Result<Json> ask(const Side& side, const std::string& method, const std::string& path, const Json& body = {});

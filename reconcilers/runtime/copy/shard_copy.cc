@@ -36,7 +36,21 @@ Document with_content(const Document& original, const Document& on_target) {
   return {.type = original.type, .id = original.id, .routing = original.routing, .source = on_target.source};
 }
 
+Place on_primary(Place index, const std::string& shard, const std::string& node) {
+  index.preference =
+      "_shards:" + shard + (can::kBarInPreference.contains(index.side.version) ? "|" : ";") + "_only_nodes:" + node;
+  return index;
+}
+
 }  // namespace
+
+void MirrorRun::count(std::uint64_t read, std::uint64_t added) const {
+  if (mirror.meter == nullptr) return;
+  const std::uint64_t size = bytes / std::max<std::uint64_t>(1, progress.documents);
+  mirror.meter->documents += added;
+  mirror.meter->bytes += added * size;
+  mirror.meter->bytes_read += read * size;
+}
 
 Result<void> MirrorRun::keep_direct_writes(const Documents& on_target) {
   ESAAS_TRY(const auto direct, without_receipt(mirror.receipts, mirror.target.index, on_target));
@@ -51,6 +65,16 @@ Result<Documents> MirrorRun::delete_if_gone(const Documents& suspects) {
   for (std::size_t i = 0; i < suspects.size(); ++i) {
     if (!on_source[i]) gone.push_back(suspects[i]);
   }
+  ESAAS_CHECK(delete_gone(gone));
+  return gone;
+}
+
+Result<void> MirrorRun::delete_gone(const Documents& gone) {
+  if (std::ssize(gone) > mirror.page) {
+    const auto middle = gone.begin() + std::ssize(gone) / 2;
+    ESAAS_CHECK(delete_gone(Documents(gone.begin(), middle)));
+    return delete_gone(Documents(middle, gone.end()));
+  }
   // The id may by now belong to a document with another routing.
   ESAAS_TRY(const auto on_target, look_up(mirror.target, gone, true));
   Documents present;
@@ -64,7 +88,7 @@ Result<Documents> MirrorRun::delete_if_gone(const Documents& suspects) {
   ESAAS_CHECK(delete_receipts(mirror.receipts, mirror.target.index, gone));
   ESAAS_CHECK(delete_documents(mirror.target, present));
   deleted += present.size();
-  return gone;
+  return {};
 }
 
 ShardCopy::ShardCopy(MirrorRun& run, std::string number, Activity now)
@@ -73,28 +97,59 @@ ShardCopy::ShardCopy(MirrorRun& run, std::string number, Activity now)
       number_(std::move(number)),
       now_(std::move(now)),
       shard_(run.progress.shards.at(number_)),
-      source_(mirror_.source),
+      source_(on_primary(mirror_.source, number_, now_.node)),
+      map_(source_, mirror_.receipts, mirror_.target.index, number_),
       bytes_max_(mirror_.bytes_max / run.progress.shards.size()),
       had_entries_(shard_.has_entries) {
-  source_.preference = "_shards:" + number_ + (can::kBarInPreference.contains(source_.side.version) ? "|" : ";") +
-                       "_only_nodes:" + now_.node;
-  const auto& before = shard_.copied;
-  const bool continues =
-      before && before->node == now_.node && before->history == now_.history && before->operations <= now_.operations;
-  may_have_deletes_ =
-      !continues || before->deletes != now_.deletes || (shard_.is_recalled && before->operations != now_.operations);
+  const Copied before = shard_.copied.value_or(Copied());
+  const bool has_moved = before.node != now_.node;
+  const bool continues = shard_.copied && (!has_moved || before.is_settled) && before.history == now_.history &&
+                         before.operations <= now_.operations;
+  // Each node counts deletes for itself, from its start.
+  may_have_deletes_ = !continues || has_moved || before.deletes != now_.deletes ||
+                      (shard_.is_recalled && before.operations != now_.operations);
+  if (can::kSequenceNumbers.contains(source_.side.version)) {
+    is_map_new_ = !continues || before.map == MapState::kNone;
+    map_state_ = is_map_new_ ? MapState::kComplete : before.map;
+    if (!is_map_new_) checkpoint_ = std::max<std::int64_t>(-1, before.checkpoint);
+    return;
+  }
   const std::size_t documents = run.progress.documents / run.progress.shards.size();
-  const bool fits = !shard_.is_too_large && documents * (kEntryBytes + kUsualKeyBytes) <= bytes_max_;
-  // Reading the shard once more brings the entries, which spare the later sweeps.
-  const bool rereads = fits && needs_sweep() && !run.progress.is_filling;
-  if (continues && !rereads) checkpoint_ = std::max<std::int64_t>(-1, before->checkpoint);
-  if (checkpoint_ < 0 && fits) shard_.has_entries = true;
+  if (!shard_.is_too_large && documents * (kEntryBytes + kUsualKeyBytes) <= bytes_max_) shard_.has_entries = true;
+}
+
+bool ShardCopy::needs_sweep() const {
+  if (is_map_new_) return true;
+  // A first copy that was interrupted may owe a sweep.
+  if (map_state_ == MapState::kComplete) return may_have_deletes_ && run_.progress.is_filling;
+  return may_have_deletes_ && !(had_entries_ && shard_.has_entries);
 }
 
 Result<void> ShardCopy::copy() {
-  if (!run_.progress.is_filling) return copy_range(above(checkpoint_));
-  ESAAS_CHECK(fill());
+  if (is_map_new_) ESAAS_CHECK(begin_map());
+  ESAAS_CHECK(run_.progress.is_filling ? fill() : copy_range(above(checkpoint_)));
+  if (map_state_ == MapState::kComplete && !is_map_new_ && !run_.target_was_empty) {
+    ESAAS_TRY(changed_ranges_, map_.changed_ranges(now_.checkpoint));
+  }
   return note_filled(now_.checkpoint);
+}
+
+/// Neither the memory nor the stored checkpoint may vouch for the old map once it is being deleted.
+Result<void> ShardCopy::begin_map() {
+  shard_.copied.reset();
+  {
+    const std::scoped_lock lock(run_.mutex);
+    if (!run_.filled.empty()) run_.filled[number_] = Copied();
+    ESAAS_CHECK(mirror_.note_filling(run_.filled));
+  }
+  return map_.clear();
+}
+
+Result<void> ShardCopy::add_to_map(const Documents& page) {
+  if (map_state_ != MapState::kComplete) return {};
+  if (std::ranges::all_of(page, [](const Document& one) { return one.sequence >= 0; })) return map_.add(page);
+  map_state_ = MapState::kImpossible;
+  return {};
 }
 
 /// In ranges of sequence numbers, after each of which a new Copier could go on.
@@ -120,7 +175,7 @@ Result<void> ShardCopy::fill_range(const Object& query) {
   const auto write = [this](const Documents& page) -> Result<void> {
     ESAAS_CHECK(write_documents(mirror_.target, page));
     run_.written += page.size();
-    run_.count(page.size());
+    run_.count(page.size(), page.size());
     return write_sheets(mirror_.receipts, mirror_.target.index, page);
   };
   // The next page is read while one is written.
@@ -130,6 +185,7 @@ Result<void> ShardCopy::fill_range(const Object& query) {
   bool is_mapped = false;
   const auto scanned = scan(source_, {.query = query, .page = mirror_.page}, [&](Documents& page) -> Result<void> {
     ESAAS_CHECK(before_page(is_mapped));
+    ESAAS_CHECK(add_to_map(page));
     for (const Document& document : page) remember(document);
     if (mirror_.shards_at_once == 1) return write(page);
     ESAAS_CHECK(await_write());
@@ -153,7 +209,9 @@ Result<void> ShardCopy::copy_range(const Object& query) {
         changed.push_back(document);
     }
     if (!changed.empty()) ESAAS_CHECK(before_page(is_mapped));
+    ESAAS_CHECK(add_to_map(page));
     ESAAS_CHECK(copy_page(changed));
+    run_.count(page.size(), 0);
     for (const Document& document : page) remember(document);
     return {};
   });
@@ -167,11 +225,13 @@ Result<void> ShardCopy::copy_page(Documents& page) {
   Documents different;
   Documents overwritten;
   Documents first;
+  // Otherwise a client may have deleted a document that is still on a sheet.
+  const bool uses_sheets = run_.progress.is_filling || run_.progress.is_checked;
   for (std::size_t i = 0; i < found.size(); ++i) {
     const bool has_content = found[i] && found[i]->content() == page[i].content();
     if (found[i] && !has_content) overwritten.push_back(with_content(page[i], *found[i]));
     const bool same = has_content && (found[i]->version >= page[i].version || !mirror_.target.stream.empty());
-    (same ? equal : !found[i] && run_.progress.is_filling ? first : different).push_back(std::move(page[i]));
+    (same ? equal : !found[i] && uses_sheets ? first : different).push_back(std::move(page[i]));
   }
   ESAAS_CHECK(run_.keep_direct_writes(overwritten));
   ESAAS_TRY(const auto lacking, without_receipt(mirror_.receipts, name, equal));
@@ -180,7 +240,8 @@ Result<void> ShardCopy::copy_page(Documents& page) {
   ESAAS_CHECK(write_receipts(mirror_.receipts, name, different));
   ESAAS_CHECK(write_documents(mirror_.target, first));
   run_.written += different.size() + first.size();
-  run_.count(first.size());
+  run_.count(0, first.size());
+  if (!run_.progress.is_filling) return write_new_receipts(mirror_.receipts, name, first);
   return write_sheets(mirror_.receipts, name, first);
 }
 
@@ -194,7 +255,7 @@ Result<void> ShardCopy::before_page(bool& is_mapped) {
 Result<void> ShardCopy::note_filled(std::int64_t checkpoint) {
   const std::scoped_lock lock(run_.mutex);
   if (run_.filled.empty()) return {};
-  Activity& noted = run_.filled[number_] = now_;
+  Copied& noted = run_.filled[number_] = copied();
   noted.checkpoint = checkpoint;
   // The sweep comes last, and must not be forgotten.
   if (needs_sweep()) noted.deletes = -1;
@@ -203,8 +264,8 @@ Result<void> ShardCopy::note_filled(std::int64_t checkpoint) {
 
 void ShardCopy::remember(const Document& document) {
   if (!shard_.has_entries) return;
-  const auto [entry, is_new] = shard_.entries.insert_or_assign(
-      document.key(), Progress::Entry{fingerprint(document), document.sequence, run_.progress.round});
+  const auto [entry, is_new] =
+      shard_.entries.insert_or_assign(document.key(), Progress::Entry{fingerprint(document), run_.progress.round});
   if (is_new) shard_.bytes += kEntryBytes + entry->first.size();
   if (shard_.bytes <= bytes_max_) return;
   forget_entries();
@@ -219,42 +280,15 @@ void ShardCopy::forget_entries() {
 
 void ShardCopy::give_up() {
   if (!had_entries_) forget_entries();
-}
-
-/// Deletes leave nothing to search for, but the range of sequence numbers that held the document gets one short.
-Result<std::vector<bool>> ShardCopy::short_ranges(std::int64_t width) const {
-  const Object histogram{{"histogram", Object{{"field", "_seq_no"}, {"interval", width}, {"min_doc_count", 1}}}};
-  const Object body{
-      {"size", 0}, {"query", sequence_range({{"lte", checkpoint_}})}, {"aggs", Object{{"ranges", histogram}}}};
-  ESAAS_TRY(const Json answer, ask(source_.side, "POST", search_path(source_, "/_search"), body));
-  ESAAS_CHECK(check_whole(answer, source_.index));
-  std::vector<std::int64_t> missing(static_cast<std::size_t>(checkpoint_ / width) + 1);
-  for (const auto& [key, entry] : shard_.entries) {
-    if (entry.sequence >= 0 && entry.sequence <= checkpoint_)
-      ++missing[static_cast<std::size_t>(entry.sequence / width)];
-  }
-  for (const Json& bucket : array_at(answer, {"aggregations", "ranges", "buckets"})) {
-    boost::system::error_code error;
-    const auto first = json_at(bucket, {"key"}).to_number<std::int64_t>(error);
-    if (!error && first >= 0 && first <= checkpoint_)
-      missing[static_cast<std::size_t>(first / width)] -= number_at(bucket, {"doc_count"});
-  }
-  return std::vector<bool>(missing.begin(), missing.end());
+  if (shard_.copied && map_.has_written()) shard_.copied->is_settled = false;
 }
 
 Result<void> ShardCopy::delete_unseen() {
-  if (shard_.entries.empty()) return {};
-  const std::int64_t width = std::max<std::int64_t>(32, checkpoint_ / 4096);
-  std::vector<bool> is_short;
-  if (checkpoint_ >= 0) {
-    ESAAS_TRY(is_short, short_ranges(width));
-  }
+  ESAAS_CHECK(
+      map_.prune(changed_ranges_, now_.checkpoint, [&](const Documents& gone) { return run_.delete_gone(gone); }));
   std::vector<const std::string*> keys;
   for (const auto& [key, entry] : shard_.entries) {
-    if (entry.seen_in_round == run_.progress.round) continue;
-    if (entry.sequence < 0 || entry.sequence > checkpoint_ ||
-        is_short[static_cast<std::size_t>(entry.sequence / width)])
-      keys.push_back(&key);
+    if (entry.seen_in_round != run_.progress.round) keys.push_back(&key);
   }
   while (!keys.empty()) {
     Documents suspects;

@@ -5,6 +5,7 @@
 #include <mutex>
 
 #include "reconcilers/runtime/copy/mirror.h"
+#include "reconcilers/runtime/copy/sequence_map.h"
 
 namespace esaas::copy {
 
@@ -15,19 +16,21 @@ inline constexpr std::int64_t kNothingCopied = -2;
 struct MirrorRun {
   const Mirror& mirror;
   Progress& progress;
+  std::uint64_t bytes = 0;  ///< of the source's index
   bool target_was_empty = false;
-  std::map<std::string, Activity> filled = {};  ///< for Mirror::note_filling; empty: the index is too small for that
-  std::mutex mutex = {};                        ///< for `filled` and the mirror's functions
+  CopiedShards filled = {};  ///< for Mirror::note_filling; empty: the index is too small for that
+  std::mutex mutex = {};     ///< for `filled` and the mirror's functions
   std::atomic<bool> has_failed = false;
   std::atomic<std::uint64_t> written = 0;
   std::uint64_t deleted = 0;
 
-  void count(std::uint64_t documents) const {
-    if (mirror.tally != nullptr) *mirror.tally += documents;
-  }
+  /// Tells the meter how many documents were read, and how many more the target has.
+  void count(std::uint64_t read, std::uint64_t added) const;
   /// Those of the documents that have no receipt are a client's.
   Result<void> keep_direct_writes(const Documents& on_target);
-  /// The only place that deletes documents: the source has to say of each that it is gone. Returns those.
+  /// The only place that deletes documents. The source must have answered for each that it is gone.
+  Result<void> delete_gone(const Documents& gone);
+  /// Asks the source first. Returns those that are gone.
   Result<Documents> delete_if_gone(const Documents& suspects);
 };
 
@@ -38,12 +41,13 @@ class ShardCopy {
 
   /// Writes what the shard has taken since it was last copied.
   Result<void> copy();
-  /// Afterwards: deletes what the entries show to be gone.
+  /// Afterwards: deletes what the map or the entries show to be gone.
   Result<void> delete_unseen();
-  /// Afterwards: there may be deletes that the entries do not show.
-  [[nodiscard]] bool needs_sweep() const { return may_have_deletes_ && !(had_entries_ && shard_.has_entries); }
-  /// After a failure: entries that this pass began are not of all documents.
+  /// Afterwards: there may be deletes that neither shows.
+  [[nodiscard]] bool needs_sweep() const;
+  /// After a failure: forgets what this pass may have left incomplete.
   void give_up();
+  [[nodiscard]] Copied copied() const { return {now_, map_state_}; }
 
   [[nodiscard]] const std::string& number() const { return number_; }
   [[nodiscard]] const Activity& now() const { return now_; }
@@ -55,9 +59,10 @@ class ShardCopy {
   Result<void> copy_page(Documents& page);
   Result<void> before_page(bool& is_mapped);
   Result<void> note_filled(std::int64_t checkpoint);
+  Result<void> begin_map();
+  Result<void> add_to_map(const Documents& page);
   void remember(const Document& document);
   void forget_entries();
-  [[nodiscard]] Result<std::vector<bool>> short_ranges(std::int64_t width) const;
 
   MirrorRun& run_;
   const Mirror& mirror_;
@@ -65,6 +70,10 @@ class ShardCopy {
   Activity now_;
   Progress::Shard& shard_;
   Place source_;
+  SequenceMap map_;
+  MapState map_state_ = MapState::kNone;
+  bool is_map_new_ = false;
+  std::vector<std::int64_t> changed_ranges_;
   std::size_t bytes_max_;
   std::int64_t checkpoint_ = -1;  // documents up to this sequence number are not read
   bool had_entries_;

@@ -1,5 +1,5 @@
 #pragma once
-// Sheets: the receipts of a first copy, many in one document, because a document for each would double the writes. A
+// Sheets: the receipts of new documents, many in one document, because a document for each would double the writes. A
 // document's own receipt outranks its line on a sheet (receipts.h).
 
 #include <map>

@@ -4,7 +4,6 @@
 
 #include "core/model/capabilities.h"
 #include "reconcilers/engines/launch/node_files.h"
-#include "reconcilers/runtime/copy/inventory.h"
 #include "reconcilers/runtime/copy/markers.h"
 
 namespace esaas::copy {
@@ -17,12 +16,14 @@ struct TemplateKind {
 };
 constexpr char kLegacyPath[] = "/_template";
 constexpr char kScriptsPath[] = "/_scripts";
+constexpr char kPipelinesPath[] = "/_ingest/pipeline";
+constexpr char kComponentsPath[] = "/_component_template";
 /// Later ones refer to earlier ones.
 constexpr TemplateKind kTemplateKinds[] = {
     {kScriptsPath, can::kStoredScripts},
-    {"/_ingest/pipeline", can::kPipelines},
+    {kPipelinesPath, can::kPipelines},
     {kLegacyPath, {model::kAllVersions, model::kAllVersions}},
-    {"/_component_template", can::kComposableTemplates, "component_template"},
+    {kComponentsPath, can::kComposableTemplates, "component_template"},
     {"/_index_template", can::kComposableTemplates, "index_template"},
 };
 
@@ -116,28 +117,105 @@ Result<CopiedTemplate> copy_template(const Side& from, const Side& to, std::span
   return CopiedTemplate{original, notes};
 }
 
+/// The source's definitions by path, and those of them that are to be copied.
+struct Selection {
+  std::map<std::string, Json> all;
+  std::set<std::string> wanted;
+
+  void add(const std::string& path) {
+    const auto found = all.find(path);
+    if (found != all.end() && wanted.insert(path).second) add_references(found->second);
+  }
+
+  /// A name with a placeholder may stand for any pipeline that begins like it.
+  void add_pipeline(std::string_view name) {
+    const std::string path = kPipelinesPath + path_of(name.substr(0, name.find("{{")));
+    if (!name.contains("{{")) return add(path);
+    for (auto one = all.lower_bound(path); one != all.end() && one->first.starts_with(path); ++one) add(one->first);
+  }
+
+  void add_references(const Json& body) {
+    for (const Json& item : array_at(body)) add_references(item);
+    for (const Json& name : array_at(body, {"composed_of"})) add(kComponentsPath + path_of(string_at(name)));
+    for (const auto& entry : object_at(body)) {
+      const std::string_view key = entry.key();
+      if (key.ends_with("default_pipeline") || key.ends_with("final_pipeline")) add_pipeline(string_at(entry.value()));
+      if (key == "pipeline") add_pipeline(string_at(entry.value(), {"name"}));
+      if (key == "script") add(kScriptsPath + path_of(string_at(entry.value(), {"id"})));
+      add_references(entry.value());
+    }
+  }
+};
+
+/// `by_kind` has the answers of read_templates.
+std::set<std::string> wanted_paths(const std::map<std::string, Json>& by_kind, const Inventory& source) {
+  Selection selection;
+  std::vector<std::string> own;
+  for (const auto& [kind, all] : by_kind) {
+    for (const auto& entry : object_at(all)) {
+      selection.all[kind + path_of(entry.key())] = entry.value();
+      if (!is_built_in(entry.key(), entry.value())) own.push_back(kind + path_of(entry.key()));
+    }
+  }
+  for (const std::string& path : own) selection.add(path);
+  for (const auto& [name, index] : source.indices) {
+    if (!index.is_system()) selection.add_references(index.settings);
+  }
+  return std::move(selection.wanted);
+}
+
+/// A newer engine brings its own version of a built-in definition, which must not be replaced by an older one.
+Result<bool> has_newer(const Side& to, const TemplateKind& kind, std::string_view name, const Json& original) {
+  if (json_at(original, {"version"}).is_null()) return false;
+  ESAAS_TRY(const Json all, read_templates(to, kind));
+  return number_at(all, {name, "version"}, INT64_MIN) > number_at(original, {"version"});
+}
+
 }  // namespace
 
-Result<void> copy_templates(const Side& from, const Side& to, std::span<const std::string> tiers,
-                            CopiedTemplates& copied) {
+Result<void> forget_missing_templates(const Side& to, CopiedTemplates& copied) {
+  for (const TemplateKind& kind : kTemplateKinds) {
+    const auto is_of_kind = [&](const auto& entry) { return entry.first.starts_with(kind.path); };
+    if (std::ranges::none_of(copied, is_of_kind)) continue;
+    ESAAS_TRY(const Json all, read_templates(to, kind));
+    std::set<std::string> present;
+    for (const auto& entry : object_at(all)) present.insert(kind.path + path_of(entry.key()));
+    std::erase_if(copied, [&](const auto& entry) { return is_of_kind(entry) && !present.contains(entry.first); });
+  }
+  return {};
+}
+
+Result<void> copy_templates(const Side& from, const Side& to, const Inventory& source,
+                            std::span<const std::string> tiers, CopiedTemplates& copied) {
+  std::map<std::string, Json> by_kind;
+  for (const TemplateKind& kind : kTemplateKinds) {
+    ESAAS_TRY(by_kind[kind.path], read_templates(from, kind));
+  }
+  const std::set<std::string> wanted = wanted_paths(by_kind, source);
   std::vector<std::pair<std::string, bool>> gone;
   for (const TemplateKind& kind : kTemplateKinds) {
-    ESAAS_TRY(const Json all, read_templates(from, kind));
-    std::set<std::string> present;
-    for (const auto& entry : object_at(all)) {
-      if (is_built_in(entry.key(), entry.value())) continue;
-      CopiedTemplate& known = copied[*present.insert(kind.path + path_of(entry.key())).first];
+    for (const auto& entry : object_at(by_kind[kind.path])) {
+      const std::string path = kind.path + path_of(entry.key());
+      if (!wanted.contains(path)) continue;
+      CopiedTemplate& known = copied[path];
       if (known.original == entry.value()) continue;
-      ESAAS_TRY(known, copy_template(from, to, tiers, kind, entry.key(), entry.value()));
+      const bool built_in = known.is_built_in = is_built_in(entry.key(), entry.value());
+      ESAAS_TRY(const bool stays, built_in ? has_newer(to, kind, entry.key(), entry.value()) : false);
+      if (stays) {
+        known = {entry.value(), {path.substr(1) + " keeps the newer version that the target has."}};
+      } else {
+        ESAAS_TRY(known, copy_template(from, to, tiers, kind, entry.key(), entry.value()));
+      }
+      known.is_built_in = built_in;
     }
     for (const auto& [path, known] : copied) {
-      if (path.starts_with(kind.path) && !present.contains(path))
-        gone.emplace_back(path, kind.engines.contains(to.version));
+      if (path.starts_with(kind.path) && !wanted.contains(path))
+        gone.emplace_back(path, kind.engines.contains(to.version) && !known.is_built_in);
     }
   }
   std::ranges::reverse(gone);
-  for (const auto& [path, is_supported] : gone) {
-    if (is_supported) {
+  for (const auto& [path, deletes] : gone) {
+    if (deletes) {
       const auto deleted = ask_if_there(to, "DELETE", path);
       if (failed_with(deleted, ErrorCode::kInvalidArgument)) continue;  // still in use
       ESAAS_CHECK(deleted);

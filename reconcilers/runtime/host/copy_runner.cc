@@ -18,7 +18,8 @@ namespace {
 
 constexpr std::size_t kThreadsPerStage = 4;
 constexpr std::size_t kShardsAtOnce = 4;
-constexpr Duration kCopyTimeout = std::chrono::seconds{60};
+/// For one answer. It exceeds the engines' own waits for a master and for acknowledgements together.
+constexpr Duration kCopyTimeout = std::chrono::minutes{3};
 constexpr Duration kStopLook = std::chrono::milliseconds{50};
 
 copy::Side side_of(es::Target target, std::string name, std::string version, const std::atomic<bool>& is_stopped) {
@@ -27,8 +28,7 @@ copy::Side side_of(es::Target target, std::string name, std::string version, con
               std::string method, std::string path, std::string body) -> Result<es::RequestAnswer> {
             std::optional<Result<es::RequestAnswer>> answer;
             boost::asio::io_context io(1);
-            es::Client(io, {}).request(target, {std::move(method), std::move(path), std::move(body)},
-                                       kCopyTimeout * std::ssize(target.endpoints),
+            es::Client(io, {}).request(target, {std::move(method), std::move(path), std::move(body)}, kCopyTimeout,
                                        [&](Result<es::RequestAnswer> got) { answer = std::move(got); });
             while (!answer && !is_stopped) io.run_one_for(kStopLook);
             if (!answer) return fail(ErrorCode::kUnavailable, "The copy was stopped.");
@@ -49,6 +49,19 @@ copy::Side paced(copy::Side side, Pace& pace, const std::atomic<bool>& is_stoppe
   return side;
 }
 
+/// Measures how long its master takes to answer.
+copy::Side timed(copy::Side side, copy::Meter& meter) {
+  side.request = [request = side.request, &meter](std::string method, std::string path, std::string body) {
+    const bool is_measured = path.starts_with("/_cluster/state/version");
+    const auto began = std::chrono::steady_clock::now();
+    auto answer = request(std::move(method), std::move(path), std::move(body));
+    if (answer && is_measured)
+      meter.master_us = std::chrono::floor<Duration>(std::chrono::steady_clock::now() - began).count();
+    return answer;
+  };
+  return side;
+}
+
 /// While writes are blocked or wait for their rescue, speed counts most.
 bool is_limited(const model::Following& following) {
   return following.blocked().empty() && following.stage() != model::COPY_STAGE_RESCUING;
@@ -59,7 +72,6 @@ bool is_limited(const model::Following& following) {
 struct CopyRunner::Link {
   std::atomic<bool> is_stopped = false;
   Pace pace;
-  std::shared_ptr<std::atomic<std::uint64_t>> tally = std::make_shared<std::atomic<std::uint64_t>>();
   copy::Copier copier;
 };
 
@@ -92,9 +104,10 @@ struct CopyRunner::Task {
 
   [[nodiscard]] Result<reconcile::CopyResult> run() const {
     ESAAS_TRY(copy::Side from, open_source());
+    if (job.order.meter != nullptr) from = timed(std::move(from), *job.order.meter);
     if (is_limited(job.following)) from = paced(std::move(from), link->pace, link->is_stopped);
     const auto ask = [this](const IndexDrop& drop) { return permit(drop); };
-    return CopyWork{link->copier, job, from, follower, ask, users, kShardsAtOnce, link->tally.get()}.run();
+    return CopyWork{link->copier, job, from, follower, ask, users, kShardsAtOnce}.run();
   }
 };
 
@@ -124,8 +137,7 @@ std::function<void(CopyJob)> CopyRunner::prepare(const std::string& follower, As
       return done(fail(ErrorCode::kPermissionDenied,
                        "The configuration no longer allows tenant " + job.tenant + " to copy " + source + "."));
     }
-    const bool is_copying = job.following.stage() == model::COPY_STAGE_COPYING;
-    if (!link->is_stopped) publish_tally(job.follower.cluster, is_copying ? link : nullptr);
+    if (!link->is_stopped) publish_tally(job.follower.cluster, job.order.meter);
     link->pace.limit(job.following.rate_max_mib());
     for (const event::ClusterUserChanged& change : job.order.users) {
       es::SettingRequest& request = task.users.emplace_back(es::user_request(change, job.follower.version));
@@ -157,10 +169,11 @@ void CopyRunner::limit(const std::string& follower, std::uint32_t rate_max_mib) 
   if (const auto link = links_.find(follower); link != links_.end()) link->second->pace.limit(rate_max_mib);
 }
 
-void CopyRunner::publish_tally(const std::string& follower, const std::shared_ptr<Link>& link) {
-  if (tallies_->contains(follower) == (link != nullptr)) return;
+void CopyRunner::publish_tally(const std::string& follower, const std::shared_ptr<copy::Meter>& meter) {
+  if ((tallies_->contains(follower) ? tallies_->at(follower) : nullptr) == meter) return;
   CopyTallies changed = *tallies_;
-  if (changed.erase(follower) == 0) changed[follower] = link->tally;
+  changed.erase(follower);
+  if (meter != nullptr) changed[follower] = meter;
   tallies_ = std::make_shared<const CopyTallies>(std::move(changed));
 }
 

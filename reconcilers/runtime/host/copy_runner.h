@@ -32,7 +32,6 @@ class CopyRunner {
   void stop(const std::string& follower);
   /// 0: no limit.
   void limit(const std::string& follower, std::uint32_t rate_max_mib);
-  /// Of the followers that are in a first copy.
   [[nodiscard]] std::shared_ptr<const CopyTallies> tallies() const { return tallies_; }
 
  private:
@@ -40,7 +39,7 @@ class CopyRunner {
   struct Task;
   [[nodiscard]] store::WorkPool& pool_for(const CopyJob& job);
   /// Null: the follower has none.
-  void publish_tally(const std::string& follower, const std::shared_ptr<Link>& link);
+  void publish_tally(const std::string& follower, const std::shared_ptr<copy::Meter>& meter);
 
   ClusterKeys& keys_;
   const std::vector<model::RemoteCluster> remotes_;

@@ -6,20 +6,11 @@
 
 #include "core/base/text.h"
 #include "core/model/remote_cluster.h"
-#include "reconcilers/engines/rest/json_reading.h"
 
 namespace esaas::loop {
 namespace {
 
 constexpr int kComparisonsMax = 3;
-
-Result<std::string> uuid_of(const copy::Side& side) {
-  ESAAS_TRY(const auto answer, side.request("GET", "/_cluster/state/metadata?filter_path=metadata.cluster_uuid", {}));
-  ESAAS_TRY(const auto value, es::parse_object(answer.body));
-  const std::string_view uuid = string_at(value, {"metadata", "cluster_uuid"});
-  if (uuid.empty() || uuid == "_na_") return fail(ErrorCode::kUnavailable, "The source has no master.");
-  return std::string(uuid);
-}
 
 void append(std::vector<std::string>& all, const auto& more) {
   for (const std::string& text : more) all.push_back(to_valid_utf8(text));
@@ -39,7 +30,7 @@ Result<reconcile::CopyResult> CopyWork::run() const {
     return {};
   }
   switch (following.stage()) {
-    case model::COPY_STAGE_COMPARING: copier.forget_comparisons(); return compare(kComparisonsMax);
+    case model::COPY_STAGE_COMPARING: return prepare_switch();
     case model::COPY_STAGE_LAST_PASS: {
       if (model::is_url(following.source())) return last_pass_of_url();
       ESAAS_CHECK(copy::block_writes(source, blocked));
@@ -53,7 +44,7 @@ Result<reconcile::CopyResult> CopyWork::run() const {
     case model::COPY_STAGE_RESCUING: {
       ESAAS_TRY(const auto lost, copy::rescue_lost_writes(follower, source, std::to_string(following.seq())));
       ESAAS_CHECK(copy::unblock_writes(follower, blocked));
-      ESAAS_TRY(std::string uuid, uuid_of(follower));
+      ESAAS_TRY(std::string uuid, copier.cluster_uuid(follower));
       return reconcile::CopyResult{.lost_writes = lost, .source_uuid = std::move(uuid)};
     }
     default: return pass();
@@ -61,7 +52,7 @@ Result<reconcile::CopyResult> CopyWork::run() const {
 }
 
 Result<reconcile::CopyResult> CopyWork::pass() const {
-  ESAAS_TRY(std::string uuid, uuid_of(source));
+  ESAAS_TRY(std::string uuid, copier.cluster_uuid(source));
   if (!job.following.source_uuid().empty() && uuid != job.following.source_uuid()) {
     if (model::is_url(job.following.source())) {
       return fail(ErrorCode::kConflict,
@@ -93,7 +84,7 @@ Result<reconcile::CopyResult> CopyWork::pass() const {
       .has_receipts = job.following.stage() != model::COPY_STAGE_COPYING || !job.following.has_lost_writes(),
       .is_source_foreign = is_foreign,
       .shards_at_once = shards_at_once,
-      .tally = tally};
+      .meter = order.meter.get()};
   ESAAS_TRY(copy::Pass done, copier.pass(source, follower, terms));
   // A person accepts known differences. What fails for a moment would lose documents that nobody has heard of.
   for (const Error& trouble : done.troubles) {
@@ -101,12 +92,22 @@ Result<reconcile::CopyResult> CopyWork::pass() const {
     result.troubles.push_back(to_valid_utf8(trouble.detail) + ".");
   }
   result.documents = done.documents;
+  result.changes = done.written + done.deleted;
   result.writable = std::move(done.writable);
   result.is_complete = done.is_complete;
   result.to_keep = std::move(done.to_keep);
   result.kept_gone = std::move(done.kept_gone);
   append(result.notes, done.notes);
   append(result.obstacles, done.obstacles);
+  return result;
+}
+
+Result<reconcile::CopyResult> CopyWork::prepare_switch() const {
+  copier.forget_comparisons();
+  ESAAS_TRY(reconcile::CopyResult result, compare(kComparisonsMax));
+  // The writes that arrived during the comparison would otherwise be copied under the block.
+  ESAAS_TRY(reconcile::CopyResult newest, pass());
+  result.writable = std::move(newest.writable);
   return result;
 }
 

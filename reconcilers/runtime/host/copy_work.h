@@ -20,12 +20,12 @@ struct CopyWork {
   std::function<Result<gate::Permit>(const IndexDrop&)> permit;
   std::vector<es::SettingRequest> users = {};  ///< for the follower, before a pass
   std::size_t shards_at_once = 1;
-  std::atomic<std::uint64_t>* tally = nullptr;  ///< as in copy::Terms
 
   [[nodiscard]] Result<reconcile::CopyResult> run() const;
 
  private:
   [[nodiscard]] Result<reconcile::CopyResult> pass() const;
+  [[nodiscard]] Result<reconcile::CopyResult> prepare_switch() const;
   [[nodiscard]] Result<reconcile::CopyResult> last_pass_of_url() const;
   [[nodiscard]] Result<reconcile::CopyResult> compare(int rounds) const;
 };

@@ -10,6 +10,8 @@ endfunction()
 
 esaas_copy_script(resume 2.3.3 7.17.28)
 esaas_copy_script(resume 9.2.0 opensearch-2.19.1)
+esaas_copy_script(size 2.3.3 7.17.28)
+esaas_copy_script(size 9.2.0 opensearch-2.19.1)
 esaas_copy_script(streams opensearch-2.19.1 opensearch-3.5.0)
 
 esaas_copy_pair(copies 2.3.3 opensearch-2.19.1)

@@ -2,8 +2,10 @@
 
 #include <gtest/gtest.h>
 
+#include "reconcilers/preview/write_block.h"
 #include "reconcilers/runtime/copy/definitions.h"
 #include "reconcilers/runtime/copy/differences.h"
+#include "reconcilers/runtime/copy/parts.h"
 #include "reconcilers/runtime/copy/receipts.h"
 #include "reconcilers/runtime/host/pace.h"
 
@@ -132,6 +134,33 @@ TEST(Copy, TakesNoStampWhileAPrimaryStarts) {
   EXPECT_TRUE(failed_with(stamp_of(side, index), ErrorCode::kUnavailable));
   state = "STARTED";
   EXPECT_NE(stamp_of(side, index).value(), "");
+}
+
+TEST(Copy, SplitsAReadUntilItsAnswersFitAndSkipsNoIndex) {
+  std::string silent = "none";
+  const Side side{"2.3.3", [&](const std::string&, const std::string& path, const std::string&) -> Result<es::RequestAnswer> {
+    if (path == "/*" || path.size() > 4 || path.contains(silent)) return fail(ErrorCode::kUnavailable, "too large");
+    return es::RequestAnswer{200, serialize(Object{{"path", path}})};
+  }};
+  std::string seen;
+  const PartsRead read{side, "/*", "", 100, [&](const Json& part) { seen += text_at(part, {"path"}); }};
+  const std::vector<std::string> names{"a", "b", "c", "d", "e"};
+  EXPECT_TRUE(read_in_parts(read, names));
+  EXPECT_EQ(seen, "/a,b/c,d/e");
+  silent = "d";
+  EXPECT_TRUE(failed_with(read_in_parts(read, names), ErrorCode::kUnavailable));
+}
+
+TEST(Copy, EstimatesTheBlockFromAPassAndTheMastersDelay) {
+  state::Cluster follower;
+  follower.mutable_following()->set_source("a");
+  model::Request request;
+  request.mutable_switch_over();
+  const Meter meter{.pass_us = 4'000'000, .master_us = 2'000'000};
+  EXPECT_EQ(reconcile::write_block_outlook(follower, request, &meter).at(0),
+            "Writes would be blocked for about 45.0s; a recent pass took 4.0s.");
+  request.mutable_switch_over()->set_force(true);
+  EXPECT_TRUE(reconcile::write_block_outlook(follower, request, &meter).empty());
 }
 
 }  // namespace

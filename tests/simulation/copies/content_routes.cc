@@ -83,6 +83,10 @@ bool is_yellow(const ElectedCluster& cluster, const StoredIndex& index) {
 
 HttpAnswer error_answer(int status, std::string_view type) { return {status, error_body(type, type, status)}; }
 
+bool ContentRoutes::Call::names(const std::string& index) const {
+  return path[0] == "*" || path[0].starts_with('_') || std::ranges::count(parts_of(path[0], ','), index) != 0;
+}
+
 HttpAnswer ContentRoutes::answer(ElectedCluster& cluster, const std::string& version, const HttpRequest& request) {
   Call call{cluster, contents_.of(cluster), version, request, {}, {}};
   for (const std::string& part : parts_of(request.target.substr(0, request.target.find('?')), '/'))
@@ -90,10 +94,12 @@ HttpAnswer ContentRoutes::answer(ElectedCluster& cluster, const std::string& ver
   if (call.path.empty()) return json_answer(Object{{"cluster_name", cluster.name()}});
   if (!request.body.empty() && call.path.back() != "_bulk") call.body = copy::parse_json(request.body).value();
   if (call.path[0] != "_cluster" && !cluster.state_recovered()) return error_answer(503, "cluster_block_exception");
-  if (call.path[0] == "*") {
+  const bool is_part = request.method == "GET" && request.target.contains("ignore_unavailable=true");
+  if (is_part && call.path.size() > 1 && call.path[1] == "_stats") return statistics(call);
+  if (call.path[0] == "*" || is_part) {
     Object all;
     for (const auto& [name, index] : call.stored.indices) {
-      if (!index.is_closed) all[name] = definition_of(index, names_types(version, request));
+      if (!index.is_closed && call.names(name)) all[name] = definition_of(index, names_types(version, request));
     }
     return json_answer(all);
   }
@@ -107,7 +113,7 @@ HttpAnswer ContentRoutes::unknown(const Call& call) {
 
 HttpAnswer ContentRoutes::about_cluster(const Call& call) {
   const std::string& family = call.path[0];
-  if (family == "_stats") return statistics(call, nullptr);
+  if (family == "_stats") return statistics(call);
   if (family == "_search") return scroll(call);
   if (family == "_template") return about_template(call);
   if (call.request.method != "GET") return unknown(call);

@@ -32,6 +32,8 @@ class ContentRoutes {
     const HttpRequest& request;
     std::vector<std::string> path;  ///< decoded
     copy::Json body;                ///< null in a bulk request
+
+    [[nodiscard]] bool names(const std::string& index) const;
   };
   struct Scroll {
     std::string index;
@@ -49,7 +51,7 @@ class ContentRoutes {
 
   // document_routes.cc
   HttpAnswer about_documents(const Call& call, StoredIndex& index);
-  static HttpAnswer statistics(const Call& call, const StoredIndex* only);
+  static HttpAnswer statistics(const Call& call);
   HttpAnswer search(const Call& call, const StoredIndex& index);
   HttpAnswer scroll(const Call& call);
   static HttpAnswer look_up(const Call& call, const StoredIndex& index);

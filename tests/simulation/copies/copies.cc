@@ -186,6 +186,7 @@ void Copies::find_follower(const state::Cluster& leader) {
   copy.set_failover(copy.standby() && prng_.chance(5, 6));
   copy.set_accept_differences(prng_.chance(1, 3));
   if (copy.failover() && prng_.chance(3, 4)) copy.set_lag_max_s(static_cast<std::uint32_t>(prng_.between(5, 20)));
+  if (!copy.standby() && prng_.chance(1, 2)) copy.set_max_block_s(static_cast<std::uint32_t>(prng_.between(1, 3)));
   ask(spare_, std::move(request));
 }
 
@@ -195,7 +196,10 @@ void Copies::use_follower(const state::Cluster& leader, const state::Cluster& fo
   switch (prng_.below(24)) {
     case 0:
     case 1:
-    case 2: request.mutable_switch_over()->set_accept_differences(prng_.chance(1, 2)); break;
+    case 2:
+      request.mutable_switch_over()->set_accept_differences(prng_.chance(1, 2));
+      if (prng_.chance(1, 2)) request.mutable_switch_over()->set_max_block_s(1);
+      break;
     case 3:
       request.mutable_switch_over()->set_force(true);
       request.mutable_switch_over()->set_confirm(follower.name());
@@ -281,7 +285,26 @@ bool Copies::is_healthy(const state::Cluster& cluster) const {
   return runs_at_rest(cluster) && led != nullptr && led->health().status() != model::HEALTH_STATUS_RED;
 }
 
+/// No switch commits later than its limit allows. That the block is then lifted is checked at rest.
+void Copies::check_block_limit(const event::Event& event) {
+  const model::CopyStage stage = event.following_changed().after().stage();
+  if (stage == model::COPY_STAGE_LAST_PASS) {
+    blocked_since_.try_emplace(event.cluster(), from_us(event.time_at_us()));
+    return;
+  }
+  const auto began = blocked_since_.extract(event.cluster());
+  const state::Operation* operation = fleet().find_operation(event.operation_id());
+  if (began.empty() || operation == nullptr) return;
+  const model::Request& request = operation->request();
+  const seconds limit{std::max(request.copy().max_block_s(), request.switch_over().max_block_s())};
+  if (limit.count() == 0 || from_us(event.time_at_us()) < began.mapped() + limit) return;
+  ++counts_["blocks_at_their_limit"];
+  if (stage != model::COPY_STAGE_UNBLOCKING)
+    journal_.violate(fmt::format("{} took over after the limit of its write block", event.cluster()));
+}
+
 void Copies::check(const event::Event& event) {
+  if (event.has_following_changed()) check_block_limit(event);
   promises_.check(event);
   const state::Cluster* cluster = fleet().find_cluster(event.cluster());
   if (cluster == nullptr || !event.has_kept_purged() || event.warrant().ground() != model::GROUND_REQUEST) return;

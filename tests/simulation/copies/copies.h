@@ -24,6 +24,7 @@ class Copies final : public Feature {
   void begin() override;
   void end() override;
   void watch();
+  void check_block_limit(const event::Event& event);
   Result<es::RequestAnswer> send(const loop::ClusterAddress& address, const HttpRequest& request);
 
   /// Where the address leads; null when it is gone.
@@ -44,8 +45,9 @@ class Copies final : public Feature {
   ContentRoutes routes_;
   Clients clients_;
   CopyLink link_;
-  std::string home_;   // a cluster of the address: the leader, or one that follows it
-  std::string spare_;  // an empty one for the next copy
+  std::map<std::string, Time> blocked_since_;  // by follower
+  std::string home_;                           // a cluster of the address: the leader, or one that follows it
+  std::string spare_;                          // an empty one for the next copy
   std::uint64_t clusters_made_ = 0;
   bool strikes_ = true;
 };

@@ -61,18 +61,21 @@ HttpAnswer ContentRoutes::about_documents(const Call& call, StoredIndex& index) 
   if (verb == "_bulk") return bulk(call, index);
   if (index.is_closed)
     return error_answer(can::kMappingTypes.contains(call.version) ? 403 : 400, "index_closed_exception");
-  if (verb == "_stats") return statistics(call, &index);
+  if (verb == "_stats") return statistics(call);
   if (verb == "_mget") return look_up(call, index);
   if (verb == "_search") return search(call, index);
-  Object answer{{"_shards", shards_asked(call.cluster, index, {})}};
-  if (verb == "_count") answer["count"] = find_hits(index, {}, json_at(call.body, {"query"})).size();
+  // As for a user without that privilege: a search of this model can prefer only one shard.
+  if (verb == "_search_shards") return error_answer(403, "security_exception");
+  const auto shard = preferred_shard(call.request.target);
+  Object answer{{"_shards", shards_asked(call.cluster, index, shard)}};
+  if (verb == "_count") answer["count"] = find_hits(index, shard, json_at(call.body, {"query"})).size();
   return verb == "_count" || verb == "_refresh" ? json_answer(answer) : unknown(call);
 }
 
-HttpAnswer ContentRoutes::statistics(const Call& call, const StoredIndex* only) {
+HttpAnswer ContentRoutes::statistics(const Call& call) {
   Object indices;
   for (const auto& [name, index] : call.stored.indices) {
-    if (index.is_closed || (only != nullptr && only != &index)) continue;
+    if (index.is_closed || !call.names(name)) continue;
     Object shards;
     for (std::uint32_t shard = 0; shard < index.shards.size(); ++shard) {
       const std::string node = primary_of(call.cluster, name, shard);

@@ -12,6 +12,10 @@ namespace {
 using copy::Json;
 using copy::Object;
 
+std::int64_t number_of(Hit hit, std::string_view field) {
+  return field == "_seq_no" ? hit->second.sequence : number_at(hit->second.source, {field}, -1);
+}
+
 bool is_match(Hit hit, const Json& query) {
   if (query.is_null()) return true;
   const auto& clause = *query.as_object().begin();
@@ -19,13 +23,16 @@ bool is_match(Hit hit, const Json& query) {
   const Json& terms = clause.value();
   const StoredDocument& document = hit->second;
   if (kind == "range") {
-    return document.sequence > number_at(terms, {"_seq_no", "gt"}, -1) &&
-           document.sequence <= number_at(terms, {"_seq_no", "lte"}, document.sequence);
+    const auto& bounds = *terms.as_object().begin();
+    const std::int64_t number = number_of(hit, bounds.key());
+    return number > number_at(bounds.value(), {"gt"}, -1) && number <= number_at(bounds.value(), {"lte"}, number);
   }
   if (kind == "ids") return std::ranges::count(array_at(terms, {"values"}), Json(hit->first)) != 0;
   if (kind == "exists") return !json_at(document.source, {text_at(terms, {"field"})}).is_null();
   if (kind == "bool" && terms.as_object().contains("filter")) return is_match(hit, terms.at("filter"));
   if (kind == "bool" && terms.as_object().contains("must_not")) return !is_match(hit, terms.at("must_not"));
+  if (kind == "bool" && terms.as_object().contains("must"))
+    return std::ranges::all_of(array_at(terms, {"must"}), [&](const Json& one) { return is_match(hit, one); });
   if (kind == "terms") {
     const auto& field = *terms.as_object().begin();
     const std::string words = text_at(document.source, {field.key()});
@@ -39,11 +46,18 @@ bool is_match(Hit hit, const Json& query) {
   return json_at(document.source, {field.key()}) == field.value();
 }
 
-Object histogram_of(const std::vector<Hit>& hits, std::int64_t interval) {
-  std::map<std::int64_t, std::int64_t> counts;
-  for (const Hit hit : hits) ++counts[hit->second.sequence / interval * interval];
+Object histogram_of(const std::vector<Hit>& hits, const Json& asked) {
+  const std::int64_t interval = number_at(asked, {"histogram", "interval"});
+  const std::string_view field = string_at(asked, {"histogram", "field"});
+  std::map<std::int64_t, std::vector<Hit>> groups;
+  for (const Hit hit : hits) groups[number_of(hit, field) / interval * interval].push_back(hit);
   copy::Array buckets;
-  for (const auto& [key, count] : counts) buckets.push_back(Object{{"key", key}, {"doc_count", count}});
+  for (const auto& [key, group] : groups) {
+    Object bucket = aggregate(group, object_at(asked, {"aggs"}));
+    bucket["key"] = key;
+    bucket["doc_count"] = group.size();
+    buckets.push_back(std::move(bucket));
+  }
   return Object{{"buckets", buckets}};
 }
 
@@ -75,7 +89,7 @@ Object aggregate(const std::vector<Hit>& hits, const Object& aggregations) {
     const auto& asked = *entry.value().as_object().begin();
     Json& answer = answers[entry.key()];
     if (asked.key() == "histogram") {
-      answer = histogram_of(hits, number_at(asked.value(), {"interval"}));
+      answer = histogram_of(hits, entry.value());
     } else if (asked.key() == "filter") {
       answer =
           Object{{"doc_count", std::ranges::count_if(hits, [&](Hit hit) { return is_match(hit, asked.value()); })}};

@@ -17,6 +17,7 @@ type Queries = Schema<"model.SearchQuery">[];
 /** No cluster has this name. */
 const OUTSIDE = "://";
 const COMPARISON = { queries: [] as Queries, accept_differences: false };
+const NO_LIMIT: DurationFields = { amount: "", unit: "second" };
 const STANDBY = {
   standby: false,
   failover: false,
@@ -57,6 +58,16 @@ function RateInput(rate: Binding<string>) {
   );
 }
 
+function BlockLimitInput(limit: Binding<DurationFields>) {
+  return (
+    <DurationInput
+      label={t("Longest write block")}
+      hint={t("After this time the block is lifted and the copy keeps following. Leave empty for no limit.")}
+      {...limit}
+    />
+  );
+}
+
 function MissingProxies({ source }: { source: string }) {
   const { data } = useQuery("get_cluster", { cluster: source });
   if (!data || companionCount(data, "proxy") > 0) return null;
@@ -69,7 +80,7 @@ function MissingProxies({ source }: { source: string }) {
 }
 
 function CopyForm({ cluster, sources }: ClusterProps & { sources: Schema<"fleet_line">[] }) {
-  const [values, bind] = useFields({ choice: "", url: "", rate: "", ...STANDBY, ...COMPARISON });
+  const [{ block, ...values }, bind] = useFields({ choice: "", url: "", rate: "", block: NO_LIMIT, ...STANDBY, ...COMPARISON });
   const { choice, url, rate, standby, failover: wantsFailover, lag_max_s: lag, accept_gaps, ...comparison } = values;
   const isOutside = choice === OUTSIDE;
   const source = isOutside ? url.trim() : choice;
@@ -80,6 +91,7 @@ function CopyForm({ cluster, sources }: ClusterProps & { sources: Schema<"fleet_
     lag_max_s: failover ? secondsOf(lag) : undefined,
     accept_differences: accept_gaps,
   };
+  const switching = { ...comparison, max_block_s: isOutside ? undefined : secondsOf(block) };
   const options = sources.map(({ name, version }) => [name, `${name} · ${engineTitle(version)}`] as const);
   return (
     <ChangeForm
@@ -88,7 +100,7 @@ function CopyForm({ cluster, sources }: ClusterProps & { sources: Schema<"fleet_
       cluster={cluster}
       body={
         source
-          ? { source, rate_max_mib: rate ? Number(rate) : undefined, ...(standby ? following : comparison) }
+          ? { source, rate_max_mib: rate ? Number(rate) : undefined, ...(standby ? following : switching) }
           : undefined
       }
       action={standby ? t("Start standby") : t("Copy and switch")}
@@ -130,6 +142,7 @@ function CopyForm({ cluster, sources }: ClusterProps & { sources: Schema<"fleet_
       ) : (
         <Comparison queries={bind("queries")} accept={bind("accept_differences")} />
       )}
+      {!standby && !isOutside && <BlockLimitInput {...bind("block")} />}
     </ChangeForm>
   );
 }
@@ -156,14 +169,14 @@ export function LimitCopy({ cluster }: ClusterProps) {
 }
 
 export function Switch({ cluster }: ClusterProps) {
-  const [{ force, ...comparison }, bind] = useFields({ force: false, ...COMPARISON });
+  const [{ force, block, ...comparison }, bind] = useFields({ force: false, block: NO_LIMIT, ...COMPARISON });
   const { source = "", findings = [] } = cluster.following ?? {};
   return (
     <ChangeForm
       route="switch_cluster"
       params={{ cluster: cluster.name }}
       cluster={cluster}
-      body={force ? { force } : comparison}
+      body={force ? { force } : { ...comparison, max_block_s: secondsOf(block) }}
       confirm={force}
       action={force ? t("Force the switch") : t("Switch to this cluster")}
     >
@@ -187,6 +200,7 @@ export function Switch({ cluster }: ClusterProps) {
       ) : (
         <Comparison queries={bind("queries")} accept={bind("accept_differences")} />
       )}
+      {!force && !isUrl(source) && <BlockLimitInput {...bind("block")} />}
     </ChangeForm>
   );
 }
