@@ -46,7 +46,7 @@ story(copies_life copies copies life)
 
 # What a copy or a standby could lose; losses.md has the table.
 story(standby_behind_2.4.6 copies standby_behind 2.4.6)
-foreach(name migration dates definitions setup flooded passwords url block mappings)
+foreach(name migration dates definitions setup flooded passwords url block mappings slow_master)
   story(copy_${name} copies copy_${name})
 endforeach()
 

@@ -23,6 +23,7 @@ def takes_writes(cluster):
 
 def first_copy(a, b):
     a.ask("/_ingest/pipeline/enrich", {"processors": [], "_meta": {"managed": True}}, "PUT")
+    a.ask("/_ingest/pipeline/own", {"processors": []}, "PUT")
     a.create_index("orders", {"properties": {"text": {"type": "binary"}}}, default_pipeline="enrich")
     for number in range(DOCUMENTS):
         a.ask(f"/orders/_doc/{number}", {"number": number, "text": secrets.token_hex(DOCUMENT_BYTES // 2)}, "PUT")
@@ -54,8 +55,9 @@ def switch_that_takes_too_long(a, b):
 
 
 def switch(a, b):
-    b.ask("/_ingest/pipeline/enrich", method="DELETE")
+    b.ask("/_ingest/pipeline/own", method="DELETE")
     b.has_switched(a, b.do("switch", "--max-block", "5m"))
+    assert b.ask("/_ingest/pipeline/own")
     b.write("orders", [DOCUMENTS], a.address)
     assert b.count("orders") == DOCUMENTS and a.follows(b)["lost_writes"] == 0
 

@@ -138,10 +138,12 @@ TEST(Copy, TakesNoStampWhileAPrimaryStarts) {
 
 TEST(Copy, SplitsAReadUntilItsAnswersFitAndSkipsNoIndex) {
   std::string silent = "none";
-  const Side side{"2.3.3", [&](const std::string&, const std::string& path, const std::string&) -> Result<es::RequestAnswer> {
-    if (path == "/*" || path.size() > 4 || path.contains(silent)) return fail(ErrorCode::kUnavailable, "too large");
-    return es::RequestAnswer{200, serialize(Object{{"path", path}})};
-  }};
+  const Side side{"2.3.3",
+                  [&](const std::string&, const std::string& path, const std::string&) -> Result<es::RequestAnswer> {
+                    if (path == "/*" || path.size() > 4 || path.contains(silent))
+                      return fail(ErrorCode::kUnavailable, "too large");
+                    return es::RequestAnswer{200, serialize(Object{{"path", path}})};
+                  }};
   std::string seen;
   const PartsRead read{side, "/*", "", 100, [&](const Json& part) { seen += text_at(part, {"path"}); }};
   const std::vector<std::string> names{"a", "b", "c", "d", "e"};

@@ -80,7 +80,14 @@ function MissingProxies({ source }: { source: string }) {
 }
 
 function CopyForm({ cluster, sources }: ClusterProps & { sources: Schema<"fleet_line">[] }) {
-  const [{ block, ...values }, bind] = useFields({ choice: "", url: "", rate: "", block: NO_LIMIT, ...STANDBY, ...COMPARISON });
+  const [{ block, ...values }, bind] = useFields({
+    choice: "",
+    url: "",
+    rate: "",
+    block: NO_LIMIT,
+    ...STANDBY,
+    ...COMPARISON,
+  });
   const { choice, url, rate, standby, failover: wantsFailover, lag_max_s: lag, accept_gaps, ...comparison } = values;
   const isOutside = choice === OUTSIDE;
   const source = isOutside ? url.trim() : choice;
