@@ -68,7 +68,7 @@ def main(binary: str, documents: int = 200_000, rounds: int = 3) -> None:
             blocks[size].append(measure(esaas, size))
         finally:
             esaas.close()
-    small, large = map(statistics.median, blocks.values())
+    small, large = (statistics.median(own) for own in blocks.values())
     print(f"{small:.2f} s and {large:.2f} s: ten times the documents take {large / small:.2f} times as long")
 
 
