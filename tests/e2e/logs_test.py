@@ -91,6 +91,23 @@ class Logs(LogStory):
         assert self.ask("/_data_stream/web")["data_streams"]
         self.report("a data stream is written through a pipeline")
 
+    def unparsable(self, kafka):
+        """Needs the processors of a complete build."""
+        processors = [{"dissect": {"field": "message", "pattern": "%{app}|%{rest}"}}, {"grok": {"field": "rest", "patterns": ["^%{INT}$"]}},
+                      {"fail": {"if": "ctx.rest == '0'", "message": "zero"}}, {"sort": {"field": "list", "if": "ctx.list != null"}},
+                      {"set": {"field": "_index", "value": "{{app}}"}}]
+        self.ask("/_ingest/pipeline/parse", {"processors": processors}, "PUT")
+        bad = ["  at a.stack.Trace", "parsed|no write index is defined", "parsed|0", "Forbidden|1", "parsed-Capital|1",
+               '{"message": "parsed|1", "list": [1, "a"]}']
+        kafka.produce("lines", bad + ["parsed|1"] * 50)
+        self.set_indexer("lines", "lines", "--parameter", "index=parsed", "--parameter", "pipeline=parse")
+        self.wait_count("rejected-parsed", len(bad))
+        kept = {hit["_source"]["error_type"]: hit["_source"]["document"] for hit in self.ask("/rejected-parsed/_search")["hits"]["hits"]}
+        assert "parsed|0" in kept["fail_processor_exception"], kept
+        kafka.produce("lines", ["parsed|2"] * 50)
+        self.wait_count("parsed", 100)
+        self.report("lines that a pipeline cannot parse are rejected, and the others go on")
+
     def lifecycle(self):
         old, young, undated = dated(40), dated(2), "audit-keys"
         for index in (old, young, dated(0), undated):
@@ -184,6 +201,8 @@ def main():
         story.limits()
         if product(version) == "opensearch":  # the small builds of Elasticsearch have no data streams
             story.streams(kafka)
+            if any(each["ingest"]["processors"] for each in story.ask("/_nodes/ingest")["nodes"].values()):
+                story.unparsable(kafka)
         else:
             story.switches()
     print("1 passed, 0 failed")

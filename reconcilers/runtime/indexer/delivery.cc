@@ -6,8 +6,8 @@
 #include <boost/json/serialize.hpp>
 
 #include <algorithm>
-#include <array>
 #include <chrono>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -15,6 +15,7 @@
 #include "core/base/json_reading.h"
 #include "core/base/text.h"
 #include "reconcilers/engines/rest/observation_parser.h"
+#include "reconcilers/runtime/indexer/faults.h"
 
 namespace esaas::indexer {
 namespace {
@@ -26,6 +27,7 @@ constexpr Duration kFirstPause = std::chrono::milliseconds{100};
 constexpr Duration kLongestPause = std::chrono::seconds{5};
 /// About two minutes. After that a possible duplicate is better than an indexer that waits for a red index.
 constexpr std::uint32_t kPartialSearchesMax = 30;
+constexpr std::uint32_t kUnclearTriesMax = 3;
 constexpr std::size_t kIndicesPerSearch = 10;
 constexpr std::size_t kKeptOfTooLarge = std::size_t{64} << 10;
 constexpr int kTooLarge = 413;
@@ -42,22 +44,6 @@ std::string reason_of(const json::value& error) {
        cause = &json_at(*cause, {"caused_by"}))
     reason.append(": ").append(string_at(*cause, {"reason"}));
   return reason;
-}
-
-/// Whether sending it again would fail for ever. The engines also answer 400 for troubles of the index, and 500 when a
-/// pipeline fails on one document.
-bool is_documents_fault(std::int64_t status, const json::value& error) {
-  constexpr auto kOfTheIndex =
-      std::to_array<std::string_view>({"index_closed_exception", "validation_exception", "invalid_index_name_exception",
-                                       "cluster_block_exception", "invalid_alias_name_exception"});
-  constexpr auto kWords = std::to_array<std::string_view>(
-      {"no write index", "more than one ind", "pipeline with id [", "maximum shards open", "shards open;"});
-  const std::string_view type = string_at(error, {"type"});
-  if (status == 500) return type == "script_exception" || !json_at(error, {"header", "processor_type"}).is_null();
-  if (status != 400 || std::ranges::count(kOfTheIndex, type) != 0) return false;
-  // Other errors quote the document, which may contain any words.
-  return type != "illegal_argument_exception" || !json_at(error, {"header", "processor_type"}).is_null() ||
-         std::ranges::none_of(kWords, [&](auto words) { return string_at(error, {"reason"}).contains(words); });
 }
 
 class DeliveryRun {
@@ -151,8 +137,9 @@ class DeliveryRun {
     const std::size_t count = std::min(count_max_, left_.size());
     const std::span<Document> sent = std::span(left_).first(count);
     if (std::ranges::any_of(sent, &Document::is_rejection)) ESAAS_CHECK(create_index_of_rejections());
-    const auto answer =
-        delivery_.ask({"POST", "/_bulk?timeout=30s&filter_path=items.*.status,items.*.error", bulk_body(count)});
+    std::string path = "/_bulk?timeout=30s&filter_path=items.*.status,items.*.error,items.*._id";
+    if (!delivery_.destination.pipeline.empty()) path += ",items.*._index";
+    const auto answer = delivery_.ask({"POST", path, bulk_body(count)});
     if (answer && answer->status == kTooLarge) return shrink(count);
     const json::value body = answer ? parsed(answer->body) : json::value();
     const json::array& items = array_at(body, {"items"});
@@ -175,7 +162,25 @@ class DeliveryRun {
     return {};
   }
 
+  /// OpenSearch lists the documents that a pipeline fails or drops in the order of the processors, not of the request.
+  void order_like(const json::array& items) {
+    const auto id_at = [&](std::size_t i) { return string_at(items[i], {"create", "_id"}); };
+    std::map<std::string, std::size_t, std::less<>> misplaced;
+    for (std::size_t i = 0; i < items.size(); ++i) {
+      if (id_at(i) != left_[i].id) misplaced[left_[i].id] = i;
+    }
+    for (std::size_t i = 0; i < items.size(); ++i) {
+      const auto found = misplaced.find(id_at(i));
+      if (found == misplaced.end()) continue;  // it is in place, or the pipeline has set another id
+      const std::size_t other = found->second;
+      std::swap(left_[i], left_[other]);
+      misplaced[left_[other].id] = other;
+      misplaced.erase(found);
+    }
+  }
+
   Result<void> judge(const json::array& items) {
+    order_like(items);
     Documents again;
     std::string waits;
     std::size_t rejected = 0;
@@ -185,7 +190,9 @@ class DeliveryRun {
       const std::int64_t status = number_at(item, {"status"});
       if (status / 100 == 2 || status == 409) continue;
       Document& document = left_[i];
-      const bool is_its_fault = is_documents_fault(status, error);
+      const Fault fault = fault_of(item, document.index);
+      const bool is_its_fault =
+          fault == Fault::kOfDocument || (fault == Fault::kUnclear && ++unclear_[document.id] >= kUnclearTriesMax);
       const std::string_view type = string_at(error, {"type"});
       if (is_its_fault && !document.is_rejection) {
         again.push_back(rejection_of(document, delivery_.destination, status, type, reason_of(error)));
@@ -193,7 +200,7 @@ class DeliveryRun {
         continue;
       }
       waits = fmt::format("{} takes no writes ({} {}). {}", document.index, status, type,
-                          is_its_fault ? "" : abridged(reason_of(error), 300));
+                          fault == Fault::kOfCluster ? abridged(reason_of(error), 300) : "");
       document.may_exist = status >= 500 && !document.is_rejection;
       again.push_back(std::move(document));
     }
@@ -209,6 +216,7 @@ class DeliveryRun {
   Documents left_;
   std::size_t count_max_ = SIZE_MAX / 2;
   std::uint32_t partial_searches_ = 0;
+  std::map<std::string, std::uint32_t> unclear_;  // failed tries, by id
 };
 
 }  // namespace

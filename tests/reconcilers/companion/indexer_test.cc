@@ -8,6 +8,7 @@
 
 #include "core/base/json_reading.h"
 #include "reconcilers/runtime/indexer/delivery.h"
+#include "reconcilers/runtime/indexer/faults.h"
 
 namespace esaas::indexer {
 namespace {
@@ -121,6 +122,47 @@ TEST_F(IndexerDelivery, IsNotDoneUntilARejectedDocumentIsKept) {
   EXPECT_TRUE(deliver());
   EXPECT_THAT(asked_.back(), AllOf(HasSubstr("rejected-logs"), HasSubstr("index: not a long"), HasSubstr("first")));
   EXPECT_THAT(complaints_, Not(HasSubstr("not a long"))) << "a reason may quote the document";
+}
+
+// The errors of pipelines are shortened answers of OpenSearch 2.19.1.
+TEST(IndexerFaults, AreToldWithoutAHeaderAndWhateverTheMessageSays) {
+  const auto fault = [](int status, const char* error) {
+    return fault_of(boost::json::object{{"status", status}, {"error", boost::json::parse(error)}}, "logs");
+  };
+  EXPECT_EQ(fault(500, R"({"type":"find_match","reason":"Unable to find match"})"), Fault::kOfDocument);
+  EXPECT_EQ(fault(500, R"({"type":"fail_processor_exception","reason":"no write index is defined"})"),
+            Fault::kOfDocument);
+  EXPECT_EQ(fault(400, R"({"type":"illegal_argument_exception","reason":"value: [no write index is defined]"})"),
+            Fault::kOfDocument);
+  EXPECT_EQ(fault(400, R"({"type":"invalid_index_name_exception","index":"Ab"})"), Fault::kOfDocument);
+  EXPECT_EQ(fault(400, R"({"type":"invalid_index_name_exception","index":"logs"})"), Fault::kOfCluster);
+  EXPECT_EQ(fault(500, R"({"type":"node_closed_exception"})"), Fault::kOfCluster);
+  EXPECT_EQ(fault(500, R"({"type":"exception","caused_by":{"type":"i_o_exception"}})"), Fault::kOfCluster);
+  EXPECT_EQ(fault(500, R"({"type":"exception","shard":"0"})"), Fault::kOfCluster);
+}
+
+TEST_F(IndexerDelivery, MatchesTheItemsOfAnAnswerByTheirIds) {
+  answer_items(
+      {R"({"status":400,"_id":")" + documents_[1].id + "\"}", R"({"status":200,"_id":")" + documents_[0].id + "\"}"});
+  answer(200);
+  answer_items({kCreated});
+  EXPECT_TRUE(deliver());
+  EXPECT_THAT(asked_.back(), AllOf(HasSubstr("second"), Not(HasSubstr("first"))));
+}
+
+TEST_F(IndexerDelivery, RejectsForAnUnknownErrorOnlyWhenItRepeats) {
+  const std::string_view failed = R"({"status":500,"error":{"type":"class_cast_exception","reason":"secret"}})";
+  answer_items({failed, kCreated});
+  for (int i = 0; i < 2; ++i) {
+    answer_search("");
+    answer_items({failed});
+  }
+  answer(200);
+  answer_items({kCreated});
+  EXPECT_TRUE(deliver());
+  EXPECT_THAT(asked_, SizeIs(9));
+  EXPECT_THAT(asked_.back(), AllOf(HasSubstr("rejected-logs"), HasSubstr("first")));
+  EXPECT_THAT(complaints_, Not(HasSubstr("secret")));
 }
 
 TEST_F(IndexerDelivery, SearchesAllShardsForWhatALostAnswerMayHaveWritten) {
