@@ -48,7 +48,15 @@ Result<void> BoundedSandbox::bound(const TaskSpec& spec, const std::filesystem::
   }
   if (::mount(staging.c_str(), sandbox.c_str(), nullptr, MS_MOVE, nullptr) != 0) return sandbox_fault(sandbox);
   outputs_ = std::move(outputs);
+  is_bounded_ = true;
   return {};
+}
+
+void BoundedSandbox::bound_outputs(const std::filesystem::path& sandbox) {
+  for (const char* name : {"stdout", "stderr"}) {
+    const int file = ::open((sandbox / name).c_str(), O_WRONLY | O_CREAT | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC, 0644);
+    if (file >= 0) outputs_.push_back(file);
+  }
 }
 
 void BoundedSandbox::trim_outputs() const {

@@ -20,12 +20,15 @@ class BoundedSandbox {
 
   /// To be called while the sandbox is empty.
   Result<void> bound(const TaskSpec& spec, const std::filesystem::path& sandbox);
-  [[nodiscard]] bool is_bounded() const { return !outputs_.empty(); }
+  /// Limits only stdout and stderr, where `bound` is not possible. Needs no root.
+  void bound_outputs(const std::filesystem::path& sandbox);
+  [[nodiscard]] bool is_bounded() const { return is_bounded_; }
   /// The files keep their length, so readers find the end where it was.
   void trim_outputs() const;
 
  private:
   std::vector<int> outputs_;  // open until the process ends
+  bool is_bounded_ = false;
 };
 
 }  // namespace esaas::embedded

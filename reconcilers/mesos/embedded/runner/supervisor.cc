@@ -162,7 +162,7 @@ siginfo_t Supervisor::wait_for(pid_t pid, bool polite) {
     reap_strangers();
     bounded_.trim_outputs();
     // An end or a kill wakes us sooner.
-    milliseconds timeout = bounded_.is_bounded() ? kTrimEvery : std::chrono::hours{1};
+    milliseconds timeout = bounded_.is_bounded() ? kTrimEvery : std::chrono::minutes{1};
     if (kill_at_ && !forced) {
       const auto left = std::chrono::ceil<milliseconds>(*kill_at_ - Clock::now());
       if (left.count() <= 0) {
@@ -269,8 +269,9 @@ int Supervisor::run() {
   user_ = std::move(*user);
   if (const auto made = prepare_sandbox(user_, sandbox_); !made) return end_with(made.error().detail);
   // Without it the task runs all the same, and its agent says that the disk is not limited.
-  if (spec_.is_limited() && image_of(spec_).empty() && may_mount_images() && bounded_.bound(spec_, sandbox_))
-    hand_over(sandbox_, user_);
+  const bool may_bound = spec_.is_limited() && image_of(spec_).empty() && may_mount_images();
+  if (!may_bound || !bounded_.bound(spec_, sandbox_)) bounded_.bound_outputs(sandbox_);
+  hand_over(sandbox_, user_);
   if (spec_.info().command().uris_size() > 0) {
     if (const auto fetched = fetch_all(); !fetched) return end_with(fetched.error().detail);
   }
