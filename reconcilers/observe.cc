@@ -114,6 +114,7 @@ std::vector<event::Event> observe(const state::Cluster& cluster, const Observati
         joined.set_start_id(std::string(listed_start(observation, node)));
       } else if (node.task().joined() && !lists(observation, node)) {
         events.emplace_back().mutable_node_left()->set_node(node.name());
+        events.back().mutable_node_left()->set_task_id(node.task().task_id());
       }
     }
   }

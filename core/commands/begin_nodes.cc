@@ -134,7 +134,14 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
     if (request.authority() != model::AUTHORITY_STEP_ADD)
       *event.mutable_warrant() = gate::by_request(0, "A person replaces the certificate authority.");
   }
-  if (request.group().empty()) {
+  if (request.has_node()) {
+    const auto node = std::ranges::find(cluster.nodes(), request.node(), &state::Node::name);
+    if (node == cluster.nodes().end()) return refuse("node", "is not a node of this cluster", "known");
+    if (node->removing()) return refuse("node", "is leaving the cluster", "node_stays");
+    if (!is_of_elasticsearch(cluster, *node))
+      return refuse("node", "is not an Elasticsearch node: restart its group", "elasticsearch_node");
+    payload.set_node(node->name());
+  } else if (request.group().empty()) {
     for (const model::NodeGroup& group : cluster.spec().node_groups()) {
       if (!state::is_companion(group)) payload.add_groups(group.name());
     }

@@ -39,12 +39,9 @@ Events cancelled(const state::Operation& operation, const Context& context, cons
 
 // ---- A restart ----
 
-/// Of the restart that this operation asked for; 0: the node's group is not in it.
+/// Of the restart that this operation asked for; 0: the node is not in it.
 std::uint64_t asked_of(const state::Cluster& cluster, const state::Operation& operation, const Node& node) {
-  const auto& groups = cluster.spec().node_groups();
-  const auto index = std::ranges::find(groups, node.group(), &model::NodeGroup::name) - groups.begin();
-  const std::uint64_t seq =
-      index < cluster.restart_seqs_size() ? cluster.restart_seqs(static_cast<int>(index)) : std::uint64_t{0};
+  const std::uint64_t seq = state::wanted_inputs(cluster, node).restart_seq();
   return seq > operation.started_seq() ? seq : 0;
 }
 
@@ -353,10 +350,11 @@ Result<Events> cancel_upgrade(const state::FleetState& state, const state::Opera
 }
 
 /// Its end would stop a master that may vote already.
-Result<void> check_no_master_joins(const state::Operation& operation, const state::Cluster& cluster, Time now) {
+Result<void> check_no_master_joins(const state::FleetState& state, const state::Operation& operation,
+                                   const state::Cluster& cluster, Time now) {
   if (!model::may_add_masters(operation.request())) return {};
   const Node* joining = joining_master(cluster);
-  if (joining == nullptr || !why_stuck(cluster, operation, now).empty()) return {};
+  if (joining == nullptr || !why_stuck(state, cluster, operation, now).empty()) return {};
   return fail(ErrorCode::kConflict,
               joining->name() + " is joining and is master-eligible: cancel " + operation.id() + " when it has joined",
               "", "joining_master_is_waited_for");
@@ -402,7 +400,7 @@ Result<Events> cancel(const state::FleetState& state, const state::Operation& op
                       {lifecycle_changed(*cluster, operation.spec_before().lifecycle().rules())});
   }
   if (model::runs_alongside(request)) return cancel_beside(operation, *cluster, context);
-  ESAAS_CHECK(check_no_master_joins(operation, *cluster, context.now));
+  ESAAS_CHECK(check_no_master_joins(state, operation, *cluster, context.now));
   Events events = specification_back(*cluster, operation.spec_before());
   for (event::Event& event : cancel_restore(*cluster, request.restore_kept())) events.push_back(std::move(event));
   return taken_back(state, operation, *cluster, context, std::move(events));

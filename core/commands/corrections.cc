@@ -16,6 +16,7 @@
 #include "core/state/companions.h"
 #include "core/state/kept.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/policies.h"
 
 namespace esaas::command {
 namespace {
@@ -35,13 +36,16 @@ constexpr std::array<std::string_view, 10> kWaitForCopies{
 /// Half of what Elasticsearch allows a node by itself.
 constexpr std::uint32_t kCopiedMibPerSecond = 20;
 
-/// For as long as the fullest node's disk may take to be copied.
-Duration ordinary_wait(const state::Cluster& cluster, const std::string& rule) {
+/// As long as a node may take to stop and start, and the fullest node's disk to be copied.
+Duration ordinary_wait(const state::Cluster& cluster, const state::Tenant* tenant, const std::string& rule) {
   if (rule == "waits_for_other_network") return {};  // it begins when the wait is over, and advises to cancel
-  if (std::ranges::find(kWaitForCopies, rule) == kWaitForCopies.end()) return kOrdinaryWait;
+  if (rule == "waits_for_offer") return kOrdinaryWait;
+  const Duration restart = std::max(kOrdinaryWait, state::node_start_time(cluster, tenant)) +
+                           std::chrono::seconds{state::policies_in_force(cluster, tenant).node_stop_s()};
+  if (std::ranges::find(kWaitForCopies, rule) == kWaitForCopies.end()) return restart;
   std::uint32_t largest_mib = 0;
   for (const Node& node : cluster.nodes()) largest_mib = std::max(largest_mib, node.resources().disk_mib());
-  return kOrdinaryWait + std::chrono::seconds{largest_mib / kCopiedMibPerSecond};
+  return restart + std::chrono::seconds{largest_mib / kCopiedMibPerSecond};
 }
 
 bool has_waited(std::int64_t since_at_us, const state::Operation& active, Duration wait, Time now) {
@@ -71,13 +75,15 @@ std::uint32_t failures_until_stuck(const model::Request& request) {
 }
 
 /// Failures are counted anew when an operation begins (evolve_operation.cc).
-bool does_not_start(const state::Cluster& cluster, const state::Operation& active, const Node& node, Time now) {
+bool does_not_start(const state::Cluster& cluster, const state::Operation& active, const Node& node,
+                    Duration start_time, Time now) {
   if (!node.has_task() || node.task().joined()) return false;
   // Only its own operations wait for a companion with a kind.
   const model::NodeGroup* own = state::companion_of(cluster, active.request());
   if (node.task().inputs().has_definition() && (own == nullptr || own->name() != node.group())) return false;
-  const bool runs_alone = !node.removing() && !model::is_terminal(node.task().state()) &&
-                          has_waited(node.task().launched_at_us(), active, kOrdinaryWait, now);
+  const bool runs_alone =
+      !node.removing() && !model::is_terminal(node.task().state()) &&
+      has_waited(std::max(node.task().launched_at_us(), node.task().left_at_us()), active, start_time, now);
   if (node.failures() < failures_until_stuck(active.request()) && !runs_alone) return false;
   return !is_companion(cluster, node) || is_elasticsearch_done(cluster);
 }
@@ -102,7 +108,11 @@ std::string what_stays(const state::Cluster& cluster, const state::Operation& ac
   Things stays = model::things_of(asked);
   const Things changes = in_both(asked, request);
   std::erase_if(stays, [&](const std::string& thing) { return std::ranges::find(changes, thing) != changes.end(); });
-  if (asked.has_restart()) stays.emplace_back("the requested restart of every node");
+  if (asked.restart().has_node()) {
+    stays.push_back("the requested restart of node " + asked.restart().node());
+  } else if (asked.has_restart()) {
+    stays.emplace_back("the requested restart of every node");
+  }
   if (asked.has_create()) stays.emplace_back("the cluster as requested");
   return stays.empty() ? "None of its other changes remain." : "These changes still apply: " + joined(stays) + ".";
 }
@@ -181,14 +191,19 @@ const state::Node* joining_master(const state::Cluster& cluster) {
   return found == cluster.nodes().end() ? nullptr : &*found;
 }
 
-std::string why_stuck(const state::Cluster& cluster, const state::Operation& active, Time now) {
+std::string why_stuck(const state::FleetState& state, const state::Cluster& cluster, const state::Operation& active,
+                      Time now) {
   if (active.paused() || active.request().has_delete_()) return {};
+  const state::Tenant* tenant = state.find_tenant(cluster.tenant());
+  const std::chrono::seconds stop_time{state::policies_in_force(cluster, tenant).node_stop_s()};
   for (const Node& node : cluster.nodes()) {
-    if (does_not_start(cluster, active, node, now)) return "because " + node.name() + " does not start";
+    Duration wait = is_companion(cluster, node) ? kOrdinaryWait : state::node_start_time(cluster, tenant);
+    if (node.task().kill_intended()) wait += stop_time;
+    if (does_not_start(cluster, active, node, wait, now)) return "because " + node.name() + " does not start";
   }
   for (const state::Hold& hold : cluster.holds()) {
     if (!holds_operation(hold, active, cluster)) continue;
-    if (!has_waited(hold.since_at_us(), active, ordinary_wait(cluster, hold.rule()), now)) continue;
+    if (!has_waited(hold.since_at_us(), active, ordinary_wait(cluster, tenant, hold.rule()), now)) continue;
     return "because " + std::string(model::block_name(hold.rule())) +
            (hold.node().empty() ? "" : " on " + hold.node()) + " blocked it for too long";
   }

@@ -7,6 +7,7 @@
 
 #include "core/base/time.h"
 #include "core/commands/begin.h"
+#include "core/state/fleet_state.h"
 
 namespace esaas::command {
 
@@ -36,7 +37,8 @@ const state::Node* joining_master(const state::Cluster& cluster);
 
 /// Why the active operation does not get on by itself: a node does not start, or a rule has held it for longer than an
 /// ordinary wait. Empty while it makes progress, and while somebody has paused it. "because data-1 does not start"
-std::string why_stuck(const state::Cluster& cluster, const state::Operation& active, Time now);
+std::string why_stuck(const state::FleetState& state, const state::Cluster& cluster, const state::Operation& active,
+                      Time now);
 
 /// The end of the active operation, whose place another takes: by which, why, and what of it stays wanted.
 event::Event replaced(const state::Cluster& cluster, const state::Operation& active, const std::string& successor,

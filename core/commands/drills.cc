@@ -110,4 +110,14 @@ Result<Events> decide(const state::FleetState& state, const EndDrill& command, c
   return events;
 }
 
+bool is_drill_overdue(const state::Cluster& twin, Time now) {
+  return now > from_us(twin.drill().began_at_us()) + std::chrono::hours{24} &&
+         now > from_us(twin.health_since_at_us()) + std::chrono::minutes{10};
+}
+
+bool is_restoring(const state::Cluster& twin, const model::Health& seen) {
+  // A status that the log does not have yet is the end of the restore, or a single missed answer.
+  return twin.bootstrapped() && (seen.initializing_shards() > 0 || seen.status() != twin.health().status());
+}
+
 }  // namespace esaas::command

@@ -20,4 +20,9 @@ Result<model::RegisterRepository> registration_in_twin(const state::Cluster& ori
 Result<Events> decide(const state::FleetState& state, const BeginDrill& command, const Context& context);
 Result<Events> decide(const state::FleetState& state, const EndDrill& command, const Context& context);
 
+/// The drill is older than a day, and the twin's health has not changed lately. It goes on only while `is_restoring`.
+bool is_drill_overdue(const state::Cluster& twin, Time now);
+/// `seen` is the twin's health just now; its status is unknown if it did not answer.
+bool is_restoring(const state::Cluster& twin, const model::Health& seen);
+
 }  // namespace esaas::command

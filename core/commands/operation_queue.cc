@@ -148,7 +148,7 @@ Events start_next_operation(const state::FleetState& state, const state::Cluster
     if (const auto* operation = state.find_operation(id)) running.insert(lane_of(operation->request()));
   }
   const state::Operation* active = active_of(state, cluster);
-  std::string stuck = active == nullptr ? std::string{} : why_stuck(cluster, *active, context.now);
+  std::string stuck = active == nullptr ? std::string{} : why_stuck(state, cluster, *active, context.now);
   const auto why_gives_way = [&](const model::Request& request) {
     if (!stuck.empty() || active == nullptr || joining_master(cluster) != nullptr) return stuck;
     if (request.has_restore_kept()) return why_brings_data_back(cluster, *active, request);

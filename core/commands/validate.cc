@@ -97,6 +97,9 @@ Result<void> validate(const model::LabelCluster& request) {
 }
 
 Result<void> validate(const model::RestartCluster& request) {
+  if (request.has_node() && request.node().empty()) return refuse("node", "is empty", "required");
+  if (request.has_node() && (request.full() || request.has_authority() || !request.group().empty()))
+    return refuse("node", "cannot be combined with group, full or authority", "node_restarts_alone");
   if (request.group().empty()) return {};
   if (request.has_authority())
     return refuse("group", "a step of the certificate authority restarts all Elasticsearch nodes: leave it empty",

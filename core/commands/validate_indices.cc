@@ -140,6 +140,14 @@ Result<void> validate_policies(const model::Policies& policies, const std::strin
   if (policies.has_shards_per_node_max()) {
     ESAAS_CHECK(in_range(policies.shards_per_node_max(), 1, kShardsPerNodeMax, field + ".shards_per_node_max"));
   }
+  constexpr std::uint32_t kNodeTimeSMin = 10;
+  constexpr std::uint32_t kNodeTimeSMax = 86'400;
+  if (policies.has_node_start_s()) {
+    ESAAS_CHECK(in_range(policies.node_start_s(), kNodeTimeSMin, kNodeTimeSMax, field + ".node_start_s"));
+  }
+  if (policies.has_node_stop_s()) {
+    ESAAS_CHECK(in_range(policies.node_stop_s(), kNodeTimeSMin, kNodeTimeSMax, field + ".node_stop_s"));
+  }
   if (!policies.has_snapshots()) return {};
   const model::SnapshotSchedule& schedule = policies.snapshots();
   const std::string in = field + ".snapshots";

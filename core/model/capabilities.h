@@ -19,6 +19,10 @@ inline constexpr Engines kForgetFilters{since({6}), kAllVersions};
 inline constexpr Engines kLimitShardsPerNode{since({7}), kAllVersions};
 inline constexpr Engines kSyncedFlush{before({8})};
 
+// ---- Memory of a node with all bundled modules (node_memory.h) ----
+inline constexpr Engines kNeedOneGib{since({7}), kAllVersions};
+inline constexpr Engines kNeedTwoGib{since({8}), kAllVersions};
+
 // ---- Masters ----
 /// The role is called cluster_manager.
 inline constexpr Engines kClusterManager{{}, since({2})};

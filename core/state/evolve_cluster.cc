@@ -130,6 +130,8 @@ void apply(Cluster& cluster, const event::RestartRequested& payload, const event
     const int index = index_of_group(cluster, group);
     if (index >= 0) cluster.set_restart_seqs(index, event.seq());
   }
+  if (Node* node = payload.has_node() ? find_node(cluster, payload.node()) : nullptr)
+    node->set_restart_seq(event.seq());
   cluster.set_revision(event.seq());
 }
 

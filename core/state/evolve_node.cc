@@ -300,12 +300,15 @@ void apply(Node& node, const event::ServersApplied& payload, const event::Event&
 void apply(Node& node, const event::NodeJoined& payload, const event::Event&) {
   if (!node.has_task() || node.task().task_id() != payload.task_id()) return;
   node.mutable_task()->set_joined(true);
+  node.mutable_task()->clear_left_at_us();
   node.set_ever_joined(true);
   node.set_start_id(payload.start_id());
   node.clear_failure();
 }
 
-void apply(Node& node, const event::NodeLeft&, const event::Event&) {
+void apply(Node& node, const event::NodeLeft& payload, const event::Event& event) {
+  if (payload.has_task_id() && node.has_task() && node.task().task_id() == payload.task_id())
+    node.mutable_task()->set_left_at_us(event.time_at_us());
   if (node.has_task()) node.mutable_task()->set_joined(false);
   // After a break of the network the same start joins again.
   node.clear_start_id();

@@ -28,10 +28,11 @@ Wanted wanted_of(const Cluster& cluster, const Node& node) {
   const auto index = static_cast<int>(found - groups.begin());
   const bool is_own = is_companion(group);
   const auto& nothing = model::ClusterSpec::default_instance();
+  const std::uint64_t group_seq = is_known && index < cluster.restart_seqs_size() ? cluster.restart_seqs(index) : 0;
   return {.version = is_own ? group.version() : cluster.spec().version(),
           .settings = group.settings(),
           .plugins = is_own ? nothing.plugins() : cluster.spec().plugins(),
-          .restart_seq = is_known && index < cluster.restart_seqs_size() ? cluster.restart_seqs(index) : 0,
+          .restart_seq = std::max(group_seq, node.restart_seq()),
           .group = group};
 }
 

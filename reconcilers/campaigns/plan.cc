@@ -11,6 +11,7 @@
 #include "core/events/event.pb.h"
 #include "core/state/campaigns.h"
 #include "core/state/node_facts.h"
+#include "core/state/policies.h"
 #include "core/state/timetable.h"
 #include "reconcilers/campaigns/starts.h"
 #include "reconcilers/campaigns/vitals.h"
@@ -51,7 +52,7 @@ std::string why_stuck(const Ground& ground, const state::Cluster& cluster, const
     const state::Operation* operation = ground.fleet.find_operation(id);
     if (operation == nullptr || operation->paused()) continue;
     if (id == cluster.active_operation()) {
-      const std::string because = command::why_stuck(cluster, *operation, ground.now);
+      const std::string because = command::why_stuck(ground.fleet, cluster, *operation, ground.now);
       return because.empty() ? because : "Operation " + id + " is stuck " + because + ".";
     }
     for (const state::Hold& hold : cluster.holds()) {
@@ -92,6 +93,19 @@ std::string node_still_away(const Ground& ground, const CampaignStep& step) {
   return {};
 }
 
+/// A node that is back from the reboot is still within its cluster's start time.
+bool has_starting_node(const Ground& ground, const CampaignStep& step) {
+  return std::ranges::any_of(step.before(), [&](const model::Vitals& before) {
+    const state::Cluster* cluster = ground.fleet.find_cluster(before.cluster());
+    if (cluster == nullptr) return false;
+    const Duration start_time = state::node_start_time(*cluster, ground.fleet.find_tenant(cluster->tenant()));
+    return std::ranges::any_of(cluster->nodes(), [&](const state::Node& node) {
+      return node.restart().has_away_s() && node.failures() == 0 &&
+             ground.now < from_us(node.task().launched_at_us()) + start_time;
+    });
+  });
+}
+
 void review_agent_step(Review& review, const CampaignStep& step) {
   const Ground& ground = review.ground;
   const state::Evacuation* evacuation = state::find_downtime(ground.fleet.head, step.target().name());
@@ -103,7 +117,7 @@ void review_agent_step(Review& review, const CampaignStep& step) {
       return;
     }
     const Duration down = std::chrono::seconds{review.campaign.plan().agents().reboot_s()};
-    if (ground.now >= from_us(step.began_at_us()) + down + 2 * kPatience)
+    if (ground.now >= from_us(step.began_at_us()) + down + 2 * kPatience && !has_starting_node(ground, step))
       why = "Node " + away + " has not joined again.";
   } else if (const model::AgentDowntime& downtime = evacuation->downtime();
              downtime.stage() == model::AGENT_STAGE_OVERDUE) {

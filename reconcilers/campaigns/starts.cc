@@ -194,7 +194,7 @@ bool note_wait(const Campaign& campaign, const Ground& ground, const Target& tar
   // An undo takes the place of the operation that it takes back.
   if (is_busy(cluster) && (request.undoes().empty() || request.undoes() != cluster.active_operation())) {
     const state::Operation* active = ground.fleet.find_operation(cluster.active_operation());
-    const std::string stuck = active == nullptr ? "" : command::why_stuck(cluster, *active, ground.now);
+    const std::string stuck = active == nullptr ? "" : command::why_stuck(ground.fleet, cluster, *active, ground.now);
     if (stuck.empty()) return because(ground.now, [] { return "Another operation is in progress."; });
     if (is_long_after(0)) wave.wait_in_vain();
     return because(ground.now, [&] { return "Operation " + active->id() + " is stuck " + stuck + "."; });

@@ -6,6 +6,7 @@
 #include "core/state/following.h"
 #include "core/state/isolation.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/policies.h"
 #include "reconcilers/confinement/confinement.h"
 #include "reconcilers/engines/launch/launch.h"
 #include "reconcilers/facts/certificates.h"
@@ -69,6 +70,8 @@ es::LaunchInput launch_input(const View& view, const Node& node, const model::La
   input.resources = node.resources();
   input.place = *place_of(node, planned);
   input.has_snapshot_folder = view.settings().platforms.has_snapshot_folder(model::platform_of(input.place));
+  const model::Policies& policies = state::policies_in_force(view.cluster(), view.input().tenant);
+  if (policies.has_node_stop_s()) input.stop_s = policies.node_stop_s();
   input.zone_aware = true;
   for (const Node& other : view.cluster().nodes()) {
     const model::Place* place = place_of(other, planned);
@@ -88,15 +91,22 @@ es::LaunchInput launch_input(const View& view, const Node& node, const model::La
   return input;
 }
 
+/// Also notes in `inputs` what the launch depends on.
+Result<model::LaunchSpec> render_engine(const View& view, const Node& node, model::LaunchInputs& inputs,
+                                        std::span<const PlannedPlace> planned) {
+  const es::LaunchInput input = launch_input(view, node, inputs, planned);
+  inputs.set_program(es::program_of(view.settings().catalogue, inputs.version()));
+  if (const std::uint32_t awaited = es::awaited_data_nodes(input); awaited != 0) inputs.set_awaited_data_nodes(awaited);
+  return es::render_launch(input, view.settings().catalogue);
+}
+
 /// Nothing, and a hold, when the version can not be rendered.
 std::optional<event::Event> launch_intended(const View& view, Draft& draft, const Node& node,
                                             std::span<const PlannedPlace> planned, const Offer& offer,
                                             std::uint64_t seq) {
   model::LaunchInputs inputs = state::wanted_inputs(view.cluster(), node);
-  if (!view.is_companion(node)) inputs.set_program(es::program_of(view.settings().catalogue, inputs.version()));
-  auto spec = view.is_companion(node)
-                  ? render_companion(view, node, inputs, planned)
-                  : es::render_launch(launch_input(view, node, inputs, planned), view.settings().catalogue);
+  auto spec = view.is_companion(node) ? render_companion(view, node, inputs, planned)
+                                      : render_engine(view, node, inputs, planned);
   if (!spec) {
     if (view.is_companion(node)) {
       hold_unrendered_companion(view, draft, node, spec.error());

@@ -11,6 +11,7 @@
 #include "reconcilers/facts/drained.h"
 #include "reconcilers/facts/returning.h"
 #include "reconcilers/facts/warrants.h"
+#include "reconcilers/nodes/outsiders.h"
 #include "reconcilers/nodes/restoring.h"
 #include "reconcilers/plan/held.h"
 #include "reconcilers/reservations/evacuation.h"
@@ -26,12 +27,6 @@ using state::Node;
 constexpr std::string_view kWaitsForUnreachable = "waits_for_unreachable_task";
 /// What is reserved is not what the log says; nothing is done about it while the node runs.
 constexpr std::string_view kLedgerDiffers = "ledger_differs";
-
-/// The node was told where to find masters that are elsewhere by now.
-constexpr std::string_view kNoMember = "waits_for_join";
-constexpr std::string_view kNoMaster = "waits_for_master";
-/// The slowest nodes have joined by then.
-constexpr Duration kJoinsWithin = std::chrono::minutes{10};
 
 void hold_out_of_sight(const View& view, Draft& draft, const Node& node) {
   draft.hold(
@@ -197,118 +192,6 @@ bool note_renewed_machine(const View& view, Draft& draft, const Node& node) {
   return true;
 }
 
-/// The unicast hosts that the task was launched with are not the masters' addresses any more: a place that was intended
-/// beside its launch came to nothing, say. Elasticsearch would ask those addresses for ever.
-bool knows_old_masters(const View& view, const Node& node) {
-  return std::ranges::any_of(view.cluster().nodes(), [&](const Node& other) {
-    return &other != &node && !other.removing() && view.is_master_eligible(other) && is_reserved(other) &&
-           other.place_seq() > node.task().launch_seq();
-  });
-}
-
-/// Some task is being killed, or will be by this plan: strangers go one after the other. One that is out of sight may
-/// never end, and is not waited for.
-bool is_another_stopping(const View& view, const Draft& draft, const Node& node) {
-  if (draft.has_action("restart_stranger") || draft.has_action("stop_node")) return true;
-  return std::ranges::any_of(view.cluster().nodes(), [&](const Node& other) {
-    return &other != &node && other.task().kill_intended() && may_run(other) && !is_out_of_sight(other);
-  });
-}
-
-/// Other machines have an address like this one too, or cannot reach it: of each node that is alone on its loopback
-/// address, and of nodes that bind the same one on different agents.
-bool is_unreachable(const View& view, const Node& node) {
-  const std::string& address = node.place().address();
-  if (!address.starts_with("127.") && address != "::1") return false;
-  return std::ranges::any_of(view.cluster().nodes(), [&](const Node& other) {
-    if (&other == &node || !has_place(other) || other.place().agent_id() == node.place().agent_id()) return false;
-    const std::string& others = other.place().address();
-    return others == address || (!others.empty() && !others.starts_with("127.") && others != "::1");
-  });
-}
-
-/// A node that finds nobody, because nobody can find it.
-void hold_unreachable(const View& view, Draft& draft, const Node& node) {
-  const state::Task& task = node.task();
-  if (task.state() != model::TASK_STATE_RUNNING || task.joined() || view.is_companion(node)) return;
-  if (!is_unreachable(view, node)) return;
-  draft.hold("address_is_reachable", node.name(),
-             {"It binds " + node.place().address() + ", the address of agent " + node.place().agent_id() + " (" +
-                  node.place().hostname() +
-                  "), which other machines cannot reach: start that agent with --ip, or set mesos.address_attribute to "
-                  "an agent attribute with the right address.",
-              {}},
-             view.now() + std::chrono::minutes{1});
-}
-
-/// Nothing that is done here would help it.
-void hold_without_master(const View& view, Draft& draft, const Node& node) {
-  const Time due = from_us(node.task().state_since_at_us()) + kJoinsWithin;
-  if (view.now() < due) return draft.check_at(due);
-  if (view.has_formed() && !view.answers_without(node)) return;
-  std::string why = "The node has been running for a long time without joining the cluster: check its log.";
-  if (!view.has_formed()) {
-    why +=
-        " The cluster has never answered. If a node that was to elect its first master was given up, the others may "
-        "wait "
-        "for its vote for ever: delete the cluster and create it again.";
-  }
-  draft.hold(kNoMaster, node.name(), {std::move(why), {}}, view.now() + kJoinsWithin);
-}
-
-/// Its nodes run and none is waited for, yet nobody is elected: as when too many masters were given up.
-void hold_silent_cluster(const View& view, Draft& draft) {
-  const state::Cluster& cluster = view.cluster();
-  if (cluster.phase() != state::CLUSTER_PHASE_RUNNING || !view.has_formed() || view.fresh() != nullptr) return;
-  if (cluster.health().status() != model::HEALTH_STATUS_UNKNOWN || state::is_released(cluster)) return;
-  std::int64_t since_us = cluster.health_since_at_us();
-  for (const Node& node : cluster.nodes()) {
-    if (!view.is_master_eligible(node) || node.removing()) continue;
-    if (node.task().state() != model::TASK_STATE_RUNNING) return;  // its own hold tells why
-    since_us = std::max(since_us, node.task().state_since_at_us());
-  }
-  const Time due = from_us(since_us) + kJoinsWithin;
-  if (view.now() < due) return draft.check_at(due);
-  draft.hold(kNoMaster, "",
-             {"The master-eligible nodes run, but the cluster has not answered for a long time: check their logs. If a "
-              "master was given up, the others may lack its vote: restore its volume if `esaas kept list " +
-                  cluster.name() + "` has it, or restore a snapshot into a new cluster.",
-              {}},
-             view.now() + kJoinsWithin);
-}
-
-/// It is waited for at first; then the hold tells how long it has been no member without an interruption.
-void restart_stranger(const View& view, Draft& draft, const Node& node) {
-  const state::Task& task = node.task();
-  if (view.cluster().phase() != state::CLUSTER_PHASE_RUNNING || task.state() != model::TASK_STATE_RUNNING) return;
-  if (task.joined() || task.kill_intended() || view.is_companion(node)) return;
-  if (!knows_old_masters(view, node)) return hold_without_master(view, draft, node);
-  const Duration patience = view.settings().join_patience;
-  const Time due = from_us(task.state_since_at_us()) + patience;
-  if (view.now() < due) return draft.check_at(due);
-  if (view.has_formed() && !view.answers_without(node)) return draft.check_soon();
-  // It may have formed and serve clients while only the controller cannot reach it.
-  if (!view.has_formed() && !view.has_no_master()) {
-    draft.check_soon();
-    return hold_without_master(view, draft, node);
-  }
-  const Duration held = held_for(view, kNoMember, node);
-  const bool is_due = held >= patience;
-  if (!is_due || is_another_stopping(view, draft, node)) {
-    return draft.hold(kNoMember, node.name(),
-                      {"The node is running but has not joined: the masters have moved since it started. It is "
-                       "restarted if it does not find them.",
-                       {}},
-                      view.now() + (is_due ? view.settings().poll_interval : patience - held));
-  }
-  event::Event event;
-  event::TaskKillIntended& payload = *event.mutable_task_kill_intended();
-  payload.set_node(node.name());
-  payload.set_task_id(task.task_id());
-  payload.set_why("It found no master: the masters have moved since it started.");
-  draft.act("restart_stranger", std::move(event));
-}
-
 /// A kill that was lost on its way comes late, and by then the node may be one that can not be missed: another has died
 /// that held the other copy, say, or shards were moved back to a drained one because an old list of exclusions came
 /// last. What is suspended, released or deleted stops as a whole.
@@ -317,6 +200,8 @@ std::optional<NamedRefusal> refusal_to_stop_now(const View& view, const Node& no
                              !state::is_released(view.cluster()) && !view.cluster().has_full_restart() &&
                              !view.is_companion(node);
   if (!is_told_alone || swaps_its_volume(node)) return std::nullopt;
+  if (awaits_lost_data_nodes(view, node)) return std::nullopt;
+  if (restarts_in_silence(view, node)) return first_refusal(kSilentRestartRules, view, node);
   if (!node.removing()) return first_refusal(is_joined(node) ? kRolloutStopRules : kStrangerRules, view, node);
   if (view.keeps_nothing(node)) return std::nullopt;
   return first_refusal(node.ever_joined() ? kLateStopRules : kUnjoinedStopRules, view, node);
@@ -379,8 +264,7 @@ void reconcile_recovery(const View& view, Draft& draft) {
       give_up_lost_place(view, draft, node, why_it_stays_stopped(view, node));
     }
     reconcile_reservation(view, draft, node);
-    hold_unreachable(view, draft, node);
-    restart_stranger(view, draft, node);
+    reconcile_outsider(view, draft, node);
     if (node.task().kill_intended() && may_run(node)) repeat_kill(view, draft, node);
   }
   hold_silent_cluster(view, draft);

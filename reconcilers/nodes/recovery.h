@@ -21,11 +21,7 @@
 //   share a host need names of their own; while the old agent makes offers or is in the master's books it is not
 //   taken for renewed.
 //
-//   stranger       it runs, and the cluster does not list it, and it was launched before a master-eligible node got its
-//   place: where it looks for the others there may be none. When it was held for that as long as
-//   Settings::join_patience it is started anew: one node of a cluster after the other.
-//
-//   no master      it runs for long, is no member, and a restart would not help: a hold says so.
+//   no member      it runs, and the cluster does not list it: see outsiders.h.
 //
 //   killed, and no answer   the kill is sent again, under the rules of a stop: it may have become one node too many.
 //

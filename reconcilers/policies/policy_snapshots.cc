@@ -5,9 +5,11 @@
 #include <algorithm>
 #include <cctype>
 #include <chrono>
+#include <map>
 
 #include "core/events/event.pb.h"
 #include "core/gate/warrants.h"
+#include "core/state/policies.h"
 #include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/policies/policies.h"
 #include "reconcilers/policies/policy_runs.h"
@@ -19,7 +21,6 @@ namespace esaas::reconcile {
 namespace {
 
 constexpr std::string_view kTakePurpose = "policy_take_snapshot";
-constexpr std::string_view kDeletePurpose = "policy_delete_snapshot";
 /// What was accepted and does not show for so long is not there.
 constexpr Duration kShowsWithin = std::chrono::minutes{2};
 
@@ -39,29 +40,28 @@ void begin(const View& view, Draft& draft, const model::SnapshotSchedule& schedu
   draft.act("begin_policy_run", std::move(events));
 }
 
-/// The oldest one of ours that is beyond those that are kept; null: there is none.
-const SnapshotInfo* oldest_beyond(const View& view, std::string_view repository, std::uint32_t keep) {
-  std::vector<const SnapshotInfo*> good;
-  for (const SnapshotInfo& snapshot : view.fresh()->snapshots) {
-    if (snapshot.repository != repository || snapshot.state != "SUCCESS") continue;
-    if (is_scheduled_name(view.cluster().name(), snapshot.name)) good.push_back(&snapshot);
-  }
-  if (good.size() <= std::max(keep, 1U)) return nullptr;
-  // Their names sort as their moments do.
-  return *std::ranges::min_element(good, {}, [](const SnapshotInfo* snapshot) { return snapshot->name; });
-}
+bool is_incomplete(const SnapshotInfo& snapshot) { return snapshot.state == "PARTIAL" || snapshot.state == "FAILED"; }
 
-/// Deletes one that is too many. False: there is none left.
-bool delete_oldest(const View& view, Draft& draft, const state::PolicyRun& run, std::string_view repository,
+/// Deletes one that is too many, after the run has made `taken`. False: there is nothing more to do.
+bool delete_oldest(const View& view, Draft& draft, const state::PolicyRun& run, const SnapshotInfo& taken,
                    std::uint32_t keep) {
-  const SnapshotInfo* oldest = oldest_beyond(view, repository, keep);
-  if (oldest == nullptr) return false;
-  const WantedRequest request{.purpose = std::string(kDeletePurpose),
+  const std::string& repository = taken.repository;
+  if (has_other_writer(view, repository)) return false;
+  const bool has_succeeded = taken.state == "SUCCESS";
+  auto expired = expired_snapshots(view.fresh()->snapshots, view.cluster().name(), repository, keep);
+  if (!has_succeeded) std::erase_if(expired, [](const SnapshotInfo* one) { return one->state == "SUCCESS"; });
+  if (expired.empty()) return false;
+  // Whole ones first: a damaged one that cannot be deleted must not keep them.
+  const auto whole = std::ranges::find(expired, "SUCCESS", &SnapshotInfo::state);
+  const SnapshotInfo* oldest = whole == expired.end() ? expired.front() : *whole;
+  const std::string why = whole == expired.end()
+                              ? fmt::format("The snapshot is incomplete, and the schedule keeps {} newer ones.", keep)
+                              : fmt::format("The snapshot schedule keeps {}, and as many newer ones are whole.", keep);
+  const WantedRequest request{.purpose = std::string(state::kDeleteScheduledSnapshot),
                               .subject = subject_of(repository, oldest->name),
                               .method = "DELETE",
                               .path = snapshot_path(repository, oldest->name),
-                              .warrant = gate::by_policy(fmt::format(
-                                  "The snapshot schedule keeps {}, and as many newer ones are whole.", keep))};
+                              .warrant = gate::by_policy(why)};
   const RequestAnswered answer = ask(view, draft, request);
   if (answer.progress != RequestProgress::kRefused) return true;
   if (from_us(answer.request->answered_at_us()) < from_us(run.began_at_us())) {
@@ -69,6 +69,7 @@ bool delete_oldest(const View& view, Draft& draft, const state::PolicyRun& run, 
     draft.act("ask_elasticsearch", intent_of(request));
     return true;
   }
+  if (!has_succeeded) return false;
   finish_run(draft, run,
              fmt::format("The snapshot succeeded, but {} could not be deleted: {}", oldest->name, answer.why));
   return true;
@@ -76,11 +77,12 @@ bool delete_oldest(const View& view, Draft& draft, const state::PolicyRun& run, 
 
 void go_on(const View& view, Draft& draft, const state::PolicyRun& run, const model::SnapshotSchedule* schedule) {
   if (schedule == nullptr) return finish_run(draft, run, "The snapshot schedule was removed.");
+  for (const SnapshotInfo& one : view.fresh()->snapshots) {
+    if (!is_incomplete(one) || subject_of(one.repository, one.name) != run.subject()) continue;
+    if (delete_oldest(view, draft, run, one, schedule->keep())) return draft.check_soon();
+  }
   const SnapshotInfo* snapshot = await_snapshot(view, draft, run, kTakePurpose);
-  if (snapshot == nullptr) return;
-  const std::string& repository = snapshot->repository;
-  const bool may_delete = !has_other_writer(view, repository);
-  if (!may_delete || !delete_oldest(view, draft, run, repository, schedule->keep())) finish_run(draft, run, {});
+  if (snapshot != nullptr && !delete_oldest(view, draft, run, *snapshot, schedule->keep())) finish_run(draft, run, {});
 }
 
 void hold(Draft& draft, std::string why, Time next_check) {
@@ -108,6 +110,24 @@ bool is_scheduled_name(std::string_view cluster, std::string_view name) {
     if (kShape[i] == '0' ? !is_digit : moment[i] != '-') return false;
   }
   return true;
+}
+
+std::vector<const SnapshotInfo*> expired_snapshots(const std::vector<SnapshotInfo>& snapshots, std::string_view cluster,
+                                                   std::string_view repository, std::uint32_t keep) {
+  // Newest first: their names sort as their moments do. An observation may list a snapshot twice.
+  std::map<std::string_view, const SnapshotInfo*, std::greater<>> ours;
+  for (const SnapshotInfo& one : snapshots) {
+    if (one.repository != repository || !is_scheduled_name(cluster, one.name)) continue;
+    if (one.state == "SUCCESS" || is_incomplete(one)) ours.emplace(one.name, &one);
+  }
+  std::map<std::string_view, std::uint32_t> newer;  // by state
+  std::vector<const SnapshotInfo*> expired;
+  for (const auto& [name, one] : ours) {
+    if (std::max(newer["SUCCESS"], newer[one->state]) >= std::max(keep, 1U)) expired.push_back(one);
+    ++newer[one->state];
+  }
+  std::ranges::reverse(expired);
+  return expired;
 }
 
 const SnapshotInfo* await_snapshot(const View& view, Draft& draft, const state::PolicyRun& run,

@@ -1,7 +1,7 @@
 #pragma once
-// Scheduled snapshots: one is taken when it is due, waited for, and then the oldest good ones go, as many as there are
-// beyond those that are kept. Only snapshots that this cluster's schedule made are ever deleted: their names say so,
-// for clusters may share a repository. Part of policies.h. Pure.
+// Scheduled snapshots: one is taken when it is due, waited for, and then the expired ones are deleted. Only snapshots
+// that this cluster's schedule made are ever deleted: their names say so, for clusters may share a repository. Part of
+// policies.h. Pure.
 
 #include <string>
 
@@ -13,6 +13,11 @@ namespace esaas::reconcile {
 std::string scheduled_name(std::string_view cluster, Time moment);
 /// A name that `scheduled_name` gives for this cluster.
 bool is_scheduled_name(std::string_view cluster, std::string_view name);
+
+/// The scheduled snapshots that go, oldest first. Of the whole, the partial and the failed ones, the newest `keep` each
+/// stay, so a bad one never displaces a better one. Any that is older than `keep` whole ones goes.
+std::vector<const SnapshotInfo*> expired_snapshots(const std::vector<SnapshotInfo>& snapshots, std::string_view cluster,
+                                                   std::string_view repository, std::uint32_t keep);
 
 /// `schedule` is null when none is kept any more: a run that is under way ends. Precondition: the cluster is freshly
 /// seen.

@@ -8,6 +8,7 @@
 #include "core/commands/operation_queue.h"
 #include "core/events/event.pb.h"
 #include "core/model/address.h"
+#include "core/model/node_memory.h"
 #include "core/model/task_state.h"
 #include "core/state/fleet_state.h"
 #include "core/state/isolation.h"
@@ -111,13 +112,12 @@ const Rehearsal* find(const View& view, const state::Operation& operation, const
 // ---- The throwaway node ----
 
 /// Enough to start: what a node holds later needs more than this.
-model::Resources small(const model::Resources& wanted) {
+model::Resources small(const model::Resources& wanted, std::string_view version) {
   constexpr std::uint32_t kCpusMilliMax = 1000;
-  constexpr std::uint32_t kMemMibMax = 1024;
   constexpr std::uint32_t kDiskMibMax = 1024;
   model::Resources resources;
   resources.set_cpus_milli(std::min(wanted.cpus_milli(), kCpusMilliMax));
-  resources.set_mem_mib(std::min(wanted.mem_mib(), kMemMibMax));
+  resources.set_mem_mib(std::min(wanted.mem_mib(), std::max(1024U, model::advised_mem_mib(version))));
   resources.set_disk_mib(std::min(wanted.disk_mib(), kDiskMibMax));
   return resources;
 }
@@ -159,7 +159,7 @@ event::Event ended(const state::Operation& operation, const Trial& trial, event:
 
 void begin_trial(const View& view, Draft& draft, const state::Operation& operation, const Trial& trial) {
   auto node = place_temporary_node(view, draft, model::platform_of(view.cluster().spec()), *trial.group,
-                                   small(trial.group->resources()));
+                                   small(trial.group->resources(), trial.inputs.version()));
   if (!node) {
     if (held_for(view, kRehearsalWaitsForRoom) >= view.settings().rehearsal_patience) {
       return draft.act("end_rehearsal", ended(operation, trial, event::REHEARSAL_OUTCOME_UNKNOWN,
@@ -348,12 +348,14 @@ void reconcile_rehearsal_alone(const View& view, Draft& draft, const state::Oper
     finished.set_status(model::OPERATION_STATUS_SUCCEEDED);
     finished.set_detail("There is nothing to rehearse: no running node would get an untried configuration.");
   } else {
-    const bool is_known = std::ranges::none_of(view.cluster().rehearsals(), [&](const Rehearsal& one) {
+    const auto untried = std::ranges::find_if(view.cluster().rehearsals(), [&](const Rehearsal& one) {
       return one.operation() == operation.id() && one.outcome() == event::REHEARSAL_OUTCOME_UNKNOWN;
     });
+    const bool is_known = untried == view.cluster().rehearsals().end();
     if (is_known) finished.set_status(model::OPERATION_STATUS_SUCCEEDED);
-    finished.set_detail(is_known ? "A node starts with this configuration."
-                                 : "It could not be tested: no agent has room for a temporary node.");
+    finished.set_detail(is_known              ? "A node starts with this configuration."
+                        : untried->has_node() ? "The temporary node gave no result: " + untried->why()
+                                              : "It could not be tested: no agent has room for a temporary node.");
   }
   draft.act("finish_operation", std::move(event));
 }

@@ -94,11 +94,13 @@ std::vector<model::Figure> basis_of(const View& view, const Node& node, std::spa
 
 std::span<const NodeRule> rules_to_begin(const View& view, const Node& node) {
   if (view.is_companion(node)) return kCompanionRules;
+  if (restarts_in_silence(view, node)) return kSilentRestartRules;
   return is_stranger(view, node) ? kStrangerRules : kRolloutRules;
 }
 
 std::span<const NodeRule> rules_to_stop(const View& view, const Node& node) {
   if (view.is_companion(node)) return kCompanionRules;
+  if (restarts_in_silence(view, node)) return kSilentRestartRules;
   return is_stranger(view, node) ? kStrangerRules : kRolloutStopRules;
 }
 
@@ -161,7 +163,7 @@ void stop(const View& view, Draft& draft, const Node& node) {
   const bool asks_cluster = !view.is_companion(node) && view.has_formed() && view.fresh() != nullptr;
   const bool others_go = draft.has_action("stop_node") || draft.has_action("remove_nodes");
   if ((asks_cluster && !view.knows_of_last_change()) || others_go) return draft.check_soon();
-  if (!wait_for_writes_to_end(view, draft, node)) return;
+  if (!restarts_in_silence(view, node) && !wait_for_writes_to_end(view, draft, node)) return;
   event::Event event;
   event::TaskKillIntended& payload = *event.mutable_task_kill_intended();
   payload.set_node(node.name());
@@ -195,6 +197,10 @@ void go_on(const View& view, Draft& draft, const Node& node) {
   if (node.task().launch_seq() > node.restart().seq()) return wait_for_return(view, draft, node);
   if (!may_run(node) || is_out_of_sight(node) || node.task().kill_intended()) return draft.check_soon();
   if (!is_outdated(view, node)) return end(draft, node, "It is no longer wanted.");
+  if (restarts_in_silence(view, node)) {
+    if (!is_joined(node) || shield(view, draft, node)) stop(view, draft, node);
+    return;
+  }
   const bool is_member = !view.is_companion(node) && is_joined(node);
   if (is_member && !prepare(view, draft, node)) return;
   if (is_member && !shield(view, draft, node)) return;
@@ -210,7 +216,7 @@ auto rank(const View& view, const Node& node) {
   const bool holds_data = view.holds_data(node);
   const bool is_elected = view.fresh() != nullptr && view.fresh()->master == node.name();
   const int kind = is_master ? (holds_data ? 2 : 3) : (holds_data ? 0 : 1);
-  return std::tuple(!stops_for_reboot(view, node), is_joined(node), is_elected, kind);
+  return std::tuple(!restarts_in_silence(view, node), !stops_for_reboot(view, node), is_joined(node), is_elected, kind);
 }
 
 /// Nothing else of this plan takes a node away, or gives one a reason to go.

@@ -294,6 +294,7 @@ constexpr std::array kRollout{kKnown,        kNotRed,          kTogether,  kNoSn
 constexpr std::array kStop{kKnown,           kNotRed,    kTogether, kNoSnapshot, kOne,     kOthersJoined,
                            kNoPrimaryStarts, kDataFirst, kMasters,  kQuorum,     kLastCopy};
 constexpr std::array kStranger{kKnownUnlessNew, kComesBack, kTogether, kOne};
+constexpr std::array kSilentRestart{kTogether, kOne};
 constexpr std::array kCompanion{kCompanionOne, kAnotherProxy};
 constexpr std::array kCompanionStop{kAnotherProxy};
 constexpr std::array kFull{kKnown, kNotRed, kNoSnapshot, kOne, kNoPrimaryStarts};
@@ -322,6 +323,16 @@ const std::span<const NodeRule> kStrangerRules = kStranger;
 const std::span<const NodeRule> kCompanionRules = kCompanion;
 const std::span<const NodeRule> kCompanionStopRules = kCompanionStop;
 const std::span<const NodeRule> kFullRestartRules = kFull;
+const std::span<const NodeRule> kSilentRestartRules = kSilentRestart;
+
+bool restarts_in_silence(const View& view, const Node& node) {
+  if (node.restart_seq() <= node.task().inputs().restart_seq() || !view.is_master_eligible(node)) return false;
+  if (view.fresh() != nullptr || view.cluster().health().status() != model::HEALTH_STATUS_UNKNOWN) return false;
+  if (view.now() < from_us(view.cluster().health_since_at_us()) + view.settings().unanswered_max) return false;
+  return view.has_no_master() || std::ranges::none_of(view.cluster().nodes(), [&](const Node& other) {
+           return &other != &node && view.is_master_eligible(other);
+         });
+}
 
 std::optional<Refusal> refuse_starting_primary(const View& view) {
   if (view.fresh() == nullptr) return std::nullopt;

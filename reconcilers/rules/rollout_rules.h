@@ -46,4 +46,10 @@ Refusal refuse_to_end(const View& view);
 /// The hold is of `refuse_to_end`, and names no obstacle.
 bool only_awaits_next_look(const state::Hold& hold);
 
+/// A person has named this node for a restart, the cluster is silent, and the restart cannot make that worse: the node
+/// is the only master, or the others say that they have none. Nothing can be prepared then.
+bool restarts_in_silence(const View& view, const state::Node& node);
+/// Before such a node is stopped.
+extern const std::span<const NodeRule> kSilentRestartRules;
+
 }  // namespace esaas::reconcile

@@ -432,6 +432,7 @@ std::string say(const event::NodeGroupConfigured& e) {
 std::string say(const event::NodeGroupAdded& e) { return "Group " + e.group().name() + " was added."; }
 std::string say(const event::CompanionChanged& e) { return "Companion " + e.group() + " has a new definition."; }
 std::string say(const event::RestartRequested& e) {
+  if (e.has_node()) return "Node " + e.node() + " should be restarted.";
   const std::string restarted = "Nodes of " + list(e.groups()) + " should be restarted";
   if (!e.has_authority()) return restarted + because(e.why());
   return restarted + " to " + std::string(state::name_of(e.authority())) +

@@ -10,6 +10,7 @@
 #include "core/model/platforms.h"
 #include "core/model/request.h"
 #include "core/state/contents.h"
+#include "core/state/policies.h"
 #include "store/views/sentence.h"
 
 namespace esaas::store {
@@ -111,9 +112,12 @@ Entry of_end(const event::OperationFinished& end) {
 }
 
 Entry of_failure(const event::TaskFailureExplained& failure) {
+  const bool lacked_memory = std::ranges::any_of(
+      failure.lines(), [](const std::string& line) { return line.contains("java.lang.OutOfMemoryError"); });
   return {{"crash",
            kWarning,
-           "The log of node " + failure.node() + " ends with: " + failure.why(),
+           lacked_memory ? "Node " + failure.node() + " ran out of memory: " + failure.why()
+                         : "The log of node " + failure.node() + " ends with: " + failure.why(),
            failure.node(),
            failure.task_id(),
            {failure.lines().begin(), failure.lines().end()}}};
@@ -128,8 +132,15 @@ Entry in_own_words(const Event& event) {
     case Event::kOperationFinished: return of_end(event.operation_finished());
     case Event::kElasticsearchRequestIntended: {
       const event::ElasticsearchRequestIntended& request = event.elasticsearch_request_intended();
+      if (request.purpose() == state::kDeleteScheduledSnapshot)
+        return {{"change", kInfo, "Snapshot " + request.subject() + " is being deleted by the schedule."}};
       if (request.purpose() != state::kLifecycleDelete) return std::nullopt;
       return {{"change", kInfo, "Index " + request.subject() + " is being deleted: " + event.warrant().why()}};
+    }
+    case Event::kTaskKillIntended: {
+      const event::TaskKillIntended& kill = event.task_kill_intended();
+      if (kill.why() != state::kNodeHangs) return std::nullopt;
+      return {{"restart", kWarning, "Node " + kill.node() + " hangs and is restarted: " + kill.why(), kill.node()}};
     }
     case Event::kPlaceIntended: {
       const event::PlaceIntended& placed = event.place_intended();
@@ -206,6 +217,7 @@ std::string request_in_words(const model::Request& request) {
   if (request.has_move())
     return request.move().platform().empty() ? "release the old proxies" : "move to " + request.move().platform();
   if (request.has_upgrade()) return "upgrade to " + model::engine_title(request.upgrade().version());
+  if (request.restart().has_node()) return "restart node " + request.restart().node();
   if (request.has_restart())
     return request.restart().full() ? "restart all nodes at once" : "restart one node at a time";
   if (request.has_install_plugin()) return "install plugin " + request.install_plugin().plugin().name();

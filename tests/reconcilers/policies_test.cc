@@ -280,8 +280,29 @@ TEST(SnapshotsPolicy, DeletesTheOldestGoodOnesThatItMadeItself) {
   EXPECT_FALSE(side.scene.cluster.policy_runs(0).finished());
   side.answer(true);
   show(side, {all.begin() + 1, all.end()});
-  EXPECT_THAT(side.lines(), SizeIs(2));
+  EXPECT_EQ(side.lines().back(), "DELETE /_snapshot/backup/esaas-search-20160102-000000")
+      << "older than all whole ones";
+  side.answer(true);
+  show(side, {all.begin() + 2, all.end()});
+  EXPECT_THAT(side.lines(), SizeIs(3));
   EXPECT_TRUE(side.scene.cluster.policy_runs(0).finished());
+}
+
+TEST(SnapshotsPolicy, FailedOnesAreBoundedAndDisplaceNoBetterOne) {
+  SideScene side = with_schedule(1);
+  side.reconcile();
+  side.answer(true);
+  std::vector<std::pair<std::string, std::string>> all = {{"esaas-search-20160101-000000", "SUCCESS"},
+                                                          {"esaas-search-20160102-000000", "PARTIAL"},
+                                                          {name_of(side), "FAILED"},
+                                                          {"esaas-search-20160103-000000", "FAILED"}};
+  show(side, all);
+  EXPECT_EQ(side.lines().back(), "DELETE /_snapshot/backup/esaas-search-20160103-000000");
+  side.answer(true);
+  all.pop_back();
+  show(side, all);
+  EXPECT_THAT(side.lines(), SizeIs(2));
+  EXPECT_EQ(side.scene.cluster.policy_runs(0).failure(), "FAILED");
 }
 
 TEST(SnapshotsPolicy, AFailureIsAHoldUntilTheNext) {

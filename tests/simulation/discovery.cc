@@ -268,12 +268,7 @@ void ModelElasticsearch::elect(const std::string& cluster, const Component& comp
     clusters_[cluster].push_back(
         std::make_shared<ElectedCluster>(cluster, newest, clock_, prng_.fork(), timings_.recovery));
     led = clusters_[cluster].back().get();
-    clock_.after(timings_.state_recovery, [weak = std::weak_ptr(clusters_[cluster].back()), this] {
-      if (const auto one = weak.lock()) {
-        one->recover_state();
-        tell_settings(*one);
-      }
-    });
+    recover_state_later(clusters_[cluster].back(), timings_.state_recovery);
   }
   join(*led, **winner);  // who leads decides which versions may join
   join(*led, component);
@@ -319,6 +314,24 @@ void ModelElasticsearch::tell_members(const ElectedCluster& cluster) {
   for (auto& [id, process] : processes_) {
     if (cluster.members().contains(process.node_id)) process.last_masters = masters;
   }
+}
+
+/// The master waits for as many data nodes as it was launched with.
+void ModelElasticsearch::recover_state_later(std::weak_ptr<ElectedCluster> cluster, Duration wait) {
+  clock_.after(wait, [weak = std::move(cluster), this] {
+    const auto one = weak.lock();
+    if (one == nullptr) return;
+    const auto data_nodes =
+        std::ranges::count_if(one->members(), [](const auto& member) { return member.second.holds_data; });
+    for (const auto& [id, process] : processes_) {
+      const bool decides =
+          one->master().empty() ? one->members().contains(process.node_id) : process.node_id == one->master();
+      if (decides && data_nodes < process.launch.recover_after_data_nodes)
+        return recover_state_later(weak, std::chrono::seconds{1});
+    }
+    one->recover_state();
+    tell_settings(*one);
+  });
 }
 
 /// A node that follows a master takes the dynamic settings of its cluster. One that is cut off hears nothing.

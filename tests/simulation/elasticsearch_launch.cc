@@ -138,6 +138,7 @@ Result<void> read_discovery(const Settings& settings, ElasticsearchLaunch& launc
   ESAAS_TRY(launch.transport_port, number(settings, "transport.tcp.port"));
   ESAAS_TRY(launch.seed_hosts, seeds(settings, "discovery.zen.ping.unicast.hosts"));
   ESAAS_TRY(launch.minimum_master_nodes, number(settings, "discovery.zen.minimum_master_nodes"));
+  launch.recover_after_data_nodes = number(settings, "gateway.recover_after_data_nodes").value_or(0);
   if (launch.minimum_master_nodes == 0) return bad("discovery.zen.minimum_master_nodes is 0");
   if (launch.version.major < 5) ESAAS_CHECK(must_be(settings, "discovery.zen.ping.multicast.enabled", "false"));
   return must_be(settings, "node.max_local_storage_nodes", "1");

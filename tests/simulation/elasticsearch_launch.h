@@ -35,6 +35,7 @@ struct ElasticsearchLaunch {
   std::vector<std::string> seed_hosts;            ///< host:transport_port
   std::uint32_t minimum_master_nodes = 0;         ///< before 7
   std::vector<std::string> initial_master_nodes;  ///< from 7 on: names; none for a cluster that has had a master
+  std::uint32_t recover_after_data_nodes = 0;
   std::uint32_t heap_mib = 0;
   /// In place of PEM, an authority is its id in the secret store, and a certificate the microsecond in which it
   /// expires.

@@ -184,6 +184,7 @@ class ModelElasticsearch {
   [[nodiscard]] std::vector<Component> components_of(const std::string& cluster);
   [[nodiscard]] bool reaches(const ElasticsearchProcess& from, const ElasticsearchProcess& to) const;
   [[nodiscard]] ElectedCluster* cluster_of(const std::string& name, const std::string& node_id) const;
+  void recover_state_later(std::weak_ptr<ElectedCluster> cluster, Duration wait);
   void tell_settings(const ElectedCluster& cluster);
   void tell_members(const ElectedCluster& cluster);
 

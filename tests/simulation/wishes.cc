@@ -184,7 +184,14 @@ void Workload::roll_out(const state::Cluster& cluster) {
   model::Request request;
   switch (prng_.below(7)) {
     case 0: request.mutable_restart(); break;
-    case 1: request.mutable_restart()->set_group(group.name()); break;
+    case 1:
+      if (const auto nodes = static_cast<std::uint64_t>(cluster.nodes_size());
+          nodes > 0 && cluster.revision() % 2 == 0) {
+        request.mutable_restart()->set_node(cluster.nodes(static_cast<int>(cluster.revision() / 2 % nodes)).name());
+      } else {
+        request.mutable_restart()->set_group(group.name());
+      }
+      break;
     case 2:
       request.mutable_restart()->set_full(true);
       request.mutable_restart()->set_confirm(cluster.name());

@@ -185,6 +185,12 @@ std::uint32_t heap_mib(const model::Resources& resources) {
   return std::clamp(resources.mem_mib() / 2, kHeapMibMin, kHeapMibMax);
 }
 
+std::uint32_t awaited_data_nodes(const LaunchInput& input) {
+  const bool waits =
+      input.master_eligible && input.nodes_with_shards > 1 && can::kPromoteStaleCopies.contains(input.version);
+  return waits ? input.nodes_with_shards : 0;
+}
+
 NodeSettings LaunchDialect::common_settings(const LaunchInput& input, const Artifact& artifact) {
   NodeSettings settings{{"cluster.name", input.cluster},
                         {"node.name", input.node},
@@ -262,7 +268,7 @@ Result<model::LaunchSpec> LaunchDialect::render(const LaunchInput& input, const 
     variable.set_value(value);
   }
   add_sources(input, artifact, plugins, spec);
-  spec.set_kill_grace_ms(kill_grace_ms());
+  spec.set_kill_grace_ms(kill_grace_ms(input));
   return spec;
 }
 

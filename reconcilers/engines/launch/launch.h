@@ -55,7 +55,8 @@ struct LaunchInput {
   std::optional<std::uint64_t> files_seq = {};
   std::uint64_t created_seq = 0;  ///< of its cluster
   bool has_keystore = false;
-  bool has_snapshot_folder = true;  ///< its platform has one; else the catalogue's repository_root is not used
+  bool has_snapshot_folder = true;           ///< its platform has one; else the catalogue's repository_root is not used
+  std::optional<std::uint32_t> stop_s = {};  ///< the policies' node_stop_s
 };
 
 /// The node attribute by which a node says which plugin could not be installed, and why, in the tool's own words.
@@ -66,6 +67,9 @@ inline constexpr char kPluginFailure[] = "esaas_plugin_failure";
 /// grow and a larger heap holds less). The other half is for the file system cache and what Java
 /// uses beside its heap.
 std::uint32_t heap_mib(const model::Resources& resources);
+
+/// How many data nodes must have joined before this node, as master, ends a cold start. 0: it waits for none.
+std::uint32_t awaited_data_nodes(const LaunchInput& input);
 
 /// Tells one program from another of the same version: a digest of its archive, Java and profile. Empty when the
 /// catalogue lacks the version.

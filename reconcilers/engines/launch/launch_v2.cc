@@ -28,10 +28,8 @@ class LaunchDialectV2 final : public LaunchDialect {
                      {"discovery.zen.ping.unicast.hosts", fmt::format("{}", fmt::join(input.seed_hosts, ","))},
                      {"discovery.zen.minimum_master_nodes", std::to_string(input.minimum_master_nodes)}});
     // A cluster that starts from nothing makes primaries of the copies that it finds first, however old they are.
-    if (input.master_eligible && input.nodes_with_shards > 1) {
-      settings.emplace_back("gateway.expected_data_nodes", std::to_string(input.nodes_with_shards));
-      settings.emplace_back("gateway.recover_after_time", "2m");
-    }
+    if (const std::uint32_t awaited = awaited_data_nodes(input); awaited != 0)
+      settings.emplace_back("gateway.recover_after_data_nodes", std::to_string(awaited));
     // How long a node listens for others before an election. That no two masters are elected rests
     // on minimum_master_nodes and not on this, so a quick network may use a quick election.
     if (artifact.profile == Profile::kSmall) settings.emplace_back("discovery.zen.ping_timeout", "500ms");
@@ -40,8 +38,13 @@ class LaunchDialectV2 final : public LaunchDialect {
   }
 
   std::string prepare(const LaunchInput&, const Artifact&) const override {
-    return "mkdir -p conf logs plugins tmp && cp \"$home\"/config/logging.yml conf/ && : > conf/elasticsearch.yml && "
-           "export ES_JAVA_OPTS=\"$ES_JAVA_OPTS -Djava.io.tmpdir=$PWD/tmp\" && ";
+    // The distribution keeps daily logs for ever. Out of memory, it dumps the whole heap into the sandbox and runs on.
+    // Java before 8u92 does not know the option to exit.
+    return R"(mkdir -p conf logs plugins tmp && sed -e 's/dailyRollingFile/rollingFile/' )"
+           R"(-e 's/^\( *\)datePattern:.*/\1maxFileSize: 32MB\n\1maxBackupIndex: 3/' )"
+           R"("$home"/config/logging.yml > conf/logging.yml && : > conf/elasticsearch.yml && )"
+           R"(export ES_JAVA_OPTS="$ES_JAVA_OPTS -XX:+IgnoreUnrecognizedVMOptions -XX:+ExitOnOutOfMemoryError )"
+           R"(-XX:-HeapDumpOnOutOfMemoryError -Djava.io.tmpdir=$PWD/tmp" && )";
   }
 
   NodeSettings environment(const LaunchInput& input, const Artifact& artifact) const override {
@@ -62,7 +65,7 @@ class LaunchDialectV2 final : public LaunchDialect {
   // whose copies are out of its reach, still says yes. One that is killed says nothing any more, and what it said
   // before is in its synced translog and on the other copies. So it is deaf to SIGTERM, and SIGKILL follows at once.
   std::string_view before_start() const override { return "trap '' TERM && "; }
-  std::uint32_t kill_grace_ms() const override { return 0; }
+  std::uint32_t kill_grace_ms(const LaunchInput&) const override { return 0; }
 
   std::string_view option_prefix() const override { return "-Des."; }
   std::string_view plugin_tool() const override {

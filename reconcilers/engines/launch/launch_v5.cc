@@ -17,10 +17,19 @@ constexpr std::string_view kNoDirectoryLookup =
     R"(> conf/first/org/apache/logging/log4j/core/lookup/JndiLookup.class && )"
     R"(export ES_JAVA_OPTS="-Xbootclasspath/a:$PWD/conf/first $ES_JAVA_OPTS" && )";
 
+/// Each log file rolls over by size and keeps three predecessors. The distributions keep gigabytes of each, or every
+/// day for ever. An audit log, which only an owner turns on, keeps its own configuration.
+constexpr std::string_view kBoundLogs =
+    R"(sed -i -E -e /audit_rolling/b -e '/^appender\.\w+\.(policies\.(time|size)|strategy\.(type|max|fileIndex))/d' )"
+    R"(-e 's/%d\{yyyy-MM-dd\}(-%i)?\./%i./' -e 's/^(appender\.\w+\.)type *= *RollingFile.*/&)"
+    R"(\n\1policies.size.type=SizeBasedTriggeringPolicy\n\1policies.size.size=32MB)"
+    R"(\n\1strategy.type=DefaultRolloverStrategy\n\1strategy.max=3/' conf/log4j2.properties && )";
+
 /// Log4j writes what comes from outside and looks nothing up in it. From 2.10 on there is a property for that, from 2.7
 /// on a word in the pattern; 5.1 to 6.3 have 2.7 to 2.9, and 5.0 has neither.
 std::string copy_logging(std::string_view version) {
   std::string text = R"(sed 's/m%n/m{nolookups}%n/' "$home"/config/log4j2.properties > conf/log4j2.properties && )";
+  text += kBoundLogs;
   if (can::kAlwaysLookUpInLogs.contains(version)) text += kNoDirectoryLookup;
   return text;
 }
@@ -125,7 +134,7 @@ std::string LaunchDialectV5::prepare(const LaunchInput& input, const Artifact& a
   options.insert(options.end(), {"-Xss1m", "-Djava.awt.headless=true", "-Dfile.encoding=UTF-8", "-Djna.nosys=true",
                                  "-Dio.netty.noUnsafe=true", "-Dio.netty.noKeySetOptimization=true",
                                  "-Dio.netty.recycler.maxCapacityPerThread=0", "-Dlog4j.shutdownHookEnabled=false",
-                                 "-Dlog4j2.disable.jmx=true"});
+                                 "-Dlog4j2.disable.jmx=true", "-XX:+ExitOnOutOfMemoryError"});
   const auto own = own_jvm_options();
   options.insert(options.end(), own.begin(), own.end());
   // The bootstrap checks ask for as many files as the agent allows at the most.

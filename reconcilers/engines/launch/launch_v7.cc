@@ -42,7 +42,7 @@ std::string LaunchDialectAfter7::prepare(const LaunchInput& input, const Artifac
   return LaunchDialectV7::prepare(input, artifact) + tools +
          R"sh(unset OPENSEARCH_HOME && sed -E -n '/tmpdir/d; /^([0-9-]+:)?-(D|-add-|javaagent|XX:CompileCommand|)sh"
          R"sh(XX:G1ReservePercent|XX:InitiatingHeapOccupancyPercent)/p' )sh"
-         R"sh("$home"/config/jvm.options >> conf/jvm.options && echo -XX:+ExitOnOutOfMemoryError >> conf/jvm.options && )sh"
+         R"sh("$home"/config/jvm.options >> conf/jvm.options && )sh"
          R"sh(for part in "$home"/config/*; do case "${part##*/}" in *.yml|jvm.options*|log4j2.properties|*.keystore) ;; )sh"
          R"sh(*) cp -R "$part" conf/ || :;; esac; done && chmod -R u+w conf && )sh";
 }

@@ -21,7 +21,6 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr Duration kLooksEvery = 5s;
-constexpr Duration kDrillLastsMax = 24h;
 /// Each takes as much room as its original, so a tenant's schedule must not start them all at once.
 constexpr std::size_t kDrillsAtOnce = 2;
 
@@ -102,6 +101,15 @@ struct Drills {
     std::ignore = submit(std::move(result));
   }
 
+  bool has_stalled(const state::Cluster& twin) const {
+    if (!command::is_drill_overdue(twin, now)) return false;
+    if (twin.phase() != state::CLUSTER_PHASE_RUNNING) return true;
+    model::Health health;
+    health.set_status(model::HEALTH_STATUS_UNKNOWN);
+    if (const auto seen = observe(twin, {})) health = seen->health;
+    return !command::is_restoring(twin, health);
+  }
+
   void go_on(const state::Cluster& twin) const {
     const model::Drill& drill = twin.drill();
     model::Request request;
@@ -116,7 +124,7 @@ struct Drills {
     }
     const auto original = front.cluster(drill.cluster());
     if (original == nullptr) return end(twin, "The cluster was deleted.");
-    if (now > from_us(drill.began_at_us()) + kDrillLastsMax) return end(twin, "It did not end within 24 hours.");
+    if (has_stalled(twin)) return end(twin, "It has taken more than 24 hours, and no shard is being restored.");
     if (!twin.bootstrapped()) return;
     const auto registration = command::registration_in_twin(*original, drill.repository());
     if (!registration) return end(twin, registration.error().detail);

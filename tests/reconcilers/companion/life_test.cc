@@ -174,7 +174,7 @@ TEST_F(CompanionLife, ABrokenOneDelaysNoOperationOnNodes) {
   world_.give_up_operation();
   world_.resize("data", 512);
   const state::Operation& resize = *world_.state.find_operation(world_.cluster().active_operation());
-  EXPECT_EQ(command::why_stuck(world_.cluster(), resize, world_.now + std::chrono::hours{1}), "");
+  EXPECT_EQ(command::why_stuck(world_.state, world_.cluster(), resize, world_.now + std::chrono::hours{1}), "");
   run();
   EXPECT_TRUE(is_done()) << world_.show();
 }

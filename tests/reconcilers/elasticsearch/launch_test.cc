@@ -57,8 +57,11 @@ TEST(LaunchText, SaysEverythingThatANodeOf2xNeeds) {
   ASSERT_TRUE(spec.has_value());
   EXPECT_EQ(spec->command(),
             "volume=$(readlink -f data) && home=$(readlink -f 'elasticsearch-2.3.3') && "
-            "mkdir -p conf logs plugins tmp && cp \"$home\"/config/logging.yml conf/ && "
+            "mkdir -p conf logs plugins tmp && sed -e 's/dailyRollingFile/rollingFile/' "
+            R"(-e 's/^\( *\)datePattern:.*/\1maxFileSize: 32MB\n\1maxBackupIndex: 3/' )"
+            "\"$home\"/config/logging.yml > conf/logging.yml && "
             ": > conf/elasticsearch.yml && export ES_JAVA_OPTS=\"$ES_JAVA_OPTS "
+            "-XX:+IgnoreUnrecognizedVMOptions -XX:+ExitOnOutOfMemoryError -XX:-HeapDumpOnOutOfMemoryError "
             "-Djava.io.tmpdir=$PWD/tmp\" && "
             "trap '' TERM && exec \"$home\"/bin/elasticsearch"
             " -Des.cluster.name='search' -Des.node.name='data-0' -Des.network.host='127.0.1.1'"
@@ -208,6 +211,15 @@ TEST_P(EachVersion, PutsTheGroupsSettingsInPlaceOfOurs) {
   const std::string options = options_of(command_of(with, GetParam()));
   EXPECT_THAT(options, HasSubstr("'http.port=$volume'\\''s' "));
   EXPECT_THAT(options, Not(HasSubstr("31000")));
+}
+
+TEST_P(EachVersion, ExitsWithoutMemoryAndGetsItsClustersTimeToStop) {
+  LaunchInput slow = input();
+  slow.version = GetParam();
+  slow.stop_s = 900;
+  const auto spec = render_launch(slow, catalogue());
+  EXPECT_THAT(spec->command(), HasSubstr("-XX:+ExitOnOutOfMemoryError"));
+  EXPECT_EQ(spec->kill_grace_ms(), slow.version == "2.3.3" ? 0U : 900'000U);
 }
 
 TEST_P(EachVersion, NeverEndsInWhatWouldPutItIntoTheBackground) {
