@@ -22,6 +22,7 @@
 #include "core/state/platforms.h"
 #include "reconcilers/following/write_blocks.h"
 #include "reconcilers/offers/disks.h"
+#include "reconcilers/preview/before_after.h"
 #include "reconcilers/preview/fit_trial.h"
 #include "reconcilers/requests/index_replicas.h"
 #include "reconcilers/rollout/upgrade_obstacles.h"
@@ -151,6 +152,8 @@ Sentences of(const state::Cluster& cluster, const model::ResizeNodeGroup& reques
 }
 
 Sentences of(const state::Cluster& cluster, const model::RestartCluster& request) {
+  if (const state::Node* node = request.has_node() ? state::find_node(cluster, request.node()) : nullptr)
+    return told(restart(1) + " with its own data; " + meanwhile(cluster, node->group(), nullptr), kRestartWaits);
   Sentences sentences = request.full() ? all_at_once(nodes_of(cluster)) : rolling(cluster, request.group());
   if (!request.has_authority()) return sentences;
   add_sentence(
@@ -267,6 +270,7 @@ Sentences of(const state::Cluster& cluster, const model::SetProxies& request) {
                                          request.count(), request.count() == 1 ? "y" : "ies"));
   if (request.count() == 1) add_sentence(sentences, "With a single proxy, clients lose access when its agent is lost.");
   const model::ProxyAccess& access = request.has_access() ? request.access() : cluster.spec().access();
+  for (const std::string& change : access_changes(cluster.spec().access(), access)) add_sentence(sentences, change);
   if (access.users().empty() && !cluster.spec().security()) add_sentence(sentences, "No password is required.");
   if (access.allowed().empty()) add_sentence(sentences, "Every network may reach it.");
   if (!request.limits().users().empty()) add_sentence(sentences, "Each proxy answers 429 to a user beyond its limit.");
@@ -505,14 +509,18 @@ bool ends(const model::NodeGroup& group, const model::Request& request) {
 
 std::vector<std::string> consequences(const state::Cluster* before, const model::Request& request,
                                       const Observation* seen) {
+  const auto with_warnings = [&](Sentences sentences) {
+    for (const std::string& warning : memory_warnings(before, request)) add_sentence(sentences, warning);
+    return sentences;
+  };
   if (request.has_create()) {
     std::uint64_t count = 0;
     for (const model::NodeGroup& group : request.create().spec().node_groups()) count += group.count();
-    return told(nodes(count) + (count == 1 ? " is placed and started." : " are placed and started."));
+    return with_warnings(told(nodes(count) + (count == 1 ? " is placed and started." : " are placed and started.")));
   }
   if (before == nullptr) return {};
   const state::Cluster& cluster = *before;
-  if (const auto kind = model::active_kind_of(request)) return of_active(*kind, cluster, request, seen);
+  if (const auto kind = model::active_kind_of(request)) return with_warnings(of_active(*kind, cluster, request, seen));
   if (model::is_about_following(request)) return of_following(cluster, request);
   if (request.has_settings()) return of(cluster, request.settings());
   if (request.has_replicas()) return of(cluster, request.replicas());
@@ -557,6 +565,7 @@ NodeChanges node_changes(const state::Cluster* before, const state::Cluster& aft
   const model::Kept* volume =
       request.has_restore_kept() ? state::find_kept(old, request.restore_kept().name()) : nullptr;
   if (volume != nullptr && command::node_that_swaps(old, *volume) != nullptr) changes.restarted = 1;
+  if (request.restart().has_node()) changes.restarted = 1;
   changes.all_at_once =
       request.restart().full() || request.has_security() ||
       (request.has_upgrade() &&

@@ -8,6 +8,10 @@ story(keycloak stories keycloak)
 story(full_disk e2e full_disk)
 story(tutorial e2e tutorial)
 story(clock stories clock ${clock})
+story(partial_changes stories partial_changes)
+story(sick_nodes_2 stories sick_nodes 2.3.3)
+story(sick_nodes_7 stories sick_nodes 7.17.28)
+set_tests_properties(sick_nodes_2_test sick_nodes_7_test PROPERTIES TIMEOUT 1800)
 
 # The web console in a browser: a first visit, then every task in each language and at every width.
 story(console e2e console ${clock} first_visit en)

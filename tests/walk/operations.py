@@ -47,7 +47,8 @@ def resize(world, service, dice):
 
 def restart(world, service, dice):
     cluster = cluster_with_short_queue(world, service, dice)
-    world.change("restart", cluster, *dice.choice([(), ("--group", "data"), ("--full", *confirmed(cluster))]))
+    one_node = ("--node", pick(dice, cluster["nodes"])["name"])
+    world.change("restart", cluster, *dice.choice([(), ("--group", "data"), one_node, ("--full", *confirmed(cluster))]))
 
 
 def configure(world, service, dice):
@@ -134,7 +135,8 @@ def open_indices(world, service, dice):
 
 def policies(world, service, dice):
     world.change("policies", some_cluster(world, service, dice), *dice.choice([
-        ("--none",), ("--snapshots-to", REPOSITORY, "--every", 60, "--keep", 2), ("--shards-per-node-max", 5), ("--replicas-min", 1)]))
+        ("--none",), ("--snapshots-to", REPOSITORY, "--every", 60, "--keep", 2), ("--shards-per-node-max", 5), ("--replicas-min", 1),
+        ("--node-start", "5m", "--node-stop", "30s"), ("--remove", "shards-per-node-max")]))
 
 
 def lifecycle(world, service, dice):

@@ -79,6 +79,13 @@ std::string windows_path(const CalendarOptions& options) {
                                  : cluster_path(options.cluster, "/windows");
 }
 
+/// Those that apply: a cluster without its own has its tenant's.
+Result<json::object> read_windows(const Session& session, const CalendarOptions& options) {
+  if (options.cluster.empty()) return session.get(windows_path(options));
+  ESAAS_TRY(const auto calendars, session.get(with_query("/v1/calendars", {{"cluster", options.cluster}})));
+  return object_at(item_at(json_at(calendars, {"items"}), 0), {"windows"});
+}
+
 int set_windows(const Session& session, const CalendarOptions& options) {
   json::array items;
   for (const std::string& text : options.windows) {
@@ -86,20 +93,22 @@ int set_windows(const Session& session, const CalendarOptions& options) {
     if (!window) return print_error(window.error());
     items.push_back(std::move(*window));
   }
+  const auto before = read_windows(session, options);
+  if (!before) return print_error(before.error());
+  const std::string time_zone =
+      options.time_zone.empty() && !items.empty() ? text_at(*before, {"time_zone"}) : options.time_zone;
+  if (options.change.dry_run && !session.json) std::cout << session.prose("until now: " + windows_in_words(*before));
   const std::string done =
       items.empty() ? "the windows are removed" : "the windows are set; `esaas calendar` shows when they open";
   return run_logged_change(session, options.change, "PUT", windows_path(options),
-                           {{"items", std::move(items)}, {"time_zone", options.time_zone}}, done);
+                           {{"items", std::move(items)}, {"time_zone", time_zone}}, done);
 }
 
 int show_windows(const Session& session, const CalendarOptions& options) {
-  auto shown = session.get(options.cluster.empty() ? windows_path(options)
-                                                   : with_query("/v1/calendars", {{"cluster", options.cluster}}));
-  if (!shown) return print_error(shown.error());
-  const json::object& windows =
-      options.cluster.empty() ? *shown : object_at(item_at(json_at(*shown, {"items"}), 0), {"windows"});
-  if (session.json) session.print_data(windows);
-  if (!session.json) std::cout << windows_in_words(windows) << "\n";
+  const auto windows = read_windows(session, options);
+  if (!windows) return print_error(windows.error());
+  if (session.json) session.print_data(*windows);
+  if (!session.json) std::cout << windows_in_words(*windows) << "\n";
   return kSuccess;
 }
 
@@ -212,7 +221,7 @@ void add_calendar_commands(CLI::App& app, Session& session, Action& action) {
   set->add_option("windows", options->windows,
                   "Each such as 'sat,sun 02:00-06:00', 'mon-fri 22:00-04:00' or 'daily 01:00-03:00'")
       ->required();
-  set->add_option("--time-zone", options->time_zone, "Such as Europe/Berlin; default: UTC");
+  set->add_option("--time-zone", options->time_zone, "Such as Europe/Berlin; default: as it is, or UTC");
   auto* clear = add(*window, "clear", "Remove them; a cluster then has its tenant's", set_windows);
   for (CLI::App* command : {set, clear}) add_reason(*command, *options);
   for (CLI::App* command : {set, clear, add(*window, "show", "Show them", show_windows)}) add_owner(*command, *options);

@@ -61,7 +61,7 @@ int print_outlook(const Session& session, json::object preview) {
 
 /// Adds the waves and the confirmation to the body, and sends it.
 int start(const Session& session, const CampaignOptions& options, const std::string& path, json::object body) {
-  json::object waves;
+  json::object waves = object_at(body, {"waves"});
   for (const auto& [field, value] : options.waves) {
     if (value) waves[field] = *value;
   }
@@ -118,6 +118,14 @@ int start_for_agents(const Session& session, const CampaignOptions& options) {
                     {"manual_return", options.manual_return}};
   if (!options.reboot.empty()) work["reboot_s"] = options.reboot;
   return start(session, options, "/v1/campaigns", {{"agents", std::move(work)}});
+}
+
+/// The limits of the waves that the options do not name are those of the campaign.
+int start_undo(const Session& session, const CampaignOptions& options) {
+  const auto shown = session.get(campaign_path(options.campaign));
+  if (!shown) return print_error(shown.error());
+  return start(session, options, campaign_path(options.campaign, "/undo"),
+               {{"waves", object_at(*shown, {"campaign", "plan", "waves"})}});
 }
 
 int list(const Session& session, const CampaignOptions& options) {
@@ -326,11 +334,13 @@ void add_campaign_commands(CLI::App& app, Session& session, Action& action) {
   for (CLI::App* command : {wait, ready})
     command->add_option("--timeout", options->change.timeout_s, "Seconds; default: none");
   add_controls(*campaign, options, session, action);
-  auto* undo = about_one("undo", "Undo all that can be undone of a campaign that has ended, in waves",
-                         [](const Session& of, const CampaignOptions& asked) {
-                           return start(of, asked, campaign_path(asked.campaign, "/undo"), {});
-                         });
+  auto* undo = about_one("undo", "Undo all that can be undone of a campaign that has ended, in waves", start_undo);
   add_wave_options(*undo, *options, true);
+  for (CLI::Option* option : undo->get_options()) {
+    const std::string what = option->get_description();
+    if (const auto at = what.find("; default "); at != std::string::npos)
+      option->description(what.substr(0, at) + "; default: as in the campaign");
+  }
 }
 
 }  // namespace esaas::api::cli

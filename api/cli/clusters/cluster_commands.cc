@@ -15,8 +15,10 @@
 #include "api/cli/clusters/settings_text.h"
 #include "api/cli/commands.h"
 #include "api/cli/unit_text.h"
+#include "core/base/json_reading.h"
 #include "core/base/url.h"
 #include "core/model/engine.h"
+#include "core/model/node_memory.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -30,7 +32,7 @@ struct ClusterOptions {
   std::string tenant, version, file, group = "data", confirm, phase, health, label, text, disk_type, platform;
   std::uint32_t nodes = 3, masters = 0, coordinating = 0, count = 0, cpus_milli = 0, mem_mib = 0, disk_mib = 0;
   std::vector<std::string> labels, constraints;
-  std::uint32_t warm = 0, cold = 0;
+  std::uint32_t warm = 0, cold = 0, master_mem_mib = 0;
   std::optional<std::uint32_t> keep_s;
   bool preemptible = false, no_security = false;
   std::size_t limit = 0;
@@ -108,7 +110,10 @@ Result<json::object> create_body(ClusterOptions& options) {
   ESAAS_TRY(auto labels, labels_of(options.labels));
   ESAAS_TRY(const auto constraints, constraints_of(options.constraints));
   json::array groups;
-  const json::object small{{"cpus_milli", 500}, {"mem_mib", 512}, {"disk_mib", 1024}};
+  const std::uint32_t advised_mib = model::advised_mem_mib(options.version);
+  if (options.mem_mib == 0) options.mem_mib = std::max(1024U, advised_mib);
+  if (options.master_mem_mib == 0) options.master_mem_mib = advised_mib;
+  const json::object small{{"cpus_milli", 500}, {"mem_mib", options.master_mem_mib}, {"disk_mib", 1024}};
   if (options.masters > 0) groups.push_back(group_of("master", {"master"}, options.masters, small));
   json::array roles{options.warm + options.cold == 0 ? "data" : "hot"};
   if (options.masters == 0) roles.insert(roles.begin(), "master");
@@ -129,10 +134,18 @@ Result<json::object> create_body(ClusterOptions& options) {
   return body;
 }
 
+void warn_of_memory(const Session& session, const json::object& spec) {
+  for (const json::value& group : array_at(spec, {"node_groups"})) {
+    const auto mem_mib = static_cast<std::uint32_t>(number_at(group, {"resources", "mem_mib"}));
+    const std::string warning =
+        model::memory_warning(string_at(spec, {"version"}), string_at(group, {"name"}), mem_mib);
+    if (!warning.empty()) std::cerr << session.prose(warning);
+  }
+}
+
 void add_create(CLI::App& parent, Session& session, Action& action) {
   auto options = std::make_shared<ClusterOptions>();
   options->cpus_milli = 1000;
-  options->mem_mib = 1024;
   options->disk_mib = 10'240;
   auto* command = add(parent, options, "create", "Create a cluster", true);
   command->add_option("--tenant", options->tenant, "Owner; default: the token's tenant");
@@ -144,17 +157,20 @@ void add_create(CLI::App& parent, Session& session, Action& action) {
       ->add_option("--nodes", options->nodes,
                    "Number of data nodes; they are also master-eligible unless --masters is given")
       ->capture_default_str();
-  command->add_option("--masters", options->masters,
-                      "Number of additional dedicated master nodes (0.5 cores, 512 MiB)");
+  command->add_option("--masters", options->masters, "Number of additional dedicated master nodes (0.5 cores)");
   command->add_option("--warm", options->warm, "Number of additional warm nodes; the data nodes are then the hot tier");
   command->add_option("--cold", options->cold, "Number of additional cold nodes");
   command->add_flag("--no-security", options->no_security,
                     "Plain HTTP without users, although the engine has security");
   auto* coordinating = command->add_option("--coordinating", options->coordinating,
-                                           "Number of additional coordinating-only nodes (0.5 cores, 512 MiB)");
+                                           "Number of additional coordinating-only nodes (0.5 cores)");
   command->add_flag("--preemptible", options->preemptible, "Run the coordinating nodes on revocable resources")
       ->needs(coordinating);
   add_resource_options(command, options);
+  command
+      ->add_option("--master-mem-mib", options->master_mem_mib,
+                   "Memory per dedicated master and coordinating node; default: what the engine needs")
+      ->transform(in_unit(Unit::kMib));
   command->add_option("--label", options->labels, "KEY=VALUE; may be repeated");
   command->add_option("--constraint", options->constraints,
                       "Placement constraint for all nodes: \"ATTRIBUTE OPERATOR [VALUE]\", such as \"@zone group_by "
@@ -168,6 +184,7 @@ void add_create(CLI::App& parent, Session& session, Action& action) {
       if (options->version.empty() && options->file.empty()) options->version = default_version(session);
       const auto body = create_body(*options);
       if (!body) return print_error(body.error());
+      if (!options->change.dry_run && options->file.empty()) warn_of_memory(session, object_at(*body, {"spec"}));
       return run_change(session, options->change, "POST", "/v1/clusters", *body);
     };
   });

@@ -5,9 +5,11 @@
 
 #include <algorithm>
 #include <iostream>
+#include <map>
 #include <memory>
 
 #include "api/cli/change.h"
+#include "api/cli/clusters/present_cluster.h"
 #include "api/cli/clusters/settings_text.h"
 #include "api/cli/commands.h"
 #include "api/cli/unit_text.h"
@@ -24,8 +26,8 @@ struct CompanionOptions {
   std::string cluster;
   ChangeOptions change;
   std::uint32_t count = 2, cpus_milli = 0, mem_mib = 0, disk_mib = 0;
-  std::vector<std::string> users, networks;
-  bool open = false, preemptible = false;
+  std::vector<std::string> users, removed_users, networks;
+  bool open = false, any_network = false, preemptible = false;
   std::string version, user;
   std::uint32_t requests_per_s = 0, concurrent = 0;
   std::string name, kind, kafka, consumer_group;
@@ -80,34 +82,79 @@ Result<json::object> user_of(const std::string& text) {
   return user;
 }
 
-Result<json::object> proxies_body(const CompanionOptions& options) {
-  json::object body{{"count", options.count}};
-  put_resources(options, body);
-  if (options.open) body["access"] = json::object{};
-  if (options.users.empty() && options.networks.empty()) return body;
-  json::array users;
-  for (const std::string& text : options.users) {
-    ESAAS_TRY(auto user, user_of(text));
-    users.push_back(std::move(user));
+std::int64_t proxy_count(const json::object& cluster) {
+  for (const json::value& group : array_at(cluster, {"spec", "node_groups"})) {
+    if (string_at(group, {"name"}) == "proxy") return number_at(group, {"count"});
   }
-  body["access"] = json::object{{"users", std::move(users)},
-                                {"allowed", json::array(options.networks.begin(), options.networks.end())}};
+  return 0;
+}
+
+/// `before` with the changes that the options name.
+Result<json::object> changed_access(const CompanionOptions& options, const json::object& before) {
+  std::map<std::string, json::object> users;
+  for (const json::value& user : array_at(before, {"users"}))
+    users[text_at(user, {"name"})]["name"] = text_at(user, {"name"});
+  for (const std::string& name : options.removed_users) {
+    if (users.erase(name) == 0)
+      return fail(ErrorCode::kInvalidArgument, "the proxies have no user " + name, "remove-user");
+  }
+  for (const std::string& text : options.users) {
+    ESAAS_TRY(const auto user, user_of(text));
+    users[text_at(user, {"name"})] = user;
+  }
+  if (users.empty() && !options.removed_users.empty()) {
+    return fail(ErrorCode::kInvalidArgument,
+                "without its last user the cluster would ask for no password: use --open for that, with --allow to "
+                "keep networks",
+                "remove-user");
+  }
+  json::array list;
+  for (const auto& [name, user] : users) list.push_back(user);
+  json::array allowed(options.networks.begin(), options.networks.end());
+  if (allowed.empty() && !options.any_network) allowed = array_at(before, {"allowed"});
+  return json::object{{"users", std::move(list)}, {"allowed", std::move(allowed)}};
+}
+
+/// What the options do not name stays.
+Result<json::object> proxies_body(const Session& session, CompanionOptions& options, bool has_count) {
+  const bool edits_access = !options.open && (options.any_network || !options.users.empty() ||
+                                              !options.removed_users.empty() || !options.networks.empty());
+  json::object cluster;
+  if (edits_access || !has_count) {
+    ESAAS_TRY(cluster, read_for_change(session, options.cluster, "proxies", options.change));
+  }
+  json::object body{{"count", options.count}};
+  if (!has_count && proxy_count(cluster) != 0) body["count"] = proxy_count(cluster);
+  put_resources(options, body);
+  if (options.open) cluster.clear();
+  if (options.open || edits_access) {
+    ESAAS_TRY(body["access"], changed_access(options, object_at(cluster, {"spec", "access"})));
+  }
   return body;
 }
 
 void add_proxies(CLI::App& parent, Session& session, Action& action) {
   auto options = std::make_shared<CompanionOptions>();
   auto* command = add_change(parent, options, "proxies", "Set the cluster's proxies, and who may use it through them");
-  command->add_option("--count", options->count, "Number of proxies; 0 removes them")->capture_default_str();
+  const auto* count =
+      command->add_option("--count", options->count, "Number of proxies; 0 removes them; default: as it is, or 2");
   add_resources(command, options);
   command->add_option("--user", options->users,
                       "NAME:FILE, with the password in the file (-: standard input); NAME alone keeps the password; "
-                      "may be repeated. Users that are not listed lose access");
-  command->add_option("--allow", options->networks, "Only from this network, as 10.0.0.0/8; may be repeated");
-  command->add_flag("--open", options->open, "Allow access without password from any network");
-  command->callback([options, &session, &action] {
-    action = [options, &session] {
-      const auto body = proxies_body(*options);
+                      "may be repeated. Other users stay");
+  auto* removed =
+      command->add_option("--remove-user", options->removed_users, "This user loses access; may be repeated");
+  auto* allow =
+      command->add_option("--allow", options->networks,
+                          "Only from this network, as 10.0.0.0/8; may be repeated. Replaces the present networks");
+  command->add_flag("--any-network", options->any_network, "Allow every network; passwords stay")->excludes(allow);
+  command
+      ->add_flag("--open", options->open,
+                 "Remove all passwords and network limits, except those given by --user and --allow")
+      ->excludes(removed);
+  command->callback([options, count, &session, &action] {
+    action = [options, has_count = count->count() != 0, &session] {
+      const auto body = proxies_body(session, *options, has_count);
       if (!body) return print_error(body.error());
       return run_change(session, options->change, "PUT", cluster_path(options->cluster, "/proxies"), *body);
     };
@@ -118,10 +165,7 @@ void add_proxies(CLI::App& parent, Session& session, Action& action) {
 int set_limit(const Session& session, CompanionOptions& options) {
   const auto cluster = session.get(cluster_path(options.cluster));
   if (!cluster) return print_error(cluster.error());
-  std::int64_t count = 0;
-  for (const json::value& group : array_at(*cluster, {"spec", "node_groups"})) {
-    if (string_at(group, {"name"}) == "proxy") count = number_at(group, {"count"});
-  }
+  const std::int64_t count = proxy_count(*cluster);
   if (count == 0) {
     return print_error({ErrorCode::kConflict,
                         "limits are kept by the proxies: first `esaas cluster proxies " + options.cluster + "`", "",

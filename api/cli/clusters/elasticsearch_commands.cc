@@ -9,22 +9,18 @@
 #include <optional>
 
 #include "api/cli/change.h"
+#include "api/cli/clusters/policy_options.h"
+#include "api/cli/clusters/present_cluster.h"
 #include "api/cli/clusters/settings_text.h"
 #include "api/cli/commands.h"
 #include "api/cli/unit_text.h"
+#include "core/base/json_reading.h"
 #include "core/base/url.h"
 
 namespace esaas::api::cli {
 namespace {
 
 namespace json = boost::json;
-
-struct PolicyOptions {
-  std::optional<std::uint32_t> replicas_min, shards_per_node_max, drill_every_s;
-  std::string repository, file;
-  std::uint32_t every_s = 86'400, keep = 7;
-  bool correct = false, none = false;
-};
 
 struct ElasticsearchOptions {
   std::string cluster, confirm, repository, snapshot, location, file, into, features, type, client;
@@ -255,65 +251,35 @@ void add_snapshots(CLI::App& cluster, Session& session, Action& action) {
   add_restore_options(restore, restored, session, action);
 }
 
-void add_policy_options(CLI::App& command, PolicyOptions& policies) {
-  command.add_option("--file,-f", policies.file, "YAML or JSON with the policies, in the format of --json");
-  command.add_option("--replicas-min", policies.replicas_min, "Minimum number of replicas of each index");
-  command.add_option("--shards-per-node-max", policies.shards_per_node_max, "Maximum number of shards per node");
-  auto* repository = command.add_option("--snapshots-to", policies.repository, "Take snapshots to this repository");
-  command.add_option("--every", policies.every_s, "Interval between snapshots: seconds, or a duration such as 6h")
-      ->needs(repository)
-      ->transform(in_unit(Unit::kSeconds))
-      ->capture_default_str();
-  command.add_option("--keep", policies.keep, "Number of successful snapshots to keep")
-      ->needs(repository)
-      ->capture_default_str();
-  command
-      .add_option("--drill-every", policies.drill_every_s,
-                  "Restore the newest into a temporary cluster this often, such as 7d")
-      ->needs(repository)
-      ->transform(in_unit(Unit::kSeconds));
-  command.add_flag("--correct", policies.correct, "Correct violations; default: only report them");
-  command.add_flag("--none", policies.none, "Remove all policies");
+std::string tenant_policies_path(const std::string& tenant) {
+  return "/v1/tenants/" + percent_encode(tenant) + "/policies";
 }
 
-/// Null when no policy is named: then they are shown.
-Result<std::optional<json::object>> policies_of(const PolicyOptions& options, ChangeOptions& change) {
-  json::object policies;
-  if (!options.file.empty()) {
-    ESAAS_TRY(policies, read_body(options.file, change));
-    change.place.in_body = "policies";
-    if (auto* inner = policies.if_contains("policies"); inner != nullptr && inner->is_object()) {
-      json::object named = std::move(inner->get_object());
-      policies = std::move(named);
-      change.place.in_file = "policies";
-    }
-  }
-  if (options.replicas_min) policies["replicas_min"] = *options.replicas_min;
-  if (options.shards_per_node_max) policies["shards_per_node_max"] = *options.shards_per_node_max;
-  if (!options.repository.empty()) {
-    policies["snapshots"] =
-        json::object{{"repository", options.repository}, {"every_s", options.every_s}, {"keep", options.keep}};
-    if (options.drill_every_s) policies["snapshots"].get_object()["drill_every_s"] = *options.drill_every_s;
-  }
-  if (policies.empty() != options.none) return std::optional<json::object>();
-  if (options.correct) policies["correct"] = true;
-  return policies;
+Result<json::object> read_tenant_policies(const Session& session, const std::string& tenant) {
+  ESAAS_TRY(const auto answer, session.get(tenant_policies_path(tenant)));
+  return object_at(answer, {"policies"});
+}
+
+/// A cluster's first own policies replace all of its tenant's, so they start from those.
+Result<json::object> read_cluster_policies(const Session& session, ElasticsearchOptions& options) {
+  ESAAS_TRY(const auto cluster, read_for_change(session, options.cluster, "policies", options.change));
+  if (const json::object* own = json_at(cluster, {"spec", "policies"}).if_object()) return *own;
+  return read_tenant_policies(session, text_at(cluster, {"tenant"}));
 }
 
 void add_policies(CLI::App& cluster, Session& session, Action& action) {
   auto options = std::make_shared<ElasticsearchOptions>();
-  auto* command =
-      add(cluster, options, "policies", "Show or set the cluster's policies for replicas, shards and snapshots");
+  auto* command = add(cluster, options, "policies", "Show or change the cluster's policies; what is not named stays");
   add_policy_options(*command, options->policies);
   command->callback([options, &session, &action] {
     action = [options, &session] {
-      const auto read = policies_of(options->policies, options->change);
-      if (!read) return print_error(read.error());
-      auto policies = *read;
-      if (!policies) {
+      if (options->policies == PolicyOptions()) {
         return session.print_object(cluster_path(options->cluster),
                                     {{"policies", "spec.policies"}, {"runs", "policy_runs"}});
       }
+      auto policies = changed_policies(options->policies, options->change,
+                                       [&] { return read_cluster_policies(session, *options); });
+      if (!policies) return print_error(policies.error());
       return run_change(session, options->change, "PUT", cluster_path(options->cluster, "/policies"),
                         {{"policies", std::move(*policies)}});
     };
@@ -342,11 +308,12 @@ void add_tenant_policies(CLI::App& tenant, Session& session, Action& action) {
   add_policy_options(*command, options->policies);
   command->callback([options, &session, &action] {
     action = [options, &session] {
-      const std::string target = "/v1/tenants/" + percent_encode(options->cluster) + "/policies";
-      const auto read = policies_of(options->policies, options->change);
-      if (!read) return print_error(read.error());
-      auto policies = *read;
-      if (!policies) return session.print_object(target, {{"tenant", "tenant"}, {"policies", "policies"}});
+      const std::string target = tenant_policies_path(options->cluster);
+      if (options->policies == PolicyOptions())
+        return session.print_object(target, {{"tenant", "tenant"}, {"policies", "policies"}});
+      auto policies = changed_policies(options->policies, options->change,
+                                       [&] { return read_tenant_policies(session, options->cluster); });
+      if (!policies) return print_error(policies.error());
       if (options->change.dry_run) {
         return run_change(session, options->change, "PUT", target, {{"policies", std::move(*policies)}});
       }

@@ -19,6 +19,7 @@ namespace json = boost::json;
 
 struct RolloutOptions {
   std::string cluster, group, version, repository, confirm, plugin, uri, sha256, file;
+  std::optional<std::string> node;
   std::vector<std::string> settings;
   ChangeOptions change;
   bool full = false;
@@ -57,11 +58,13 @@ void add_restart(CLI::App& cluster, Session& session, Action& action) {
   auto options = std::make_shared<RolloutOptions>();
   auto* command = add(cluster, options, "restart", "Restart the nodes with their data, one at a time");
   command->add_option("--group", options->group, "Only this node group; default: all groups");
+  command->add_option("--node", options->node, "Only this node, also if it hangs");
   command->add_flag("--full", options->full, "Restart all nodes at once; the cluster is unavailable meanwhile");
   command->add_option("--confirm", options->confirm, "Repeat the cluster's name for --full");
   command->callback([options, &session, &action] {
     action = [options, &session] {
       json::object body{{"full", options->full}};
+      if (options->node) body["node"] = *options->node;
       put(body, "group", options->group);
       put(body, "confirm", options->confirm);
       return run_change(session, options->change, "POST", cluster_path(options->cluster, "/restart"), body);

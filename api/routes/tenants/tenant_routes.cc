@@ -7,7 +7,9 @@
 #include "api/routes/visible.h"
 #include "core/base/proto_json.h"
 #include "core/commands/admission.h"
+#include "core/events/event.pb.h"
 #include "core/model/ids.h"
+#include "reconcilers/preview/before_after.h"
 #include "reconcilers/reports/tenant_use.h"
 
 namespace esaas::api {
@@ -78,7 +80,14 @@ Answer set_tenant_policies(Call& call) {
   set.policies = body.policies();
   const std::string tenant = set.tenant;
   auto submission = make_submission(call, std::move(set), options);
-  if (options.dry_run) co_return co_await answer_preview(call, std::move(submission));
+  if (options.dry_run) {
+    ESAAS_CO_TRY(const auto previewed, co_await ask_for_preview(call, std::move(submission)));
+    ESAAS_CO_TRY(const auto before, find_visible_tenant(call, tenant));
+    const auto changes = reconcile::policy_changes(before->policies(), body.policies());
+    json::object preview = to_json(previewed);
+    preview["consequences"] = json::array(changes.begin(), changes.end());
+    co_return http::json_response(preview);
+  }
   ESAAS_CO_TRY(const auto accepted, co_await submit(call, std::move(submission)));
   auto response = http::json_response(json::object{{"tenant", tenant}, {"seq", accepted.seq}}, 202);
   response.headers.emplace_back("Location", "/v1/tenants/" + tenant + "/policies");

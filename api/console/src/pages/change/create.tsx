@@ -1,4 +1,4 @@
-import { engineOptions } from "../../api/engines";
+import { engineOptions, needsTwoGib } from "../../api/engines";
 import { useList } from "../../api/query";
 import type { Resources, Schema } from "../../api/types";
 import { t, type Label } from "../../i18n";
@@ -19,12 +19,12 @@ const SIZES: [Label, Resources][] = [
   ["Medium", { cpus_milli: 2000, mem_mib: 8192, disk_mib: 102_400 }],
   ["Large", { cpus_milli: 8000, mem_mib: 32_768, disk_mib: 512_000 }],
 ];
-const MASTERS: Schema<"asked.NodeGroup"> = {
+const masterGroup = (engine: string): Schema<"asked.NodeGroup"> => ({
   name: "master",
   roles: ["master"],
   count: 3,
-  resources: { cpus_milli: 500, mem_mib: 1024, disk_mib: 1024 },
-};
+  resources: { cpus_milli: 500, mem_mib: needsTwoGib(engine) ? 2048 : 1024, disk_mib: 1024 },
+});
 
 const TIERS = [
   { role: "warm", count: "Warm nodes", size: "Each warm node" },
@@ -89,7 +89,8 @@ function CreateForm({ tenants }: { tenants: string[] }) {
     resources: sizeOf(tierSizes[role]),
   }));
   const platform = values.platform || undefined;
-  const spec = { version, security, platform, node_groups: [data, ...tierGroups, ...(masters ? [MASTERS] : [])] };
+  const node_groups = [data, ...tierGroups, ...(masters ? [masterGroup(version)] : [])];
+  const spec = { version, security, platform, node_groups };
   const fieldOf = (group: string, field: string) =>
     `node_groups[${spec.node_groups.findIndex((one) => one.name === group)}].${field}`;
   const adopt = (group: string) => {

@@ -1,7 +1,8 @@
 // Replicas, and the policies that watch over them.
-import { useObservation } from "../../api/query";
+import { useObservation, useQuery } from "../../api/query";
+import type { Schema } from "../../api/types";
 import { t } from "../../i18n";
-import { Notice } from "../../ui/feedback";
+import { Loaded, Notice } from "../../ui/feedback";
 import { Checkbox, Input, NumberInput, scaled, splitList, unscaled, useFields } from "../../ui/fields";
 import type { ClusterProps } from "../cluster/model";
 import { ChangeForm } from "./change_form";
@@ -43,10 +44,21 @@ export function Replicas({ cluster }: ClusterProps) {
 }
 
 export function Policies({ cluster }: ClusterProps) {
-  const before = cluster.spec?.policies;
+  const inherited = useQuery("get_tenant_policies", { tenant: cluster.tenant }, { ignoreEvents: true });
+  // A cluster's first own policies replace all of its tenant's, so they start from those.
+  return (
+    <Loaded query={inherited}>
+      {({ policies }) => <PoliciesForm cluster={cluster} before={cluster.spec?.policies ?? policies} />}
+    </Loaded>
+  );
+}
+
+function PoliciesForm({ cluster, before }: ClusterProps & { before?: Schema<"model.Policies"> }) {
   const current = {
     replicas_min: unscaled(before?.replicas_min),
     shards_per_node_max: unscaled(before?.shards_per_node_max),
+    node_start_s: unscaled(before?.node_start_s),
+    node_stop_s: unscaled(before?.node_stop_s),
     correct: before?.correct ?? false,
   };
   const [values, bind] = useFields(current);
@@ -54,6 +66,8 @@ export function Policies({ cluster }: ClusterProps) {
     ...before,
     replicas_min: scaled(values.replicas_min),
     shards_per_node_max: scaled(values.shards_per_node_max),
+    node_start_s: scaled(values.node_start_s),
+    node_stop_s: scaled(values.node_stop_s),
     correct: values.correct,
   };
   return (
@@ -70,6 +84,10 @@ export function Policies({ cluster }: ClusterProps) {
         <NumberInput label={t("Maximum shards per node")} {...bind("shards_per_node_max")} />
       </div>
       <Checkbox label={t("Correct violations automatically")} {...bind("correct")} />
+      <div class="field-row">
+        <NumberInput label={t("Seconds for a node to start")} placeholder="600" {...bind("node_start_s")} />
+        <NumberInput label={t("Seconds for a node to stop")} placeholder="60" {...bind("node_stop_s")} />
+      </div>
     </ChangeForm>
   );
 }

@@ -41,25 +41,26 @@ export function OpenSwitch({ cluster }: ClusterProps) {
 }
 
 export function Restart({ cluster }: ClusterProps) {
-  const [{ group, full }, bind] = useFields({ group: "", full: false });
+  const [{ group, node, full }, bind] = useFields({ group: "", node: "", full: false });
+  const groups = elasticsearchGroups(cluster).map(({ name }) => name);
+  const nodes = cluster.nodes.filter((one) => !one.removing && groups.includes(one.group)).map(({ name }) => name);
   return (
     <ChangeForm
       route="restart_cluster"
       params={{ cluster: cluster.name }}
       cluster={cluster}
-      body={full ? { full } : { group }}
+      body={full ? { full } : node ? { node } : { group }}
       confirm={full}
-      action={full ? t("Restart all nodes at once") : t("Restart one node at a time")}
+      action={full ? t("Restart all nodes at once") : node ? t("Restart this node") : t("Restart one node at a time")}
     >
       <Checkbox label={t("Full restart")} {...bind("full")} />
       {full ? (
         <Notice tone="warn">{t("The cluster answers no requests during a full restart.")}</Notice>
       ) : (
-        <Select
-          label={t("Node group")}
-          options={[["", t("All")], ...elasticsearchGroups(cluster).map(({ name }) => name)]}
-          {...bind("group")}
-        />
+        <div class="field-row">
+          <Select label={t("Only this node")} options={[["", t("All")], ...nodes]} {...bind("node")} />
+          {!node && <Select label={t("Node group")} options={[["", t("All")], ...groups]} {...bind("group")} />}
+        </div>
       )}
     </ChangeForm>
   );
