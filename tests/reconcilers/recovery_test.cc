@@ -499,6 +499,26 @@ TEST(NoMaster, IsToldOfAClusterThatStaysSilentWhileItsMastersRun) {
   EXPECT_TRUE(scene.holds("waits_for_master", ""));
 }
 
+TEST(ColdStart, WaitsForADataNodeUntilItIsGivenUp) {
+  Scene scene = Scene::at_rest(3);
+  scene.offers.clear();
+  scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
+  scene.cluster.mutable_health()->set_status(model::HEALTH_STATUS_UNKNOWN);
+  for (state::Node& node : *scene.cluster.mutable_nodes()) {
+    node.mutable_task()->set_joined(false);
+    node.mutable_task()->mutable_inputs()->set_awaited_data_nodes(3);
+  }
+  state::Node& away = scene.node("data-2");
+  away.mutable_task()->set_state(model::TASK_STATE_UNREACHABLE);
+  scene.now += std::chrono::hours{48};
+  EXPECT_TRUE(scene.holds("waits_for_master", ""));
+  EXPECT_FALSE(scene.plans("restart_stranger"));
+  away.clear_task();
+  away.clear_place();
+  away.clear_place_status();
+  EXPECT_TRUE(scene.plans("restart_stranger"));
+}
+
 TEST(NoMaster, OneThatLeavesIsToldToWhoStarts) {
   World world(3);
   world.create({World::group("data", 2)});

@@ -9,6 +9,7 @@
 #include <chrono>
 #include <map>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "core/base/backoff.h"
