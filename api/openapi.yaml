@@ -156,7 +156,7 @@ components:
       description: The cluster
       headers:
         ETag: {schema: {type: string}}
-      content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/state.Cluster'}, {type: object, required: [endpoints], properties: {holds: {type: array, items: {$ref: '#/components/schemas/hold'}}, endpoints: {type: array, items: {$ref: '#/components/schemas/endpoint'}}, copied_documents: {type: integer, description: 'In the stage copying: about how many documents it has so far. Only the leader knows it'}, lag_s: {type: integer, description: 'Of a follower: seconds since the newest complete pass began; absent while unknown'}}}]}}}
+      content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/state.Cluster'}, {type: object, required: [endpoints], properties: {holds: {type: array, items: {$ref: '#/components/schemas/hold'}}, endpoints: {type: array, items: {$ref: '#/components/schemas/endpoint'}}, doing: {type: array, items: {type: string}, description: 'Progress of its recoveries and snapshots'}, copied_documents: {type: integer, description: 'In the stage copying: about how many documents it has so far. Only the leader knows it'}, lag_s: {type: integer, description: 'Of a follower: seconds since the newest complete pass began; absent while unknown'}}}]}}}
     operation:
       description: The operation
       content: {application/json: {schema: {$ref: '#/components/schemas/operation'}}}
@@ -238,6 +238,7 @@ components:
           properties:
             holds: {type: array, items: {$ref: '#/components/schemas/hold'}}
             requests: {type: array, items: {$ref: '#/components/schemas/state.ElasticsearchRequest'}}
+            doing: {type: array, items: {type: string}, description: 'Progress of the recoveries or snapshots that it waits for'}
             requested_by_name: {type: string}
             waits_for: {type: string, description: 'The operation it is queued behind'}
     tenant_line:

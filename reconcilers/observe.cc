@@ -9,6 +9,7 @@
 #include "core/state/node_facts.h"
 #include "core/state/outage.h"
 #include "reconcilers/facts/allocation_setting.h"
+#include "reconcilers/facts/transfers.h"
 #include "reconcilers/reconcile.h"
 #include "reconcilers/requests/repository_writers.h"
 
@@ -131,6 +132,8 @@ std::vector<event::Event> observe(const state::Cluster& cluster, const Observati
   if (!cluster.bootstrapped() && is_known(observation.health) && is_complete(cluster, observation)) {
     events.emplace_back().mutable_cluster_bootstrapped();
   }
+  if (auto transfers = measure_transfers(cluster, observation))
+    *events.emplace_back().mutable_transfers_measured()->mutable_transfers() = std::move(*transfers);
   if (auto found = repositories_found(cluster, observation)) events.push_back(std::move(*found));
   return events;
 }

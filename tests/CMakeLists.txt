@@ -10,8 +10,8 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
 add_custom_target(unit_tests)
 add_custom_target(all_tests)
 add_custom_target(story_programs)
-add_dependencies(all_tests unit_tests esaas help_texts shifted_clock)
-add_dependencies(story_programs esaas shifted_clock export_writer)
+add_dependencies(all_tests unit_tests esaas help_texts shifted_clock through_relay)
+add_dependencies(story_programs esaas shifted_clock through_relay export_writer)
 
 # Alone, so that the path in it leaves the compiler cache of the other files valid in another clone.
 add_library(esaas_source_dir STATIC support/source_dir.cc)
@@ -22,6 +22,9 @@ target_link_libraries(esaas_source_dir PRIVATE esaas_warnings)
 # Preloaded by tests that set the clock. Not sanitized: it is in the program before any sanitizer is.
 add_library(shifted_clock MODULE support/shifted_clock.cc)
 target_compile_options(shifted_clock PRIVATE -fno-sanitize=all)
+# The same for tests with slow engines.
+add_library(through_relay MODULE support/through_relay.cc)
+target_compile_options(through_relay PRIVATE -fno-sanitize=all)
 
 # What several programs share, benches among them: first without sockets, then with them.
 set(models reconcilers/loop/fake_ports.cc reconcilers/placement_oracle.cc reconcilers/world.cc store/log_fixture.cc

@@ -46,6 +46,7 @@ std::vector<std::string> step_lines(const json::object& operation) {
     if (total != "-" && total != "0") line += " " + cell(step.get_object(), "done") + " of " + total;
     lines.push_back(std::move(line));
   }
+  for (const auto& line : array_at(operation, {"doing"})) lines.emplace_back(string_at(line));
   return lines;
 }
 

@@ -4,6 +4,7 @@
 
 #include "api/routes/billing/quote_text.h"
 #include "api/routes/clusters/look.h"
+#include "api/routes/clusters/policy_outlook.h"
 #include "api/routes/clusters/restore_outlook.h"
 #include "api/routes/operations/fit_preview.h"
 #include "api/routes/present.h"
@@ -12,10 +13,12 @@
 #include "core/events/event.pb.h"
 #include "core/model/request.h"
 #include "core/model/rule_names.h"
+#include "core/state/transfers.h"
 #include "reconcilers/preview/consequences.h"
 #include "reconcilers/preview/contents_outlook.h"
 #include "reconcilers/preview/data_moved.h"
 #include "reconcilers/preview/outlook.h"
+#include "reconcilers/preview/restart_time.h"
 #include "reconcilers/preview/write_block.h"
 
 namespace esaas::api {
@@ -35,6 +38,7 @@ asio::awaitable<Result<reconcile::Observation>> look_at_stores(const Call& call,
   if (!reconcile::moves_what_nodes_keep(request)) co_return fail(ErrorCode::kUnavailable, "");
   reconcile::Questions questions;
   questions.stores = true;
+  questions.nodes = request.has_scale() || request.has_resize();
   co_return co_await look_at(call, std::move(cluster), std::move(questions));
 }
 
@@ -66,6 +70,15 @@ json::object data_json(const reconcile::DataMoved& moved) {
                       {"dropped_bytes", moved.dropped},
                       {"estimated", moved.estimated},
                       {"how", moved.how}};
+}
+
+void tell_of_data(const state::Cluster& cluster, const model::Request& request, const reconcile::DataMoved& moved,
+                  std::vector<std::string>& told) {
+  told.push_back(reconcile::sentence_of(moved));
+  if (!moved.obstacle.empty()) told.push_back("It would wait. " + moved.obstacle);
+  const Duration takes =
+      moved.most > 0 ? state::time_to_move(cluster, moved.most) : reconcile::restarts_of(cluster, request).recovery;
+  if (takes >= std::chrono::minutes{2}) told.push_back("Copying the shards may take about " + to_text(takes) + ".");
 }
 
 /// An operation that would be queued has no figures yet: they depend on those before it.
@@ -123,6 +136,7 @@ asio::awaitable<Result<json::object>> preview_operation(const Call& call, loop::
   auto told = reconcile::consequences(before.get(), request, seen ? &*seen : nullptr);
   if (before != nullptr && (request.has_lifecycle() || request.has_content()))
     told = co_await look_at_contents(call, *before, request);
+  if (before != nullptr && request.has_policies()) told = co_await look_at_policies(call, *before, request.policies());
   bool is_single = false;
   if (before != nullptr) {
     const auto stores = co_await look_at_stores(call, name, request);
@@ -130,7 +144,7 @@ asio::awaitable<Result<json::object>> preview_operation(const Call& call, loop::
     const auto moved =
         reconcile::data_moved(*before, request, stores ? &*stores : nullptr, stores ? "" : stores.error().detail);
     if (moved) {
-      told.push_back(reconcile::sentence_of(*moved));
+      tell_of_data(*before, request, *moved, told);
       object["data"] = data_json(*moved);
     }
   }

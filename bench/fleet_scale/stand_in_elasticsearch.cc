@@ -9,6 +9,7 @@
 #include <map>
 
 #include "bench/fleet_scale/slots.h"
+#include "reconcilers/engines/rest/state_parts.h"
 
 namespace esaas::bench {
 namespace {
@@ -17,7 +18,7 @@ constexpr std::string_view kHealth =
     R"(,"status":"green","number_of_nodes":3,"number_of_data_nodes":3,"active_shards":6,"relocating_shards":0,)"
     R"("initializing_shards":0,"unassigned_shards":0)";
 constexpr std::string_view kState =
-    R"(,"master_node":"n0","nodes":{"n0":{"name":"data-0","ephemeral_id":"e0"},)"
+    R"(,"state_uuid":"s","master_node":"n0","nodes":{"n0":{"name":"data-0","ephemeral_id":"e0"},)"
     R"("n1":{"name":"data-1","ephemeral_id":"e1"},"n2":{"name":"data-2","ephemeral_id":"e2"}},)"
     R"("metadata":{"cluster_coordination":{"last_committed_config":["n0","n1","n2"]},"indices":{"logs":{)"
     R"("state":"open","settings":{"index":{"number_of_shards":"3","number_of_replicas":"1"}}}}},)"
@@ -41,6 +42,7 @@ std::string_view members_for(std::string_view path) {
       R"(,"nodes":{{"n0":{{"name":"data-0",{0}}},"n1":{{"name":"data-1",{0}}},"n2":{{"name":"data-2",{0}}}}})",
       kNodeStats);
   if (path.starts_with("/_cluster/health")) return kHealth;
+  if (path.starts_with(es::kVersionPath)) return R"(,"state_uuid":"s","master_node":"n0")";
   if (path.starts_with("/_cluster/state")) return kState;
   if (path.starts_with("/_cluster/settings")) return R"(,"persistent":{},"transient":{})";
   return path.starts_with("/_nodes/stats") ? std::string_view(kStats) : R"(,"acknowledged":true)";
@@ -56,6 +58,9 @@ std::size_t cluster_behind(const Socket& socket) {
 }  // namespace
 
 std::string elasticsearch_body(std::size_t cluster, std::string_view path) {
+  if (path.starts_with(es::kIndexSettingsPath))
+    return R"({"logs":{"settings":{"index":{"number_of_shards":"3","number_of_replicas":"1"}}}})";
+  if (path.starts_with(es::kAllAliasesPath) || path.starts_with(es::kRepositoriesPath)) return "{}";
   return fmt::format(R"({{"cluster_name":"{}"{}}})", cluster_name(cluster), members_for(path));
 }
 
@@ -109,7 +114,8 @@ void StandInElasticsearch::answer(Socket& socket, std::size_t cluster) {
     const std::string_view path = std::string_view(request->head).substr(request->head.find(' ') + 1);
     const std::string body = elasticsearch_body(cluster, path);
     socket.send(fmt::format("HTTP/1.1 200 OK\r\nContent-Length: {}\r\n\r\n{}", body.size(), body));
-    if (!path.starts_with("/_cluster/settings")) continue;  // the last request of a poll
+    // Each poll has one of these. The second is the state as earlier versions ask for it, which are measured as peers.
+    if (!path.starts_with(es::kVersionPath) && !path.starts_with("/_cluster/state/master_node,")) continue;
     ++polls_;
     if (cluster < polled_at_.size()) polled_at_[cluster] = Steady::now();
   }

@@ -1,5 +1,7 @@
 #include "core/base/units.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -98,6 +100,20 @@ Result<Time> parse_moment(std::string_view text, Time now) {
     }
   }
   return parse_rfc3339(text);
+}
+
+std::string bytes_text(std::uint64_t bytes) {
+  constexpr std::array<std::string_view, 5> kUnits{"KiB", "MiB", "GiB", "TiB", "PiB"};
+  if (bytes < 1024) return bytes == 1 ? "1 byte" : fmt::format("{} bytes", bytes);
+  std::uint64_t unit = 1024;
+  std::size_t name = 0;
+  while (name + 1 < kUnits.size() && bytes / unit >= 1024) {
+    unit *= 1024;
+    ++name;
+  }
+  const std::uint64_t tenths = bytes / unit * 10 + (bytes % unit * 10 + unit / 2) / unit;
+  return tenths % 10 == 0 ? fmt::format("{} {}", tenths / 10, kUnits[name])
+                          : fmt::format("{}.{} {}", tenths / 10, tenths % 10, kUnits[name]);
 }
 
 }  // namespace esaas

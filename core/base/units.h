@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 
 #include "core/base/result.h"
@@ -25,5 +26,8 @@ Result<std::uint64_t> parse_in(Unit unit, std::string_view text);
 /// RFC 3339, a date, a month (2026-11), now, today, yesterday, or so long ago (7d): days and months begin at midnight
 /// in UTC.
 Result<Time> parse_moment(std::string_view text, Time now);
+
+/// "0 bytes", "512 bytes", "1.5 GiB": rounded to a tenth.
+std::string bytes_text(std::uint64_t bytes);
 
 }  // namespace esaas

@@ -17,6 +17,7 @@
 #include "core/state/kept.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/policies.h"
+#include "core/state/transfers.h"
 
 namespace esaas::command {
 namespace {
@@ -37,6 +38,7 @@ constexpr std::array<std::string_view, 10> kWaitForCopies{
 constexpr std::uint32_t kCopiedMibPerSecond = 20;
 
 /// As long as a node may take to stop and start, and the fullest node's disk to be copied.
+/// The second part counts only where no progress is measured.
 Duration ordinary_wait(const state::Cluster& cluster, const state::Tenant* tenant, const std::string& rule) {
   if (rule == "waits_for_other_network") return {};  // it begins when the wait is over, and advises to cancel
   if (rule == "waits_for_offer") return kOrdinaryWait;
@@ -203,7 +205,13 @@ std::string why_stuck(const state::FleetState& state, const state::Cluster& clus
   }
   for (const state::Hold& hold : cluster.holds()) {
     if (!holds_operation(hold, active, cluster)) continue;
-    if (!has_waited(hold.since_at_us(), active, ordinary_wait(cluster, tenant, hold.rule()), now)) continue;
+    const bool waits_for_data = std::ranges::count(kWaitForCopies, hold.rule()) != 0;
+    if (waits_for_data && state::is_advancing(cluster, kOrdinaryWait, now)) continue;
+    const bool is_stalled =
+        waits_for_data && (cluster.transfers().shards().stalled() || cluster.transfers().snapshot().stalled());
+    if (!has_waited(hold.since_at_us(), active,
+                    is_stalled ? kOrdinaryWait : ordinary_wait(cluster, tenant, hold.rule()), now))
+      continue;
     return "because " + std::string(model::block_name(hold.rule())) +
            (hold.node().empty() ? "" : " on " + hold.node()) + " blocked it for too long";
   }

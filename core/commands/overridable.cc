@@ -65,7 +65,7 @@ constexpr std::array kBinding{
 };
 
 // Each protects from a loss that an administrator may know not to be one, or accept.
-constexpr std::array<std::string_view, 25> kOverridable{
+constexpr std::array<std::string_view, 27> kOverridable{
     "another_proxy_serves",       "closed_indices_do_not_move",  "cluster_is_not_red",
     "data_nodes_before_masters",  "drain_waits_for_shards",      "health_unknown",
     "keeps_last_started_copy",    "keeps_quorum_of_masters",     "left_node_may_come_back",
@@ -74,7 +74,7 @@ constexpr std::array<std::string_view, 25> kOverridable{
     "one_node_at_a_time",         "restarted_nodes_have_joined", "restarted_nodes_have_their_plugins",
     "shards_are_assigned_again",  "too_few_nodes_for_replicas",  "too_little_disk_for_shards",
     "vote_is_handed_over",        "waits_after_failure",         "waits_for_rehearsal",
-    "rehearsal_waits_for_room",
+    "rehearsal_waits_for_room",   "waits_for_recovery_guard",    "waits_for_writes_to_end",
 };
 
 }  // namespace

@@ -30,6 +30,8 @@ inline constexpr Engines kClusterManager{{}, since({2})};
 inline constexpr Engines kKeepVotes{since({7}), kAllVersions};
 /// Voting exclusions are given in the query, by name or by id.
 inline constexpr Engines kExcludeVotersById{since({7, 8}), kAllVersions};
+/// A copy that was away catches up by replaying writes, and not by copying files.
+inline constexpr Engines kRecoverByReplay{since({6}), kAllVersions};
 /// A node answers cluster state and settings from its own copy, which may lag behind the master's.
 inline constexpr Engines kAnswerLocally{since({9})};
 

@@ -28,6 +28,7 @@
 #include "core/state/people.h"
 #include "core/state/platforms.h"
 #include "core/state/security.h"
+#include "core/state/transfers.h"
 
 namespace esaas::state {
 namespace {

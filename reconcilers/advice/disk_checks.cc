@@ -1,6 +1,7 @@
 // Disk: the volumes that nodes reserve, and the file systems that they are on.
 
 #include "reconcilers/advice/repairs.h"
+#include "reconcilers/engines/rest/watermark.h"
 
 namespace esaas::advice {
 namespace {
@@ -18,9 +19,7 @@ Repair roomy_volumes(const Group& group) {
 
 /// The used share of the file system from which the node gets no more shards.
 double low_watermark(const Exam& exam, const NodeFacts& node) {
-  const std::string_view text = exam.setting("cluster.routing.allocation.disk.watermark.low");
-  if (const double free = bytes_in(text); free >= 0) return std::max(1 - ratio(free, node.disk_bytes), 0.0);
-  return text.ends_with('%') ? number_in(text) / 100 : number_in(text, 0.85);
+  return es::share_below(exam.setting(es::kLowWatermark), node.disk_bytes);
 }
 
 void volume_full(Exam& exam) {

@@ -13,6 +13,7 @@
 #include "core/state/node_facts.h"
 #include "core/state/policies.h"
 #include "core/state/timetable.h"
+#include "core/state/transfers.h"
 #include "reconcilers/campaigns/starts.h"
 #include "reconcilers/campaigns/vitals.h"
 
@@ -53,8 +54,11 @@ std::string why_stuck(const Ground& ground, const state::Cluster& cluster, const
     if (operation == nullptr || operation->paused()) continue;
     if (id == cluster.active_operation()) {
       const std::string because = command::why_stuck(ground.fleet, cluster, *operation, ground.now);
-      return because.empty() ? because : "Operation " + id + " is stuck " + because + ".";
+      return because.empty() ? because
+                             : "Operation " + id + " is stuck " + because + "." +
+                                   state::reason_of_stall(cluster.transfers().shards());
     }
+    if (state::is_advancing(cluster, kPatience, ground.now)) continue;
     for (const state::Hold& hold : cluster.holds()) {
       const bool is_long = ground.now >= from_us(hold.since_at_us()) + kPatience;
       if (is_long && command::holds_operation(hold, *operation, cluster)) return hold.why();

@@ -4,25 +4,17 @@
 
 #include "core/model/request.h"
 #include "core/state/fleet_state.h"
+#include "core/state/transfers.h"
+#include "reconcilers/preview/restart_time.h"
 
 namespace esaas::campaigns {
 namespace {
 
 constexpr Duration kNodeStarts = std::chrono::minutes{2};
 constexpr Duration kRequestIsAnswered = std::chrono::seconds{5};
-constexpr std::uint32_t kMovedMibPerSecond = 40;
 
-Duration time_to_move(const model::Resources& resources) {
-  return kNodeStarts + std::chrono::seconds{resources.disk_mib() / 2 / kMovedMibPerSecond};
-}
-
-/// Of Elasticsearch, if no group is named.
-std::uint32_t nodes_of(const state::Cluster& cluster, const std::string& name) {
-  std::uint32_t count = 0;
-  for (const model::NodeGroup& group : cluster.spec().node_groups()) {
-    if (name.empty() ? !state::is_companion(group) : group.name() == name) count += group.count();
-  }
-  return count;
+Duration time_to_replace(const state::Cluster& cluster, const model::Resources& resources) {
+  return kNodeStarts + state::time_to_move(cluster, reconcile::assumed_bytes_on(resources));
 }
 
 }  // namespace
@@ -47,27 +39,24 @@ Duration time_for(const state::Cluster& cluster, const model::Request& request) 
     const model::NodeGroup* group =
         state::find_group(cluster.spec(), request.has_scale() ? request.scale().group() : request.resize().group());
     if (group == nullptr || (request.has_scale() && request.scale().count() >= group->count())) return kNodeStarts;
-    return time_to_move(group->resources()) * (group->count() - request.scale().count());
+    return time_to_replace(cluster, group->resources()) * (group->count() - request.scale().count());
   }
   if (request.has_move()) {
     Duration all{0};
     for (const model::NodeGroup& group : cluster.spec().node_groups())
-      all += (state::holds_data(group) ? time_to_move(group.resources()) : kNodeStarts) * group.count();
+      all += (state::holds_data(group) ? time_to_replace(cluster, group.resources()) : kNodeStarts) * group.count();
     return all;
   }
-  if (request.has_configure()) return kNodeStarts * nodes_of(cluster, request.configure().group());
-  if (request.has_restart() && !request.restart().full())
-    return kNodeStarts * nodes_of(cluster, request.restart().group());
-  const bool restarts_each =
-      request.has_upgrade() || request.has_install_plugin() || request.has_remove_plugin() || request.has_keystore();
-  return restarts_each ? kNodeStarts * nodes_of(cluster, "") : kNodeStarts;
+  const reconcile::Restarts restarts = reconcile::restarts_of(cluster, request);
+  return kNodeStarts * std::max(restarts.count, 1U) + restarts.recovery;
 }
 
 Duration time_to_vacate(std::span<const state::Cluster* const> clusters, std::string_view agent_id, bool reboots) {
   Duration longest = reboots ? kNodeStarts : Duration{};
   for (const state::Cluster* cluster : clusters) {
     for (const state::Node& node : cluster->nodes()) {
-      if (!reboots && node.place().agent_id() == agent_id) longest = std::max(longest, time_to_move(node.resources()));
+      if (!reboots && node.place().agent_id() == agent_id)
+        longest = std::max(longest, time_to_replace(*cluster, node.resources()));
     }
   }
   return longest;

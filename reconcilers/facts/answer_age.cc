@@ -19,6 +19,11 @@ bool leaves_with_replicas(const View& view, const state::Node& node) {
   return node.removing() && view.copies_on(node) > 0;
 }
 
+/// No answer of a slow cluster is younger than its answer time.
+Duration age_beyond_usual(const View& view, const state::Node& node) {
+  return age(view) - (leaves_with_replicas(view, node) ? Duration{} : view.answer_time());
+}
+
 constexpr Duration kStrictFor = std::chrono::minutes{1};
 
 /// This plan is the one that the answer caused, not one between two answers.
@@ -51,7 +56,7 @@ bool is_recent_after_proxies(const View& view, const state::Node& node) {
   constexpr Duration kDueAfter = std::chrono::seconds{30};
   if (node.shielded_at_us() == 0) return true;
   const Time due = from_us(node.shielded_at_us()) + kDueAfter;
-  if (age(view) > view.settings().poll_interval + slack(view, due)) return false;
+  if (age_beyond_usual(view, node) > view.settings().poll_interval + slack(view, due)) return false;
   return !leaves_with_replicas(view, node) || follows_its_answer(view, due);
 }
 
@@ -62,7 +67,8 @@ bool is_recent_for_replicas(const View& view, const state::Node& node, Duration 
 
 bool is_recent_for_repeat(const View& view, const state::Node& node, Time due) {
   if (view.fresh() == nullptr) return true;
-  if (age(view) > std::min(view.settings().poll_interval + slack(view, due), view.settings().kill_repeat)) return false;
+  if (age(view) > view.with_slowness(view.settings().kill_repeat)) return false;
+  if (age_beyond_usual(view, node) > view.settings().poll_interval + slack(view, due)) return false;
   return !leaves_with_replicas(view, node) || follows_a_quick_answer(view, due);
 }
 

@@ -12,7 +12,11 @@ namespace esaas::reconcile {
 
 std::optional<Refusal> refuse_unknown_health(const View& view) {
   if (view.fresh() != nullptr) return std::nullopt;
-  if (const Observation* last = view.input().observation; last != nullptr && model::is_known(last->health))
+  const Observation* last = view.input().observation;
+  if (last != nullptr && last->timed_out)
+    return Refusal{"Elasticsearch accepts connections but does not answer in time, so the cluster's health is unknown.",
+                   {}};
+  if (last != nullptr && model::is_known(last->health))
     return Refusal{"Elasticsearch's last answer is too old, and it is being asked again.", {}};
   return Refusal{"Elasticsearch does not answer, so the cluster's health is unknown.", {}};
 }
@@ -21,12 +25,16 @@ std::vector<model::Figure> health_basis(const View& view) {
   if (view.fresh() == nullptr) return {figure("health", "unknown")};
   const model::Health& health = view.fresh()->health;
   std::string status = model::HealthStatus_Name(health.status());
-  return {figure("health", std::move(status)),
-          figure("observed_at_us", static_cast<std::uint64_t>(to_us(view.fresh()->observed_at))),
-          figure("nodes", health.nodes()),
-          figure("active_shards", health.active_shards()),
-          figure("relocating_shards", health.relocating_shards()),
-          figure("unassigned_shards", health.unassigned_shards())};
+  std::vector<model::Figure> basis{
+      figure("health", std::move(status)),
+      figure("observed_at_us", static_cast<std::uint64_t>(to_us(view.fresh()->observed_at))),
+      figure("nodes", health.nodes()),
+      figure("active_shards", health.active_shards()),
+      figure("relocating_shards", health.relocating_shards()),
+      figure("unassigned_shards", health.unassigned_shards())};
+  if (view.fresh()->state_version > 0)
+    basis.push_back(figure("state_version", static_cast<std::uint64_t>(view.fresh()->state_version)));
+  return basis;
 }
 
 std::string indices_without_primary(const Observation& seen) {

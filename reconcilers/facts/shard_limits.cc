@@ -10,12 +10,12 @@
 #include "core/base/text.h"
 #include "core/model/capabilities.h"
 #include "core/model/tiers.h"
+#include "core/state/transfers.h"
 #include "reconcilers/facts/allocation_setting.h"
 #include "reconcilers/facts/group_members.h"
 #include "reconcilers/facts/shard_facts.h"
 #include "reconcilers/facts/shard_findings.h"
 #include "reconcilers/plan/cluster_settings.h"
-#include "reconcilers/plan/held.h"
 #include "reconcilers/requests/index_patterns.h"
 #include "reconcilers/requests/index_replicas.h"
 
@@ -464,11 +464,7 @@ std::uint32_t copies_to_move(const View& view, const Node& node) {
 Refusal refuse_while_moving(const View& view, const Node& node) {
   constexpr std::string_view kFigure = "copies_on_the_node";
   const std::uint32_t copies = copies_to_move(view, node);
-  // After a full disk, a primary of 2.x can stay started with a closed translog. No copy of it is ever finished.
-  constexpr std::string_view kWayOut = " If a move does not advance after a disk was full, close and open its index.";
-  constexpr Duration kStandsStillAfter = std::chrono::minutes{2};
   std::uint64_t told = copies;
-  bool stands_still = false;
   for (const state::Hold& hold : view.cluster().holds()) {
     if (hold.rule() != kDrainWaits || hold.node() != node.name()) continue;
     const auto before = std::ranges::find(hold.basis(), kFigure, &model::Figure::name);
@@ -476,17 +472,16 @@ Refusal refuse_while_moving(const View& view, const Node& node) {
     std::uint64_t count = 0;
     std::from_chars(before->value().data(), before->value().data() + before->value().size(), count);
     if (copies == 0 || (copies <= count && copies > count / 2)) told = count;
-    // A new sentence begins a new hold.
-    stands_still =
-        told == count && (hold.why().contains(kWayOut) || held_for(view, kDrainWaits, node) >= kStandsStillAfter);
   }
   if (told == 0)
     return {"Waiting for a second check that the node has no shards before it stops.",
             {figure(std::string(kFigure), told)}};
-  return {
-      fmt::format("Moving shards to other nodes: at most {} copies are left on this one.{}", told,
-                  stands_still && can::kPromoteStaleCopies.contains(view.cluster().spec().version()) ? kWayOut : ""),
-      {figure(std::string(kFigure), told)}};
+  const model::Transfer& transfer = view.cluster().transfers().shards();
+  if (transfer.stalled())
+    return {"The node's shards are not moving." + state::reason_of_stall(transfer),
+            {figure(std::string(kFigure), told)}};
+  return {fmt::format("Moving shards to other nodes: at most {} copies are left on this one.", told),
+          {figure(std::string(kFigure), told)}};
 }
 
 std::string why_unassigned(const View& view) {

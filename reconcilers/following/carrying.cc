@@ -45,6 +45,8 @@ model::Policies with_policies_of(const model::Policies& source, model::Policies 
   if (!own.has_shards_per_node_max() && source.has_shards_per_node_max())
     own.set_shards_per_node_max(source.shards_per_node_max());
   if (!own.has_snapshots() && source.has_snapshots()) *own.mutable_snapshots() = source.snapshots();
+  if (!own.has_node_start_s() && source.has_node_start_s()) own.set_node_start_s(source.node_start_s());
+  if (!own.has_node_stop_s() && source.has_node_stop_s()) own.set_node_stop_s(source.node_stop_s());
   return own;
 }
 
@@ -159,7 +161,7 @@ bool carry_repositories(const View& view, Draft& draft) {
         series.ask({.purpose = std::string(kCarryRepository),
                     .subject = theirs.name(),
                     .method = "PUT",
-                    .path = "/_snapshot/" + path_escaped(theirs.name()) + "?master_timeout=60s&timeout=60s",
+                    .path = es::with_timeouts("/_snapshot/" + path_escaped(theirs.name())),
                     .body = es::repository_body(location_for(view, theirs), theirs.read_only())});
     is_done = is_done && answer.progress == RequestProgress::kRefused;
   }

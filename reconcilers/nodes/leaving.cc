@@ -132,6 +132,10 @@ void leave_without_having_joined(const View& view, Draft& draft, const Node& nod
     if (view.fresh() == nullptr && view.now() < formed_by) {
       return draft.hold(kHealthKnown, node.name(), *refuse_unknown_health(view), formed_by);
     }
+    // A cluster that is only too slow may have formed.
+    const Observation* last = view.input().observation;
+    if (last != nullptr && last->timed_out && !is_overridden(view, kHealthKnown, node.name()))
+      return draft.hold(kHealthKnown, node.name(), *refuse_unknown_health(view));
   }
   draft.act("stop_node", kill_intent(node, "It leaves the cluster (" + node.removal_reason() + ") and never joined."));
 }

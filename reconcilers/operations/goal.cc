@@ -74,6 +74,7 @@ bool is_as_green_as_can_be(const View& view) {
 bool is_well_again(const View& view) {
   if (!view.is_known_and_not_red()) return false;
   if (!refuse_unassigned_shards(view)) return true;
+  if (view.fresh()->health.initializing_shards() > 0) return false;
   return held_for(view, kWaitsForHealth) >= view.settings().assignment_patience;
 }
 
@@ -113,6 +114,11 @@ std::optional<Outcome> failure_of(const View& view) {
 }
 
 Outcome succeeded(std::string detail) { return {model::OPERATION_STATUS_SUCCEEDED, std::move(detail)}; }
+
+Outcome outcome_of_restart(const model::RestartCluster& request) {
+  if (request.has_node()) return succeeded("Node " + request.node() + " was restarted and has joined again.");
+  return succeeded("Every node was restarted and has joined again.");
+}
 
 std::optional<Outcome> outcome_for_companion(const View& view, const model::NodeGroup& group) {
   if (!companions_are_there(view, [&](const model::NodeGroup& one) { return &one == &group; })) return failure_of(view);
@@ -202,8 +208,7 @@ std::optional<Outcome> outcome_of(const View& view, const state::Operation& oper
     case Kind::kRestart:
     case Kind::kSecurity:
     case Kind::kConfigure:
-      if (serves_as_wanted(view) && is_well_again(view))
-        return succeeded("Every node was restarted and has joined again.");
+      if (serves_as_wanted(view) && is_well_again(view)) return outcome_of_restart(operation.request().restart());
       break;
     case Kind::kInstallPlugin:
     case Kind::kRemovePlugin:

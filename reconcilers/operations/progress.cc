@@ -119,11 +119,12 @@ void count_moved(const View& view, Steps& steps) {
 }
 
 /// Of the nodes that are to run with something else than before. None is one that needs nothing.
-void count_restarts(const View& view, const std::string& group, bool of_companions, Steps& steps) {
+void count_restarts(const View& view, const std::string& group, bool of_companions, Steps& steps,
+                    std::string_view only = {}) {
   Count restarted;
   for (const Node& node : view.cluster().nodes()) {
     if (node.removing() || !is_in_scope(group, node) || view.is_companion(node) != of_companions) continue;
-    if (node.attempt() == 0) continue;
+    if (node.attempt() == 0 || (!only.empty() && node.name() != only)) continue;
     ++restarted.total;
     if (is_joined(node) && !node.has_restart() && state::runs_as_wanted(view.cluster(), node)) ++restarted.done;
   }
@@ -205,7 +206,7 @@ void reconcile_steps(const View& view, Draft& draft) {
       break;
     case Kind::kRestart: {
       const std::string& group = request.restart().group();
-      count_restarts(view, group, is_companion_group(view, group), steps);
+      count_restarts(view, group, is_companion_group(view, group), steps, request.restart().node());
       break;
     }
     case Kind::kMove: count_moved(view, steps); break;

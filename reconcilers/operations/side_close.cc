@@ -10,6 +10,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/state/close_blocks.h"
+#include "reconcilers/engines/rest/requests.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -48,7 +49,7 @@ WantedRequest write_block(const SideOperation& operation, const std::string& ind
           .purpose = blocked ? state::kBlockForClose : state::kUnblockAfterClose,
           .subject = indices,
           .method = "PUT",
-          .path = "/" + path_escaped(indices) + "/_settings?master_timeout=10s&timeout=10s&ignore_unavailable=true",
+          .path = es::with_timeouts("/" + path_escaped(indices) + "/_settings?ignore_unavailable=true"),
           .body = fmt::format(R"({{"index.blocks.write":{}}})", blocked)};
 }
 

@@ -12,6 +12,7 @@
 #include "core/model/index_changes.h"
 #include "core/model/request.h"
 #include "core/state/launch_inputs.h"
+#include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/operations/side_close.h"
 #include "reconcilers/operations/side_operation.h"
 #include "reconcilers/requests/index_patterns.h"
@@ -171,13 +172,12 @@ Result<std::string> ask_in_parts(SideOperation& operation, const command::IndexR
     ESAAS_TRY(const bool are_stopped, stop_writes_for_close(operation, reached));
     if (!are_stopped) return "";
   }
-  operation.ask(
-      {.purpose = purpose,
-       .subject = *part,
-       .method = std::string(asked.method),
-       .path = "/" + path_escaped(*part) + "/" + std::string(asked.action) + "?master_timeout=10s&timeout=10s",
-       .body = asked.body,
-       .changes = std::move(changes)});
+  operation.ask({.purpose = purpose,
+                 .subject = *part,
+                 .method = std::string(asked.method),
+                 .path = es::with_timeouts("/" + path_escaped(*part) + "/" + std::string(asked.action)),
+                 .body = asked.body,
+                 .changes = std::move(changes)});
   return "";
 }
 

@@ -94,7 +94,7 @@ void reconcile_replicas(SideOperation& operation) {
     operation.ask({.purpose = std::string(kSetReplicas),
                    .subject = name,
                    .method = "PUT",
-                   .path = "/" + path_escaped(name) + "/_settings?master_timeout=10s&timeout=10s",
+                   .path = es::with_timeouts("/" + path_escaped(name) + "/_settings"),
                    .body = es::replicas_body(wanted.replicas())});
     return;
   }

@@ -42,6 +42,7 @@ std::vector<std::string> open_system_indices(const Observation& seen) {
 std::string joined(const std::vector<std::string>& names) { return fmt::format("{}", fmt::join(names, ", ")); }
 
 constexpr std::string_view kRestore = "restore_snapshot";
+constexpr std::string_view kWithoutAliases = "restore_without_aliases";
 /// Between a restored snapshot and what is left out of it, as the request's subject.
 constexpr std::string_view kWithout = " without ";
 /// The subject and the body both name what is left out, and are logged.
@@ -205,6 +206,50 @@ void spare_restored(SideOperation& operation, const Observation& seen, const mod
   operation.note("spare_indices", std::move(event));
 }
 
+/// The engine's recoveries show that it has carried out the request.
+bool has_begun(const Observation& seen, const model::RestoreSnapshot& wanted, const state::ElasticsearchRequest& sent) {
+  constexpr Duration kClockSkew = std::chrono::seconds{1};
+  const std::string name = subject_of(wanted.repository(), wanted.snapshot());
+  const IndexPatterns patterns(wanted.indices());
+  return std::ranges::any_of(seen.restores, [&](const RestoredShard& shard) {
+    if (shard.snapshot != name || from_us(shard.began_at_us) + kClockSkew < from_us(sent.intended_at_us()))
+      return false;
+    const auto index = std::ranges::lower_bound(seen.indices, shard.index, {}, &IndexInfo::name);
+    return index != seen.indices.end() && index->name == shard.index && patterns.select(*index);
+  });
+}
+
+bool may_have_been_repeated(const state::ElasticsearchRequest& sent) {
+  return from_us(sent.answered_at_us()) >= from_us(sent.intended_at_us()) + kRequestLasts;
+}
+
+/// A second restore fails on the indices that the first one opened. So a request without an answer stays unknown until
+/// the cluster shows it, or the master must have dropped it. Only then is it sent again.
+RequestAnswered ask_once(SideOperation& operation, const model::RestoreSnapshot& wanted, WantedRequest request) {
+  const View& view = operation.view();
+  const state::ElasticsearchRequest* sent = operation.find(request.purpose, request.subject);
+  if (sent == nullptr || sent->accepted() || (sent->answered() && !may_have_been_repeated(*sent)))
+    return operation.ask(std::move(request));
+  const Observation* seen = operation.seen_after(std::max(sent->intended_at_us(), sent->answered_at_us()));
+  const bool has_looked = seen != nullptr && seen->asked.restores;
+  if (has_looked && has_begun(*seen, wanted, *sent)) {
+    event::Event event;
+    event::ElasticsearchRequestAnswered& payload = *event.mutable_elasticsearch_request_answered();
+    payload.set_request_seq(sent->seq());
+    payload.set_purpose(sent->purpose());
+    payload.set_accepted(true);
+    payload.set_why("The cluster shows the restore.");
+    operation.note("note_restore", std::move(event));
+    return {};
+  }
+  const Time dropped_at = std::max(from_us(sent->intended_at_us()), view.input().started_at) + kRequestLasts;
+  if (has_looked && (sent->answered() || seen->observed_at >= dropped_at)) return operation.ask(std::move(request));
+  operation.check_at(view.now() + view.settings().poll_interval);
+  if (view.now() >= from_us(sent->intended_at_us()) + kAnswerIsLate)
+    operation.hold(kElasticsearchDoesNotAnswer, "It is not known yet whether Elasticsearch has begun the restore.");
+  return {};
+}
+
 /// A restore may be asked for together with its cluster and its repository. True: it is held.
 bool waits_for_its_grounds(SideOperation& operation, const std::string& repository) {
   const View& view = operation.view();
@@ -236,17 +281,19 @@ void reconcile_restore(SideOperation& operation) {
           "Too many open indices begin with a dot to leave them all out: name the indices to restore.");
     }
   }
-  RequestAnswered answer = operation.ask(request);
+  const bool is_superseded = operation.find(kWithoutAliases, request.subject) != nullptr;
+  RequestAnswered answer = is_superseded ? operation.ask(request) : ask_once(operation, wanted, request);
   // The index took the writes of an alias that has rolled over since.
   const bool drops_aliases = answer.why.contains("more than one write index");
   if (drops_aliases) {
-    request.purpose = "restore_without_aliases";
+    request.purpose = kWithoutAliases;
     request.body = R"({"include_aliases":false,)" + request.body.substr(1);
-    answer = operation.ask(std::move(request));
+    answer = ask_once(operation, wanted, std::move(request));
   }
   if (answer.progress == RequestProgress::kWaits) return;
   if (answer.progress == RequestProgress::kRefused) {
-    const bool is_doubtful = may_have_been_sent_twice(operation.view(), *answer.request);
+    // A shard that has moved since no longer shows where it came from.
+    const bool is_doubtful = may_have_been_repeated(*answer.request);
     return operation.fail(
         std::string(answer.why) +
         (is_doubtful ? " The request was sent more than once: an earlier one may have been accepted." : ""));

@@ -111,7 +111,7 @@ void reconcile_settings(SideOperation& operation) {
   if (changes.empty()) return operation.succeed("The settings already had these values.");
   operation.ask({.purpose = std::string(kPurpose),
                  .method = "PUT",
-                 .path = "/_cluster/settings?flat_settings=true&master_timeout=10s&timeout=10s",
+                 .path = es::with_timeouts("/_cluster/settings?flat_settings=true"),
                  .body = es::settings_body(changes.to_send("persistent"), changes.to_send("transient")),
                  .changes = changes.changes()});
 }

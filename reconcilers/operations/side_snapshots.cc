@@ -42,7 +42,7 @@ void look_at_snapshot(SideOperation& operation, const std::string& name, const S
   if (snapshot.state == "SUCCESS") return operation.succeed("Snapshot " + name + " is complete.");
   if (snapshot.state == "IN_PROGRESS") return wait_for_snapshot(operation, name, &snapshot);
   if (snapshot.state == "MISSING") {
-    const bool is_due = operation.view().now() - from_us(request.answered_at_us()) > kShowsWithin;
+    const bool is_due = operation.view().fresh()->observed_at - from_us(request.answered_at_us()) > kShowsWithin;
     if (!is_due) return wait_for_snapshot(operation, name, &snapshot);
     return operation.fail("Elasticsearch accepted the request but does not list snapshot " + name + ".");
   }
@@ -50,11 +50,12 @@ void look_at_snapshot(SideOperation& operation, const std::string& name, const S
       fmt::format("Snapshot {} is {}{}", name, snapshot.state, snapshot.reason.empty() ? "." : ": " + snapshot.reason));
 }
 
-/// Nothing is told of the snapshot although Elasticsearch says what it is taking into the repository: it can not read
-/// the repository. The operation is held, and has failed when that lasts. False: it is not so.
+/// Elasticsearch lists what it is taking into the repository, and fails to list the snapshot. The operation is held,
+/// and fails when that lasts. Returns false if it is not so.
 bool waits_for_repository(SideOperation& operation, const Observation& seen, const std::string& repository,
                           const std::string& fails_with) {
   if (!asks_for_running_snapshots(seen.asked, repository)) return false;
+  if (std::ranges::count(seen.unreadable_repositories, repository) == 0) return false;
   const View& view = operation.view();
   const auto& holds = view.cluster().holds();
   const auto held = std::ranges::find(holds, kSideOperationWaitsForRepository, &state::Hold::rule);
@@ -109,7 +110,7 @@ void reconcile_repository(SideOperation& operation) {
         {.purpose = std::string(purpose),
          .subject = name,
          .method = "PUT",
-         .path = "/_snapshot/" + path_escaped(name) + "?master_timeout=10s&timeout=20s",
+         .path = es::with_timeouts("/_snapshot/" + path_escaped(name)),
          .body = es::repository_body(registration.location, read_only, wanted.type(), wanted.client())});
   };
   RequestAnswered answer = put("register_repository", registration.read_only);

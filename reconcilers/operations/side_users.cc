@@ -14,8 +14,10 @@ namespace {
 Time last_copy_arrives(const View& view, const state::ElasticsearchRequest& request) {
   const Time intended = from_us(request.intended_at_us());
   const Time answered = from_us(request.answered_at_us());
-  const bool may_be_repeated = intended < view.input().started_at || answered >= intended + kRequestLasts / 2;
-  return may_be_repeated ? answered + kRequestLasts : Time{};
+  // Users are documents, so these requests do not wait in the master's queue.
+  const Duration lasts = view.with_slowness(std::chrono::seconds{20});
+  const bool may_be_repeated = intended < view.input().started_at || answered >= intended + lasts / 2;
+  return may_be_repeated ? answered + lasts : Time{};
 }
 
 /// A node without security would refuse the request, although an earlier copy of it may have been carried out.

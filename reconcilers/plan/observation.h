@@ -86,6 +86,39 @@ struct ShardName {
   friend auto operator<=>(const ShardName&, const ShardName&) = default;
 };
 
+/// A shard copy that is being recovered, relocated or restored.
+struct Recovery {
+  ShardName shard;
+  std::string node;  ///< that receives it
+  std::string stage;
+  std::uint64_t total_bytes = 0;  ///< 0 until the files are listed
+  std::uint64_t done_bytes = 0;
+  std::uint64_t operations = 0;  ///< replayed from the translog
+};
+
+struct RestoredShard {
+  std::string index;
+  std::string snapshot;  ///< REPOSITORY/SNAPSHOT
+  std::int64_t began_at_us = 0;
+};
+
+/// The sum over all running snapshots. Shards that wait for their turn have no bytes yet.
+struct SnapshotProgress {
+  std::uint64_t total_bytes = 0;
+  std::uint64_t done_bytes = 0;
+  std::uint64_t shards = 0;
+  std::uint64_t shards_waiting = 0;
+  std::uint64_t shards_done = 0;
+};
+
+struct ShardMove {
+  ShardName shard;
+  std::string from;
+  std::string to;
+
+  friend bool operator==(const ShardMove&, const ShardMove&) = default;
+};
+
 /// One snapshot. Only when it was asked for.
 struct SnapshotInfo {
   std::string repository;
@@ -120,6 +153,10 @@ struct Questions {
   std::string uses_in = {};                   ///< the engine's version, to ask for each IndexUse; empty: not asked
   std::vector<std::string> definitions = {};  ///< paths of templates, pipelines and aliases
   std::vector<NodeAddress> logins = {};       ///< each of these is asked whether it has loaded its users
+  bool recoveries = false;                    ///< their progress, and the sizes of shards
+  bool snapshot_progress = false;
+  bool restores = false;               ///< which shards came from a snapshot
+  std::optional<ShardMove> move = {};  ///< whether the engine would allow it; only with `recoveries`
 
   friend bool operator==(const Questions&, const Questions&) = default;
 };
@@ -173,6 +210,24 @@ struct Observation {
   std::map<std::string, std::string, std::less<>> definitions = {};
   /// The members among Questions::logins that did not say yes.
   std::vector<std::string> without_logins = {};
+  std::vector<std::string> unreadable_repositories = {};  ///< the engine answered their listing with an error
+  std::vector<Recovery> recoveries = {};
+  std::map<ShardName, std::uint64_t> shard_bytes = {};
+  SnapshotProgress snapshot_progress = {};
+  std::vector<RestoredShard> restores = {};
+  std::string move_refusal = {};  ///< a sentence about Questions::move
+
+  // The cluster state that members and shards are from.
+  std::string cluster_uuid = {};  ///< empty where the engine sends it only with the mappings, as 2.x does
+  std::string state_uuid = {};
+  std::int64_t state_version = 0;
+
+  // How the cluster answers.
+  std::string why_unknown = {};
+  bool timed_out = false;             ///< unknown, although a node accepted the request
+  bool has_open_questions = false;    ///< their answers will come with a later observation
+  Duration slow_questions_took = {};  ///< how far such answers have moved `observed_at` back
+  Duration answer_time = {};          ///< how long its polls usually take; one late answer does not raise it
 };
 
 }  // namespace esaas::reconcile

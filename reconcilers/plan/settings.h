@@ -28,7 +28,7 @@ struct Settings {
   /// A setting that is not seen applied is sent again, by whoever performs repeats, no sooner than
   /// this.
   Duration settings_repeat = std::chrono::seconds{5};
-  /// An observation older than this says nothing about now: the cluster's health counts as unknown.
+  /// An observation older than this says nothing about now. A slow cluster gets more (View::with_slowness).
   Duration observation_age_max = std::chrono::seconds{30};
   /// While something waits for the cluster (a drain, a join), look again this soon.
   Duration poll_interval = std::chrono::seconds{1};

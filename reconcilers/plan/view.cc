@@ -12,11 +12,15 @@ namespace esaas::reconcile {
 View::View(const Input& input) : input_(input) {
   const Observation* newest = input.observation;
   if (newest == nullptr || !is_known(newest->health)) return;
-  if (newest->observed_at + input.settings.observation_age_max < input.now) return;
+  if (newest->observed_at + with_slowness(input.settings.observation_age_max) < input.now) return;
   fresh_ = newest;
   // Health and shards are two answers, and a node may have been lost between them.
   const auto is_missing = [](const ShardCopy& copy) { return copy.primary && copy.state == ShardState::kUnassigned; };
   is_red_ = newest->health.status() == model::HEALTH_STATUS_RED || std::ranges::any_of(newest->shards, is_missing);
+}
+
+Duration View::answer_time() const {
+  return input_.observation == nullptr ? Duration{} : input_.observation->answer_time;
 }
 
 bool View::has_no_master() const {
@@ -24,7 +28,7 @@ bool View::has_no_master() const {
   if (newest == nullptr || !newest->has_no_master || cluster().health().status() != model::HEALTH_STATUS_UNKNOWN) {
     return false;
   }
-  return newest->observed_at + settings().observation_age_max >= now() &&
+  return newest->observed_at + with_slowness(settings().observation_age_max) >= now() &&
          now() >= from_us(cluster().health_since_at_us()) + settings().unanswered_max;
 }
 

@@ -42,6 +42,10 @@ class View {
   /// The newest observation if the cluster answered and the answer is not too old; null: its health
   /// is unknown.
   [[nodiscard]] const Observation* fresh() const { return fresh_; }
+  /// How long the cluster usually takes to answer.
+  [[nodiscard]] Duration answer_time() const;
+  /// A wait that is enough for a quick cluster, with time for a few answers of this one.
+  [[nodiscard]] Duration with_slowness(Duration wait) const { return wait + 3 * answer_time(); }
   /// Its nodes say so themselves, and have for as long as an election may take. One that only the controller cannot
   /// reach may have a master.
   [[nodiscard]] bool has_no_master() const;

@@ -43,7 +43,7 @@ WantedRequest request_to_set(std::string_view purpose, std::string subject, cons
   return {.purpose = std::string(purpose),
           .subject = std::move(subject),
           .method = "PUT",
-          .path = "/_cluster/settings?flat_settings=true&master_timeout=10s&timeout=10s",
+          .path = es::with_timeouts("/_cluster/settings?flat_settings=true"),
           .body = es::settings_body({setting}, {}),
           .changes = {change}};
 }

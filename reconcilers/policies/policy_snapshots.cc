@@ -40,6 +40,12 @@ void begin(const View& view, Draft& draft, const model::SnapshotSchedule& schedu
   draft.act("begin_policy_run", std::move(events));
 }
 
+/// With all snapshots of the repository, or with an error. Without that, a snapshot that is not listed may exist.
+bool has_answered_listing(const Observation& seen, std::string_view repository) {
+  return std::ranges::count(seen.unreadable_repositories, repository) != 0 ||
+         std::ranges::count(seen.asked.snapshots, std::pair(std::string(repository), std::string())) != 0;
+}
+
 bool is_incomplete(const SnapshotInfo& snapshot) { return snapshot.state == "PARTIAL" || snapshot.state == "FAILED"; }
 
 /// Deletes one that is too many, after the run has made `taken`. False: there is nothing more to do.
@@ -148,7 +154,9 @@ const SnapshotInfo* await_snapshot(const View& view, Draft& draft, const state::
   const auto slash = subject.find('/');
   const SnapshotInfo* snapshot = find_snapshot(*view.fresh(), subject.substr(0, slash), subject.substr(slash + 1));
   if (snapshot == nullptr || snapshot->state == "MISSING") {
-    if (view.now() - from_us(run.began_at_us()) < kShowsWithin) return nullptr;
+    const bool is_absent = snapshot != nullptr || has_answered_listing(*view.fresh(), subject.substr(0, slash));
+    if (!is_absent || !sees_all_answers(view) || view.fresh()->observed_at - from_us(run.began_at_us()) < kShowsWithin)
+      return nullptr;
     return end("Elasticsearch accepted the request but does not list the snapshot.");
   }
   if (snapshot->state == "IN_PROGRESS") return nullptr;

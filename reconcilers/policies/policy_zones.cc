@@ -73,7 +73,7 @@ void put_awareness(const View& view, Draft& draft, const std::optional<std::stri
             {.purpose = std::string(kPolicyZoneAwareness),
              .subject = value == "" ? "off" : "on",
              .method = "PUT",
-             .path = "/_cluster/settings?flat_settings=true&master_timeout=10s&timeout=10s",
+             .path = es::with_timeouts("/_cluster/settings?flat_settings=true"),
              .body = es::settings_body({}, {setting})},
             refusal);
   if (!refusal.empty()) draft.hold(kPolicyZoneAwareness, "", {"Zone awareness is not as it should be." + refusal, {}});

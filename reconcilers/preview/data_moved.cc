@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <string_view>
 
 #include "core/model/platforms.h"
@@ -11,6 +10,7 @@
 #include "core/state/companions.h"
 #include "core/state/fleet_state.h"
 #include "core/state/node_facts.h"
+#include "reconcilers/facts/disk_room.h"
 #include "reconcilers/facts/group_members.h"
 #include "reconcilers/facts/growing.h"
 #include "reconcilers/requests/index_patterns.h"
@@ -22,7 +22,8 @@ namespace {
 using state::Node;
 
 constexpr std::string_view kOwnVolumes =
-    "Each node comes back with its own volume, so only what is written meanwhile is copied.";
+    "Each node comes back with its own volume, and its copies catch up. If it is away for longer than node_start_s, "
+    "its shards are copied to the other nodes.";
 
 DataMoved nothing(std::string_view how) {
   DataMoved moved;
@@ -84,6 +85,9 @@ class GroupChange {
     leaving_ = first_to_leave(cluster_, group_, group_.count() - std::min(group_.count(), after));
     for (const Node* node : leaving_) add(*node, true);
     if (!leaving_.empty()) tell("The data of the removed nodes moves to the remaining nodes.");
+    if (moved_.least > 0 && seen_.asked.nodes) {
+      if (const auto refusal = refuse_drain_without_disk(cluster_, seen_, leaving_)) moved_.obstacle = refusal->why;
+    }
     if (after > group_.count()) grow(after - group_.count());
   }
 
@@ -256,20 +260,6 @@ std::string sentence_of(const DataMoved& moved) {
     text += fmt::format(" {}{} are dropped.", moved.estimated ? "About " : "", bytes_text(moved.dropped));
   }
   return text + (moved.how.empty() ? "" : " " + moved.how);
-}
-
-std::string bytes_text(std::uint64_t bytes) {
-  constexpr std::array<std::string_view, 5> kUnits{"KiB", "MiB", "GiB", "TiB", "PiB"};
-  if (bytes < 1024) return bytes == 1 ? "1 byte" : fmt::format("{} bytes", bytes);
-  std::uint64_t unit = 1024;
-  std::size_t name = 0;
-  while (name + 1 < kUnits.size() && bytes / unit >= 1024) {
-    unit *= 1024;
-    ++name;
-  }
-  const std::uint64_t tenths = bytes / unit * 10 + (bytes % unit * 10 + unit / 2) / unit;
-  return tenths % 10 == 0 ? fmt::format("{} {}", tenths / 10, kUnits[name])
-                          : fmt::format("{}.{} {}", tenths / 10, tenths % 10, kUnits[name]);
 }
 
 }  // namespace esaas::reconcile

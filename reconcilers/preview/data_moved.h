@@ -15,6 +15,7 @@
 #include <optional>
 #include <string>
 
+#include "core/base/units.h"
 #include "core/model/model.pb.h"
 #include "core/state/state.pb.h"
 #include "reconcilers/plan/observation.h"
@@ -29,6 +30,7 @@ struct DataMoved {
   bool estimated = false;     ///< by the rule that `how` tells
   std::string how;            ///< a sentence: by which rule the figures were found
   std::string unknown;        ///< not empty: the figures are not known, and why
+  std::string obstacle;       ///< sentences: why the engine would not move it
 };
 
 /// The figures of this change need what each node keeps (Questions::stores).
@@ -42,8 +44,5 @@ std::optional<DataMoved> data_moved(const state::Cluster& cluster, const model::
 
 /// One sentence for a person, sizes with their units.
 std::string sentence_of(const DataMoved& moved);
-
-/// "0 bytes", "512 bytes", "1.5 GiB": rounded to a tenth.
-std::string bytes_text(std::uint64_t bytes);
 
 }  // namespace esaas::reconcile

@@ -16,6 +16,7 @@
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/network_trial.h"
+#include "core/state/transfers.h"
 #include "reconcilers/facts/health.h"
 #include "reconcilers/facts/votes.h"
 #include "reconcilers/placement/own_offers.h"
@@ -419,6 +420,7 @@ Explanation explain_cluster(const WhyInput& input) {
                  cluster.following().source() + "."});
   }
   add_doing(cluster, why.doing);
+  for (std::string& line : state::progress_lines(cluster)) why.doing.push_back(std::move(line));
   add_moves(input, "", why.doing);
   add_requests(cluster, "", why.doing);
   add_failures(cluster, why.failed);
@@ -482,6 +484,7 @@ Explanation explain_operation(const WhyInput& input, const Operation& operation)
   add_requests(cluster, operation.id(), why.doing);
   const bool is_active = cluster.active_operation() == operation.id();
   if (is_active) add_doing(cluster, why.doing);
+  for (std::string& line : state::progress_lines(cluster, &operation)) why.doing.push_back(std::move(line));
   if (is_active) add_failures(cluster, why.failed);
   add_holds(input, why, [&](const state::Hold& hold) { return concerns(hold, operation, cluster); });
   if (is_active) {

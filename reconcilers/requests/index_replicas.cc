@@ -30,7 +30,7 @@ std::vector<WantedRequest> replicas_requests(std::string_view purpose, const std
       request.purpose = purpose;
       request.subject = part;
       request.method = "PUT";
-      request.path = "/" + path_escaped(part) + "/_settings?master_timeout=10s&timeout=10s";
+      request.path = es::with_timeouts("/" + path_escaped(part) + "/_settings");
       request.body = es::replicas_body(replicas);
       for (std::size_t begin = 0; begin < part.size();) {
         const std::size_t end = std::min(part.find(',', begin), part.size());

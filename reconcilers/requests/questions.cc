@@ -47,6 +47,15 @@ bool asks_about_nodes(const state::Cluster& cluster, std::span<const state::Oper
   });
 }
 
+/// It has sent a request, and the last one is not known to be accepted.
+bool is_in_doubt(const state::Cluster& cluster, const state::Operation& operation) {
+  bool is_open = false;
+  for (const state::ElasticsearchRequest& request : cluster.requests()) {
+    if (request.operation() == operation.id()) is_open = !request.accepted();
+  }
+  return is_open;
+}
+
 bool has_been_unassigned(const state::Cluster& cluster, Time now) {
   const model::Health& health = cluster.health();
   return health.unassigned_shards() > 0 && now - from_us(cluster.health_since_at_us()) > kExplainAfter;
@@ -115,8 +124,10 @@ Questions questions_for(const state::Cluster& cluster, std::span<const state::Op
     if (request.has_delete_snapshot()) {
       add_question(questions, request.delete_snapshot().repository(), request.delete_snapshot().snapshot());
     }
-    if (request.has_restore_snapshot())
+    if (request.has_restore_snapshot()) {
       add_question(questions, request.restore_snapshot().repository(), request.restore_snapshot().snapshot());
+      questions.restores |= is_in_doubt(cluster, *operation);
+    }
     const std::string& repository =
         request.has_take_snapshot() ? request.take_snapshot().repository() : request.delete_snapshot().repository();
     const bool is_late = operation->started_at_us() > 0 && now - from_us(operation->started_at_us()) > kToldWithin;

@@ -6,6 +6,7 @@
 
 #include "core/events/event.pb.h"
 #include "reconcilers/plan/setting_answer.h"
+#include "reconcilers/requests/requests.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -57,13 +58,17 @@ void hold_refused_settings(const View& view, Draft& draft) {
     const std::string setting = setting_of(repeat);
     if (setting.empty()) continue;
     const SettingAnswer* answer = answer_to(view, repeat);
-    if (answer == nullptr) {
+    if (answer == nullptr || answer->setting.empty()) {
       if (const state::Hold* hold = told_before(view, setting)) {
         return draft.hold(hold->rule(), hold->node(), {hold->why(), {hold->basis().begin(), hold->basis().end()}});
       }
     } else if (!answer->refusal.empty() && answer->setting == setting) {
       draft.hold_also(kElasticsearchRefusesSetting, "",
                       {fmt::format("{} is being retried. {}", setting, answer->refusal), {figure("setting", setting)}});
+    }
+    if (answer != nullptr && answer->unconfirmed_since && view.now() >= *answer->unconfirmed_since + kAnswerIsLate) {
+      draft.hold_also(kElasticsearchDoesNotAnswer, "",
+                      {fmt::format("Elasticsearch has not confirmed {} yet.", setting), {figure("setting", setting)}});
     }
   }
 }

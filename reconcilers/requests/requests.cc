@@ -13,8 +13,6 @@
 namespace esaas::reconcile {
 namespace {
 
-/// A cluster that is asked may be slow; only then does somebody want to know that nothing has come back.
-constexpr Duration kPatience = std::chrono::seconds{15};
 /// Elasticsearch takes a first line of at most 4096 bytes.
 constexpr std::size_t kPartBytesMax = 2000;
 
@@ -33,7 +31,7 @@ event::Event intent_of(const state::ElasticsearchRequest& request) {
 }
 
 void hold_unanswered(const View& view, Draft& draft, const state::ElasticsearchRequest& request) {
-  if (view.now() - from_us(request.intended_at_us()) < kPatience) return;
+  if (view.now() - from_us(request.intended_at_us()) < kAnswerIsLate) return;
   const std::string whose = request.operation().empty() ? "The controller" : request.operation();
   Refusal refusal{fmt::format("{} waits for an answer to {} {}; it is sent again until there is one.", whose,
                               request.method(), request.path()),

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/plan/draft.h"
 
 namespace esaas::reconcile {
@@ -19,9 +20,10 @@ inline constexpr std::string_view kSetReplicas = "set_replicas";
 
 /// The rule of a request that nobody has answered for a while.
 inline constexpr std::string_view kElasticsearchDoesNotAnswer = "elasticsearch_does_not_answer";
+inline constexpr Duration kAnswerIsLate = std::chrono::seconds{15};
 
 /// A request that waits longer for the master is dropped by it (master_timeout), and one on its way is not that slow.
-inline constexpr Duration kRequestLasts = std::chrono::seconds{20};
+inline constexpr Duration kRequestLasts = es::kMasterTimeout + std::chrono::seconds{10};
 
 /// What is to be asked. It must do no harm when it is sent twice.
 struct WantedRequest {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/events/event.pb.h"
+#include "core/state/policies.h"
 #include "reconcilers/facts/allocation_setting.h"
 #include "reconcilers/facts/downtime.h"
 #include "reconcilers/requests/owners_settings.h"
@@ -18,7 +19,7 @@ using state::Node;
 /// other nodes have lost meanwhile are allocated anew (recovery.h).
 bool is_stop_lost(const View& view, const Node& node) {
   return node.task().kill_intended() && is_joined(node) &&
-         view.now() >= from_us(node.task().kill_intended_at_us()) + kPreparationPatience;
+         view.now() >= from_us(node.task().kill_intended_at_us()) + view.with_slowness(kPreparationPatience);
 }
 
 bool is_wanted(const View& view) {
@@ -81,7 +82,19 @@ bool is_intended(const state::Cluster& cluster, const event::AllocationIntended&
 }  // namespace
 
 bool is_recent(const View& view, std::int64_t since_at_us) {
-  return view.now() < from_us(since_at_us) + view.settings().assignment_patience;
+  return view.now() < from_us(since_at_us) + state::node_start_time(view.cluster(), view.input().tenant);
+}
+
+bool is_preparation_overdue(const View& view, std::int64_t since_at_us) {
+  if (view.now() < from_us(since_at_us) + view.with_slowness(kPreparationPatience)) return false;
+  const bool is_refused = std::ranges::any_of(view.input().setting_answers, [](const SettingAnswer& answer) {
+    return answer.intent == event::Event::kAllocationIntended && !answer.refusal.empty();
+  });
+  // Its shards must not wait for our preparations.
+  const bool has_lost_a_node = std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
+    return !view.keeps_nothing(node) && node.ever_joined() && !node.removing() && !is_joined(node);
+  });
+  return view.fresh() == nullptr || is_refused || has_lost_a_node || !is_recent(view, since_at_us);
 }
 
 void reconcile_allocation(const View& view, Draft& draft) {

@@ -2,7 +2,7 @@
 // Whether Elasticsearch may allocate replicas: cluster.routing.allocation.enable, as a transient setting. While a data
 // node is away for a restart it is "primaries", so that nobody copies its shards to other nodes only to throw the
 // copies away when it is back. It follows from what is so: a data node between the beginning of its restart and its
-// end, or a restart of all nodes. One that lasts longer than settings.assignment_patience (a node that does not come
+// end, or a restart of all nodes. One that lasts longer than the cluster's node_start_s (a node that does not come
 // back, a restart that is held) does not keep shards without their copies: they are allocated elsewhere then. When none
 // is left (the operation was cancelled, the node was removed, the cluster
 // suspended) it is taken away, and until Elasticsearch has confirmed that, it is asked for again: an intent in the log
@@ -20,14 +20,17 @@
 
 namespace esaas::reconcile {
 
-/// What a flush before a restart is waited for at the most, and so each other step that only makes the restart
-/// smoother.
+/// How long a restart waits for a preparation that the cluster cannot make, and for a rule that blocks the stop.
 inline constexpr Duration kPreparationPatience = std::chrono::seconds{30};
 
 void reconcile_allocation(const View& view, Draft& draft);
 
-/// Settings::assignment_patience has not passed since. What takes longer may never come back: then copies elsewhere are
-/// worth more than the work that they cost.
+/// The cluster's time for a node's start has not passed since. What takes longer may never come back: then copies
+/// elsewhere are worth more than the work that they cost.
 bool is_recent(const View& view, std::int64_t since_at_us);
+
+/// Whether a restart goes on without its flush or the hold on allocation. Both only shorten the recovery. A cluster
+/// that answers has as long for them as for a node's start.
+bool is_preparation_overdue(const View& view, std::int64_t since_at_us);
 
 }  // namespace esaas::reconcile

@@ -7,6 +7,7 @@
 #include "reconcilers/facts/allocation_setting.h"
 #include "reconcilers/facts/certificates.h"
 #include "reconcilers/plan/held.h"
+#include "reconcilers/requests/requests.h"
 #include "reconcilers/rollout/allocation.h"
 #include "reconcilers/rollout/recovery_guard.h"
 #include "reconcilers/rollout/rehearsal.h"
@@ -50,18 +51,14 @@ std::optional<NamedRefusal> refusal_of(const View& view) {
   return std::nullopt;
 }
 
-bool is_over(const View& view, std::int64_t since_at_us) {
-  return view.now() >= from_us(since_at_us) + kPreparationPatience;
-}
-
 bool is_flushed(const View& view, Draft& draft) {
   const auto* flush = find_flush(view.cluster(), "", view.cluster().full_restart().seq());
   if (flush == nullptr) {
     draft.act("flush_all", flush_intended(view, ""));
     return false;
   }
-  if (flush->answered() || is_over(view, flush->intended_at_us())) return true;
-  draft.check_at(from_us(flush->intended_at_us()) + kPreparationPatience);
+  if (flush->answered() || is_preparation_overdue(view, flush->intended_at_us())) return true;
+  repeat_request(view, draft, *flush);
   return false;
 }
 
@@ -76,9 +73,11 @@ void prepare(const View& view, Draft& draft) {
   if (!is_tried(view)) return draft.check_soon();  // rehearsal.h holds it
   if (auto refusal = refusal_of(view)) return draft.hold(refusal->rule, "", std::move(refusal->refusal));
   // Another version may not know what was set for restarts of single nodes.
-  const bool is_ready = holds_allocation(view) && is_guard_gone(view);
+  const bool needs_guard = view.fresh() != nullptr && view.fresh()->health.status() != model::HEALTH_STATUS_GREEN;
+  const bool is_ready = holds_allocation(view) && (needs_guard || is_guard_gone(view));
   if (!is_locked_out(view)) {
-    if (!is_ready && !is_over(view, view.cluster().full_restart().since_at_us())) return draft.check_soon();
+    if (!is_ready && !is_preparation_overdue(view, view.cluster().full_restart().since_at_us()))
+      return draft.check_soon();
     if (!is_flushed(view, draft)) return;
   }
   event::Event event;
@@ -144,7 +143,7 @@ void wait_for_all(const View& view, Draft& draft) {
     if (is_joined(node) && view.is_listed(node)) ++joined;
   }
   // A node that can not come back must not keep replicas unassigned for ever.
-  const bool is_long = view.fresh() != nullptr && held_for(view, kWaitsForAll) >= view.settings().assignment_patience;
+  const bool is_long = view.fresh() != nullptr && !is_recent(view, to_us(view.now() - held_for(view, kWaitsForAll)));
   if (joined < all && !is_long) {
     return draft.hold(kWaitsForAll, "",
                       {"All nodes were stopped and start again; the restart ends when all have joined.",

@@ -32,7 +32,7 @@ constexpr std::string_view kSetting = "index.recovery.initial_shards";
 constexpr std::string_view kDefault = "quorum";
 /// What the documentation calls kAllCopies.
 constexpr std::string_view kFull = "full";
-/// Who joined has been asked for its copies by then.
+/// Once every data node is a member the engine picks the newest copy anyway. This only lets it finish by itself.
 constexpr Duration kAskedEverybody = std::chrono::minutes{1};
 
 // ---- What is in force ----
@@ -56,13 +56,10 @@ bool is_free(const IndexInfo& index, std::string_view by_default) {
 
 // ---- Nodes ----
 
-/// Its kill was lost, and comes again however late (recovery.h).
-bool is_to_stop(const Node& node) { return node.task().kill_intended() && is_joined(node); }
-
-/// Between the beginning and the end of a restart, or of a growth that stops it or has stopped it.
+/// A restart or a growth is about to stop it, or has stopped it and expects it back.
 bool is_in_step(const View& view, const Node& node) {
   if (node.removing() || !view.holds_data(node)) return false;
-  if (node.has_restart()) return is_recent(view, expected_back_at_us(node.restart())) || is_to_stop(node);
+  if (node.has_restart()) return is_recent(view, expected_back_at_us(node.restart())) || is_joined(node);
   if (!node.has_growth()) return false;
   if (is_stopped(node)) return is_recent(view, node.task().state_since_at_us());
   if (node.task().kill_intended()) return true;
@@ -79,10 +76,21 @@ std::vector<std::string_view> nodes_in_step(const View& view) {
   return names;
 }
 
-/// It stopped without a warning, and is starting again with copies that have missed writes.
+/// It left without a warning, and may join at any moment with copies that have missed writes.
 bool is_returning(const View& view, const Node& node) {
   if (!view.holds_data(node) || !node.ever_joined() || !is_reserved(node) || node.has_restart()) return false;
-  return may_run(node) && !is_joined(node) && is_recent(view, node.task().launched_at_us());
+  return may_run(node) && !is_joined(node);
+}
+
+/// A slow cluster may show a crashed node only when it is back, and recovers over its stale copies.
+bool recovers_after_crash(const View& view, const Node& node) {
+  if (node.attempt() < 2 || !is_joined(node) || !is_recent(view, node.task().launched_at_us())) return false;
+  const auto& indices = view.fresh()->indices;
+  return std::ranges::any_of(view.fresh()->shards, [&](const ShardCopy& copy) {
+    if (copy.state != ShardState::kInitializing || copy.primary || copy.node != node.name()) return false;
+    const auto index = std::ranges::lower_bound(indices, copy.index, {}, &IndexInfo::name);
+    return index != indices.end() && !is_ours(*index) && index->created_at_us < node.task().launched_at_us();
+  });
 }
 
 /// Another one follows as soon as it may: in between the guards stay, for they would be set again at once.
@@ -100,7 +108,7 @@ bool is_more_to_come(const View& view, const Draft& draft) {
   return std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) { return is_next(view, node); });
 }
 
-/// No restart has begun or ended for so long that whatever is missing does not come back soon.
+/// No restart has begun or ended for long. This never removes a guard that protects something.
 bool is_long_ago(const View& view) {
   std::int64_t last_at_us = 0;
   for (const Node& node : view.cluster().nodes()) {
@@ -115,11 +123,14 @@ std::ptrdiff_t count_data_nodes(const View& view) {
   return std::ranges::count_if(view.cluster().nodes(), [&](const Node& node) { return view.holds_data(node); });
 }
 
-/// Data nodes that there shall be and that are no members.
+/// Data nodes that are not members, and whose volume may have the newest copy. One that leaves may, until it is
+/// drained.
 std::vector<std::string> nodes_away(const View& view) {
   std::vector<std::string> away;
   for (const Node& node : view.cluster().nodes()) {
-    if (node.removing() || !view.holds_data(node)) continue;
+    if (!view.holds_data(node) || !node.ever_joined() || node.drain() == state::DRAIN_STATUS_FINISHED) continue;
+    const bool has_volume = has_place(node) || node.has_kept_volume();
+    if (!has_volume || lost_its_agent(node) || is_given_up(node)) continue;
     if (!is_joined(node) || !view.is_listed(node)) away.push_back(node.name());
   }
   return away;
@@ -131,14 +142,6 @@ bool knows_of_every_node(const View& view) {
   return std::ranges::all_of(view.cluster().nodes(), [&](const Node& node) {
     if (!view.holds_data(node) || !node.has_task()) return true;
     return (is_joined(node) && view.is_listed(node)) || view.answers_without(node);
-  });
-}
-
-/// Also those that leave: until they are drained, one of them may have the newest copy.
-bool are_all_members(const View& view) {
-  return std::ranges::all_of(view.cluster().nodes(), [&](const Node& node) {
-    if (!view.holds_data(node) || !node.ever_joined() || node.drain() == state::DRAIN_STATUS_FINISHED) return true;
-    return is_joined(node) && view.is_listed(node);
   });
 }
 
@@ -194,7 +197,7 @@ WantedRequest request_for(std::string_view purpose, std::string_view value, cons
   request.purpose = purpose;
   request.subject = names;
   request.method = "PUT";
-  request.path = "/" + path_escaped(names) + "/_settings?master_timeout=10s&timeout=10s";
+  request.path = es::with_timeouts("/" + path_escaped(names) + "/_settings");
   request.body = es::initial_shards_body(value);
   return request;
 }
@@ -247,20 +250,16 @@ std::vector<std::string> red_ones(const View& view, const CopiesByIndex& indices
   return names;
 }
 
-/// They wait in vain.
+/// Returns whether no further copy can come.
 bool hold_red(const View& view, Draft& draft, const std::vector<std::string>& names) {
   if (names.empty()) return false;
   const std::vector<std::string> away = nodes_away(view);
-  const Duration patience = view.settings().assignment_patience;
-  const Duration red_for = held_for(view, kWaitsForNewestCopy);
-  draft.hold(
-      kWaitsForNewestCopy, "",
-      {fmt::format("No shard copy of {} is promoted to primary until all copies are found: a missing copy may have "
-                   "newer writes.",
-                   listed(names)),
-       {figure("indices", names.size()), figure("nodes_away", listed(away)),
-        figure("patience_s", static_cast<std::uint64_t>(std::chrono::floor<std::chrono::seconds>(patience).count()))}});
-  if (red_for >= patience) return true;
+  std::string why = fmt::format(
+      "No shard copy of {} is promoted to primary until all copies are found: a missing copy may have newer writes.",
+      listed(names));
+  if (!away.empty()) why += " Node " + away.front() + " is away." + how_to_give_up(view, away.front());
+  draft.hold(kWaitsForNewestCopy, "",
+             {std::move(why), {figure("indices", names.size()), figure("nodes_away", listed(away))}});
   if (!away.empty()) return false;
   const Duration complete_for = held_for(view, kNewestCopyIsMissing);
   draft.hold(kNewestCopyIsMissing, "",
@@ -268,7 +267,7 @@ bool hold_red(const View& view, Draft& draft, const std::vector<std::string>& na
                           "soon, the newest available copy becomes the primary.",
                           listed(names)),
               {figure("indices", names.size())}});
-  return complete_for >= kAskedEverybody;
+  return complete_for >= kAskedEverybody && view.knows_of_last_change();
 }
 
 // ---- Set, and taken away ----
@@ -277,7 +276,7 @@ bool hold_red(const View& view, Draft& draft, const std::vector<std::string>& na
 /// copies that may never have existed.
 void set_guards(const View& view, Draft& draft, const CopiesByIndex& indices, const std::vector<std::string>& exposed) {
   const std::ptrdiff_t data_nodes = count_data_nodes(view);
-  const bool has_everybody = are_all_members(view);
+  const bool has_everybody = nodes_away(view).empty() && view.knows_of_last_change();
   std::vector<std::string> for_all_nodes;
   std::vector<std::string> for_all_copies;
   for (const IndexInfo& index : view.fresh()->indices) {
@@ -313,8 +312,7 @@ IndexNames lacking_on_some_node(const View& view) {
 /// Names of those that are guarded and need not be any more.
 std::vector<std::string> no_longer_guarded(const View& view, const Draft& draft, const CopiesByIndex& indices,
                                            bool in_step, bool red_in_vain) {
-  const bool is_over = !in_step && is_long_ago(view);
-  const bool stays = in_step || is_more_to_come(view, draft);
+  const bool stays = in_step || (is_more_to_come(view, draft) && !is_long_ago(view));
   const bool knows = knows_of_every_node(view);
   const IndexNames lacking = lacking_on_some_node(view);
   std::vector<std::string> names;
@@ -323,7 +321,7 @@ std::vector<std::string> no_longer_guarded(const View& view, const Draft& draft,
     const auto found = indices.find(index.name);
     const Copies copies = found == indices.end() ? Copies{} : found->second;
     const bool none_is_stale = copies.all_started || (knows && !lacking.contains(index.name));
-    if (is_over || (!stays && none_is_stale) || (red_in_vain && copies.primary_is_nowhere)) {
+    if ((!stays && none_is_stale) || (red_in_vain && copies.primary_is_nowhere)) {
       names.push_back(index.name);
     }
   }
@@ -332,7 +330,7 @@ std::vector<std::string> no_longer_guarded(const View& view, const Draft& draft,
 
 bool is_removal_overdue(const View& view, const state::ElasticsearchRequest& request) {
   return request.purpose() == kTakeGuardAway && !request.answered() &&
-         view.now() >= from_us(request.intended_at_us()) + kPreparationPatience;
+         view.now() >= from_us(request.intended_at_us()) + view.with_slowness(kPreparationPatience);
 }
 
 /// Elasticsearch refused, or has not answered for too long: it is asked again, and nobody waits for it.
@@ -410,8 +408,9 @@ void reconcile_recovery_guard(const View& view, Draft& draft) {
   const std::vector<std::string_view> in_step = nodes_in_step(view);
   const bool has_guards = shows_guard(*view.fresh());
   const bool one_returns =
-      !view.cluster().has_full_restart() &&
-      std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) { return is_returning(view, node); });
+      !view.cluster().has_full_restart() && std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
+        return is_returning(view, node) || recovers_after_crash(view, node);
+      });
   if ((in_step.empty() && !has_guards && !one_returns) || !is_of_2x(view)) return;
   const CopiesByIndex indices = copies_by_index(view, in_step);
   const bool red_in_vain = hold_red(view, draft, red_ones(view, indices));
@@ -430,7 +429,7 @@ void reconcile_recovery_guard(const View& view, Draft& draft) {
 bool wait_for_guard(const View& view, Draft& draft, const Node& node) {
   // Whoever lets a node of a silent cluster stop has overridden the rules.
   if (view.fresh() == nullptr || !view.holds_data(node) || !is_joined(node) || !is_of_2x(view)) return true;
-  if (held_for(view, kWaitsForGuard, node) >= kPreparationPatience || is_ending_writes(view)) return true;
+  if (is_overridden(view, kWaitsForGuard, node.name()) || is_ending_writes(view)) return true;
   const auto names = unguarded_on(view, node);
   if (names && names->empty()) return true;
   // Mostly the answer to the flush has overtaken the observation, and the next one comes in a moment.
@@ -446,7 +445,7 @@ bool wait_for_guard(const View& view, Draft& draft, const Node& node) {
 }
 
 bool wait_for_guard_to_stop_all(const View& view, Draft& draft) {
-  if (view.fresh() == nullptr || !is_of_2x(view) || held_for(view, kWaitsForGuard) >= kPreparationPatience) return true;
+  if (view.fresh() == nullptr || !is_of_2x(view) || is_overridden(view, kWaitsForGuard, "")) return true;
   if (is_ending_writes(view)) return true;
   const std::vector<std::string> names = exposed_to_stale_copies(view);
   if (names.empty()) return true;
@@ -476,7 +475,10 @@ bool is_guard_gone(const View& view) {
 }
 
 bool wait_for_guard_to_go(const View& view, Draft& draft, std::string_view what) {
-  if (is_guard_gone(view)) return true;
+  if (is_guard_gone(view) || is_overridden(view, kWaitsForGuard, "")) return true;
+  // A copy that cannot be assigned keeps its guard for as long, but not the operation.
+  const model::Health& health = view.fresh()->health;
+  if (health.unassigned_shards() > 0 && health.initializing_shards() == 0 && is_long_ago(view)) return true;
   if (!sees_all_answers(view)) {
     say_again(view, draft, kWaitsForGuard, "");
     draft.check_soon();

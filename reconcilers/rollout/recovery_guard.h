@@ -16,10 +16,8 @@
 // copies, and those that moves have left behind count too: 2.x deletes them once all copies are started. So these
 // indices get a number that is never reached, and "all" when they lack a primary and every data node is a member.
 //
-// An index that lacks a copy for good would stay red. So it is taken away, too, from an index
-// - with a primary on no member, a minute after every data node became a member: no copy will come any more;
-// - with a primary on no member for as long as Settings::assignment_patience;
-// - when so long has passed since the last restart: as replicas are allocated elsewhere then (allocation.h).
+// No guard ends by the clock (law 9). An index that lacks a primary loses it only when every data node is a member or
+// has been given up: no copy can come any more, and the engine promotes the newest that it finds.
 //
 // Elasticsearch alone remembers it. "all" is a synonym of "full", the value that its documentation names: "all" and
 // that number are ours wherever they are seen, whatever became of the controller, the operation, or a request that
@@ -54,7 +52,7 @@ bool is_of_2x(const View& view);
 
 void reconcile_recovery_guard(const View& view, Draft& draft);
 
-/// The node may be stopped: its indices are guarded as far as they can be, or that was waited for long enough. Holds
+/// The node may be stopped: its indices are guarded as far as they can be, or a person has overridden that. Holds
 /// otherwise.
 bool wait_for_guard(const View& view, Draft& draft, const state::Node& node);
 

@@ -17,6 +17,7 @@
 #include "reconcilers/plan/held.h"
 #include "reconcilers/proxies/shielding.h"
 #include "reconcilers/proxies/upstream.h"
+#include "reconcilers/requests/requests.h"
 #include "reconcilers/rollout/allocation.h"
 #include "reconcilers/rollout/recovery_guard.h"
 #include "reconcilers/rollout/rehearsal.h"
@@ -51,10 +52,6 @@ bool is_outdated(const View& view, const Node& node) {
 bool is_stranger(const View& view, const Node& node) {
   if (is_joined(node) || node.task().state() != model::TASK_STATE_RUNNING) return false;
   return !view.has_formed() || view.answers_without(node);
-}
-
-bool has_waited_enough(const View& view, std::int64_t since_at_us) {
-  return view.now() >= from_us(since_at_us) + kPreparationPatience;
 }
 
 // ---- Why, and by which figures ----
@@ -116,7 +113,9 @@ void end(Draft& draft, const Node& node, std::string why) {
 
 /// Held, unless it has been refused for so long that the cluster is better off without the preparations.
 void wait_or_end(const View& view, Draft& draft, const Node& node, NamedRefusal refused) {
-  if (held_for(view, refused.rule, node) >= kPreparationPatience) {
+  const bool awaits_answer =
+      view.fresh() != nullptr && view.fresh()->has_open_questions && is_recent(view, node.restart().since_at_us());
+  if (!awaits_answer && held_for(view, refused.rule, node) >= view.with_slowness(kPreparationPatience)) {
     return end(draft, node,
                "Stopping it was blocked for too long (" + std::string(refused.rule) + "): " + refused.refusal.why);
   }
@@ -130,8 +129,8 @@ bool is_flushed(const View& view, Draft& draft, const Node& node) {
     draft.act("flush_node", flush_intended(view, node.name()));
     return false;
   }
-  if (flush->answered() || has_waited_enough(view, flush->intended_at_us())) return true;
-  draft.check_at(from_us(flush->intended_at_us()) + kPreparationPatience);
+  if (flush->answered() || is_preparation_overdue(view, flush->intended_at_us())) return true;
+  repeat_request(view, draft, *flush);
   return false;
 }
 
@@ -139,7 +138,7 @@ bool is_flushed(const View& view, Draft& draft, const Node& node) {
 bool prepare(const View& view, Draft& draft, const Node& node) {
   const std::int64_t since_at_us = node.restart().since_at_us();
   if (node.restart().prepared()) return true;
-  if (view.holds_data(node) && !holds_allocation(view) && !has_waited_enough(view, since_at_us)) {
+  if (view.holds_data(node) && !holds_allocation(view) && !is_preparation_overdue(view, since_at_us)) {
     draft.check_soon();
     return false;
   }

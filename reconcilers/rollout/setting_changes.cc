@@ -17,7 +17,7 @@ namespace {
 using Settings = std::vector<model::Setting>;
 
 constexpr std::string_view kRemoveOld = "remove_old_settings";
-constexpr std::string_view kClusterSettings = "/_cluster/settings?flat_settings=true&master_timeout=10s&timeout=10s";
+constexpr std::string_view kClusterSettings = "/_cluster/settings?flat_settings=true";
 constexpr std::string_view kArchived = "archived.";
 
 /// One that a running cluster can change, and the first major version without it. By what 5.6.16, 6.8.23 and 7.17.28
@@ -85,7 +85,7 @@ WantedRequest request_for(std::string_view purpose, const Removal& persistent, c
   WantedRequest request;
   request.purpose = purpose;
   request.method = "PUT";
-  request.path = kClusterSettings;
+  request.path = es::with_timeouts(kClusterSettings);
   request.body = es::settings_body(persistent.settings, transient.settings);
   request.changes = persistent.changes;
   request.changes.insert(request.changes.end(), transient.changes.begin(), transient.changes.end());
@@ -133,7 +133,7 @@ WantedRequest index_request(const state::Operation& operation, std::string_view 
   request.purpose = kRemoveOld;
   request.subject = indices;
   request.method = "PUT";
-  request.path = "/" + path_escaped(indices) + "/_settings?expand_wildcards=all&master_timeout=10s&timeout=10s";
+  request.path = es::with_timeouts("/" + path_escaped(indices) + "/_settings?expand_wildcards=all");
   request.body = body + "}";
   return request;
 }

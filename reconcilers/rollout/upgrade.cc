@@ -93,8 +93,11 @@ bool has_snapshot(const View& view, Draft& draft, const state::Operation& operat
                        (found->reason.empty() ? "" : ": " + found->reason) + ". Nothing was changed.");
     return false;
   }
-  const bool is_told = !found_state.empty() && found_state != "MISSING";
-  if (!is_told && answer.request != nullptr && view.now() - from_us(answer.request->answered_at_us()) > kToldWithin) {
+  const bool is_absent =
+      found_state == "MISSING" ||
+      (found_state.empty() && std::ranges::count(view.fresh()->unreadable_repositories, repository) != 0);
+  if (is_absent && answer.request != nullptr &&
+      view.fresh()->observed_at - from_us(answer.request->answered_at_us()) > kToldWithin) {
     fail_operation(
         draft, operation,
         "Elasticsearch accepted the request but does not list snapshot " + repository + "/" + name +

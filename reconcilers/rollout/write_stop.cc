@@ -7,6 +7,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/state/following.h"
+#include "reconcilers/engines/rest/request_answer.h"
 #include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/facts/answer_age.h"
 #include "reconcilers/plan/cluster_settings.h"
@@ -19,8 +20,6 @@
 namespace esaas::reconcile {
 namespace {
 
-/// For a master that takes no setting. Stopping without the block may lose acknowledged writes.
-constexpr Duration kBlockPatience = std::chrono::minutes{10};
 constexpr Duration kWriteLasts = std::chrono::seconds{10};
 
 /// By us or by the owner.
@@ -35,7 +34,7 @@ WantedRequest read_only_request(std::string_view purpose, std::string_view value
   setting.set_value(std::string(value));
   return {.purpose = std::string(purpose),
           .method = "PUT",
-          .path = "/_cluster/settings?master_timeout=10s&timeout=10s",
+          .path = es::with_timeouts("/_cluster/settings"),
           .body = es::settings_body({}, {setting})};
 }
 
@@ -87,20 +86,24 @@ bool would_lose_unsynced_writes(const View& view, std::string_view node) {
 }
 
 /// A synced flush fails while a write is under way. It is intended only under the block. It also fails while a shard
-/// recovers, so the last one only shows since when the block has stood.
+/// recovers; that failure shows the end of the writes too, once those that were queued have had their turn.
 bool have_writes_ended(const View& view, Draft& draft) {
   if (!is_ending_writes(view)) return false;
   const Time since = view.now() - held_for(view, kWaitsForWrites);
   const state::ElasticsearchRequest* flush = find_flush(view.cluster(), "", 0);
   if (flush != nullptr && from_us(flush->intended_at_us()) >= since) {
     if (flush->accepted()) return true;
-    if (!flush->answered() && would_lose_unsynced_writes(view, {})) return false;
-    const Time ended = from_us(flush->intended_at_us()) + kWriteLasts;
-    if (!flush->answered() || ended >= since + kPreparationPatience) {
-      draft.check_soon();
-      return view.now() >= std::max(ended, since + kPreparationPatience);
+    if (!flush->answered()) {
+      repeat_request(view, draft, *flush);
+      return false;
     }
-    if (view.now() < from_us(flush->answered_at_us()) + view.settings().poll_interval) return false;
+    const Time ended = from_us(flush->intended_at_us()) + kWriteLasts;
+    if (flush->why() != es::kWritesAreRunning && ended >= since + kPreparationPatience) {
+      draft.check_soon();
+      return view.now() >= ended;
+    }
+    const Duration pause = std::max(view.settings().poll_interval, (view.now() - since) / 30);
+    if (view.now() < from_us(flush->answered_at_us()) + pause) return false;
   }
   draft.act("flush_all", flush_intended(view, ""));
   return false;
@@ -135,7 +138,7 @@ void hold_for_writes(Draft& draft) {
 }
 
 bool end_writes(const View& view, Draft& draft) {
-  if (held_for(view, kWaitsForWrites) >= kBlockPatience) return true;
+  if (is_overridden(view, kWaitsForWrites, "")) return true;
   // Another node has asked in this plan.
   if (draft.has_hold(kWaitsForWrites, ""))
     return std::ranges::any_of(draft.repeats(), &event::Event::has_task_kill_intended);

@@ -27,7 +27,7 @@ inline constexpr std::string_view kWriteStopRefused = "write_stop_is_refused";
 /// The cluster has begun to wait for this, so whatever comes before it is settled.
 bool is_ending_writes(const View& view);
 
-/// All nodes may be stopped: no write is under way, or that was waited for long enough. Holds otherwise.
+/// All nodes may be stopped: no write is under way, or a person has overridden that. Holds otherwise.
 bool wait_for_writes_to_end(const View& view, Draft& draft);
 /// The same for one node. Last before its kill, for the block lasts only while this is asked.
 bool wait_for_writes_to_end(const View& view, Draft& draft, const state::Node& node);

@@ -166,7 +166,8 @@ bool may_have_newer_copies(const View& view, const Node& node, const Node& stopp
   const state::Task& task = node.task();
   if (task.state_since_at_us() <= stopped.task().state_since_at_us()) return false;
   if (task.state() != model::TASK_STATE_RUNNING) return true;
-  return !task.joined() && view.now() < from_us(task.state_since_at_us()) + kJoinsIfItCan;
+  // A cluster that answers has a master, so the node needs time and no vote.
+  return !task.joined() && (view.fresh() != nullptr || view.now() < from_us(task.state_since_at_us()) + kJoinsIfItCan);
 }
 
 bool has_no_primary_to_choose(const View& view, const Node& stopped) {
@@ -191,17 +192,13 @@ const Node* find_first_node_away(const View& view, const Node& master) {
   return found == view.cluster().nodes().end() ? nullptr : &*found;
 }
 
-std::string how_to_give_up(const View& view, const Node& node) {
-  return " If it never comes back: esaas cluster node-lost " + view.cluster().name() + " " + node.name() + " --confirm";
-}
-
 /// A drain comes without warning, so no recovery guard was set (rollout/recovery_guard.h), and it may last for days.
 std::optional<Refusal> newer_copies_are_back(const View& view, const LaunchSubject& subject) {
   const Node& node = subject.node;
   if (const Node* first = find_first_node_away(view, node)) {
     return Refusal{"Node " + first->name() + " on " + first->place().hostname() +
                        " has run and may have documents, and new masters would form an empty cluster without it." +
-                       how_to_give_up(view, *first),
+                       how_to_give_up(view, first->name()),
                    {}};
   }
   if (!(was_ended_by_drain(node) && view.holds_data(node)) && !may_have_stale_copies(view, node)) return std::nullopt;
@@ -211,7 +208,8 @@ std::optional<Refusal> newer_copies_are_back(const View& view, const LaunchSubje
       std::ranges::find_if(nodes, [&](const Node& other) { return may_have_newer_copies(view, other, node); });
   if (newer == nodes.end() || has_no_primary_to_choose(view, node)) return std::nullopt;
   return Refusal{"Node " + newer->name() + " on " + newer->place().hostname() +
-                     " stopped later and may have newer writes, so it starts first." + how_to_give_up(view, *newer),
+                     " stopped later and may have newer writes, so it starts first." +
+                     how_to_give_up(view, newer->name()),
                  {}};
 }
 
@@ -256,6 +254,10 @@ constexpr std::array kRules{
 }  // namespace
 
 const std::span<const LaunchRule> kLaunchRules = kRules;
+
+std::string how_to_give_up(const View& view, const std::string& node) {
+  return " If it never comes back: esaas cluster node-lost " + view.cluster().name() + " " + node + " --confirm";
+}
 
 bool may_launch(const View& view, Draft& draft, const LaunchSubject& subject) {
   auto refusal = first_refusal(kLaunchRules, view, subject);

@@ -34,4 +34,7 @@ bool may_launch(const View& view, Draft& draft, const LaunchSubject& subject);
 /// Where the node is or will be; null while it has no place, or its platform has not scheduled it.
 const model::Place* place_of(const state::Node& node, std::span<const PlannedPlace> planned);
 
+/// The exit from a wait for a node, to follow a sentence.
+std::string how_to_give_up(const View& view, const std::string& node);
+
 }  // namespace esaas::reconcile

@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "reconcilers/facts/disk_room.h"
 #include "reconcilers/facts/last_copies.h"
 #include "reconcilers/facts/logins.h"
 #include "reconcilers/facts/shard_limits.h"
@@ -52,39 +53,12 @@ std::optional<Refusal> room_for_more(const View& view, const Node& node) {
   return refuse_full_cluster(view.cluster(), *view.fresh(), departure_of(view, node));
 }
 
-/// Elasticsearch's own: above it a node is given no shards (cluster.routing.allocation.disk.watermark.low), and above
-/// the high one it is to lose some.
-constexpr std::int64_t kHighWatermarkPercent = 90;
-
-const NodeInfo* disk_of(const View& view, const Node& node) {
-  const auto& infos = view.fresh()->node_infos;
-  const auto found = std::ranges::find(infos, node.name(), &NodeInfo::name);
-  return found == infos.end() || found->disk_total_mib <= 0 ? nullptr : &*found;
-}
-
-/// What the node has of the cluster fits on the others below the high watermark, as far as their disks tell. Disks are
-/// asked for while some node leaves (questions.h). A disk may be shared with others, so no more is counted as the
-/// node's than its volume holds. What only some of them could take is Elasticsearch's matter: it does not move it.
+/// Disks are asked for while some node leaves (questions.h).
 std::optional<Refusal> room_on_disks(const View& view, const Node& node) {
   if (view.fresh() == nullptr || !view.holds_data(node) || !node.ever_joined() || copies_to_move(view, node) == 0) {
     return std::nullopt;
   }
-  const NodeInfo* own = view.fresh()->asked.nodes ? disk_of(view, node) : nullptr;
-  if (own == nullptr) return Refusal{"The node has not reported how much of its disk is used.", {}};
-  const std::int64_t used =
-      std::min(own->disk_total_mib - own->disk_available_mib, std::int64_t{node.place().resources().disk_mib()});
-  std::int64_t room = 0;
-  for (const Node& other : view.cluster().nodes()) {
-    if (&other == &node || other.removing() || !view.holds_data(other) || !view.is_listed(other)) continue;
-    const NodeInfo* disk = disk_of(view, other);
-    if (disk == nullptr) return Refusal{other.name() + " has not reported how much of its disk is free.", {}};
-    const std::int64_t taken = disk->disk_total_mib - disk->disk_available_mib;
-    room += std::max<std::int64_t>(disk->disk_total_mib * kHighWatermarkPercent / 100 - taken, 0);
-  }
-  if (used <= room) return std::nullopt;
-  return Refusal{"The node's data does not fit on the disks of the others: make them larger, or delete indices.",
-                 {figure("used_mib", static_cast<std::uint64_t>(std::max<std::int64_t>(used, 0))),
-                  figure("room_mib", static_cast<std::uint64_t>(room))}};
+  return refuse_drain_without_disk(view.cluster(), *view.fresh(), std::array{&node});
 }
 
 std::optional<Refusal> no_copy_left(const View& view, const Node& node) {

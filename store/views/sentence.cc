@@ -9,6 +9,7 @@
 #include "core/model/rule_names.h"
 #include "core/model/task_state.h"
 #include "core/state/security.h"
+#include "core/state/transfers.h"
 #include "store/views/campaign_sentences.h"
 #include "store/views/operation_view.h"
 
@@ -451,6 +452,7 @@ std::string say(const event::PluginsChanged& e) {
 }
 std::string say(const event::PoliciesChanged&) { return "The policies of the cluster were changed."; }
 std::string say(const event::LifecycleChanged&) { return "The lifecycle rules of the cluster were changed."; }
+std::string say(const event::TransfersMeasured& e) { return state::progress_sentence(e.transfers()); }
 std::string say(const event::IndicesSpared& e) {
   return "The lifecycle leaves the restored indices alone until " + to_rfc3339(from_us(e.until_at_us())) + ".";
 }

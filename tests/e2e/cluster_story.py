@@ -61,7 +61,8 @@ class ClusterStory:
 
     def do(self, verb, *words, check=True):
         """An operation on the cluster, to its end."""
-        return self.esaas.run("cluster", *verb.split(), self.name, *words, "--wait", "--timeout", "600", check=check, timeout=630)
+        return self.esaas.run("cluster", *verb.split(), self.name, *words, "--wait", "--timeout", str(600 * self.esaas.patience),
+                              check=check, timeout=630)
 
     def set_user(self, name, role, password=PASSWORD):
         file = self.esaas.root / "password"

@@ -17,6 +17,7 @@ import urllib.request
 from pathlib import Path
 
 import engines
+from slow_answers import SlowAnswers
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
 from ports import free_port  # noqa: E402
@@ -88,6 +89,9 @@ class Installation:
         self.port = free_port()
         self.server = None
         self.environment = {}  # of the server, besides this program's
+        self.relay, self.patience = None, 1
+        if first_agent_address and (delay := os.environ.get("ESAAS_SLOW_S")):
+            self.slow_down(float(delay), first_agent_address)
         user = "nobody" if os.getuid() == 0 else os.environ.get("USER", "nobody")
         if master:
             which = f'embedded = false\nmaster = "http://{master}"'
@@ -111,6 +115,28 @@ task_user = "{user}"
 [isolation]
 {isolation}
 {"".join(self.artifact(each) for each in (version, *other_versions))}""")
+
+    def slow_down(self, delay, agent_address):
+        """Before `start`: each answer of an engine to the controller takes `self.relay.delay` seconds, and waits are longer."""
+        self.relay = SlowAnswers(agent_address, self.is_engine, delay)
+        self.patience = 1 + int(delay) // 4
+
+    def is_engine(self, host, port):
+        for line in self.get("/v1/clusters")["items"]:
+            cluster = self.get("/v1/clusters/" + line["name"])
+            groups = {group["name"] for group in cluster["spec"]["node_groups"] if group["roles"][0] not in ("proxy", "kibana", "companion")}
+            places = (node.get("place", {}) for node in cluster["nodes"] if node["group"] in groups)
+            if any((place.get("address") or place.get("hostname"), place.get("http_port")) == (host, port) for place in places):
+                return True
+        return False
+
+    def server_environment(self):
+        environment = {**os.environ, **self.environment}
+        if self.relay:
+            library = self.binary.parents[1] / "tests/libthrough_relay.so"
+            assert library.exists(), f"{library} is not built"
+            environment.update(THROUGH_RELAY=self.relay.setting(), LD_PRELOAD=f"{library} {environment.get('LD_PRELOAD', '')}")
+        return environment
 
     def artifact(self, version):
         """The catalogue's entry."""
@@ -147,7 +173,7 @@ repository_root = "{self.repositories}"
         log = open(self.root / "esaas.log", "ab")
         self.server = subprocess.Popen([self.binary, "serve", "--config", self.root / "esaas.toml"],
                                        stdout=log, stderr=log, stdin=subprocess.DEVNULL,
-                                       env={**os.environ, **self.environment})
+                                       env=self.server_environment())
         deadline = time.monotonic() + 60
         while time.monotonic() < deadline:
             try:
@@ -192,7 +218,7 @@ repository_root = "{self.repositories}"
     def run(self, *words, check=True, token_file=None, timeout=300):
         environment = dict(os.environ, ESAAS_SERVER=f"http://127.0.0.1:{self.port}",
                            ESAAS_TOKEN_FILE=str(token_file or self.data / "admin-token"))
-        done = subprocess.run([self.binary, *words], env=environment, capture_output=True, text=True, timeout=timeout)
+        done = subprocess.run([self.binary, *words], env=environment, capture_output=True, text=True, timeout=timeout * self.patience)
         if check and done.returncode != 0:
             raise AssertionError(f"{' '.join(map(str, words))}: {done.returncode}\n{done.stdout}{done.stderr}")
         return done
@@ -200,14 +226,16 @@ repository_root = "{self.repositories}"
     def json(self, *words, **options):
         return json.loads(self.run(*words, "--json", **options).stdout)
 
+    def get(self, path):
+        token = (self.data / "admin-token").read_text().strip()
+        request = urllib.request.Request(f"http://127.0.0.1:{self.port}{path}", headers={"Authorization": f"Bearer {token}"})
+        with urllib.request.urlopen(request, timeout=30) as answer:
+            return json.loads(answer.read())
+
     def cluster(self, name):
         """Stories ask this five times a second, which as a command would cost more processor time than their engines."""
-        token = (self.data / "admin-token").read_text().strip()
-        request = urllib.request.Request(f"http://127.0.0.1:{self.port}/v1/clusters/{name}",
-                                         headers={"Authorization": f"Bearer {token}"})
         try:
-            with urllib.request.urlopen(request, timeout=30) as answer:
-                return json.loads(answer.read())
+            return self.get(f"/v1/clusters/{name}")
         except (OSError, http.client.HTTPException):
             return self.json("cluster", "show", name)  # it waits for a leader, and words the failure
 
@@ -215,7 +243,7 @@ repository_root = "{self.repositories}"
         return {node["name"]: node for node in self.cluster(name)["nodes"]}
 
     def wait(self, what, condition, timeout=120):
-        deadline = time.monotonic() + timeout
+        deadline = time.monotonic() + timeout * self.patience
         while (asked := time.monotonic()) < deadline:
             if condition():
                 return

@@ -404,8 +404,8 @@ TEST(Leaving, TheDiskOfANodeThatLeavesTooIsNoRoom) {
   world.create({World::group("data", 5)});
   ASSERT_TRUE(world.settle()) << world.show();
   world.index("logs", 5, 1);
-  // Below the high watermark, four disks have room for a volume and three have not.
-  world.disk_available_mib = 10'000 + world.node("data-0").place().resources().disk_mib() * 2 / 7;
+  // Below the low watermark, four disks have room for a volume and three have not.
+  world.disk_available_mib = 15'000 + world.node("data-0").place().resources().disk_mib() * 2 / 7;
   world.scale("data", 3);
   EXPECT_FALSE(world.settle(20));
   EXPECT_TRUE(world.has_hold("too_little_disk_for_shards")) << world.show();
@@ -418,7 +418,7 @@ TEST(Leaving, NobodyIsDrainedOntoDisksThatAreFull) {
   ASSERT_TRUE(world.settle()) << world.show();
   world.index("logs", 4, 1);
   world.disk_available_mib =
-      10'500;  // 500 MiB below the high watermark on each of three: less than the volume that leaves
+      15'500;  // 500 MiB below the low watermark on each of three: less than the volume that leaves
   world.scale("data", 3);
   EXPECT_FALSE(world.settle(20));
   EXPECT_TRUE(world.has_hold("too_little_disk_for_shards")) << world.show();

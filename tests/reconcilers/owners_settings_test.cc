@@ -9,6 +9,7 @@
 
 #include "core/state/evolve_elasticsearch.h"
 #include "reconcilers/engines/rest/requests.h"
+#include "reconcilers/requests/requests.h"
 #include "tests/reconcilers/scene.h"
 
 namespace esaas::test {
@@ -419,7 +420,7 @@ TEST(OwnersSettings, ANewControllerLetsACopyOfTheOwnersValueArriveFirst) {
   owner.is_deaf = false;
   owner.settle();
   owner.transient[kEnable] = "none";  // the request of the controller before
-  owner.scene.now += std::chrono::seconds{30};
+  owner.scene.now += reconcile::kRequestLasts;
   owner.settle();
   EXPECT_EQ(owner.transient[kEnable], "all");
 }

@@ -242,6 +242,20 @@ void show(SideScene& side, const std::vector<std::pair<std::string, std::string>
   side.reconcile();
 }
 
+TEST(ScheduledSnapshot, FailsOnlyWhenAListingLacksIt) {
+  SideScene side = with_schedule(2);
+  side.reconcile();
+  side.answer(true);
+  side.wait(std::chrono::minutes{30});
+  side.look();
+  side.reconcile();
+  ASSERT_EQ(side.scene.cluster.policy_runs_size(), 1);
+  EXPECT_FALSE(side.scene.cluster.policy_runs(0).finished()) << "the repository has not answered";
+  side.scene.observation.asked.snapshots = {{policies_of(side).snapshots().repository(), ""}};
+  side.reconcile();
+  EXPECT_THAT(side.scene.cluster.policy_runs(0).failure(), testing::HasSubstr("does not list"));
+}
+
 TEST(SnapshotsPolicy, TakesOneWhenItIsDueAndLooksForItsEnd) {
   SideScene side = with_schedule(3);
   side.reconcile();

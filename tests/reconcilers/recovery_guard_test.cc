@@ -130,6 +130,24 @@ TEST(RecoveryGuard, IsSetWhileANodeReturnsThatStoppedWithoutAWarning) {
   EXPECT_THAT(asked(scene), IsEmpty()) << "its copy is out of reach";
 }
 
+TEST(RecoveryGuard, IsSetWhenACrashIsSeenOnlyAfterTheNodeIsBack) {
+  Scene scene = at_rest();
+  scene.observation.shards[1].state = ShardState::kInitializing;
+  scene.node("data-1").set_attempt(2);
+  scene.node("data-1").mutable_task()->set_launched_at_us(to_us(scene.now - seconds{40}));
+  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings +9999"));
+  scene.observation.indices[0].created_at_us = to_us(scene.now - seconds{1});
+  EXPECT_THAT(asked(scene), IsEmpty()) << "a new index has no stale copy";
+}
+
+TEST(RecoveryGuard, AndTheHoldOnAllocationLastAsLongAsTheClustersNodesMayStart) {
+  Scene scene = in_step("all");
+  begin_restart(scene, "data-0", minutes{11});
+  EXPECT_FALSE(scene.plans("hold_allocation"));
+  scene.cluster.mutable_spec()->mutable_policies()->set_node_start_s(3'600);
+  EXPECT_TRUE(scene.plans("hold_allocation"));
+}
+
 TEST(RecoveryGuard, CountsCopiesOnlyWhenEveryDataNodeIsAMember) {
   Scene scene = red("+9999");
   EXPECT_THAT(asked(scene), IsEmpty());
@@ -208,7 +226,7 @@ TEST(RecoveryGuard, KeepsNoSuspensionWaitingInVain) {
   EXPECT_TRUE(stops(refused, "suspend_cluster"));
   Scene unanswered = suspended_without_a_replica();
   hold(unanswered, reconcile::kWaitsForGuard, minutes{60});
-  EXPECT_TRUE(stops(unanswered, "suspend_cluster"));
+  EXPECT_FALSE(stops(unanswered, "suspend_cluster")) << "an answer may still come";
 }
 
 TEST(RecoveryGuard, IsSetOnTheIndicesOfTheNodeInStep) {
@@ -300,12 +318,14 @@ TEST(RecoveryGuard, IsSeenBeforeANodeStops) {
   }
 }
 
-TEST(RecoveryGuard, IsNotWaitedForForEver) {
+TEST(RecoveryGuard, IsWaitedForUntilAPersonOverridesIt) {
   Scene scene = in_step();
-  hold(scene, reconcile::kWaitsForGuard, seconds{29}, "data-0");
+  begin_restart(scene, "data-0", minutes{600});
+  hold(scene, reconcile::kWaitsForGuard, minutes{600}, "data-0");
   EXPECT_FALSE(scene.plans("stop_node"));
-  scene.now += seconds{1};
-  scene.observation.observed_at = scene.now;
+  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings all"));
+  scene.operation.set_id("op-1");
+  scene.operation.add_overrides()->set_rule(std::string(reconcile::kWaitsForGuard));
   EXPECT_TRUE(scene.plans("stop_node"));
 }
 
@@ -352,9 +372,11 @@ TEST(RecoveryGuard, StaysUntilAllCopiesAreStarted) {
   scene.observation.shards[1].state = ShardState::kInitializing;
   scene.node("data-0").mutable_task()->set_launched_at_us(to_us(scene.now - minutes{9}));
   EXPECT_THAT(asked(scene), IsEmpty());
-  scene.node("data-0").mutable_task()->set_launched_at_us(to_us(scene.now - minutes{10}));
+  scene.node("data-0").mutable_task()->set_launched_at_us(to_us(scene.now - minutes{600}));
   for (const char* name : {"data-1", "data-2"}) scene.node(name).mutable_task()->set_launched_at_us(0);
-  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings quorum")) << "what is missing does not come back soon";
+  EXPECT_THAT(asked(scene), IsEmpty()) << "however long the recovery takes";
+  scene.observation.shards[1].state = ShardState::kStarted;
+  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings quorum"));
 }
 
 TEST(RecoveryGuard, IsTakenAwayWhenNoNodeIsLeftForTheMissingCopy) {
@@ -426,7 +448,10 @@ TEST(RecoveryGuard, KeepsTheIndexRedWhileANodeIsAway) {
   EXPECT_FALSE(scene.holds(reconcile::kNewestCopyIsMissing, ""));
   hold(scene, reconcile::kWaitsForNewestCopy, minutes{10} - seconds{1});
   EXPECT_THAT(asked(scene), IsEmpty());
-  scene.cluster.mutable_holds(0)->set_since_at_us(to_us(scene.now - minutes{10}));
+  scene.cluster.mutable_holds(0)->set_since_at_us(to_us(scene.now - minutes{600}));
+  EXPECT_THAT(asked(scene), IsEmpty());
+  scene.node("data-0").set_declared_lost(true);
+  hold(scene, reconcile::kNewestCopyIsMissing, minutes{1});
   EXPECT_THAT(asked(scene), ElementsAre("/books/_settings quorum"));
 }
 
@@ -541,12 +566,12 @@ TEST(RecoveryGuardStory, IsTakenAwayWhenTheOperationIsGivenUp) {
   expect_taken_away(world);
 }
 
-TEST(RecoveryGuardStory, GoesOnWithoutItWhenNobodyAnswersAndTakesAwayWhatCameLate) {
+TEST(RecoveryGuardStory, StopsNoNodeUntilItIsConfirmed) {
   World world = three_nodes();
   world.index_settings_are_lost = true;
   world.restart();
   for (int i = 0; i < 50; ++i) world.round();
-  EXPECT_GE(world.events_of(event::Event::kTaskKillIntended).size(), 1U) << world.show();
+  EXPECT_EQ(world.events_of(event::Event::kTaskKillIntended).size(), 0U) << world.show();
   EXPECT_EQ(world.indices.at("logs").initial_shards, "");
   world.index_settings_are_lost = false;
   ASSERT_TRUE(world.settle(400)) << world.show();

@@ -154,7 +154,7 @@ class RepositoryWritersTest : public ::testing::Test {
 TEST_F(RepositoryWritersTest, WithoutALocationARepositoryIsInTheClustersOwnFolder) {
   registers("");
   EXPECT_EQ(asks(),
-            "PUT /_snapshot/nightly?master_timeout=10s&timeout=20s "
+            "PUT /_snapshot/nightly?master_timeout=60s&timeout=30s "
             R"({"type":"fs","settings":{"location":"/mnt/s/shop/search/nightly"}})");
   answered("register_repository", "nightly");
   EXPECT_EQ(outcome(), "") << "the state does not know yet who writes there";
@@ -234,6 +234,8 @@ TEST_F(RepositoryWritersTest, ASnapshotOfWhichNothingIsToldAnyMoreEnds) {
   look();
   EXPECT_NE(why_held(reconcile::kSideOperationWaitsForSnapshot), "") << "Elasticsearch may be taking it";
   seen().asked.snapshots = {{"nightly", "_current"}};
+  EXPECT_EQ(why_held(reconcile::kSideOperationWaitsForRepository), "") << "the listing may only be slow";
+  seen().unreadable_repositories = {"nightly"};
   EXPECT_THAT(why_held(reconcile::kSideOperationWaitsForRepository), HasSubstr("cannot read repository nightly"));
   is_held_for(reconcile::kSideOperationWaitsForRepository, minutes{2});
   EXPECT_EQ(outcome(),
@@ -248,6 +250,7 @@ TEST_F(RepositoryWritersTest, ADeletionFromARepositoryThatCanNotBeReadEnds) {
   operation_.mutable_request()->mutable_delete_snapshot()->set_snapshot("a");
   seen().repositories = {"nightly"};
   seen().asked.snapshots = {{"nightly", "_current"}};
+  seen().unreadable_repositories = {"nightly"};
   EXPECT_EQ(outcome(), "");
   is_held_for(reconcile::kSideOperationWaitsForRepository, minutes{2});
   EXPECT_THAT(outcome(), StartsWith("failed: Elasticsearch cannot read repository nightly"));

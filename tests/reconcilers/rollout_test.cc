@@ -131,11 +131,13 @@ TEST(Rollout, APauseHoldsTheNextNodeAndNotTheOneThatHasBegun) {
   expect_nothing_left_behind(world);
 }
 
-TEST(Rollout, ALostFlushIsWaitedForOnlySoLong) {
+TEST(Rollout, AFlushIsWaitedForAsLongAsANodeMayStart) {
   World world = three_nodes();
   world.flushes_are_lost = true;
   world.restart();
-  ASSERT_TRUE(world.settle(300)) << world.show();
+  EXPECT_FALSE(world.settle(300));
+  EXPECT_EQ(world.events_of(event::Event::kTaskKillIntended).size(), 0U);
+  ASSERT_TRUE(world.settle(1'800)) << world.show();
   EXPECT_EQ(restarted(world).size(), 3U);
   expect_nothing_left_behind(world);
 }
@@ -353,7 +355,7 @@ TEST(Rollout, ANodeThatHasLeftIsNotStoppedWhileAnotherIsAway) {
 
 TEST(Rollout, ANodeThatDoesNotComeBackDoesNotKeepShardsWithoutCopies) {
   World world = three_nodes();
-  world.settings.assignment_patience = std::chrono::seconds{60};
+  world.state.clusters.find(World::kName)->second.mutable_spec()->mutable_policies()->set_node_start_s(60);
   world.restart();
   while (world.node("data-1").attempt() < 2) world.round();
   world.strangers = {"data-1"};
@@ -371,7 +373,7 @@ TEST(Rollout, ANodeThatDoesNotComeBackDoesNotKeepShardsWithoutCopies) {
 
 TEST(Rollout, AFullRestartThatIsHeldDoesNotKeepShardsWithoutCopies) {
   World world = three_nodes();
-  world.settings.assignment_patience = std::chrono::seconds{60};
+  world.state.clusters.find(World::kName)->second.mutable_spec()->mutable_policies()->set_node_start_s(60);
   world.restart_all_at_once();
   world.control(command::OperationVerb::kPause);
   for (int i = 0; i < 20; ++i) world.round();
@@ -471,6 +473,7 @@ TEST(Rollout, ANodeThatCrashesInAFullRestartWaitsForTheOthersToStop) {
   world.end_task("data-1", model::TASK_STATE_FAILED);
   world.round();
   EXPECT_TRUE(world.has_hold("all_nodes_stop_first")) << world.show();
+  world.flushes_are_lost = false;  // only a flush shows that the writes have ended
   ASSERT_TRUE(world.settle(300)) << world.show();
   EXPECT_EQ(world.joined().size(), 3U);
   expect_nothing_left_behind(world);

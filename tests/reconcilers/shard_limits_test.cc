@@ -184,12 +184,12 @@ TEST(ShardLimits, SaysHowManyCopiesAreLeftAnewWhenHalfOfThemAreGone) {
   EXPECT_THAT(say(9), HasSubstr("at most 9 copies"));
   EXPECT_THAT(say(0), HasSubstr("at most 9 copies")) << "the hold goes on until it is seen once more";
   limits.scene.cluster.mutable_spec()->set_version("2.4.6");
-  for (const int minutes : {1, 2}) {
-    limits.scene.cluster.mutable_holds(0)->set_since_at_us(to_us(limits.scene.now - std::chrono::minutes{minutes}));
-    EXPECT_EQ(say(9).ends_with("close and open its index."), minutes == 2);
-  }
-  EXPECT_THAT(say(9), HasSubstr("close and open")) << "or the hold would begin anew every two minutes";
-  EXPECT_THAT(say(4), testing::Not(HasSubstr("close and open")));
+  limits.scene.cluster.mutable_holds(0)->set_since_at_us(to_us(limits.scene.now - std::chrono::hours{5}));
+  EXPECT_THAT(say(9), testing::EndsWith("are left on this one.")) << "a long drain is not a stalled one";
+  model::Transfer& transfer = *limits.scene.cluster.mutable_transfers()->mutable_shards();
+  transfer.set_stalled(true);
+  transfer.set_why("The disk is full.");
+  EXPECT_EQ(say(9), "The node's shards are not moving. The disk is full.");
 }
 
 TEST(ShardLimits, AShardThatWaitsForAMajorityOfCopiesNamesTheWayOut) {

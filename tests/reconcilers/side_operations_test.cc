@@ -41,7 +41,7 @@ model::Request persistent(const model::Setting& setting) {
 }
 
 constexpr const char* kEnable = "cluster.routing.allocation.enable";
-constexpr const char* kPutSettings = "PUT /_cluster/settings?flat_settings=true&master_timeout=10s&timeout=10s ";
+constexpr const char* kPutSettings = "PUT /_cluster/settings?flat_settings=true&master_timeout=60s&timeout=30s ";
 
 TEST(SettingsOperation, TakesDownWhatWasBeforeFromALookAfterItsStart) {
   SideScene side;
@@ -240,7 +240,7 @@ TEST(IndicesOperation, ClosesByNameAndFailsInElasticsearchsOwnWords) {
   side.start(request);
   side.look();
   side.reconcile();
-  ASSERT_THAT(side.lines(), ElementsAre("POST /logs-1,shop/_close?master_timeout=10s&timeout=10s"));
+  ASSERT_THAT(side.lines(), ElementsAre("POST /logs-1,shop/_close?master_timeout=60s&timeout=30s"));
   const auto changes = side.intended().back().elasticsearch_request_intended().changes();
   ASSERT_EQ(changes.size(), 1);
   EXPECT_EQ(changes[0].ShortDebugString(), R"(scope: "logs-1" key: "state" before: "open" after: "closed")");
@@ -304,7 +304,7 @@ TEST(IndicesOperation, SetsWhatIsNamedAndNothingElse) {
   side.start(request);
   side.look();
   side.reconcile();
-  ASSERT_THAT(side.lines(), ElementsAre(StartsWith("PUT /shop/_settings?master_timeout=10s&timeout=10s")));
+  ASSERT_THAT(side.lines(), ElementsAre(StartsWith("PUT /shop/_settings?master_timeout=60s&timeout=30s")));
   EXPECT_EQ(side.intended().back().elasticsearch_request_intended().body(),
             R"({"index.refresh_interval":"30s","index.routing.allocation.require.box":"hot"})");
   side.answer(true);
@@ -537,8 +537,10 @@ TEST(RestoreOperation, ThatIsRefusedAfterARepeatSaysThatItIsInDoubt) {
   SideScene side;
   side.start(restore());
   side.reconcile();
-  side.wait(seconds{6});
+  side.wait(reconcile::kRequestLasts);
   side.answer(false, "snapshot_restore_exception: [backup:s1] cannot restore index [logs] because it's open");
+  side.scene.observation.asked.restores = true;
+  side.look();
   side.reconcile();
   EXPECT_THAT(side.outcome(), HasSubstr("an earlier one may have been accepted"));
 }
@@ -593,8 +595,7 @@ TEST(SideOperation, ThatIsPausedItselfWaits) {
 
 TEST(SideOperation, RepeatsWhatIsNotAnsweredAndSaysSoAfterAWhile) {
   SideScene side;
-  side.start(restore());
-  side.reconcile();
+  begin_taking(side);
   ASSERT_THAT(side.plan.repeats, SizeIs(1));
   EXPECT_EQ(side.plan.repeats.front().seq(), side.intended().front().seq());
   EXPECT_EQ(side.plan.repeats.front().elasticsearch_request_intended().path(),
@@ -603,7 +604,7 @@ TEST(SideOperation, RepeatsWhatIsNotAnsweredAndSaysSoAfterAWhile) {
   side.wait(seconds{20});
   side.look();
   side.reconcile();
-  EXPECT_THAT(side.why(reconcile::kElasticsearchDoesNotAnswer), StartsWith("op-1 waits for an answer to POST"));
+  EXPECT_THAT(side.why(reconcile::kElasticsearchDoesNotAnswer), StartsWith("op-1 waits for an answer to PUT"));
   EXPECT_THAT(side.intended(), SizeIs(1));
 }
 

@@ -5,6 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "reconcilers/engines/rest/request_answer.h"
 #include "tests/reconcilers/scene.h"
 
 namespace esaas::test {
@@ -91,18 +92,30 @@ TEST(WriteStop, AsksForOneFlushAtATime) {
   EXPECT_THAT(steps_of(scene), IsEmpty());
 }
 
-TEST(WriteStop, WaitsLongForAFlushOnlyWhereATranslogIsAsync) {
-  Scene scene = flushed(seconds{29}, false);
+TEST(WriteStop, RepeatsAFlushUntilItIsAnswered) {
+  Scene scene = flushed(seconds{3'599}, false);
   scene.cluster.mutable_requests(0)->set_answered(false);
-  scene.cluster.mutable_holds(0)->set_since_at_us(to_us(scene.now - seconds{30}));
-  EXPECT_THAT(steps_of(scene), ElementsAre("stop", "stop"));
-  scene.observation.indices.back().translog_durability = "async";
+  scene.cluster.mutable_holds(0)->set_since_at_us(to_us(scene.now - seconds{3'600}));
   EXPECT_THAT(steps_of(scene), IsEmpty());
+  EXPECT_EQ(scene.plan().repeats.size(), 1U);
 }
 
-TEST(WriteStop, IsWaitedForLongButNotForEver) {
-  EXPECT_THAT(steps_of(waiting_for(seconds{599})), ElementsAre(puts_read_only("until_all_nodes_stop")));
-  EXPECT_THAT(steps_of(waiting_for(seconds{600})), ElementsAre("stop", "stop"));
+TEST(WriteStop, LastsWhileFlushesMeetRunningWrites) {
+  Scene scene = flushed(seconds{200}, false);
+  scene.cluster.mutable_holds(0)->set_since_at_us(to_us(scene.now - seconds{3'600}));
+  const auto verdict = es::judge({409, R"({"books":{"failures":[{"reason":"[1] ongoing operations on primary"}]}})"},
+                                 scene.cluster.requests(0));
+  scene.cluster.mutable_requests(0)->set_why(verdict.value().why);
+  EXPECT_THAT(steps_of(scene), ElementsAre("/_flush/synced"));
+}
+
+TEST(WriteStop, IsWaitedForUntilAPersonOverridesIt) {
+  Scene scene = waiting_for(seconds{36'000});
+  EXPECT_THAT(steps_of(scene), ElementsAre(puts_read_only("until_all_nodes_stop")));
+  scene.operation.set_id("op-9");
+  scene.operation.mutable_request()->mutable_suspend();
+  scene.operation.add_overrides()->set_rule(std::string(reconcile::kWaitsForWrites));
+  EXPECT_THAT(steps_of(scene), ElementsAre("stop", "stop"));
 }
 
 TEST(WriteStop, TellsARefusalWithoutBeginningItsWaitAgain) {

@@ -46,6 +46,18 @@ std::string text_of(const Observation& observation) {
   return text + "|" + std::to_string(observation.minimum_master_nodes.value_or(0));
 }
 
+/// The model has no bytes. Each recovery replays one operation a second.
+void add_recoveries(Observation& observation, Time now) {
+  for (const reconcile::ShardCopy& copy : observation.shards) {
+    if (copy.state != reconcile::ShardState::kInitializing && copy.state != reconcile::ShardState::kRelocating)
+      continue;
+    observation.recoveries.push_back({.shard = {copy.index, copy.shard},
+                                      .node = copy.relocating_to.empty() ? copy.node : copy.relocating_to,
+                                      .stage = "TRANSLOG",
+                                      .operations = static_cast<std::uint64_t>(to_us(now) / 1'000'000)});
+  }
+}
+
 constexpr Duration kTimeout = seconds{5};
 
 }  // namespace
@@ -71,7 +83,7 @@ Duration ElasticsearchLink::latency() {
 }
 
 void ElasticsearchLink::answer(Input input, Duration delay) {
-  clock_.after(delay, [this, process = process_, input = std::move(input)] {
+  clock_.after(delay + answer_delay_, [this, process = process_, input = std::move(input)] {
     if (process == process_) to_controller_(input);
   });
 }
@@ -103,6 +115,7 @@ void ElasticsearchLink::ask(const loop::ClusterAddress& address, const reconcile
       }
     }
     elasticsearch_.complete(address.cluster, observation);
+    if (questions.recoveries) add_recoveries(observation, clock_.now());
   }
   observation.observed_at = asked_at;
   const bool unanswered = observation.health.status() == model::HEALTH_STATUS_UNKNOWN;

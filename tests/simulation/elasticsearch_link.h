@@ -34,6 +34,7 @@ class ElasticsearchLink {
   void set_rough(bool rough) { rough_ = rough; }
   /// Many answers are late, and some are torn: the client asks for the health first, and for the rest a moment later.
   void set_slow(bool slow) { slow_ = slow; }
+  void set_answer_delay(Duration delay) { answer_delay_ = delay; }
   /// For so long the node answers with the state that it has now, as one does whose master was deposed unnoticed.
   void freeze(const ElasticsearchProcess& process, Duration duration);
 
@@ -59,6 +60,7 @@ class ElasticsearchLink {
   std::uint64_t process_ = 0;
   bool rough_ = false;
   bool slow_ = false;
+  Duration answer_delay_{};
   struct Frozen {
     reconcile::Observation observation;
     Time until;

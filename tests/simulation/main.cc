@@ -48,6 +48,7 @@ int main(int argc, char** argv) {
   app.add_flag("--evacuate", range.options.evacuates, "operators have agents left by what runs there");
   app.add_flag("--neighbours", range.options.has_neighbours,
                "another installation on the master, refused roles, agents taken down and forgotten");
+  app.add_flag("--slow", range.options.is_slow, "each answer of Elasticsearch takes 20 s");
   app.add_flag("--drains", range.options.has_drains,
                "Mesos drains agents, indices lack replicas, and Elasticsearch answers late or with an old state");
   app.add_flag("--copies", range.options.has_copies, "copies and standbys under writes; 10 minutes unless told");

@@ -24,6 +24,7 @@ TEST(FewSeeds, Plain) { expect_invariants_hold(16, {}); }
 TEST(FewSeeds, LeadOut) { expect_invariants_hold(3, {.leads_out = true}); }
 TEST(FewSeeds, Evacuate) { expect_invariants_hold(5, {.evacuates = true}); }
 TEST(FewSeeds, Neighbours) { expect_invariants_hold(2, {.has_neighbours = true}); }
+TEST(FewSeeds, Slow) { expect_invariants_hold(3, {.is_slow = true}); }
 TEST(FewSeeds, Replicated) { expect_invariants_hold(6, replicated()); }
 
 /// The seeds hold, and each of these has happened in them: a kind of event, or what a feature counts.

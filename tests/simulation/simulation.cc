@@ -35,8 +35,15 @@ std::optional<Duration> poll_at_rest(const SimulationOptions& options) {
   if (!options.has_campaigns || options.seed % 3 != 0) return std::nullopt;
   return std::chrono::minutes{3};
 }
+Duration answer_delay(const SimulationOptions& options) { return std::chrono::seconds{options.is_slow ? 20 : 0}; }
+ElasticsearchTimings timings_of(const SimulationOptions& options) {
+  ElasticsearchTimings timings;
+  timings.recovery.peer_min += options.recovery;
+  timings.recovery.peer_max += options.recovery;
+  return timings;
+}
 Duration seen_after(const SimulationOptions& options) {
-  return kSeenAfter + poll_at_rest(options).value_or(Duration{});
+  return kSeenAfter + 2 * answer_delay(options) + poll_at_rest(options).value_or(Duration{});
 }
 using std::chrono::minutes;
 using std::chrono::seconds;
@@ -143,10 +150,11 @@ SimulationOptions with_time_for_features(SimulationOptions options) {
 Simulation::Simulation(SimulationOptions options)
     : options_(options),
       prng_(options.seed),
-      elasticsearch_(clock_, prng_.fork()),
+      elasticsearch_(clock_, prng_.fork(), timings_of(options)),
       proxies_(clock_, prng_.fork()),
       mesos_(clock_, prng_.fork(), elasticsearch_, proxies_, journal_,
-             make_agents(prng_.between(5, 8), options.seed % 4, options.has_kubernetes)),
+             make_agents(options.agents != 0 ? options.agents : prng_.between(5, 8), options.seed % 4,
+                         options.has_kubernetes)),
       append_fault_([](const store::Batch&) { return AppendFault::kNone; }),
       around_{.clock = clock_,
               .ledger = ledger_,
@@ -172,6 +180,7 @@ Simulation::Simulation(SimulationOptions options)
       neighbours_(clock_, test::Prng(~options.seed), mesos_, mesos_link_, journal_),
       began_(clock_.now()) {
   journal_.set_verbose(options.verbose);
+  elasticsearch_link_.set_answer_delay(answer_delay(options));
   around_.check_kill = [this](const std::string& task) { check_kill(task); };
   if (pair_ != nullptr) replica_faults_ = std::make_unique<ReplicaFaults>(*pair_, prng_.fork());
   features_ = make_features(options_, {around_, *process_, workload_, mesos_, elasticsearch_, proxies_});

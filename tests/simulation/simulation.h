@@ -60,6 +60,9 @@ struct SimulationOptions {
   bool has_neighbours = false;  ///< neighbours.h: another installation, refused roles, agents taken down
   bool evacuates = false;       ///< operators have agents left by what runs there, and use them again
   bool leads_out = false;       ///< takes hours of virtual time for a cluster that stands still
+  bool is_slow = false;         ///< each answer of Elasticsearch takes 20 s
+  Duration recovery{};          ///< of each shard copy from another node; zero: about a second
+  std::uint64_t agents = 0;     ///< 0: five to eight
   // ---- features/README.md ----
   bool has_drains = false;
   bool has_copies = false;

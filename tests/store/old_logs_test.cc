@@ -146,6 +146,7 @@ TEST(OldLogs, KeepEveryKindOfEventOfTheFirstFormat) {
                                             "documents_read",
                                             "drill_changed",
                                             "keystore_changed",
+                                            "transfers_measured",
                                             "indices_spared",
                                             "lifecycle_changed",
                                             "index_drop_intended",
@@ -271,6 +272,10 @@ TEST(OldLogs, KeepTheEventsOfTheLogPlatform) {
   for (const char* kind : {"content_changed", "documents_read", "indices_spared", "lifecycle_changed",
                            "keystore_changed", "drill_changed"})
     EXPECT_TRUE(kinds.contains(kind)) << kind;
+}
+
+TEST(OldLogs, KeepTheProgressOfLongWork) {
+  EXPECT_TRUE(kinds_below("format-1-real-size/").contains("transfers_measured"));
 }
 
 TEST(OldLogs, KeepTheEventsOfCampaigns) {

@@ -106,7 +106,7 @@ class Settling:
     def run(self):
         began = time.monotonic()
         self.world.journal.note("the walk settles")
-        demand_exit(self.troubles, self.take_exits, PATIENCE_SECONDS)
+        demand_exit(self.troubles, self.take_exits, PATIENCE_SECONDS * self.world.esaas.patience)
         self.world.shaken.clear()
         self.world.given_up.clear()
         self.world.journal.settlings += 1
@@ -200,7 +200,7 @@ class Settling:
                 self.take_exits_of(service, cluster, unchanged_seconds)
         if unchanged_seconds > TELL_EVERY_SECONDS and self.is_due("tell", TELL_EVERY_SECONDS):
             world.journal.note(f"  nothing new for {unchanged_seconds:.0f} s: " + "; ".join(self.present))
-        if unchanged_seconds > CANCEL_AFTER_SECONDS and self.is_due("cancel", AGAIN_AFTER_SECONDS):
+        if unchanged_seconds > CANCEL_AFTER_SECONDS * self.world.esaas.patience and self.is_due("cancel", AGAIN_AFTER_SECONDS):
             self.cancel_one()
 
     def cancel_one(self):

@@ -121,7 +121,7 @@ def finish(world):
     for cluster in sorted(world.clusters.values(), key=lambda cluster: "following" not in cluster):
         name = cluster["name"]
         esaas.run("cluster", "unprotect", name, "--wait", check=False)
-        esaas.run("cluster", "delete", name, "--now", "--confirm", name, "--wait", "--timeout", "240")
+        esaas.run("cluster", "delete", name, "--now", "--confirm", name, "--wait", "--timeout", str(240 * esaas.patience))
     if world.kubernetes:
         held = ("get", "pods,services,pvc,secrets,pdb", "--all-namespaces", "--selector=esaas/cluster", "--output=name")
         esaas.wait("Kubernetes holds nothing", lambda: not world.kubernetes.kubectl(*held).stdout)
@@ -178,7 +178,7 @@ def walk_on_mesos(options, journal):
     except Unavailable as reason:
         skip(reason)
     with contextlib.closing(lab), contextlib.closing(Installation(
-            options.program, master=lab.master.endpoint, version=options.engines[0], other_versions=options.engines[1:],
+            options.program, options.first_agent_address, master=lab.master.endpoint, version=options.engines[0], other_versions=options.engines[1:],
             unpacked=True)) as esaas:
         world = World(esaas, lab, journal, options.engines)
         isolate(world)

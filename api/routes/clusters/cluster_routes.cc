@@ -12,6 +12,7 @@
 #include "api/routes/query.h"
 #include "api/routes/submit.h"
 #include "core/base/proto_json.h"
+#include "core/state/transfers.h"
 #include "reconcilers/runtime/monitor/monitor.h"
 
 namespace esaas::api {
@@ -122,6 +123,8 @@ Result<http::Response> get_cluster(Call& call) {
   ESAAS_TRY(const auto cluster, find_cluster(call, call.parameters[0]));
   const std::string etag = '"' + std::to_string(cluster->revision()) + '"';
   auto object = present(*cluster);
+  if (const auto lines = state::progress_lines(*cluster); !lines.empty())
+    object["doing"] = boost::json::array(lines.begin(), lines.end());
   object["holds"] = present_holds(*cluster, call.foundation.now());
   if (const auto lag = lag_of(call, *cluster)) object["lag_s"] = lag->count();
   if (const auto copied = copied_of(call, *cluster)) object["copied_documents"] = *copied;

@@ -14,6 +14,7 @@
 #include "core/commands/copies.h"
 #include "core/commands/operation_queue.h"
 #include "core/model/request.h"
+#include "core/state/transfers.h"
 #include "reconcilers/preview/explain.h"
 #include "store/views/operation_view.h"
 
@@ -58,6 +59,8 @@ json::object present_open(const Call& call, const state::Operation& operation) {
       holds.push_back(present(rescue_hold(operation), call.foundation.now()));
     return object;
   }
+  if (const auto lines = state::progress_lines(*cluster, &operation); !lines.empty())
+    object["doing"] = json::array(lines.begin(), lines.end());
   auto& requests = object["requests"].emplace_array();
   for (const auto& request : cluster->requests()) {
     if (request.operation() == operation.id()) requests.push_back(esaas::to_json(request));

@@ -426,7 +426,11 @@ Result<bool> parse_has_no_master(std::string_view body, std::string_view cluster
 
 Result<void> parse_cluster_state(std::string_view body, std::string_view cluster, reconcile::Observation& observation) {
   ESAAS_TRY(const json::value answer, parse_object(body));
-  const json::object& object = answer.get_object();
+  return read_cluster_state(answer.get_object(), cluster, observation);
+}
+
+Result<void> read_cluster_state(const json::object& object, std::string_view cluster,
+                                reconcile::Observation& observation) {
   ESAAS_CHECK(check_name(object, cluster));
   const json::object* blocks = json_at(object, {"blocks"}).if_object();
   const json::object* global = blocks == nullptr ? nullptr : json_at(*blocks, {"global"}).if_object();
@@ -446,6 +450,9 @@ Result<void> parse_cluster_state(std::string_view body, std::string_view cluster
   ESAAS_TRY(auto indices, parse_indices(metadata, routed));
   ESAAS_TRY(auto voting, parse_voting(metadata, names));
   ESAAS_TRY(auto repositories, parse_repositories(metadata));
+  observation.cluster_uuid = string_at(object, {"cluster_uuid"});
+  observation.state_uuid = string_at(object, {"state_uuid"});
+  observation.state_version = number_at(object, {"version"});
   observation.master = master->second;
   observation.nodes.clear();
   for (const auto& [id, name] : names) observation.nodes.emplace_back(name);

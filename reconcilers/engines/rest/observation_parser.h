@@ -4,6 +4,8 @@
 // tolerant of fields that it does not know. Bytes from outside: nothing in here crashes on any
 // input (tests/fuzz/fuzz_elasticsearch.cc).
 
+#include <boost/json/object.hpp>
+
 #include <string>
 #include <string_view>
 
@@ -13,13 +15,14 @@
 
 namespace esaas::es {
 
-/// What is asked, in this order: a shard that is seen is at least as new as the health beside it.
+/// In a read, `master_timeout` only bounds the wait for an election.
 inline constexpr std::string_view kHealthPath = "/_cluster/health?master_timeout=2s&timeout=2s";
 /// What one node knows by itself, without a master too, and at once.
 inline constexpr std::string_view kLocalMasterPath = "/_cluster/state/master_node?local=true";
+/// The whole state. It costs the engine all mappings, so it is the last resort of state_parts.h.
 inline constexpr std::string_view kStatePath =
-    "/_cluster/state/master_node,nodes,routing_table,metadata,blocks?master_timeout=2s&filter_path="
-    "cluster_name,master_node,blocks.global,nodes.*.name,nodes.*.ephemeral_id,"
+    "/_cluster/state/version,master_node,nodes,routing_table,metadata,blocks?master_timeout=2s&filter_path="
+    "cluster_name,cluster_uuid,version,state_uuid,master_node,blocks.global,nodes.*.name,nodes.*.ephemeral_id,"
     "routing_table.indices.*.shards.*.state,routing_table.indices.*.shards.*.primary,"
     "routing_table.indices.*.shards.*.node,routing_table.indices.*.shards.*.relocating_node,"
     "routing_table.indices.*.shards.*.shard,"
@@ -38,7 +41,6 @@ inline constexpr std::string_view kStatePath =
 /// Without a master_timeout: 5.x takes none here, and 2.x does not heed it. Who has no master has said so before.
 inline constexpr std::string_view kSettingsPath = "/_cluster/settings?flat_settings=true";
 inline constexpr std::string_view kRootPath = "/";
-inline constexpr std::string_view kPutSettingsPath = "/_cluster/settings?master_timeout=2s&timeout=2s";
 
 /// The body of kHealthPath. `cluster` is the name that must have answered.
 /// Errors of all: kDataLoss (no JSON, or a field is missing or of the wrong kind: the detail
@@ -52,6 +54,8 @@ Result<bool> parse_has_no_master(std::string_view body, std::string_view cluster
 /// has no master or has not yet read its state from disk: then it shows no shards, which must not
 /// be taken for "there are none".
 Result<void> parse_cluster_state(std::string_view body, std::string_view cluster, reconcile::Observation& observation);
+Result<void> read_cluster_state(const boost::json::object& object, std::string_view cluster,
+                                reconcile::Observation& observation);
 
 /// The body of kSettingsPath: all settings, and from among them what is excluded from allocation, what is allocated,
 /// and minimum_master_nodes.

@@ -22,7 +22,7 @@ inline constexpr std::string_view kDisksPath =
     "cluster_name,nodes.*.name,nodes.*.fs.total.total_in_bytes,nodes.*.fs.total.available_in_bytes";
 /// How many bytes each node keeps of each index.
 inline constexpr std::string_view kStoresPath =
-    "/_nodes/stats/indices/store?level=indices&timeout=2s&filter_path="
+    "/_nodes/stats/indices/store?level=indices&timeout=20s&filter_path="
     "cluster_name,nodes.*.name,nodes.*.indices.indices.*.store.size_in_bytes";
 /// Which nodes have files of the shards that lack a primary. A filter_path would drop the empty lists that matter.
 inline constexpr std::string_view kShardStoresPath = "/_shard_stores?status=red";

@@ -9,6 +9,7 @@
 #include "core/base/json_reading.h"
 #include "core/state/companions.h"
 #include "core/state/contents.h"
+#include "core/state/evolve_elasticsearch.h"
 #include "core/state/node_files.h"
 #include "reconcilers/engines/rest/observation_parser.h"
 #include "reconcilers/engines/rest/parcels.h"
@@ -119,12 +120,20 @@ std::string failed_copies(const json::object& answer) {
 
 }  // namespace
 
+Result<std::string_view> body_of(const Result<RequestAnswer>& answer) {
+  if (!answer) return std::unexpected(answer.error());
+  if (answer->status == 200) return answer->body;
+  return fail(ErrorCode::kUnavailable, fmt::format("status {}: {}", answer->status, reason_of_error(answer->body)));
+}
+
 std::optional<Verdict> judge(const RequestAnswer& answer, const state::ElasticsearchRequest& request) {
   if (request.purpose() == state::kReloadNodeFiles) return judge_reload(answer);
   const bool removes = request.purpose() == state::kTidyNodeFiles || request.purpose() == kRemoveUser ||
                        request.purpose() == state::kRevokeCompanion || request.purpose() == state::kLifecycleDelete ||
                        request.purpose() == state::kRemoveContent;
   if (answer.status == 404 && removes) return Verdict{true, {}};
+  if (request.purpose() == state::kFlush && answer.status == 409 && answer.body.contains("ongoing operations"))
+    return Verdict{false, std::string(kWritesAreRunning)};
   if (is_refused(answer)) return Verdict{false, shortened(words_of(answer.body))};
   if (answer.status < 200 || answer.status >= 300) return std::nullopt;
   const auto body = object_of(answer.body);

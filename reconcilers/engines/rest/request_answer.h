@@ -2,6 +2,7 @@
 // What Elasticsearch answered to a request that changes something, and what that means for whoever waits: done, refused
 // for good, or no answer at all, so that the request is sent again. Pure, thread-safe.
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -16,6 +17,18 @@ struct RequestAnswer {
   unsigned status = 0;  ///< of HTTP
   std::string body;
 };
+
+/// The rule of an error whose request reached no node. After any other error its outcome is unknown.
+inline constexpr std::string_view kNotSent = "not_sent";
+
+/// The result of the request with this path; null while there is none.
+using AnswerTo = std::function<const Result<RequestAnswer>*(std::string_view path)>;
+
+/// The body of an answer with status 200, borrowed. Any other status is kUnavailable.
+Result<std::string_view> body_of(const Result<RequestAnswer>& answer);
+
+/// The verdict on a synced flush that met a running write.
+inline constexpr std::string_view kWritesAreRunning = "Writes are still running on a primary shard.";
 
 struct Verdict {
   bool accepted = false;

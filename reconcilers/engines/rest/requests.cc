@@ -43,6 +43,11 @@ SettingRequest voting_exclusions_request(const event::VotingExclusionsIntended& 
 
 }  // namespace
 
+std::string with_timeouts(std::string_view path) {
+  return std::string(path) + (path.contains('?') ? "&" : "?") +
+         "master_timeout=" + std::to_string(kMasterTimeout.count()) + "s&timeout=30s";
+}
+
 std::string joined(const Names& names) {
   std::string text;
   for (const std::string& name : names) text += (text.empty() ? "" : ",") + name;
@@ -156,7 +161,7 @@ std::string snapshot_body(const std::vector<std::string>& indices, bool include_
 
 SettingRequest setting_request(const event::Event& intent, std::string_view version) {
   const auto settings = [](std::string body) {
-    return SettingRequest{"PUT", std::string(kPutSettingsPath), std::move(body)};
+    return SettingRequest{"PUT", with_timeouts("/_cluster/settings"), std::move(body)};
   };
   switch (intent.payload_case()) {
     case event::Event::kVotingExclusionsIntended:

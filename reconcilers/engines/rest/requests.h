@@ -1,6 +1,7 @@
 #pragma once
 // The bodies that are sent to Elasticsearch. Pure, thread-safe.
 
+#include <chrono>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -16,6 +17,11 @@ class MinimumMasterNodesIntended;
 }  // namespace esaas::event
 
 namespace esaas::es {
+
+/// How long a change may wait in the master's queue. The master drops it then, so it cannot take effect later.
+inline constexpr std::chrono::seconds kMasterTimeout{60};
+/// Adds that, and the time for all nodes to acknowledge the change, to a path with or without a query.
+std::string with_timeouts(std::string_view path);
 
 using Names = google::protobuf::RepeatedPtrField<std::string>;
 

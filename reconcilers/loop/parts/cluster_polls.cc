@@ -21,6 +21,7 @@
 #include "core/state/launch_inputs.h"
 #include "core/state/security.h"
 #include "reconcilers/facts/shard_limits.h"
+#include "reconcilers/facts/transfers.h"
 #include "reconcilers/loop/admission.h"
 #include "reconcilers/loop/working_on.h"
 #include "reconcilers/policies/policies.h"
@@ -49,6 +50,8 @@ constexpr Duration kMoment = std::chrono::milliseconds{1};
 constexpr Duration kUpkeepAtRest = std::chrono::seconds{30};
 constexpr Duration kUpkeepDuringRun = std::chrono::seconds{5};
 constexpr Duration kUpkeepAfterChange = std::chrono::seconds{1};
+/// Progress costs statistics of every shard. Shorter work is not measured at all.
+constexpr Duration kProgressEvery = std::chrono::seconds{15};
 /// A check of a scale-in reads all shards, and a refusal fills no queue. This is more than a cluster's queue takes.
 constexpr std::uint32_t kChecksAtOnceMax = 40;
 
@@ -151,7 +154,7 @@ std::optional<Time> ClusterPolls::upkeep_due(const state::Cluster& cluster) cons
   const auto last = upkeep_.find(cluster.name());
   if (last == upkeep_.end()) return Time{};
   const auto answered = answered_at_.find(cluster.name());
-  const bool has_changed = last->second.revision != cluster.revision() ||
+  const bool has_changed = last->second.is_open || last->second.revision != cluster.revision() ||
                            (answered != answered_at_.end() && answered->second >= last->second.asked_at);
   const bool has_run = std::ranges::any_of(cluster.policy_runs(), [](const state::PolicyRun& run) {
     return !run.finished() && (run.policy() == state::kLifecycleMerge || run.policy() == state::kLifecycleSnapshot);
@@ -179,7 +182,7 @@ Duration ClusterPolls::interval_of(const state::Cluster& cluster) const {
   const Duration unchanged = options_.poll_fast * (1 + beyond_patience(unchanged_));
   const Duration crowded = kPauseEach * static_cast<std::int64_t>(under_way_.size());
   const auto took = took_.find(cluster.name());
-  const Duration restful = took == took_.end() ? Duration{} : took->second;
+  const Duration restful = took == took_.end() ? Duration{} : 2 * took->second;
   return std::min(std::max({silent, unchanged, restful, crowded}), options_.poll_idle);
 }
 
@@ -218,8 +221,41 @@ bool ClusterPolls::ask(const std::string& name, Time now) {
     reconcile::ask_for_upkeep(*cluster, questions);
     upkeep_.insert_or_assign(name, Upkeep{now, cluster->revision()});
   }
+  ask_for_progress(*cluster, questions, now);
   ports_.elasticsearch_observe(std::move(address), std::move(questions));
   return true;
+}
+
+void ClusterPolls::ask_for_progress(const state::Cluster& cluster, reconcile::Questions& questions, Time now) {
+  const reconcile::Observation* seen = newest(cluster.name());
+  if (seen == nullptr || !reconcile::has_transfers(cluster, *seen)) {
+    progress_due_.erase(cluster.name());
+  } else if (progress_due_.try_emplace(cluster.name(), now + kProgressEvery).first->second <= now) {
+    reconcile::ask_for_progress(cluster, *seen, questions);
+  }
+}
+
+void ClusterPolls::note_pace(const state::Cluster& cluster, reconcile::Observation& observation, Duration took,
+                             Time now) {
+  const std::string& name = cluster.name();
+  took_.insert_or_assign(name, took);
+  AnswerTimes& times = answer_times_[name];
+  if (model::is_known(observation.health)) {
+    times.add(took);
+  } else if (model::is_known(cluster.health()) && !observation.why_unknown.empty()) {
+    ports_.note("elasticsearch_does_not_answer", {{"cluster", name}, {"why", observation.why_unknown}});
+  }
+  // View::with_slowness triples it.
+  observation.answer_time = times.usual() + observation.slow_questions_took / 3;
+  const reconcile::Questions& asked = observation.asked;
+  // Questions with a pace of their own are repeated until a slow answer is there.
+  const auto progress = progress_due_.find(name);
+  if (progress != progress_due_.end() && progress->second <= now - took &&
+      (asked.recoveries || asked.snapshot_progress || !observation.has_open_questions))
+    progress->second = now + kProgressEvery;
+  const auto upkeep = upkeep_.find(name);
+  if (upkeep != upkeep_.end() && upkeep->second.asked_at == now - took)
+    upkeep->second.is_open = observation.has_open_questions && asked.uses_in.empty();
 }
 
 /// An answer that cannot be read, or that the log cannot take, counts as silence (law 10).
@@ -252,7 +288,7 @@ void ClusterPolls::answered(const std::string& cluster_name, reconcile::Observat
   const state::Cluster* cluster = journal_.state().find_cluster(cluster_name);
   if (cluster == nullptr || command::hang_of(*cluster) != nullptr) return;
   if (!asked.empty() && asked.mapped() == kOfADeletedCluster) return plan(cluster_name, now);
-  if (!asked.empty()) took_.insert_or_assign(cluster_name, now - asked.mapped());
+  if (!asked.empty()) note_pace(*cluster, observation, now - asked.mapped(), now);
   std::uint32_t& silent = silent_[cluster_name];
   silent = observation.health.status() == model::HEALTH_STATUS_UNKNOWN ? silent + 1 : 0;
   ++unchanged_[cluster_name];  // until something is appended, below or in a turn
@@ -307,6 +343,8 @@ void ClusterPolls::forget(const std::string& cluster) {
   answered_at_.erase(cluster);
   due_.clear(cluster);
   took_.erase(cluster);
+  answer_times_.erase(cluster);
+  progress_due_.erase(cluster);
   upkeep_.erase(cluster);
   silent_.erase(cluster);
   unchanged_.erase(cluster);

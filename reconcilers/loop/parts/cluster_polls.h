@@ -11,6 +11,7 @@
 #include "core/commands/decide.h"
 #include "reconcilers/loop/cluster_schedule.h"
 #include "reconcilers/loop/controller_options.h"
+#include "reconcilers/loop/parts/answer_times.h"
 #include "reconcilers/loop/parts/journal.h"
 #include "reconcilers/loop/parts/poll_lane.h"
 #include "reconcilers/loop/ports.h"
@@ -52,6 +53,8 @@ class ClusterPolls {
  private:
   /// False when there is no node to ask.
   bool ask(const std::string& name, Time now);
+  void ask_for_progress(const state::Cluster& cluster, reconcile::Questions& questions, Time now);
+  void note_pace(const state::Cluster& cluster, reconcile::Observation& observation, Duration took, Time now);
   /// The new facts, and whether the answer shows settings of ours.
   std::pair<std::vector<event::Event>, bool> read(const state::Cluster& cluster, reconcile::Observation& observation,
                                                   Time now);
@@ -69,17 +72,20 @@ class ClusterPolls {
   struct Upkeep {
     Time asked_at;
     std::uint64_t revision = 0;
+    bool is_open = false;  // its answer is still to come
   };
   std::map<std::string, Upkeep, std::less<>> upkeep_;
   Alarms due_;
   PollLane busy_{2'048};
   PollLane resting_{512};
-  std::map<std::string, Time> under_way_;           // sent or waiting, and since when
-  std::map<std::string, Duration> took_;            // the last one; a slow cluster is left alone for as long
-  std::map<std::string, std::uint32_t> silent_;     // polls in a row that nobody answered
-  std::map<std::string, std::uint32_t> unchanged_;  // polls since anything of the cluster was logged
-  Time checked_at_;                                 // all commands of a batch have the same time
-  std::map<std::string, std::uint32_t> checks_;     // at that time
+  std::map<std::string, Time> under_way_;            // sent or waiting, and since when
+  std::map<std::string, Duration> took_;             // the last one; a slow cluster is left alone for twice as long
+  std::map<std::string, AnswerTimes> answer_times_;  // of the polls that were answered
+  std::map<std::string, Time> progress_due_;         // of clusters that move data
+  std::map<std::string, std::uint32_t> silent_;      // polls in a row that nobody answered
+  std::map<std::string, std::uint32_t> unchanged_;   // polls since anything of the cluster was logged
+  Time checked_at_;                                  // all commands of a batch have the same time
+  std::map<std::string, std::uint32_t> checks_;      // at that time
 };
 
 }  // namespace esaas::loop

@@ -116,6 +116,7 @@ void Effects::repeat(const std::string& name, const event::Event& intent, Time n
   const std::string key = name + "/" + effect_key(intent);
   const Duration pause = repeat_pause(options_.settings, intent);
   if (!repeats_.take(key, pause, now)) return;
+  requests_.note_unconfirmed(name, intent, now);
   when_durable(name, {intent}, platform_.prepare(name, {intent}));
 }
 

@@ -98,13 +98,25 @@ void ElasticsearchRequests::setting_answered(const std::string& cluster_name, co
                   now);
 }
 
+reconcile::SettingAnswer& ElasticsearchRequests::answer_to(const std::string& cluster_name,
+                                                           const event::Event& intent) {
+  auto& answers = answers_[cluster_name];
+  const auto known = std::ranges::find(answers, intent.payload_case(), &reconcile::SettingAnswer::intent);
+  if (known != answers.end()) return *known;
+  answers.emplace_back().intent = intent.payload_case();
+  return answers.back();
+}
+
+void ElasticsearchRequests::note_unconfirmed(const std::string& cluster_name, const event::Event& intent, Time now) {
+  if (reconcile::setting_of(intent).empty()) return;
+  if (auto& since = answer_to(cluster_name, intent).unconfirmed_since; !since) since = now;
+}
+
 void ElasticsearchRequests::note(const std::string& cluster_name, const event::Event& intent, std::string refusal) {
   if (journal_.state().find_cluster(cluster_name) == nullptr) return;
-  auto& answers = answers_[cluster_name];
-  auto known = std::ranges::find(answers, intent.payload_case(), &reconcile::SettingAnswer::intent);
-  if (known == answers.end()) known = answers.emplace(answers.end());
-  const bool is_news = known->refusal != refusal;
-  *known = {.intent = intent.payload_case(), .setting = reconcile::setting_of(intent), .refusal = std::move(refusal)};
+  reconcile::SettingAnswer& known = answer_to(cluster_name, intent);
+  const bool is_news = known.refusal != refusal;
+  known = {.intent = intent.payload_case(), .setting = reconcile::setting_of(intent), .refusal = std::move(refusal)};
   if (is_news) schedule_.mark_dirty(cluster_name);
 }
 
@@ -122,8 +134,9 @@ void ElasticsearchRequests::answered(const std::string& cluster_name, std::uint6
   if (request == cluster->requests().end() || request->answered()) return;
   auto verdict = answer ? es::judge(*answer, *request) : std::nullopt;
   // A force merge answers at its end, which may be hours away, and goes on without its client.
-  if (!answer && answer.error().code == ErrorCode::kDeadlineExceeded && request->purpose() == state::kLifecycleMerge)
-    verdict = es::Verdict{true, "The merge goes on."};
+  const bool is_overdue =
+      !answer && answer.error().code == ErrorCode::kDeadlineExceeded && answer.error().rule != es::kNotSent;
+  if (is_overdue && request->purpose() == state::kLifecycleMerge) verdict = es::Verdict{true, "The merge goes on."};
   if (!verdict || reconcile::is_refused_by_write_stop(*cluster, verdict->why)) {
     ports_.note("elasticsearch_request_unanswered",
                 {{"cluster", cluster_name},

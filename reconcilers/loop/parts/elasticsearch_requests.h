@@ -31,6 +31,8 @@ class ElasticsearchRequests {
 
   /// Puts in force a setting that follows from the nodes.
   void put(const state::Cluster& cluster, const event::Event& intent);
+  /// A plan still waits for this intent. Ignores those that are not settings.
+  void note_unconfirmed(const std::string& cluster_name, const event::Event& intent, Time now);
   /// Sends an ElasticsearchRequestIntended.
   void send(const state::Cluster& cluster, const event::Event& intent);
 
@@ -46,6 +48,7 @@ class ElasticsearchRequests {
 
  private:
   void put_next(const std::string& cluster_name, const event::Event& answered, bool is_in_force);
+  reconcile::SettingAnswer& answer_to(const std::string& cluster_name, const event::Event& intent);
   void note(const std::string& cluster_name, const event::Event& intent, std::string refusal);
 
   Journal& journal_;

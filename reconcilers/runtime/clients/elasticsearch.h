@@ -1,8 +1,7 @@
 #pragma once
-// Client: asks the nodes of one managed cluster over HTTP, and sends it requests. It holds no
-// state between calls and trusts nothing: bodies are bounded, every request has a deadline, and a
-// node that answers for another cluster (a port that was given to somebody else) counts as no
-// answer.
+// Client: asks the nodes of managed clusters over HTTP, and sends them requests (decision 0058). Bodies are bounded,
+// and a node that answers for another cluster (a port that was given to somebody else) counts as no answer. A `timeout`
+// is for each answer, whatever the number of nodes; connecting has a short one of its own.
 //
 // Threads: made for one io_context that one thread runs; call it there, callbacks come there.
 // Lifetime: calls that are under way keep what they need, so the client may go before its callbacks
@@ -10,8 +9,10 @@
 
 #include <boost/asio/io_context.hpp>
 
+#include <chrono>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -26,12 +27,18 @@ namespace boost::asio::ssl {
 class context;
 }
 
+namespace esaas::http_client {
+class ConnectionPool;
+}
+
 namespace esaas::es {
 
 /// Where one node listens for HTTP.
 struct Endpoint {
   std::string host;
   std::uint32_t port = 0;
+
+  friend bool operator==(const Endpoint&, const Endpoint&) = default;
 };
 
 /// A managed cluster: its name (as in `cluster.name`) and the nodes to try, in this order. `request` takes an empty
@@ -47,6 +54,11 @@ struct Target {
   std::string prefix = {};                                 ///< before each path, for a cluster behind a reverse proxy
 };
 
+/// Whether an observation waits for slow side questions, or leaves them to the cluster's next one.
+enum class SlowQuestions : std::uint8_t { kWait, kDefer };
+
+struct ClusterMemory;
+
 class Client {
  public:
   /// The moment at which a question is sent becomes the answer's `observed_at`.
@@ -54,21 +66,18 @@ class Client {
 
   Client(boost::asio::io_context& context, Clock clock);
 
-  /// Asks health, shards and settings, and `questions` besides. The nodes are tried in turn until one
-  /// answers everything; each gets its share of what is left of `timeout`. The callback always comes,
-  /// once, and never from within this call: when no node answers, with health UNKNOWN. What is asked
-  /// besides may stay unanswered: the observation's `asked` says what was.
+  /// Asks for health, shards and settings, and for `questions`. The callback always comes, once, and never from within
+  /// this call: when no node answers, with health UNKNOWN. The observation's `asked` has the questions with an answer.
   void observe(Target target, reconcile::Questions questions, Duration timeout,
-               std::function<void(reconcile::Observation)> callback);
+               std::function<void(reconcile::Observation)> callback, SlowQuestions slow = SlowQuestions::kWait);
 
   /// GETs the paths from the first node whose answer to the first path names the cluster. A later path that fails has
   /// an empty body. Errors: kUnavailable, kDeadlineExceeded, kNotFound (another cluster answered), kDataLoss.
   using Bodies = Result<std::vector<std::string>>;
   void read(Target target, std::vector<std::string> paths, Duration timeout, std::function<void(Bodies)> callback);
 
-  /// Sends one request to the first node that belongs to the cluster and answers; one that says 429,
-  /// 502, 503 or 504 is asked no more, and the next has its turn. It may reach more than one node, so it must do no
-  /// harm twice. Any status is an answer. Errors: kUnavailable (nobody answered), kDeadlineExceeded.
+  /// Sends one request to a node of the cluster. A change goes to another only if it was not sent, or was turned away
+  /// with 429 or 503. Any status is an answer. Errors: kUnavailable, kDeadlineExceeded.
   void request(Target target, SettingRequest request, Duration timeout,
                std::function<void(Result<RequestAnswer>)> callback);
 
@@ -78,8 +87,13 @@ class Client {
   void put_setting(Target target, SettingRequest request, Duration timeout, std::function<void(Result<void>)> callback);
 
  private:
+  std::shared_ptr<ClusterMemory> memory_of(const std::string& cluster);
+
   boost::asio::io_context& context_;
   Clock clock_;
+  std::shared_ptr<http_client::ConnectionPool> pool_;
+  std::map<std::string, std::shared_ptr<ClusterMemory>> memories_;  // by cluster
+  std::chrono::steady_clock::time_point swept_at_;
 };
 
 }  // namespace esaas::es

@@ -37,6 +37,13 @@ namespace asio = boost::asio;
 constexpr std::chrono::milliseconds kLeaseLook{100};
 constexpr Duration kFreeSpaceInterval = std::chrono::seconds{5};
 
+/// How long a change may take, beyond the time for any answer.
+Duration time_to_carry_out(std::string_view path) {
+  if (path.contains("/_forcemerge")) return {};  // it goes on without its client
+  const bool handles_data = path.starts_with("/_snapshot/") || path.contains("/_flush");
+  return handles_data ? std::chrono::minutes{10} : es::kMasterTimeout;
+}
+
 }  // namespace
 
 class ControllerHost::Impl final : public Ports {
@@ -123,18 +130,21 @@ class ControllerHost::Impl final : public Ports {
   void elasticsearch_observe(ClusterAddress address, reconcile::Questions questions) override {
     if (!may_act()) return;
     std::string name = address.cluster;
-    elasticsearch_.observe(keys_.target_of(std::move(address)), std::move(questions), config_.elasticsearch_timeout,
-                           [this, name = std::move(name)](reconcile::Observation observation) {
-                             controller_.polls().answered(name, std::move(observation), config_.now());
-                             turn_soon();
-                           });
+    elasticsearch_.observe(
+        keys_.target_of(std::move(address)), std::move(questions), config_.elasticsearch_timeout,
+        [this, name = std::move(name)](reconcile::Observation observation) {
+          controller_.polls().answered(name, std::move(observation), config_.now());
+          turn_soon();
+        },
+        es::SlowQuestions::kDefer);
   }
 
   void elasticsearch_put(ClusterAddress address, event::Event intent) override {
     if (!may_act()) return;
     es::SettingRequest request = es::setting_request(intent, address.version);
     std::string name = address.cluster;
-    elasticsearch_.put_setting(keys_.target_of(std::move(address)), std::move(request), config_.elasticsearch_timeout,
+    const Duration timeout = config_.elasticsearch_timeout + time_to_carry_out(request.path);
+    elasticsearch_.put_setting(keys_.target_of(std::move(address)), std::move(request), timeout,
                                [this, name = std::move(name), intent = std::move(intent)](const Result<void>& outcome) {
                                  controller_.requests().setting_answered(name, intent, outcome, config_.now());
                                  turn_soon();
@@ -153,7 +163,8 @@ class ControllerHost::Impl final : public Ports {
                  answered](const Result<std::string>& made) {
       if (!made)
         return post([answered] { answered(es::RequestAnswer{400, "The password is not in the secret store."}); });
-      elasticsearch_.request(target, es::with_hash(payload, *made), config_.elasticsearch_request_timeout, answered);
+      elasticsearch_.request(target, es::with_hash(payload, *made),
+                             config_.elasticsearch_timeout + time_to_carry_out(payload.path()), answered);
     };
     if (!hash) return send(std::string());
     snapshot_pool_.post(

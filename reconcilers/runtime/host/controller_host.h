@@ -44,9 +44,8 @@ struct HostConfig {
   /// The time of everything that is logged; needed. It must never go back while the host lives.
   std::function<Time()> now;
   std::size_t queued_commands_max = 16'384;
-  Duration elasticsearch_timeout = std::chrono::seconds{5};
-  /// Of a request that changes something: Elasticsearch may have to read or write a repository before it answers.
-  Duration elasticsearch_request_timeout = std::chrono::seconds{30};
+  /// For each answer to a poll. Only then does a slow cluster count as unknown.
+  Duration elasticsearch_timeout = std::chrono::seconds{60};
   /// Of one conversation with a companion.
   Duration companion_timeout = std::chrono::seconds{3};
   /// For conversations with proxies (haproxy::client_context); null: there are none. Outlives the host.

@@ -20,7 +20,7 @@ constexpr std::size_t kObservationsMax = 64;
 constexpr std::size_t kLogsMax = 32;
 constexpr std::uint64_t kDocumentBytesMax = std::uint64_t{16} << 20;
 /// Below the time for which the API waits.
-constexpr Duration kSearchTimeout = std::chrono::seconds{25};
+constexpr Duration kLiveTimeout = std::chrono::seconds{25};
 
 }  // namespace
 
@@ -38,12 +38,15 @@ void LiveReads::observe(const std::string& name, reconcile::Questions questions,
   if (!share) return answer(std::unexpected(share.error()));
   ++observations_under_way_;
   elasticsearch_.observe(
-      keys_.target_of(std::move(address)), std::move(questions), config_.elasticsearch_timeout,
+      keys_.target_of(std::move(address)), std::move(questions), kLiveTimeout,
       [this, name, share = std::move(*share), answer = std::move(answer)](reconcile::Observation observation) {
         --observations_under_way_;
         if (observation.health.status() != model::HEALTH_STATUS_UNKNOWN) return answer(std::move(observation));
         if (!observation.excess.empty())
           return answer(fail(ErrorCode::kUnavailable, "cluster " + name + " reports " + observation.excess));
+        if (observation.timed_out)
+          return answer(
+              fail(ErrorCode::kUnavailable, "cluster " + name + " accepts connections, but is too slow to answer"));
         answer(fail(ErrorCode::kUnavailable, "no node of cluster " + name + " answered the request"));
       });
 }
@@ -76,9 +79,9 @@ void LiveReads::ask_in_turn(es::Target nodes, es::SettingRequest request,
   es::Target first = nodes;
   first.endpoints.resize(1);
   nodes.endpoints.erase(nodes.endpoints.begin());
-  elasticsearch_.request(std::move(first), request, kSearchTimeout,
+  elasticsearch_.request(std::move(first), request, kLiveTimeout,
                          [this, nodes, request, answer = std::move(answer)](Result<es::RequestAnswer> given) {
-                           if (given || !given.error().detail.starts_with("connect to") || nodes.endpoints.empty())
+                           if (given || given.error().rule != es::kNotSent || nodes.endpoints.empty())
                              return answer(std::move(given));
                            ask_in_turn(nodes, request, answer);
                          });

@@ -7,9 +7,10 @@
 namespace esaas::monitor {
 namespace {
 
-/// Nodes share the timeout, and each needs enough of it to wait for the others.
+/// Each node that is asked asks all the others.
 constexpr std::size_t kNodesTried = 3;
-constexpr std::chrono::seconds kReadTimeout{18};
+/// For each answer.
+constexpr std::chrono::seconds kReadTimeout{60};
 
 }  // namespace
 

@@ -12,6 +12,7 @@
 #include "reconcilers/engines/rest/observation_parser.h"
 #include "reconcilers/engines/rest/questions_parser.h"
 #include "reconcilers/engines/rest/requests.h"
+#include "reconcilers/engines/rest/state_parts.h"
 #include "tests/contract/elasticsearch/lab.h"
 
 namespace esaas::contract {
@@ -32,8 +33,18 @@ Result<Observation> observe(Lab& lab, std::uint32_t node) {
   Observation observation;
   ESAAS_TRY(const std::string health, ask(es::kHealthPath));
   ESAAS_TRY(observation.health, es::parse_health(health, kLabCluster));
-  ESAAS_TRY(const std::string state, ask(es::kStatePath));
-  ESAAS_CHECK(es::parse_cluster_state(state, kLabCluster, observation));
+  std::map<std::string, Result<es::RequestAnswer>, std::less<>> answers;
+  const auto answer_to = [&](std::string_view path) {
+    const auto [known, is_new] = answers.try_emplace(std::string(path));
+    if (is_new) {
+      const LabAnswer answer = lab.http(node, "GET", path);
+      known->second = es::RequestAnswer{static_cast<unsigned>(answer.status), answer.body};
+    }
+    return &known->second;
+  };
+  ESAAS_TRY(es::StateParts parts, es::StateParts::join(answer_to));
+  while (const auto path = parts.path_of_missing()) ESAAS_CHECK(parts.add_missing(*answer_to(*path)));
+  ESAAS_CHECK(es::read_cluster_state(parts.state(), kLabCluster, observation));
   ESAAS_TRY(const std::string settings, ask(es::kSettingsPath));
   ESAAS_CHECK(es::parse_settings(settings, observation));
   return observation;

@@ -9,6 +9,7 @@
 #include <optional>
 #include <sstream>
 
+#include "reconcilers/engines/rest/observation_parser.h"
 #include "tests/reconcilers/elasticsearch/fake_node.h"
 #include "tests/support/source_dir.h"
 
@@ -104,7 +105,7 @@ TEST_F(ElasticsearchClient, ObservesEverythingFromTheFirstNodeThatAnswers) {
   EXPECT_THAT(seen.nodes, SizeIs(3));
   EXPECT_THAT(*seen.excluded_nodes, ElementsAre("data-0"));
   EXPECT_EQ(seen.observed_at, now);
-  EXPECT_THAT(node.requests(), SizeIs(3));
+  EXPECT_EQ(node.requests().back(), "GET " + std::string(kStatePath)) << "this node refuses the cheaper APIs";
 }
 
 TEST_F(ElasticsearchClient, BelievesOnlyTheMasterWhereNodesAnswerFromTheirOwnState) {
@@ -114,8 +115,8 @@ TEST_F(ElasticsearchClient, BelievesOnlyTheMasterWhereNodesAnswerFromTheirOwnSta
   names = {"first", "second", observe({first.endpoint()}).master};
   EXPECT_EQ(observe({first.endpoint(), second.endpoint(), master.endpoint()}).health.status(),
             model::HEALTH_STATUS_GREEN);
-  EXPECT_THAT(second.requests(), SizeIs(0));
-  EXPECT_THAT(master.requests(), SizeIs(3));
+  EXPECT_THAT(second.requests(), testing::Each(StartsWith("GET /_cluster/state/version,master_node,nodes?")));
+  EXPECT_THAT(master.requests(), testing::Contains(StartsWith("GET /_cluster/health")));
   EXPECT_EQ(observe({first.endpoint(), second.endpoint(), nobody()}).health.status(), model::HEALTH_STATUS_UNKNOWN);
 }
 

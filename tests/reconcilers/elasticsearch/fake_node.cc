@@ -35,6 +35,7 @@ std::string FakeNode::http(unsigned status, const std::string& body) {
 void FakeNode::accept() {
   acceptor_.async_accept([this](boost::system::error_code code, asio::ip::tcp::socket socket) {
     if (code) return;
+    ++connections_;
     read(std::make_shared<Connection>(std::move(socket)));
     accept();
   });
@@ -53,6 +54,15 @@ void FakeNode::answer(const std::shared_ptr<Connection>& connection) {
   requests_.push_back(std::string(request.method_string()) + " " + std::string(request.target()));
   connection->to_send = answer_(requests_.back(), request.body());
   if (connection->to_send.empty()) return read(connection);
+  if (!held_prefix_.empty() && requests_.back().starts_with(held_prefix_)) return held_.push_back(connection);
+  send(connection);
+}
+
+void FakeNode::release() {
+  for (const auto& connection : std::exchange(held_, {})) send(connection);
+}
+
+void FakeNode::send(const std::shared_ptr<Connection>& connection) {
   asio::async_write(connection->socket, asio::buffer(connection->to_send),
                     [this, connection](boost::system::error_code code, std::size_t) {
                       if (!code) read(connection);

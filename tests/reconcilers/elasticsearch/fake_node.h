@@ -26,6 +26,12 @@ class FakeNode {
   [[nodiscard]] es::Endpoint endpoint() const;
   [[nodiscard]] const std::vector<std::string>& requests() const { return requests_; }
 
+  [[nodiscard]] std::size_t connections() const { return connections_; }
+
+  /// Answers to requests that begin so are kept back until `release`.
+  void hold(std::string prefix) { held_prefix_ = std::move(prefix); }
+  void release();
+
   /// An HTTP answer.
   static std::string http(unsigned status, const std::string& body);
 
@@ -33,11 +39,15 @@ class FakeNode {
   struct Connection;
   void accept();
   void read(const std::shared_ptr<Connection>& connection);
+  void send(const std::shared_ptr<Connection>& connection);
   void answer(const std::shared_ptr<Connection>& connection);
 
   boost::asio::ip::tcp::acceptor acceptor_;
   Answer answer_;
   std::vector<std::string> requests_;
+  std::size_t connections_ = 0;
+  std::string held_prefix_;
+  std::vector<std::shared_ptr<Connection>> held_;
 };
 
 }  // namespace esaas::test

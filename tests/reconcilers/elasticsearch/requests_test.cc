@@ -37,7 +37,7 @@ event::Event allocation(const std::string& enable) {
 TEST(SettingRequest, HoldsAllocationAndTakesItAway) {
   const SettingRequest held = setting_request(allocation("primaries"), "2.3.3");
   EXPECT_EQ(held.method, "PUT");
-  EXPECT_EQ(held.path, "/_cluster/settings?master_timeout=2s&timeout=2s");
+  EXPECT_EQ(held.path, "/_cluster/settings?master_timeout=60s&timeout=30s");
   EXPECT_EQ(held.body, R"({"transient":{"cluster.routing.allocation.enable":"primaries"}})");
   EXPECT_EQ(setting_request(allocation(""), "5.6.16").body,
             R"({"transient":{"cluster.routing.allocation.enable":null}})");

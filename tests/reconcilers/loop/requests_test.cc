@@ -232,7 +232,7 @@ TEST_F(RequestsTest, AsksAgainAtOnceWhenAnAnswerHasOvertakenWhatWasSeen) {
   EXPECT_EQ(ports_.questions_asked.size(), asked + 1) << "a step that waits to see the answer's effect waits no longer";
 }
 
-TEST_F(RequestsTest, ASlowClusterIsLeftAloneForAsLongAsItTookToAnswer) {
+TEST_F(RequestsTest, ASlowClusterIsLeftAloneForTwiceAsLongAsItTookToAnswer) {
   take_snapshot();
   now_ += seconds{1};
   settle();  // it is asked
@@ -240,7 +240,7 @@ TEST_F(RequestsTest, ASlowClusterIsLeftAloneForAsLongAsItTookToAnswer) {
   controller_->polls().answered("search", observation(), now_);
   settle();
   const std::size_t asked = ports_.questions_asked.size();
-  now_ += milliseconds{2900};
+  now_ += milliseconds{5900};
   settle();
   EXPECT_EQ(ports_.questions_asked.size(), asked);
   now_ += milliseconds{100};

@@ -33,7 +33,7 @@ std::string feature_flags(const SimulationOptions& options) {
          (options.has_security ? " --security" : "") + (options.has_companions ? " --companions" : "") +
          (options.has_second_chance ? " --second-chance" : "") + (options.has_isolation ? " --isolation" : "") +
          (options.has_lifecycle ? " --lifecycle" : "") + (options.has_campaigns ? " --campaigns" : "") +
-         (options.has_kubernetes ? " --kubernetes" : "");
+         (options.has_kubernetes ? " --kubernetes" : "") + (options.is_slow ? " --slow" : "");
 }
 
 }  // namespace esaas::simulation

@@ -7,6 +7,7 @@ import { bytes, duration, list, time } from "../../i18n/format";
 import { href } from "../../router";
 import { Notice } from "../../ui/feedback";
 import { Section, Time } from "../../ui/layout";
+import { Said } from "../../ui/sentences";
 import { Facts, type Column } from "../../ui/table";
 import { KeptData } from "../kept/table";
 import Alerts, { Silences } from "../monitoring/alerts";
@@ -194,6 +195,7 @@ export function Overview(props: ClusterProps) {
         {operations.map((id) => (
           <OperationLine key={id} id={id} />
         ))}
+        {operations.length === 0 && props.cluster.doing?.map((text) => <Said text={text} />)}
         <Holds why={why.data} cluster={name} operation={active_operation} />
         {scalers.data?.items.filter(isOpen).map((scaler) => (
           <Decision key={scaler.decision_seq} cluster={props.cluster} scaler={scaler} />

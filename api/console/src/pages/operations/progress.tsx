@@ -47,6 +47,9 @@ export function Progress({ operation }: { operation: Operation }) {
           ))}
         </ol>
       )}
+      {operation.doing?.map((text) => (
+        <Said text={text} />
+      ))}
       {waits_for && (
         <a href={href(`/operations/${waits_for}`)}>{t("Queued behind {operation}", { operation: waits_for })}</a>
       )}

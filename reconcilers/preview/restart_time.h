@@ -1,0 +1,22 @@
+#pragma once
+// How long shards catch up in a rolling restart, estimated from the cluster's last one, or else from its size. Pure.
+
+#include <cstdint>
+
+#include "core/base/time.h"
+#include "core/state/state.pb.h"
+
+namespace esaas::reconcile {
+
+struct Restarts {
+  std::uint32_t count = 0;  ///< of nodes, one after another
+  Duration recovery{};      ///< of all of them
+};
+Restarts restarts_of(const state::Cluster& cluster, const model::Request& request);
+
+/// The log does not know how full a volume is, so half of it counts.
+inline std::uint64_t assumed_bytes_on(const model::Resources& resources) {
+  return std::uint64_t{resources.disk_mib()} << 19;
+}
+
+}  // namespace esaas::reconcile

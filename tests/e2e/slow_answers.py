@@ -1,0 +1,59 @@
+"""A relay between the controller and the agents that delays every answer of an engine. Clients, nodes and proxies reach each
+other directly. support/through_relay.cc sends the controller here."""
+
+import asyncio
+import contextlib
+import socket
+import threading
+import time
+
+TLS_HANDSHAKE, TLS_DATA = 22, 23
+
+
+def has_request(data):
+    """Plain HTTP, or TLS records beyond the handshake: a busy engine still accepts connections at once."""
+    while len(data) >= 5 and data[0] <= TLS_HANDSHAKE:
+        data = data[5 + int.from_bytes(data[3:5], "big"):]
+    return bool(data) and data[0] >= TLS_DATA
+
+
+class SlowAnswers:
+    """`delay` (seconds) may change at any time. `is_engine(host, port)` tells nodes from proxies and agents."""
+
+    def __init__(self, agent_address, is_engine, delay):
+        self.network = agent_address.split(".")[2]
+        self.is_engine, self.delay = is_engine, delay
+        self.requests = []  # first lines, of plain HTTP only
+        self.listener = socket.create_server(("127.0.0.1", 0), backlog=512)
+        threading.Thread(target=lambda: asyncio.run(self.serve()), daemon=True).start()
+
+    def setting(self):
+        return f"{self.network} {self.listener.getsockname()[1]}"
+
+    async def serve(self):
+        await (await asyncio.start_server(self.relay, sock=self.listener)).serve_forever()
+
+    async def relay(self, from_controller, to_controller):
+        _, agent, high, low = map(int, to_controller.get_extra_info("peername")[0].split("."))
+        host, port = f"127.0.{self.network}.{agent}", high << 8 | low
+        due = 0
+
+        async def forward_requests(to_node, is_slow):
+            nonlocal due
+            with contextlib.suppress(OSError), contextlib.closing(to_node):
+                while data := await from_controller.read(1 << 16):
+                    if is_slow and has_request(data):
+                        due = time.monotonic() + self.delay
+                    if data.startswith((b"GET /", b"PUT /", b"POST /", b"DELETE /")):
+                        self.requests.append(data.partition(b" HTTP/")[0].decode())
+                    to_node.write(data)
+                    await to_node.drain()
+
+        with contextlib.suppress(OSError), contextlib.closing(to_controller):
+            from_node, to_node = await asyncio.open_connection(host, port)
+            requests = asyncio.create_task(forward_requests(to_node, await asyncio.to_thread(self.is_engine, host, port)))
+            while data := await from_node.read(1 << 16):
+                await asyncio.sleep(due - time.monotonic())
+                to_controller.write(data)
+                await to_controller.drain()
+            requests.cancel()
