@@ -69,8 +69,9 @@ bool is_in_step(const View& view, const Node& node) {
 
 std::vector<std::string_view> nodes_in_step(const View& view) {
   std::vector<std::string_view> names;
-  if (view.cluster().has_full_restart()) return names;
   for (const Node& node : view.cluster().nodes()) {
+    // A full restart ends the restarts of single nodes, but waits for a growth.
+    if (view.cluster().has_full_restart() && (!node.has_growth() || !is_joined(node))) continue;
     if (is_in_step(view, node)) names.push_back(node.name());
   }
   return names;
@@ -397,7 +398,8 @@ bool is_of_2x(const View& view) {
 }
 
 void reconcile_recovery_guard(const View& view, Draft& draft) {
-  if (view.cluster().full_restart().prepared() && !view.cluster().full_restart().stopped()) return;
+  const std::vector<std::string_view> in_step = nodes_in_step(view);
+  if (in_step.empty() && view.cluster().full_restart().prepared() && !view.cluster().full_restart().stopped()) return;
   const bool waits = repeat_unanswered(view, draft);
   if (waits || !sees_all_answers(view)) {
     for (const std::string_view rule : {kWaitsForNewestCopy, kNewestCopyIsMissing, kGuardIsRefused}) {
@@ -405,7 +407,6 @@ void reconcile_recovery_guard(const View& view, Draft& draft) {
     }
     return;
   }
-  const std::vector<std::string_view> in_step = nodes_in_step(view);
   const bool has_guards = shows_guard(*view.fresh());
   const bool one_returns =
       !view.cluster().has_full_restart() && std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
