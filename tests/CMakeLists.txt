@@ -124,7 +124,7 @@ esaas_add_test(kept_contract_test manual ${python_with_yaml} ${CMAKE_CURRENT_SOU
                $<TARGET_FILE:esaas> ${PROJECT_BINARY_DIR}/api/openapi.yaml)
 
 esaas_test_program(simulation_test SOURCES simulation/**_test.cc DEPS esaas_simulation_parts esaas_allocator)
-esaas_add_test(simulation_parts_test unit simulation_test --gtest_filter=-*Seeds.*)
+esaas_add_test(simulation_parts_test unit simulation_test --gtest_filter=-*Seeds.*:LongRecoveries.*)
 set(plain_seeds FewSeeds.Plain:FewSeeds.LeadOut)
 esaas_add_test(simulation_test simulation simulation_test --gtest_filter=${plain_seeds})
 esaas_add_test(simulation_features_test simulation simulation_test --gtest_filter=FewSeeds.*-${plain_seeds})
@@ -132,7 +132,7 @@ esaas_add_test(simulation_features_test simulation simulation_test --gtest_filte
 # With no frame at all, LeakSanitizer would report nothing.
 set_property(TEST simulation_test simulation_features_test APPEND
              PROPERTY ENVIRONMENT ASAN_OPTIONS=malloc_context_size=2:detect_stack_use_after_return=0)
-esaas_add_test(long_simulation_test long-simulation simulation_test --gtest_filter=Seeds.*)
+esaas_add_test(long_simulation_test long-simulation simulation_test --gtest_filter=Seeds.*:LongRecoveries.*)
 set_tests_properties(long_simulation_test PROPERTIES TIMEOUT 1800)
 
 esaas_test_program(contract_test
