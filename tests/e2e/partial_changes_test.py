@@ -34,7 +34,8 @@ class PartialChanges(ClusterStory):
         assert self.access_after("--allow", "127.0.0.0/8") == (["app"], 401)
         assert "access.allowed was 127.0.0.0/8 and becomes 10.0.0.0/8" in self.preview("proxies", "--allow", "10.0.0.0/8")
         assert self.access_after("--allow", "10.0.0.0/8") == (["app"], 403)
-        assert self.access_after("--user", f"bob:{password}") == (["app", "bob"], 403)
+        assert self.access_after("--user", f"bob:{password}") == (["bob"], 403), "a user that is left out is revoked"
+        assert self.access_after("--user", "bob", "--user", f"app:{password}") == (["app", "bob"], 403)
         assert self.access_after("--any-network", "--remove-user", "app") == (["bob"], 401)
         assert "--open" in self.do("proxies", "--remove-user", "bob", check=False).stderr
         assert self.access_after("--open") == ([], 200)

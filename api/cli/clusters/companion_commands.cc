@@ -98,6 +98,8 @@ Result<json::object> changed_access(const CompanionOptions& options, const json:
     if (users.erase(name) == 0)
       return fail(ErrorCode::kInvalidArgument, "the proxies have no user " + name, "remove-user");
   }
+  // Scripts revoke a user by leaving it out of this list.
+  if (!options.users.empty()) users.clear();
   for (const std::string& text : options.users) {
     ESAAS_TRY(const auto user, user_of(text));
     users[text_at(user, {"name"})] = user;
@@ -141,7 +143,7 @@ void add_proxies(CLI::App& parent, Session& session, Action& action) {
   add_resources(command, options);
   command->add_option("--user", options->users,
                       "NAME:FILE, with the password in the file (-: standard input); NAME alone keeps the password; "
-                      "may be repeated. Other users stay");
+                      "may be repeated. Users that are not listed lose access");
   auto* removed =
       command->add_option("--remove-user", options->removed_users, "This user loses access; may be repeated");
   auto* allow =
