@@ -49,6 +49,12 @@ std::string_view default_of(const state::Cluster& cluster) {
 
 bool is_ours(const IndexInfo& index) { return index.initial_shards == kAllCopies || index.initial_shards == kAllNodes; }
 
+/// Nobody can tell whether a closed index has a stale copy, so it keeps its guard until it is opened. Later versions
+/// cannot read the value.
+bool has_removable_guard(const View& view, const IndexInfo& index) {
+  return is_ours(index) && (index.open || !view.cluster().spec().version().starts_with("2."));
+}
+
 /// Nobody has set another value than what is the default anyway, so that ours may take its place.
 bool is_free(const IndexInfo& index, std::string_view by_default) {
   return index.initial_shards.empty() || index.initial_shards == kDefault || index.initial_shards == by_default;
@@ -170,7 +176,8 @@ CopiesByIndex copies_by_index(const View& view, std::span<const std::string_view
 /// Of a single copy there is none that could be older.
 bool may_be_guarded(const View& view, const IndexInfo& index, const CopiesByIndex& indices) {
   const std::string_view by_default = default_of(view.cluster());
-  if (by_default == kFull || !index.open || index.replicas == 0 || !is_free(index, by_default)) return false;
+  if (by_default == kFull || !index.open || index.replicas == 0) return false;
+  if (!is_free(index, by_default) && index.initial_shards != kAllCopies) return false;
   const auto copies = indices.find(index.name);
   return copies != indices.end() && copies->second.all_started && copies->second.on_the_nodes;
 }
@@ -189,6 +196,16 @@ IndexNames refused_indices(const View& view, std::string_view purpose, bool alon
   for (const state::ElasticsearchRequest& request : view.cluster().requests()) {
     if (request.purpose() != purpose || !request.answered() || request.accepted()) continue;
     if (!alone || !request.subject().contains(',')) add_indices_of(request, names);
+  }
+  return names;
+}
+
+/// Their guard was refused because they take no writes, so no copy of them becomes stale.
+IndexNames read_only_indices(const View& view) {
+  IndexNames names;
+  for (const state::ElasticsearchRequest& request : view.cluster().requests()) {
+    if (request.purpose() == kSetGuard && request.why().contains("read-only") && !request.subject().contains(','))
+      names.insert(request.subject());
   }
   return names;
 }
@@ -273,9 +290,10 @@ bool hold_red(const View& view, Draft& draft, const std::vector<std::string>& na
 
 // ---- Set, and taken away ----
 
-/// `exposed` is sorted. One that lacks a primary already, or has more copies than there are nodes, would wait for
-/// copies that may never have existed.
-void set_guards(const View& view, Draft& draft, const CopiesByIndex& indices, const std::vector<std::string>& exposed) {
+/// Both lists are sorted. An exposed index that lacks a primary already, or has more copies than there are nodes, would
+/// wait for copies that may never have existed.
+void set_guards(const View& view, Draft& draft, const CopiesByIndex& indices, const std::vector<std::string>& exposed,
+                const std::vector<std::string>& released) {
   const std::ptrdiff_t data_nodes = count_data_nodes(view);
   const bool has_everybody = nodes_away(view).empty() && view.knows_of_last_change();
   std::vector<std::string> for_all_nodes;
@@ -283,17 +301,20 @@ void set_guards(const View& view, Draft& draft, const CopiesByIndex& indices, co
   for (const IndexInfo& index : view.fresh()->indices) {
     const auto copies = indices.find(index.name);
     const bool is_red = copies != indices.end() && copies->second.primary_is_nowhere;
-    if (std::ranges::binary_search(exposed, index.name) && index.replicas < data_nodes && !is_red) {
+    const bool is_exposed = std::ranges::binary_search(exposed, index.name) && index.replicas < data_nodes;
+    const bool was_lowered =
+        index.initial_shards == kAllCopies && index.open && !std::ranges::binary_search(released, index.name);
+    if (!is_red && (is_exposed || was_lowered || may_be_guarded(view, index, indices))) {
       for_all_nodes.push_back(index.name);
-    } else if ((index.initial_shards == kAllNodes && is_red && has_everybody) || may_be_guarded(view, index, indices)) {
+    } else if (index.initial_shards == kAllNodes && is_red && has_everybody) {
       for_all_copies.push_back(index.name);
     }
   }
-  const std::vector<std::string>& names = for_all_nodes.empty() ? for_all_copies : for_all_nodes;
+  const std::vector<std::string>& names = for_all_copies.empty() ? for_all_nodes : for_all_copies;
   if (names.empty()) return;
   std::string why = "A stale shard copy may become primary if another node is lost now.";
   const std::size_t said = why.size();
-  ask_for(view, draft, kSetGuard, for_all_nodes.empty() ? kAllCopies : kAllNodes, names, why);
+  ask_for(view, draft, kSetGuard, for_all_copies.empty() ? kAllNodes : kAllCopies, names, why);
   if (why.size() == said) return;
   draft.hold(kGuardIsRefused, "", {std::move(why), {figure("indices", listed(names))}});
 }
@@ -318,7 +339,7 @@ std::vector<std::string> no_longer_guarded(const View& view, const Draft& draft,
   const IndexNames lacking = lacking_on_some_node(view);
   std::vector<std::string> names;
   for (const IndexInfo& index : view.fresh()->indices) {
-    if (!is_ours(index)) continue;
+    if (!has_removable_guard(view, index)) continue;
     const auto found = indices.find(index.name);
     const Copies copies = found == indices.end() ? Copies{} : found->second;
     const bool none_is_stale = copies.all_started || (knows && !lacking.contains(index.name));
@@ -347,17 +368,17 @@ IndexNames asked_in_vain(const View& view) {
 std::optional<std::vector<std::string>> unguarded_on(const View& view, const Node& node) {
   if (!sees_all_answers(view) || !knows_of_every_node(view)) return std::nullopt;
   const CopiesByIndex indices = copies_by_index(view, std::array{std::string_view(node.name())});
-  const IndexNames refused = refused_indices(view, kSetGuard, true);
+  const IndexNames read_only = read_only_indices(view);
   std::vector<std::string> names;
   for (const IndexInfo& index : view.fresh()->indices) {
     if (!may_be_guarded(view, index, indices)) continue;
-    if (!refused.contains(index.name)) names.push_back(index.name);
+    if (!read_only.contains(index.name)) names.push_back(index.name);
   }
   return names;
 }
 
 /// Names of the indices of which a data node that runs may have a stale copy.
-std::vector<std::string> exposed_to_stale_copies(const View& view) {
+std::vector<std::string> exposed_to_stale_copies(const View& view, const IndexNames& except) {
   struct Shard {
     std::ptrdiff_t in_sync = 0;
     bool lacks_a_copy = false;
@@ -376,10 +397,9 @@ std::vector<std::string> exposed_to_stale_copies(const View& view) {
     if (shard.lacks_a_copy && shard.in_sync > 0 && shard.in_sync < running) exposed.insert(copy.index);
   }
   const std::string_view by_default = default_of(view.cluster());
-  const IndexNames refused = refused_indices(view, kSetGuard, true);
   std::vector<std::string> names;
   for (const IndexInfo& index : view.fresh()->indices) {
-    if (by_default == kFull || !exposed.contains(index.name) || refused.contains(index.name)) continue;
+    if (by_default == kFull || !exposed.contains(index.name) || except.contains(index.name)) continue;
     if (index.replicas > 0 && is_free(index, by_default)) names.push_back(index.name);
   }
   return names;
@@ -407,7 +427,8 @@ void reconcile_recovery_guard(const View& view, Draft& draft) {
     }
     return;
   }
-  const bool has_guards = shows_guard(*view.fresh());
+  const bool has_guards = std::ranges::any_of(view.fresh()->indices,
+                                              [&](const IndexInfo& index) { return has_removable_guard(view, index); });
   const bool one_returns =
       !view.cluster().has_full_restart() && std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
         return is_returning(view, node) || recovers_after_crash(view, node);
@@ -415,8 +436,10 @@ void reconcile_recovery_guard(const View& view, Draft& draft) {
   if ((in_step.empty() && !has_guards && !one_returns) || !is_of_2x(view)) return;
   const CopiesByIndex indices = copies_by_index(view, in_step);
   const bool red_in_vain = hold_red(view, draft, red_ones(view, indices));
-  set_guards(view, draft, indices, one_returns ? exposed_to_stale_copies(view) : std::vector<std::string>());
   const auto names = no_longer_guarded(view, draft, indices, !in_step.empty(), red_in_vain);
+  const IndexNames refused = refused_indices(view, kSetGuard, true);
+  set_guards(view, draft, indices, one_returns ? exposed_to_stale_copies(view, refused) : std::vector<std::string>(),
+             names);
   std::string why;
   ask_for(view, draft, kTakeGuardAway, default_of(view.cluster()), names, why);
   if (!why.empty()) {
@@ -448,7 +471,7 @@ bool wait_for_guard(const View& view, Draft& draft, const Node& node) {
 bool wait_for_guard_to_stop_all(const View& view, Draft& draft) {
   if (view.fresh() == nullptr || !is_of_2x(view) || is_overridden(view, kWaitsForGuard, "")) return true;
   if (is_ending_writes(view)) return true;
-  const std::vector<std::string> names = exposed_to_stale_copies(view);
+  const std::vector<std::string> names = exposed_to_stale_copies(view, read_only_indices(view));
   if (names.empty()) return true;
   std::string why =
       "The nodes stop once Elasticsearch confirms that stale shard copies cannot become primary "
@@ -471,8 +494,9 @@ bool is_guard_gone(const View& view) {
                              kRequestsAtOnce))
     return true;
   const IndexNames in_vain = asked_in_vain(view);
-  return std::ranges::all_of(view.fresh()->indices,
-                             [&](const IndexInfo& index) { return !is_ours(index) || in_vain.contains(index.name); });
+  return std::ranges::all_of(view.fresh()->indices, [&](const IndexInfo& index) {
+    return !has_removable_guard(view, index) || in_vain.contains(index.name);
+  });
 }
 
 bool wait_for_guard_to_go(const View& view, Draft& draft, std::string_view what) {
@@ -493,6 +517,8 @@ bool wait_for_guard_to_go(const View& view, Draft& draft, std::string_view what)
   return false;
 }
 
-bool shows_guard(const Observation& observation) { return std::ranges::any_of(observation.indices, is_ours); }
+bool shows_guard(const Observation& observation) {
+  return std::ranges::any_of(observation.indices, [](const IndexInfo& index) { return index.open && is_ours(index); });
+}
 
 }  // namespace esaas::reconcile

@@ -4,17 +4,14 @@
 // when the node with the newer one is killed, and what was acknowledged meanwhile is lost. From 5.0 on Elasticsearch
 // remembers which copies are in sync, and nothing of this is done.
 //
-// While a data node is on its way through a restart, or grows where it is, the indices that it has copies of have
-// "all": a primary that is on no member is made only when all copies were found, and then of the newest. It is set
-// while all copies of the index are started, for then the newest is among them, and seen before the node is stopped. It
-// is taken away, with the default, once all copies are started again, or one on every data node, and no further node
-// follows at once.
+// A guarded index waits for a number of copies that is never reached, so a lost primary is not replaced from disk. When
+// it lacks a primary and every data node is a member, it gets "all" until it has one: the engine then promotes the
+// newest copy. "all" alone would not do, because it also counts stale copies that moves have left behind.
 //
-// Nodes that are all told to stop do not end at the same moment, and those that are left could promote a stale copy. So
-// before that, an index is guarded too if a copy is not started and a running data node might have it on its disk. The
-// same holds while a node starts again that had stopped without a warning, by a crash or a drain. "all" only counts
-// copies, and those that moves have left behind count too: 2.x deletes them once all copies are started. So these
-// indices get a number that is never reached, and "all" when they lack a primary and every data node is a member.
+// Before a restart or a growth stops a data node, its indices are guarded while all their copies are started. Before
+// all nodes stop, and while one returns after a crash or a drain, those indices are guarded of which a running node
+// may have a stale copy. The guard is removed once all copies are started, or one on every data node, and no further
+// node follows at once.
 //
 // No guard ends by the clock (law 9). An index that lacks a primary loses it only when every data node is a member or
 // has been given up: no copy can come any more, and the engine promotes the newest that it finds.
@@ -22,15 +19,14 @@
 // Elasticsearch alone remembers it. "all" is a synonym of "full", the value that its documentation names: "all" and
 // that number are ours wherever they are seen, whatever became of the controller, the operation, or a request that
 // comes late. What is neither ours nor the default is somebody else's and left alone, and where the nodes' own settings
-// wait for all copies nothing is set. An index that Elasticsearch does not let be changed is told by a hold and not
-// waited for.
+// wait for all copies nothing is set. If Elasticsearch refuses the setting, nodes wait unless the index is read-only.
 
 #include "reconcilers/plan/draft.h"
 #include "reconcilers/rules/launch_rules.h"
 
 namespace esaas::reconcile {
 
-/// What an index has while we guard it.
+/// The two values of a guarded index.
 inline constexpr std::string_view kAllCopies = "all";
 /// With its sign, which nobody else would write.
 inline constexpr std::string_view kAllNodes = "+9999";

@@ -1,4 +1,4 @@
-"""stale_copy_test.py ESAAS: on 2.x the node with the only current copy of a shard starts last: after two crashes, and after a resume."""
+"""stale_copy_test.py ESAAS: on 2.x the node with the only current copy of a shard starts last: after crashes, a restart and a resume."""
 
 import os
 import signal
@@ -31,10 +31,13 @@ class StaleCopy(ClusterStory):
         self.write(range(5, 10))
         return holders["p"]
 
-    def crash_and_hold(self, node):
+    def crash_and_hold(self, node, planned=False):
         """Its next process stands still. Returns that."""
         (old,) = self.pids(node)
-        os.kill(old, signal.SIGKILL)
+        if planned:
+            self.esaas.run("cluster", "restart", self.name, "--node", node)
+        else:
+            os.kill(old, signal.SIGKILL)
         self.esaas.wait("it has a new process", lambda: set(self.pids(node)) - {old})
         (pid,) = self.pids(node)
         os.kill(pid, signal.SIGSTOP)
@@ -51,7 +54,7 @@ class StaleCopy(ClusterStory):
         self.esaas.wait("the copy has moved", lambda: all(
             copy["state"] == "STARTED" and copy["node"] != first for copy in ask(self.known[0], "/_cat/shards/early?format=json")))
 
-    def crash_the_primary_while_the_replica_returns(self):
+    def crash_the_primary_while_the_replica_returns(self, planned):
         self.create_with_a_third_copy()
         holders = {copy["prirep"]: copy["node"] for copy in ask(self.known[0], "/_cat/shards/early?format=json")}
         (third,) = (f"{node['place']['hostname']}:{node['place']['http_port']}" for name, node in self.esaas.nodes(self.name).items()
@@ -63,7 +66,7 @@ class StaleCopy(ClusterStory):
             except OSError:
                 return False
 
-        replica = self.crash_and_hold(holders["r"])
+        replica = self.crash_and_hold(holders["r"], planned)
         self.esaas.wait("two are left", lambda: has_nodes(2))
         ask(third, "/early/note/1", {"n": 1}, "PUT")
         self.esaas.wait("the index is guarded", lambda: "recovery" in ask(third, "/early/_settings")["early"]["settings"]["index"], timeout=50)
@@ -103,7 +106,8 @@ def main():
         esaas.start()
         story = StaleCopy(esaas, "search")
         story.create_three()
-        story.crash_the_primary_while_the_replica_returns()
+        for planned in (True, False):
+            story.crash_the_primary_while_the_replica_returns(planned)
         story.resume_without(story.leave_a_replica_behind())
         ask(story.known[0], "/notes/_refresh", method="POST")
         count = ask(story.known[0], "/notes/_count")["count"]

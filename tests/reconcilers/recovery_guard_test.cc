@@ -102,12 +102,13 @@ void set_version(Scene& scene, const std::string& version) {
   for (auto& node : *scene.cluster.mutable_nodes()) node.mutable_task()->mutable_inputs()->set_version(version);
 }
 
-void refuse(Scene& scene, std::string_view purpose, const std::string& subject) {
+void refuse(Scene& scene, std::string_view purpose, const std::string& subject,
+            const std::string& block = "5/index read-only") {
   state::ElasticsearchRequest& request = *scene.cluster.add_requests();
   request.set_purpose(std::string(purpose));
   request.set_subject(subject);
   request.set_answered(true);
-  request.set_why("blocked by: [FORBIDDEN/9/index metadata (api)];");
+  request.set_why("blocked by: [FORBIDDEN/" + block + " (api)];");
   request.set_answered_at_us(to_us(scene.now - seconds{1}));
 }
 
@@ -141,7 +142,7 @@ TEST(RecoveryGuard, IsSetWhenACrashIsSeenOnlyAfterTheNodeIsBack) {
 }
 
 TEST(RecoveryGuard, AndTheHoldOnAllocationLastAsLongAsTheClustersNodesMayStart) {
-  Scene scene = in_step("all");
+  Scene scene = in_step("+9999");
   begin_restart(scene, "data-0", minutes{11});
   EXPECT_FALSE(scene.plans("hold_allocation"));
   scene.cluster.mutable_spec()->mutable_policies()->set_node_start_s(3'600);
@@ -157,6 +158,14 @@ TEST(RecoveryGuard, CountsCopiesOnlyWhenEveryDataNodeIsAMember) {
   scene.observation.nodes.insert(scene.observation.nodes.begin(), "data-0");
   scene.node("data-0").mutable_task()->set_joined(true);
   EXPECT_THAT(asked(scene), ElementsAre("/books/_settings all"));
+}
+
+TEST(RecoveryGuard, StopsCountingCopiesOnceThePrimaryIsBack) {
+  Scene recovering = at_rest("all");
+  recovering.observation.shards[1].state = ShardState::kInitializing;
+  EXPECT_THAT(asked(recovering), ElementsAre("/books/_settings +9999"));
+  EXPECT_THAT(asked(in_step("all")), ElementsAre("/books/_settings +9999"));
+  EXPECT_FALSE(in_step("all").plans("stop_node"));
 }
 
 TEST(RecoveryGuard, IsNotSetAtRest) {
@@ -197,22 +206,22 @@ TEST(RecoveryGuard, IsSeenBeforeAllNodesStopWhereACopyMayBeStale) {
     if (is_deleted) scene.cluster.mutable_deleted()->set_until_at_us(to_us(scene.now + minutes{60}));
     EXPECT_THAT(asked(scene), ElementsAre("/books/_settings +9999"));
     EXPECT_FALSE(stops(scene, stop));
-    std::ranges::find(scene.observation.indices, "books", &reconcile::IndexInfo::name)->initial_shards = "all";
+    std::ranges::find(scene.observation.indices, "books", &reconcile::IndexInfo::name)->initial_shards = "+9999";
     EXPECT_TRUE(stops(scene, stop));
   }
 }
 
 TEST(RecoveryGuard, IsSeenBeforeAFullRestartAndStaysUntilAllHaveStopped) {
-  for (const std::string value : {"", "all"}) {
+  for (const std::string value : {"", "+9999"}) {
     Scene scene = suspended_without_a_replica(value);
     scene.cluster.set_phase(state::CLUSTER_PHASE_RUNNING);
     scene.now += minutes{60};
     scene.observation.observed_at = scene.now;
     scene.cluster.mutable_full_restart()->set_seq(900);
     scene.cluster.mutable_full_restart()->set_prepared(true);
-    EXPECT_EQ(stops(scene, "stop_all_nodes"), value == "all");
+    EXPECT_EQ(stops(scene, "stop_all_nodes"), value == "+9999");
     EXPECT_EQ(asked(scene),
-              value == "all" ? std::vector<std::string>{} : std::vector<std::string>{"/books/_settings +9999"});
+              value == "+9999" ? std::vector<std::string>{} : std::vector<std::string>{"/books/_settings +9999"});
   }
 }
 
@@ -233,7 +242,7 @@ TEST(RecoveryGuard, IsSetOnTheIndicesOfTheNodeInStep) {
   Scene scene = in_step("quorum");
   add_index(scene, "logs", {"data-1", "data-0"});
   add_index(scene, "elsewhere", {"data-1", "data-2"});
-  EXPECT_THAT(asked(scene), ElementsAre("/books,logs/_settings all"));
+  EXPECT_THAT(asked(scene), ElementsAre("/books,logs/_settings +9999"));
 }
 
 TEST(RecoveryGuard, IsNotSetWhereACopyIsMissingOrThereIsButOne) {
@@ -257,7 +266,7 @@ TEST(RecoveryGuard, IsOf2xAlone) {
   }
   Scene scene = in_step();
   set_version(scene, "2.4.6");
-  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings all"));
+  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings +9999"));
   scene.node("data-2").mutable_task()->mutable_inputs()->set_version("5.6.16");
   EXPECT_THAT(asked(scene), IsEmpty()) << "one is newer";
 }
@@ -280,7 +289,7 @@ TEST(RecoveryGuard, IsSetForAGrowthThatStopsTheNode) {
     Scene scene = at_rest();
     scene.node("data-0").mutable_growth()->set_status(status);
     *scene.node("data-0").mutable_growth()->mutable_after() = scene.cluster.spec().node_groups(0).resources();
-    EXPECT_THAT(asked(scene), ElementsAre("/books/_settings all"));
+    EXPECT_THAT(asked(scene), ElementsAre("/books/_settings +9999"));
     scene.operation.set_id("op-1");
     scene.operation.set_paused(true);
     EXPECT_THAT(asked(scene), IsEmpty()) << "a pause holds the stop";
@@ -311,7 +320,7 @@ TEST(RecoveryGuard, IsSeenBeforeANodeStops) {
   Scene scene = in_step();
   EXPECT_FALSE(scene.plans("stop_node"));
   EXPECT_TRUE(scene.holds(reconcile::kWaitsForGuard, "data-0"));
-  for (const char* value : {"all", "full", "one"}) {
+  for (const char* value : {"+9999", "full", "one"}) {
     scene.observation.indices[0].initial_shards = value;
     EXPECT_TRUE(scene.plans("stop_node")) << value;
     EXPECT_FALSE(scene.holds(reconcile::kWaitsForGuard, "data-0")) << value;
@@ -323,26 +332,37 @@ TEST(RecoveryGuard, IsWaitedForUntilAPersonOverridesIt) {
   begin_restart(scene, "data-0", minutes{600});
   hold(scene, reconcile::kWaitsForGuard, minutes{600}, "data-0");
   EXPECT_FALSE(scene.plans("stop_node"));
-  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings all"));
+  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings +9999"));
   scene.operation.set_id("op-1");
   scene.operation.add_overrides()->set_rule(std::string(reconcile::kWaitsForGuard));
   EXPECT_TRUE(scene.plans("stop_node"));
 }
 
-TEST(RecoveryGuard, IsNotWaitedForWhereElasticsearchRefuses) {
+TEST(RecoveryGuard, IsWaitedForIfARefusingIndexTakesWrites) {
+  Scene restart = in_step();
+  refuse(restart, reconcile::kSetGuard, "books", "9/index metadata");
+  EXPECT_FALSE(restart.plans("stop_node"));
+  EXPECT_TRUE(restart.holds(reconcile::kWaitsForGuard, "data-0"));
+  EXPECT_TRUE(restart.holds(reconcile::kGuardIsRefused, ""));
+  Scene suspension = suspended_without_a_replica();
+  refuse(suspension, reconcile::kSetGuard, "books", "9/index metadata");
+  EXPECT_FALSE(stops(suspension, "suspend_cluster"));
+}
+
+TEST(RecoveryGuard, IsNotWaitedForOnAReadOnlyIndex) {
   Scene scene = in_step();
   add_index(scene, "logs", {"data-0", "data-1"});
   refuse(scene, reconcile::kSetGuard, "books,logs");
-  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings all", "/logs/_settings all")) << "one by one now";
+  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings +9999", "/logs/_settings +9999")) << "one by one now";
   EXPECT_FALSE(scene.plans("stop_node"));
   refuse(scene, reconcile::kSetGuard, "books");
-  scene.observation.indices[1].initial_shards = "all";
+  scene.observation.indices[1].initial_shards = "+9999";
   EXPECT_THAT(asked(scene), IsEmpty());
   EXPECT_TRUE(scene.plans("stop_node"));
   const auto plan = scene.plan();
   const auto told = std::ranges::find(plan.holds, reconcile::kGuardIsRefused, &reconcile::Hold::rule);
   ASSERT_NE(told, plan.holds.end());
-  EXPECT_THAT(told->why, HasSubstr("FORBIDDEN/9"));
+  EXPECT_THAT(told->why, HasSubstr("FORBIDDEN/5"));
   EXPECT_EQ(told->basis.at(0).value(), "books");
 }
 
@@ -357,18 +377,18 @@ TEST(RecoveryGuard, IsAskedForTwentyOfThousandsOfRefusedIndicesAtATime) {
   refuse(scene, reconcile::kSetGuard, together);
   const auto requests = asked(scene);
   ASSERT_EQ(requests.size(), 20U);
-  EXPECT_EQ(requests.back(), "/logs-15018/_settings all");
+  EXPECT_EQ(requests.back(), "/logs-15018/_settings +9999");
 }
 
 // ---- Taken away ----
 
 TEST(RecoveryGuard, IsTakenAwayWhenNoNodeIsInStep) {
   EXPECT_THAT(asked(at_rest("all")), ElementsAre("/books/_settings quorum")) << "whoever set it, and whenever";
-  EXPECT_THAT(asked(in_step("all")), IsEmpty());
+  EXPECT_THAT(asked(in_step("+9999")), IsEmpty());
 }
 
 TEST(RecoveryGuard, StaysUntilAllCopiesAreStarted) {
-  Scene scene = at_rest("all");
+  Scene scene = at_rest("+9999");
   scene.observation.shards[1].state = ShardState::kInitializing;
   scene.node("data-0").mutable_task()->set_launched_at_us(to_us(scene.now - minutes{9}));
   EXPECT_THAT(asked(scene), IsEmpty());
@@ -390,7 +410,7 @@ TEST(RecoveryGuard, IsTakenAwayWhenNoNodeIsLeftForTheMissingCopy) {
 }
 
 TEST(RecoveryGuard, StaysBetweenTheNodesOfAnOperationThatGoesOn) {
-  Scene scene = at_rest("all");
+  Scene scene = at_rest("+9999");
   want_restart(scene);
   scene.observation.health.set_status(model::HEALTH_STATUS_YELLOW);  // the next one waits
   scene.node("data-2").mutable_task()->set_launched_at_us(to_us(scene.now - minutes{1}));
@@ -405,7 +425,7 @@ TEST(RecoveryGuard, StaysBetweenTheNodesOfAnOperationThatGoesOn) {
 }
 
 TEST(RecoveryGuard, StaysWhileTheObservationIsOfBeforeANodeStopped) {
-  Scene scene = at_rest("all");
+  Scene scene = at_rest("+9999");
   state::Task& task = *scene.node("data-0").mutable_task();
   task.set_state(model::TASK_STATE_KILLED);
   task.set_state_since_at_us(to_us(scene.now));
@@ -419,10 +439,13 @@ TEST(RecoveryGuard, StaysWhileTheObservationIsOfBeforeANodeStopped) {
   EXPECT_THAT(asked(scene), ElementsAre("/books/_settings quorum")) << "other nodes have all copies by now";
 }
 
-TEST(RecoveryGuard, OfAClosedIndexIsTakenAwayToo) {
+TEST(RecoveryGuard, OfAClosedIndexStaysUntilAnUpgrade) {
   Scene scene = at_rest("all");
   scene.observation.indices[0].open = false;
   scene.observation.shards.clear();
+  EXPECT_THAT(asked(scene), IsEmpty());
+  EXPECT_FALSE(reconcile::shows_guard(scene.observation)) << "it would be polled as if it were busy";
+  scene.cluster.mutable_spec()->set_version("5.6.16");
   EXPECT_THAT(asked(scene), ElementsAre("/books/_settings quorum"));
 }
 
@@ -508,7 +531,8 @@ std::vector<std::string> story(const World& world) {
 
 void expect_taken_away(const World& world) {
   EXPECT_THAT(world.violations, IsEmpty());
-  for (const auto& [name, index] : world.indices) EXPECT_NE(index.initial_shards, "all") << name;
+  for (const auto& [name, index] : world.indices)
+    EXPECT_THAT(index.initial_shards, testing::Not(testing::AnyOf("all", "+9999"))) << name;
   EXPECT_EQ(world.cluster().requests_size(), 0);
 }
 
@@ -559,7 +583,7 @@ TEST(RecoveryGuardStory, IsTakenAwayWhenTheOperationIsGivenUp) {
   World world = three_nodes();
   world.flushes_are_lost = true;  // so that the preparation lasts
   world.restart();
-  while (world.indices.at("logs").initial_shards != "all") world.round();
+  while (world.indices.at("logs").initial_shards != "+9999") world.round();
   world.give_up_operation();
   world.flushes_are_lost = false;
   ASSERT_TRUE(world.settle()) << world.show();
@@ -598,7 +622,7 @@ TEST(RecoveryGuardStory, IsNotTakenAwayForEverWhereThatIsRefused) {
   for (int i = 0; i < 60; ++i) world.round();
   EXPECT_THAT(world.outcomes, ElementsAre("succeeded", "succeeded"));
   EXPECT_TRUE(world.has_hold(std::string(reconcile::kGuardIsRefused)));
-  EXPECT_EQ(world.indices.at("logs").initial_shards, "all");
+  EXPECT_EQ(world.indices.at("logs").initial_shards, "+9999");
   world.unchangeable.clear();
   for (int i = 0; i < 700; ++i) world.round();
   EXPECT_EQ(world.indices.at("logs").initial_shards, "quorum");

@@ -739,7 +739,7 @@ void World::perform_request(const event::Event& intent) {
     if (std::ranges::any_of(names, refuses)) {
       answer.set_status(403);
       answer.set_accepted(false);
-      answer.set_why("blocked by: [FORBIDDEN/9/index metadata (api)];");
+      answer.set_why("blocked by: [FORBIDDEN/5/index read-only (api)];");
     } else {
       put_index_settings(names, payload.body());
     }

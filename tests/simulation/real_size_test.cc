@@ -69,7 +69,7 @@ class LargeCluster {
     const model::Place& place = simulation_.state().find_cluster("c")->nodes(0).place();
     const auto seen = simulation_.elasticsearch().observe(place.hostname(), place.http_port(), "c");
     if (!seen || seen->health.status() == model::HEALTH_STATUS_GREEN) return;
-    EXPECT_EQ(seen->indices.at(0).initial_shards, "all");
+    EXPECT_EQ(seen->indices.at(0).initial_shards, "+9999");
   }
 
   Simulation simulation_;
