@@ -20,7 +20,7 @@ namespace {
 
 using state::Node;
 
-/// A cluster that has not answered once may have formed all the same, and have documents. After this it has not.
+/// A cluster that has never answered may have formed all the same. After this its node stops, and the volume is kept.
 constexpr Duration kFormsUnseen = std::chrono::minutes{10};
 
 event::Event drain_finished(const Node& node) {

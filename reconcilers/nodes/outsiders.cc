@@ -7,6 +7,7 @@
 #include "core/state/following.h"
 #include "core/state/policies.h"
 #include "reconcilers/plan/held.h"
+#include "reconcilers/rules/launch_rules.h"
 #include "reconcilers/rules/rollout_rules.h"
 
 namespace esaas::reconcile {
@@ -162,9 +163,8 @@ bool hold_cold_start(const View& view, Draft& draft) {
   });
   if (away == nodes.end()) return false;
   draft.hold(kNoMaster, "",
-             {"The cluster starts when node " + away->name() +
-                  " is back, because it may have the newest writes. If it never comes back: esaas cluster node-lost " +
-                  view.cluster().name() + " " + away->name() + " --confirm",
+             {"The cluster starts when node " + away->name() + " is back, because it may have the newest writes." +
+                  how_to_give_up(view, away->name()),
               {}},
              view.now() + std::chrono::minutes{1});
   return true;

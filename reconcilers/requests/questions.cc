@@ -23,7 +23,7 @@ namespace {
 constexpr Duration kExplainAfter = std::chrono::seconds{30};
 /// A repository that can be read has told of a snapshot by then.
 constexpr Duration kToldWithin = std::chrono::minutes{1};
-/// A node that has not loaded its users so long after its start is not waited for (law 9).
+/// Every node is asked about its users for this long after its start.
 constexpr Duration kLoginsWithin = std::chrono::minutes{5};
 /// Elasticsearch's word for the snapshots that are being taken. It knows them without reading the repository.
 constexpr std::string_view kRunning = "_current";
@@ -61,10 +61,26 @@ bool has_been_unassigned(const state::Cluster& cluster, Time now) {
   return health.unassigned_shards() > 0 && now - from_us(cluster.health_since_at_us()) > kExplainAfter;
 }
 
-std::vector<NodeAddress> nodes_loading_users(const state::Cluster& cluster, Time now) {
+/// The next step of the active operation depends on it, however long its start takes.
+const state::Node* last_started_node(const state::Cluster& cluster,
+                                     std::span<const state::Operation* const> operations) {
+  const auto active = std::ranges::find(operations, cluster.active_operation(), &state::Operation::id);
+  if (active == operations.end()) return nullptr;
+  const state::Node* last = nullptr;
+  std::int64_t launched_at_us = (*active)->started_at_us();
+  for (const state::Node& node : cluster.nodes()) {
+    if (!state::runs_secured(cluster, node) || node.task().launched_at_us() < launched_at_us) continue;
+    last = &node;
+    launched_at_us = node.task().launched_at_us();
+  }
+  return last;
+}
+
+std::vector<NodeAddress> nodes_loading_users(const state::Cluster& cluster, const state::Node* awaited, Time now) {
   std::vector<NodeAddress> nodes;
   for (const state::Node& node : cluster.nodes()) {
-    if (!state::may_run(node) || now - from_us(node.task().state_since_at_us()) >= kLoginsWithin) continue;
+    if (!state::may_run(node)) continue;
+    if (&node != awaited && now - from_us(node.task().state_since_at_us()) >= kLoginsWithin) continue;
     if (!state::runs_secured(cluster, node) || !can::kSecurityPlugin.contains(cluster.spec().version())) continue;
     nodes.push_back({node.name(), std::string(model::address_of(node.place())), node.place().http_port()});
   }
@@ -110,7 +126,7 @@ Questions questions_for(const state::Cluster& cluster, std::span<const state::Op
   questions.nodes = asks_about_nodes(cluster, operations);
   questions.explain = has_been_unassigned(cluster, now);
   questions.files = questions.explain && cluster.has_outage();
-  questions.logins = nodes_loading_users(cluster, now);
+  questions.logins = nodes_loading_users(cluster, last_started_node(cluster, operations), now);
   if (!state::outcome_of_reload(cluster)) questions.definitions.push_back(es::parcels_path(cluster));
   for (const state::Operation* operation : operations) {
     const model::Request& request = operation->request();

@@ -166,8 +166,8 @@ bool may_have_newer_copies(const View& view, const Node& node, const Node& stopp
   const state::Task& task = node.task();
   if (task.state_since_at_us() <= stopped.task().state_since_at_us()) return false;
   if (task.state() != model::TASK_STATE_RUNNING) return true;
-  // A cluster that answers has a master, so the node needs time and no vote.
-  return !task.joined() && (view.fresh() != nullptr || view.now() < from_us(task.state_since_at_us()) + kJoinsIfItCan);
+  // Only a cluster that reports having no master needs the other node's vote. A silent one may just be slow.
+  return !task.joined() && (!view.has_no_master() || view.now() < from_us(task.state_since_at_us()) + kJoinsIfItCan);
 }
 
 bool has_no_primary_to_choose(const View& view, const Node& stopped) {

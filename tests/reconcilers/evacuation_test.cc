@@ -259,6 +259,16 @@ TEST_F(TwoDrainsInTurn, TheNodeThatStoppedLastStartsFirst) {
   EXPECT_TRUE(world_->events_of(event::Event::kPlaceFailed).empty());
 }
 
+TEST_F(TwoDrainsInTurn, TheStaleNodeWaitsWhileTheClusterIsSilent) {
+  world_->elasticsearch_is_silent = true;
+  for (const char* node : {"data-0", "data-1"}) reactivate(agent_of(node));
+  let_pass(300);
+  EXPECT_TRUE(state::is_stopped(world_->node("data-0"))) << world_->show();
+  world_->elasticsearch_is_silent = false;
+  ASSERT_TRUE(world_->settle()) << world_->show();
+  EXPECT_EQ(world_->joined().size(), 3U);
+}
+
 TEST_F(TwoDrainsInTurn, TheNodeThatStoppedLastWaitsForNobody) {
   reactivate(agent_of("data-1"));
   let_pass(20);

@@ -38,6 +38,21 @@ TEST(Logins, AreAskedOfASecuredOpenSearchNodeInItsFirstFiveMinutes) {
   EXPECT_THAT(asked_about_logins("8.19.0", true, {}), IsEmpty());
 }
 
+TEST(Logins, AreAskedOfTheNodeThatAnOperationStartedLastHoweverLongItTakes) {
+  Scene scene = Scene::at_rest(3);
+  scene.cluster.mutable_spec()->set_version("opensearch-2.19.1");
+  for (state::Node& node : *scene.cluster.mutable_nodes()) node.mutable_task()->mutable_inputs()->set_secure(true);
+  scene.cluster.set_active_operation("op-9");
+  scene.operation.set_id("op-9");
+  scene.operation.set_started_at_us(to_us(scene.now) + 1);
+  const std::vector<const state::Operation*> operations{&scene.operation};
+  const Time later = scene.now + std::chrono::hours{10};
+  EXPECT_THAT(reconcile::questions_for(scene.cluster, operations, later).logins, IsEmpty());
+  scene.node("data-1").mutable_task()->set_launched_at_us(to_us(scene.now) + 2);
+  EXPECT_THAT(reconcile::questions_for(scene.cluster, operations, later).logins,
+              ElementsAre(testing::Field(&reconcile::NodeAddress::name, "data-1")));
+}
+
 TEST(Logins, AreAwaitedByOperationsThatStartNodes) {
   std::vector<model::Request> requests(4);
   requests[0].mutable_create();
