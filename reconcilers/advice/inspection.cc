@@ -242,7 +242,52 @@ bool read_tasks(const Json& answer, Reading& reading) {
   return json_at(answer, {"number_of_pending_tasks"}).is_number();
 }
 
+/// Null if it is no JSON.
+Json parse_answer(std::string_view text) {
+  boost::json::parse_options options;
+  options.max_depth = 256;  // two levels for each level of a mapping
+  boost::json::error_code error;
+  return boost::json::parse(text, error, {}, options);
+}
+
+bool add_summary(std::string_view summary, Reading& reading) {
+  auto part = decode_inspection({}, summary);
+  if (!part) return false;
+  for (IndexFacts& mapped : part->indices) {
+    IndexFacts* index = reading.index(mapped.name);
+    if (index == nullptr) continue;
+    index->types = mapped.types;
+    index->fields = mapped.fields;
+    index->nested = mapped.nested;
+    index->depth = mapped.depth;
+    index->traits.merge(mapped.traits);
+  }
+  return true;
+}
+
 }  // namespace
+
+std::vector<std::string> index_names_in(std::string_view indices_answer) {
+  const Json answer = parse_answer(indices_answer);
+  std::vector<std::string> names;
+  for (const auto& member : object_at(answer, {"metadata", "indices"})) names.emplace_back(member.key());
+  return names;
+}
+
+std::string mappings_path(const std::string& indices) {
+  return "/_cluster/state/metadata" + (indices.empty() ? "" : "/" + indices) +
+         "?filter_path=cluster_name,metadata.indices.*.mappings";
+}
+
+std::string summarise_mappings(std::string_view answer) {
+  const Json json = parse_answer(answer);
+  Reading reading{.inspection = {.at = {}, .parts = kMappings}};
+  for (const auto& member : object_at(json, {"metadata", "indices"}))
+    reading.indices[std::string(member.key())].name = member.key();
+  if (!read_mappings(json, reading)) return {};
+  for (auto& [name, index] : reading.indices) reading.inspection.indices.push_back(std::move(index));
+  return encode(reading.inspection);
+}
 
 std::vector<std::string> inspection_paths(std::string_view version) {
   const std::string hidden = can::kHiddenIndices.contains(version) ? "&expand_wildcards=open,hidden" : "";
@@ -257,7 +302,7 @@ std::vector<std::string> inspection_paths(std::string_view version) {
       "nodes.*.indices.search.scroll_current,nodes.*.indices.search.query_total,"
       "nodes.*.indices.indexing.index_total",
       "/_cluster/state/metadata?filter_path=cluster_name,metadata.indices.*.state,metadata.indices.*.settings",
-      "/_cluster/state/metadata?filter_path=cluster_name,metadata.indices.*.mappings",
+      mappings_path(""),
       "/_cat/shards?format=json&bytes=b&h=index,prirep,state,docs,store,node,unassigned.reason,unassigned.at",
       "/_stats/docs,search,indexing,refresh,segments?filter_path=_shards.failed,indices.*.primaries.docs,"
       "indices.*.total.search.query_t*,indices.*.total.search.fetch_t*,indices.*.total.indexing.index_t*,"
@@ -271,18 +316,17 @@ std::vector<std::string> inspection_paths(std::string_view version) {
 Result<Inspection> read_inspection(Time at, std::span<const std::string> answers) {
   constexpr std::array kReaders{read_nodes, read_indices,  read_mappings, read_shards,
                                 read_stats, read_settings, read_tasks};
-  if (answers.size() != kReaders.size())
+  if (answers.size() < kReaders.size())
     return fail(ErrorCode::kInvalidArgument, "an inspection needs one answer for each path");
   Reading reading{.inspection = {.at = at}};
   Inspection& inspection = reading.inspection;
-  boost::json::parse_options options;
-  options.max_depth = 256;  // two levels for each level of a mapping
-  for (std::size_t i = 0; i < answers.size(); ++i) {
-    boost::json::error_code error;
-    const Json answer = boost::json::parse(answers[i], error, {}, options);
+  for (std::size_t i = 0; i < kReaders.size(); ++i) {
     reading.key_bytes_left = kKeyBytesPerByte * answers[i].size();
-    if (!error && kReaders[i](answer, reading)) inspection.parts |= 1U << i;
+    if (kReaders[i](parse_answer(answers[i]), reading)) inspection.parts |= 1U << i;
   }
+  const auto summaries = answers.subspan(kReaders.size());
+  if (!summaries.empty() && std::ranges::all_of(summaries, [&](const auto& one) { return add_summary(one, reading); }))
+    inspection.parts |= kMappings;
   if ((inspection.parts & kIndices) == 0) inspection.parts &= ~(kMappings | kShards | kStats);
   if (inspection.parts == 0) return fail(ErrorCode::kUnavailable, "the cluster answered no request of the inspection");
   for (auto& [name, node] : reading.nodes) inspection.nodes.push_back(std::move(node));

@@ -62,7 +62,17 @@ struct Inspection {
 /// What to GET.
 std::vector<std::string> inspection_paths(std::string_view version);
 /// One body for each path. One that is empty, unreadable or an error counts as not answered. kUnavailable: all do.
+/// If the mappings were read in parts, their summaries follow.
 Result<Inspection> read_inspection(Time at, std::span<const std::string> answers);
+
+/// The mappings of a wide cluster do not fit into one answer. These are positions in inspection_paths.
+inline constexpr std::size_t kIndicesAnswer = 1;
+inline constexpr std::size_t kMappingsAnswer = 2;
+std::vector<std::string> index_names_in(std::string_view indices_answer);
+/// `indices` has escaped names with commas; empty: all.
+std::string mappings_path(const std::string& indices);
+/// What an inspection needs of an answer to mappings_path. Empty if it is unreadable.
+std::string summarise_mappings(std::string_view answer);
 
 std::string encode(const Inspection& inspection);
 /// kDataLoss, or kUnsupportedVersion for what a newer program wrote.

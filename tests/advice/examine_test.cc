@@ -110,6 +110,18 @@ TEST(Inspection, FindsWhatWasPlantedInRealEngines) {
   }
 }
 
+TEST(Inspection, MappingsInPartsGiveTheSameFacts) {
+  for (const char* file : {"2.3.3.jsonl", "7.17.28.jsonl"}) {
+    auto answers = fixture_lines(file);
+    const Inspection whole = read_inspection({}, answers).value();
+    EXPECT_EQ(index_names_in(answers[kIndicesAnswer]).size(), whole.indices.size());
+    answers.push_back(summarise_mappings(std::exchange(answers[kMappingsAnswer], "")));
+    EXPECT_EQ(encode(read_inspection({}, answers).value()), encode(whole));
+    answers.push_back(summarise_mappings("{"));
+    EXPECT_EQ(read_inspection({}, answers).value().parts, whole.parts - kMappings);
+  }
+}
+
 TEST(Inspection, ABadAnswerLosesOnlyItsPart) {
   for (const std::string bad : {"", "{", "7", R"({"error":{},"status":503})"}) {
     auto answers = fixture_lines("7.17.28.jsonl");

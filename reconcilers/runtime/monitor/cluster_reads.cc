@@ -11,6 +11,7 @@ namespace {
 constexpr std::size_t kNodesTried = 3;
 /// For each answer.
 constexpr std::chrono::seconds kReadTimeout{60};
+constexpr std::ptrdiff_t kLookAhead = 64;
 
 }  // namespace
 
@@ -21,17 +22,26 @@ void ClusterReads::add(Read read) {
 
 void ClusterReads::begin_next() {
   if (free_ == 0 || waiting_.empty()) return;
+  auto next = waiting_.begin();
+  // A hung cluster holds its place for a minute, so the last place is kept for another tenant.
+  if (free_ == 1) {
+    const auto end = next + std::min(std::ssize(waiting_), kLookAhead);
+    next = std::find_if(next, end, [&](const Read& one) { return !reading_.contains(one.cluster->tenant()); });
+    if (next == end) return;
+  }
   --free_;
-  Read read = std::move(waiting_.front());
-  waiting_.pop_front();
+  Read read = std::move(*next);
+  waiting_.erase(next);
+  const auto place = reading_.insert(read.cluster->tenant());
   es::Target target = keys_.target_of(loop::address_of(*read.cluster));
   if (auto& nodes = target.endpoints; nodes.size() > kNodesTried) {
     std::ranges::rotate(nodes, nodes.begin() + static_cast<std::ptrdiff_t>(read.failures * kNodesTried % nodes.size()));
     nodes.resize(kNodesTried);
   }
   client_.read(std::move(target), std::move(read.paths), kReadTimeout,
-               [this, answer = std::move(read.answer)](es::Client::Bodies bodies) {
+               [this, place, answer = std::move(read.answer)](es::Client::Bodies bodies) {
                  ++free_;
+                 reading_.erase(place);
                  answer(std::move(bodies));
                  begin_next();
                });

@@ -3,6 +3,7 @@
 
 #include <deque>
 #include <memory>
+#include <set>
 
 #include "core/state/state.pb.h"
 #include "reconcilers/runtime/host/cluster_keys.h"
@@ -29,6 +30,7 @@ class ClusterReads {
   es::Client client_;
   loop::ClusterKeys& keys_;
   std::size_t free_;
+  std::multiset<std::string> reading_;  // the tenant of each read under way
   std::deque<Read> waiting_;
 };
 

@@ -17,6 +17,7 @@
 #include "reconcilers/runtime/monitor/cadence.h"
 #include "reconcilers/runtime/monitor/cluster_reads.h"
 #include "reconcilers/runtime/monitor/failed_operations.h"
+#include "reconcilers/runtime/monitor/inspection_reads.h"
 #include "reconcilers/runtime/monitor/lag_reads.h"
 #include "store/layout.h"
 #include "store/log/free_space.h"
@@ -193,15 +194,10 @@ class FleetMonitor final : public Monitor {
   void inspect_now(const std::shared_ptr<const state::Cluster>& cluster, const Inspected& answer) {
     if (inspections_.waiting() >= kInspectionsWaitingMax)
       return answer(fail(ErrorCode::kResourceExhausted, "too many pending inspections", "", "inspections_max"));
-    std::vector<std::string> paths = advice::inspection_paths(cluster->spec().version());
-    paths.emplace(paths.begin(), es::kLocalMasterPath);  // names the cluster
-    inspections_.add({cluster, std::move(paths), [this, cluster, answer](es::Client::Bodies&& bodies) {
-                        if (bodies) {
-                          bodies->erase(bodies->begin());
-                          keep_inspection(cluster->created_seq(), *bodies);
-                        }
-                        answer(std::move(bodies));
-                      }});
+    fetch_inspection(inspections_, cluster, [this, cluster, answer](es::Client::Bodies&& bodies) {
+      if (bodies) keep_inspection(cluster->created_seq(), *bodies);
+      answer(std::move(bodies));
+    });
   }
 
   void keep_inspection(std::uint64_t cluster, std::span<const std::string> bodies) {
