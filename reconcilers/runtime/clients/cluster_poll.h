@@ -10,6 +10,13 @@
 
 namespace esaas::es {
 
+/// A connection on which a node has named its cluster. While it is open, no other program has the node's port.
+struct IdentifiedNode {
+  Endpoint node;
+  std::weak_ptr<http_client::Connection> connection;
+  SteadyClock::time_point answered_at;
+};
+
 /// What one poll leaves for the next. It only saves work: a poll without it gives the same result.
 struct ClusterMemory {
   Endpoint node;                                        ///< that answered last
@@ -19,6 +26,7 @@ struct ClusterMemory {
   std::shared_ptr<const reconcile::Observation> state;  ///< without side questions
   bool is_current = false;                              ///< `state` holds as long as its UUID is the cluster's
   SideCalls side_calls;
+  IdentifiedNode identified;
   SteadyClock::time_point used_at;
 
   /// The target's nodes, with `node` first.

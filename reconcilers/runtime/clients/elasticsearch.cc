@@ -4,6 +4,7 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/use_awaitable.hpp>
 
+#include <algorithm>
 #include <utility>
 
 #include "reconcilers/engines/rest/observation_parser.h"
@@ -44,6 +45,14 @@ bool may_go_elsewhere(const SettingRequest& request, const Result<RequestAnswer>
   return answer.error().rule == kNotSent || (request.method == "GET" && answer.error().code == ErrorCode::kUnavailable);
 }
 
+/// A series of requests needs only one check of the node.
+bool has_just_answered(const IdentifiedNode& known, const std::vector<Endpoint>& nodes) {
+  constexpr std::chrono::seconds kJustNow{2};
+  const auto connection = known.connection.lock();
+  return connection && SteadyClock::now() < known.answered_at + kJustNow &&
+         std::ranges::count(nodes, known.node) != 0 && connection->reusable();
+}
+
 asio::awaitable<Result<RequestAnswer>> send_once(NodeCalls calls, std::shared_ptr<ClusterMemory> memory,
                                                  SettingRequest request) {
   const NodeCalls::Check check = is_of(calls.target().cluster);
@@ -51,21 +60,26 @@ asio::awaitable<Result<RequestAnswer>> send_once(NodeCalls calls, std::shared_pt
   const std::string not_sent(kNotSent);
   Result<RequestAnswer> outcome = fail(ErrorCode::kUnavailable, "The cluster has no node to ask.", "", not_sent);
   for (const auto end = SteadyClock::now() + kMasterTimeout; !nodes.empty() && SteadyClock::now() < end;) {
-    Endpoint node = nodes.front();
-    // This also keeps the request from a node that hangs, where its outcome would stay unknown.
-    if (!calls.target().cluster.empty()) {
+    IdentifiedNode known = std::exchange(memory->identified, IdentifiedNode());
+    if (calls.target().cluster.empty()) {
+      known.node = nodes.front();
+    } else if (!has_just_answered(known, nodes)) {
+      // This also keeps the request from a node that hangs, where its outcome would stay unknown.
       const Race race = co_await calls.race(nodes, kRootPath, memory->hedge(), check);
       if (!race.winner && outcome) break;
       const bool is_late = race.error.code == ErrorCode::kDeadlineExceeded;
       const ErrorCode code = is_late ? ErrorCode::kDeadlineExceeded : ErrorCode::kUnavailable;
       if (!race.winner) co_return fail(code, race.error.detail, "", not_sent);
-      node = race.winner->node;
+      known.node = race.winner->node;
+      known.connection = race.winner->answered_on;
     }
-    const CallPtr call = calls.start(node, request);
+    const CallPtr call = calls.start(known.node, request);
     co_await calls.wait(call);
+    known.answered_at = SteadyClock::now();
+    if (call->answered_on.lock() == known.connection.lock()) memory->identified = known;
     if (!may_go_elsewhere(request, *call->result)) co_return std::move(*call->result);
     if (call->result->has_value() || !outcome) outcome = std::move(*call->result);
-    std::erase(nodes, node);
+    std::erase(nodes, known.node);
   }
   co_return outcome;
 }

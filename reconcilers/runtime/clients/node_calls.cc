@@ -81,6 +81,7 @@ struct NodeCalls::Shared {
     call = weak.lock();
     if (!call) co_return;
     call->connection = nullptr;
+    if (outcome) call->answered_on = connection;
     if (outcome) self->pool->put(key, std::move(connection));
     // From 8.x on the root is a module, which small builds lack.
     const bool lacks_root = outcome && outcome->head.status == 405 && call->request.path == kRootPath;

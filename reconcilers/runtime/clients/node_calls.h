@@ -31,6 +31,7 @@ struct NodeCall {
   SteadyClock::time_point began = SteadyClock::now();
   std::optional<Result<RequestAnswer>> result;  ///< empty while it is under way; any status is an answer
   std::shared_ptr<http_client::Connection> connection;
+  std::weak_ptr<http_client::Connection> answered_on;
 };
 using CallPtr = std::shared_ptr<NodeCall>;
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 #include <span>
 #include <vector>
 
@@ -15,6 +16,7 @@ namespace {
 
 constexpr std::size_t kFieldsMax = 2000;
 constexpr std::size_t kFieldsAtOnce = 50;
+constexpr std::size_t kClausesMax = 500;
 constexpr int kSampleRounds = 8;
 constexpr int kSamplePerRound = 25;
 constexpr std::size_t kValuesPerField = 3;
@@ -26,7 +28,8 @@ struct Field {
   std::string value_path;  ///< in a document: a multi-field has its parent's
   std::string type;
   std::string nested;  ///< the path of the nested object that it is in, if any
-  Array values = {};   ///< from the sample
+  const Json* definition;
+  Array values = {};  ///< from the sample
 };
 
 void list_fields(const Json& mapping, const std::string& path, const std::string& nested, std::vector<Field>& fields) {
@@ -39,7 +42,7 @@ void list_fields(const Json& mapping, const std::string& path, const std::string
       // Engines differ in whether they refuse a search on a field that is not indexed.
       if (!is_one_of(text_at(field, {"type"}), {"", "object", "nested", "alias", "binary", "join", "percolator"}) &&
           !is_one_of(text_at(field, {"index"}), {"no", "false"}))
-        fields.push_back({full_name, name, text_at(field, {"type"}), nested});
+        fields.push_back({full_name, name, text_at(field, {"type"}), nested, &field});
     };
     add(name, child.value());
     for (const auto& variant : object_at(child.value(), {"fields"}))
@@ -73,7 +76,7 @@ Result<Documents> draw_sample(const Place& place, std::vector<Field>& fields) {
   std::size_t next = 0;
   for (int round = 0; round < kSampleRounds && (round == 0 || next < fields.size()); ++round) {
     Array lacking;
-    for (; round > 0 && next < fields.size() && lacking.size() < 10 * kFieldsAtOnce; ++next) {
+    for (; round > 0 && next < fields.size() && lacking.size() < kClausesMax; ++next) {
       if (!values.contains(fields[next].value_path)) lacking.push_back(exists(fields[next]));
     }
     if (round > 0 && lacking.empty()) break;
@@ -154,6 +157,37 @@ struct Prober {
     return answer.status == 200 && check_whole(json, place.index) ? json : Json();
   }
 
+  Result<bool> has_none_of(std::span<const Field> fields) const {
+    Array any;
+    for (const Field& field : fields) any.push_back(exists(field));
+    const Object count{{"any", Object{{"filter", Object{{"bool", Object{{"should", any}}}}}}}};
+    for (const Place* place : {&source, &target}) {
+      ESAAS_TRY(const Json answer, search(*place, count));
+      if (number_at(answer, {"aggregations", "any", "doc_count"}, -1) != 0) return false;
+    }
+    return true;
+  }
+
+  /// Most fields of a wide index are in no document of the sample. Those can differ only in what the engines refuse,
+  /// so one field of each definition stands for the others.
+  Result<void> probe_all(const std::vector<Field>& fields) {
+    std::vector<Field> chosen;
+    std::vector<Field> unseen;
+    std::set<std::string> definitions;
+    for (const Field& field : fields) {
+      const bool is_first = definitions.insert(serialize(*field.definition)).second;
+      (is_first || !field.values.empty() ? chosen : unseen).push_back(field);
+    }
+    for (std::size_t i = 0; i < unseen.size(); i += kClausesMax) {
+      const auto part = std::span(unseen).subspan(i, std::min(kClausesMax, unseen.size() - i));
+      ESAAS_TRY(const bool is_absent, has_none_of(part));
+      if (!is_absent) chosen.insert(chosen.end(), part.begin(), part.end());
+    }
+    for (std::size_t i = 0; i < chosen.size(); i += kFieldsAtOnce)
+      ESAAS_CHECK(probe(std::span(chosen).subspan(i, std::min(kFieldsAtOnce, chosen.size() - i))));
+    return {};
+  }
+
   Result<void> probe(std::span<const Field> fields) {
     Object probes;
     for (std::size_t i = 0; i < fields.size(); ++i) add_probes(fields[i], std::to_string(i) + "_", probes);
@@ -206,8 +240,7 @@ Result<std::optional<Notes>> probe_fields(const Side& from, const Index& source,
     Array ids;
     for (const Document& document : sample) ids.emplace_back(document.id);
     Prober prober{left, right, Object{{"ids", Object{{"values", ids}}}}};
-    for (std::size_t i = 0; i < fields.size(); i += kFieldsAtOnce)
-      ESAAS_CHECK(prober.probe(std::span(fields).subspan(i, std::min(kFieldsAtOnce, fields.size() - i))));
+    ESAAS_CHECK(prober.probe_all(fields));
     // A document that a client changed meanwhile would explain a difference.
     ESAAS_TRY(Documents still, unchanged_in(left, sample));
     if (prober.found.empty() || still.size() == sample.size()) return std::move(prober.found);

@@ -9,6 +9,7 @@
 #include "core/base/text.h"
 #include "reconcilers/engines/launch/shell_text.h"
 #include "reconcilers/engines/rest/security.h"
+#include "reconcilers/runtime/clients/blocking_client.h"
 #include "reconcilers/runtime/host/copy_work.h"
 #include "reconcilers/runtime/host/pace.h"
 #include "reconcilers/runtime/host/remote_access.h"
@@ -24,13 +25,10 @@ constexpr Duration kStopLook = std::chrono::milliseconds{50};
 
 copy::Side side_of(es::Target target, std::string name, std::string version, const std::atomic<bool>& is_stopped) {
   return {std::move(version),
-          [target = std::move(target), name = std::move(name), &is_stopped](
+          [client = std::make_shared<es::BlockingClient>(std::move(target)), name = std::move(name), &is_stopped](
               std::string method, std::string path, std::string body) -> Result<es::RequestAnswer> {
-            std::optional<Result<es::RequestAnswer>> answer;
-            boost::asio::io_context io(1);
-            es::Client(io, {}).request(target, {std::move(method), std::move(path), std::move(body)}, kCopyTimeout,
-                                       [&](Result<es::RequestAnswer> got) { answer = std::move(got); });
-            while (!answer && !is_stopped) io.run_one_for(kStopLook);
+            auto answer =
+                client->request({std::move(method), std::move(path), std::move(body)}, kCopyTimeout, is_stopped);
             if (!answer) return fail(ErrorCode::kUnavailable, "The copy was stopped.");
             if (!*answer)
               return fail(answer->error().code, "Cluster " + name + " does not answer: " + answer->error().detail);

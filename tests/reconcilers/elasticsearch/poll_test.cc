@@ -5,9 +5,11 @@
 
 #include <fmt/format.h>
 
+#include <thread>
 #include "reconcilers/engines/rest/observation_parser.h"
 #include "reconcilers/engines/rest/questions_parser.h"
 #include "reconcilers/engines/rest/state_parts.h"
+#include "reconcilers/runtime/clients/blocking_client.h"
 #include "reconcilers/runtime/clients/elasticsearch.h"
 #include "tests/reconcilers/elasticsearch/fake_node.h"
 
@@ -161,6 +163,20 @@ TEST_F(ClusterPollTest, LeavesASlowQuestionToALaterPoll) {
   EXPECT_THAT(later.snapshots, SizeIs(2));
   EXPECT_EQ(later.observed_at, first.observed_at) << "it is as old as its oldest answer";
   EXPECT_EQ(times_asked(snapshots_path("slow", "s")), 1);
+}
+
+TEST_F(ClusterPollTest, ChecksTheNodeOnceForASeriesOfRequests) {
+  const std::atomic<bool> is_stopped = false;
+  BlockingClient blocking({"c", {node.endpoint()}});
+  std::jthread server([this] { context.run(); });
+  for (int i = 0; i < 20; ++i) {
+    const auto answer = blocking.request({"POST", "/books/_search", "{}"}, std::chrono::seconds{60}, is_stopped);
+    EXPECT_TRUE(answer && answer->has_value());
+  }
+  context.stop();
+  server.join();
+  EXPECT_EQ(node.connections(), 1U);
+  EXPECT_LT(times_asked(kRootPath), 5) << "once, and after each pause of a busy machine";
 }
 
 TEST_F(ClusterPollTest, SendsAChangeWithoutAnAnswerToNoOtherNode) {
