@@ -53,7 +53,7 @@ class Client {
   Client& operator=(const Client&) = delete;
 
   /// kUnavailable: no connection, or it was cut; kDeadlineExceeded. A status of 400 and above is a Reply.
-  Result<Reply> send(const Query& asked, std::chrono::seconds deadline = std::chrono::seconds(60));
+  Result<Reply> send(const Query& asked, std::chrono::seconds deadline = std::chrono::seconds(150));
 
   /// Hands the body of an answer on piece by piece until it ends or `take` answers false. A status other than 200 is
   /// given back as a Reply without a piece. `silence` is the longest wait for a piece.

@@ -3,6 +3,7 @@
 
 #include <boost/asio/awaitable.hpp>
 
+#include <chrono>
 #include <functional>
 #include <memory>
 #include <utility>
@@ -26,12 +27,15 @@ struct Shares {
   loop::FairShares console_streams;
 };
 
+/// For a request that needs several answers of a cluster, whose master may take half a minute for each.
+inline std::chrono::milliseconds engine_timeout(const http::Limits& limits) { return 4 * limits.answer_timeout; }
+
 /// As Exchange::ask, when the caller has a share. That is kept until the answer is there, however late.
 /// kResourceExhausted: none came free; kDeadlineExceeded, in the words of `late`: no answer.
 template <typename T>
 boost::asio::awaitable<Result<T>> ask_in_share(std::shared_ptr<http::Exchange> exchange, loop::FairShares& shares,
                                                std::function<void(std::function<void(Result<T>)>)> start,
-                                               const char* late) {
+                                               const char* late, bool asks_engine = false) {
   loop::FairShares::Lease share;
   if (!exchange->holder.is_privileged) {
     share = co_await exchange->take_share(shares, exchange->limits.answer_timeout / 2);
@@ -43,7 +47,8 @@ boost::asio::awaitable<Result<T>> ask_in_share(std::shared_ptr<http::Exchange> e
   std::function<void(std::function<void(Result<T>)>)> holding = [&](std::function<void(Result<T>)> answer) {
     start([held = std::move(share), answer = std::move(answer)](Result<T> result) { answer(std::move(result)); });
   };
-  auto answer = co_await exchange->ask<Result<T>>(std::move(holding), exchange->limits.answer_timeout);
+  const auto timeout = asks_engine ? engine_timeout(exchange->limits) : exchange->limits.answer_timeout;
+  auto answer = co_await exchange->ask<Result<T>>(std::move(holding), timeout);
   if (!answer) co_return fail(ErrorCode::kDeadlineExceeded, late, "", "answer_timeout");
   co_return std::move(*answer);
 }

@@ -13,7 +13,7 @@ boost::asio::awaitable<Result<reconcile::Observation>> look_at(const Call& call,
     front.observe(std::move(cluster), std::move(questions), std::move(answer));
   };
   co_return co_await ask_in_share(call.exchange, call.foundation.shares->observations, std::move(start),
-                                  "the request timed out");
+                                  "the request timed out", /*asks_engine=*/true);
 }
 
 }  // namespace esaas::api

@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "api/routes/shares.h"
 #include "reconcilers/loop/owed_answers.h"
 #include "reconcilers/runtime/kafka/deadline.h"
 
@@ -17,7 +18,7 @@ namespace asio = boost::asio;
 
 constexpr std::chrono::seconds kConnectTimeout{1};
 constexpr std::chrono::milliseconds kWatchEvery{100};
-/// Beyond the leader's own answer_timeout, so that its word comes first.
+/// Beyond the leader's longest timeout, so that its word comes first.
 constexpr std::chrono::seconds kAnswerMargin{5};
 
 struct Upstream {
@@ -157,7 +158,7 @@ asio::awaitable<Result<http::Response>> forward(std::shared_ptr<http::Exchange> 
   const auto executor = co_await asio::this_coro::executor;
   const auto connection = upstream->connection;
   const Watch watch(executor, connection, [&peers, url = leader->url] { return has_lost(peers, url); });
-  connection->set_deadline(kafka::within(exchange->limits.answer_timeout + kAnswerMargin));
+  connection->set_deadline(kafka::within(engine_timeout(exchange->limits) + kAnswerMargin));
   const auto head = co_await connection->ask(request_for(*exchange, link), std::nullopt);
   if (!head) co_return std::unexpected(loop::outcome_unknown());
   http::Response response = response_of(*head);

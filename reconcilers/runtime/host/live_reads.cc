@@ -19,8 +19,6 @@ constexpr std::size_t kObservationsMax = 64;
 /// Logs that somebody waits for, at once: failed tasks are read on the same way.
 constexpr std::size_t kLogsMax = 32;
 constexpr std::uint64_t kDocumentBytesMax = std::uint64_t{16} << 20;
-/// Below the time for which the API waits.
-constexpr Duration kLiveTimeout = std::chrono::seconds{25};
 
 }  // namespace
 
@@ -38,7 +36,7 @@ void LiveReads::observe(const std::string& name, reconcile::Questions questions,
   if (!share) return answer(std::unexpected(share.error()));
   ++observations_under_way_;
   elasticsearch_.observe(
-      keys_.target_of(std::move(address)), std::move(questions), kLiveTimeout,
+      keys_.target_of(std::move(address)), std::move(questions), config_.elasticsearch_timeout,
       [this, name, share = std::move(*share), answer = std::move(answer)](reconcile::Observation observation) {
         --observations_under_way_;
         if (observation.health.status() != model::HEALTH_STATUS_UNKNOWN) return answer(std::move(observation));
@@ -79,7 +77,7 @@ void LiveReads::ask_in_turn(es::Target nodes, es::SettingRequest request,
   es::Target first = nodes;
   first.endpoints.resize(1);
   nodes.endpoints.erase(nodes.endpoints.begin());
-  elasticsearch_.request(std::move(first), request, kLiveTimeout,
+  elasticsearch_.request(std::move(first), request, config_.elasticsearch_timeout,
                          [this, nodes, request, answer = std::move(answer)](Result<es::RequestAnswer> given) {
                            if (given || given.error().rule != es::kNotSent || nodes.endpoints.empty())
                              return answer(std::move(given));
