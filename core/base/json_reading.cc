@@ -51,8 +51,10 @@ std::string text_at(JsonSource from, JsonPath path) {
 }
 
 std::int64_t number_at(JsonSource from, JsonPath path, std::int64_t otherwise) {
-  const std::int64_t* found = json_at(from, path).if_int64();
-  return found == nullptr ? otherwise : *found;
+  const json::value& found = json_at(from, path);
+  // A value that was built from an unsigned number, and not parsed.
+  if (found.is_uint64() && found.get_uint64() <= INT64_MAX) return static_cast<std::int64_t>(found.get_uint64());
+  return found.is_int64() ? found.get_int64() : otherwise;
 }
 
 bool is_true(JsonSource from, JsonPath path) {

@@ -83,6 +83,12 @@ event::Event declared_lost(const state::Cluster& cluster, const Node& node, cons
 }
 
 std::unexpected<Error> refuse_seen(const state::Cluster& cluster, const Node& node) {
+  if (node.failures() > 0 && !node.task().joined()) {
+    return fail(ErrorCode::kConflict,
+                "node " + node.name() + " of cluster " + cluster.name() +
+                    " is starting again after a failure: repeat this if that start fails too",
+                "agent", "task_is_seen");
+  }
   return fail(ErrorCode::kConflict,
               (model::is_scheduled(node.place()) ? "Kubernetes reports node " : "Mesos reports node ") + node.name() +
                   " of cluster " + cluster.name() + " running on " + node.place().hostname() +

@@ -164,7 +164,7 @@ Result<Events> cancel_beside(const state::Operation& operation, const state::Clu
   if (state::close_blocks_of(cluster, operation.id()).empty()) return cancelled(operation, context, asked.told);
   if (!is_held(cluster, operation)) {
     return fail(ErrorCode::kConflict,
-                operation.id() + " has blocked writes, and ends within a minute: open the indices again after that", "",
+                operation.id() + " has blocked writes, and ends after a flush: open the indices again after that", "",
                 "answer_is_awaited");
   }
   Events events;

@@ -30,7 +30,9 @@ std::string figures_of(const model::Transfer& transfer) {
 
 std::vector<std::string> lines_of(const model::Transfers& transfers) {
   std::vector<std::string> lines;
-  if (transfers.has_shards()) lines.push_back("Copying shards: " + figures_of(transfers.shards()));
+  const model::Transfer& shards = transfers.shards();
+  if (transfers.has_shards()) lines.push_back("Copying shards: " + figures_of(shards));
+  if (!shards.stalled() && !shards.why().empty()) lines.back() += " " + shards.why();
   if (transfers.has_snapshot()) lines.push_back("Taking a snapshot: " + figures_of(transfers.snapshot()));
   return lines;
 }

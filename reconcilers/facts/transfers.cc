@@ -18,11 +18,13 @@ namespace {
 constexpr Duration kStallsAfter = std::chrono::minutes{2};
 constexpr Duration kLoggedAtLeastEvery = std::chrono::minutes{2};
 constexpr std::size_t kReasonBytesMax = 1'000;
+constexpr int kPendingShift = 40;
+constexpr char kStartedOver[] = "A recovery has failed and started over; the log of its node has the cause.";
 
 struct Measurement {
   std::uint64_t left_bytes = 0;
   std::uint64_t done_bytes = 0;  ///< only of the work that is running
-  std::uint64_t work = 0;
+  std::uint64_t work = 0;        ///< counters; from kPendingShift on a checksum of the shards that are not finished
   std::string why_stalled = {};
 };
 
@@ -90,10 +92,13 @@ std::string why_shards_stall(const state::Cluster& cluster, const Observation& s
 Measurement measure_shards(const state::Cluster& cluster, const Observation& seen) {
   Measurement sum{.why_stalled = why_shards_stall(cluster, seen)};
   std::set<std::pair<ShardKey, std::string_view>> sized;
+  auto sizes = seen.shard_bytes;
   for (const Recovery& one : seen.recoveries) {
     sum.work += one.done_bytes + one.operations;
     if (one.total_bytes == 0 && one.operations == 0) continue;
     sized.emplace(ShardKey(one.shard.index, one.shard.shard), one.node);
+    // A primary that is being restored has only a part of its files.
+    sizes[one.shard] = std::max(sizes[one.shard], one.total_bytes);
     sum.done_bytes += one.done_bytes;
     sum.left_bytes += one.total_bytes - one.done_bytes;
   }
@@ -101,15 +106,19 @@ Measurement measure_shards(const state::Cluster& cluster, const Observation& see
   const std::uint64_t usual = sized.empty() ? 0 : (sum.done_bytes + sum.left_bytes) / sized.size();
   const DataNodes nodes = data_nodes_of(cluster);
   auto holders = holders_by_shard(seen);
+  std::uint64_t pending = 0;
   for (const ShardCopy& copy : seen.shards) {
     if (copy.state == ShardState::kStarted && !nodes.draining.contains(copy.node)) continue;
+    pending += std::hash<std::string>()(fmt::format("{}/{}", copy.index, copy.shard));
     if (sized.contains({key_of(copy), copy.state == ShardState::kRelocating ? copy.relocating_to : copy.node}))
       continue;
     if (copy.state == ShardState::kUnassigned && std::ranges::includes(holders[key_of(copy)], nodes.staying)) continue;
     ++sum.work;
-    const auto size = seen.shard_bytes.find({copy.index, copy.shard});
-    sum.left_bytes += size == seen.shard_bytes.end() ? usual : size->second;
+    const auto size = sizes.find({copy.index, copy.shard});
+    sum.left_bytes += size == sizes.end() ? usual : size->second;
   }
+  // Below 2^53, for readers of JSON.
+  sum.work = sum.work % (std::uint64_t{1} << kPendingShift) + ((1 + pending % 8'191) << kPendingShift);
   return sum;
 }
 
@@ -127,6 +136,8 @@ std::uint64_t seconds_between(std::int64_t begin_us, std::int64_t end_us) {
 
 /// Leaves `transfer` as it is if there is no news. Returns whether there is.
 bool advance(model::Transfer& transfer, const Measurement& now, Time at) {
+  const bool has_same_shards =
+      now.work >> kPendingShift != 0 && now.work >> kPendingShift == transfer.work() >> kPendingShift;
   if (transfer.began_at_us() == 0) {
     transfer.set_began_at_us(to_us(at));
     transfer.set_done_bytes(now.done_bytes);
@@ -147,13 +158,18 @@ bool advance(model::Transfer& transfer, const Measurement& now, Time at) {
     const std::uint64_t rate = transfer.stalled() ? 0 : gained / seconds_between(transfer.advanced_at_us(), to_us(at));
     transfer.set_bytes_per_s(transfer.bytes_per_s() == 0 ? rate : (2 * transfer.bytes_per_s() + rate) / 3);
     transfer.set_done_bytes(transfer.done_bytes() + gained);
+    if (transfer.stalled() || !has_same_shards) transfer.clear_why();
+    if (has_same_shards && now.done_bytes < transfer.running_bytes() && now.left_bytes > transfer.left_bytes()) {
+      const std::uint64_t discarded = transfer.running_bytes() - now.done_bytes;
+      transfer.set_done_bytes(transfer.done_bytes() - std::min(transfer.done_bytes(), discarded));
+      transfer.set_why(kStartedOver);
+    }
   }
   transfer.set_left_bytes(now.left_bytes);
   transfer.set_running_bytes(now.done_bytes);
   transfer.set_work(now.work);
   transfer.set_advanced_at_us(to_us(at));
   transfer.set_stalled(false);
-  transfer.clear_why();
   return true;
 }
 
@@ -193,7 +209,8 @@ bool has_transfers(const state::Cluster& cluster, const Observation& seen) {
 void ask_for_progress(const state::Cluster& cluster, const Observation& seen, Questions& questions) {
   questions.recoveries = moves_shards(cluster, seen);
   questions.snapshot_progress = takes_snapshot(seen) || cluster.transfers().has_snapshot();
-  if (questions.recoveries && !is_recovering(seen) && cluster.transfers().shards().why().empty())
+  const std::string& why = cluster.transfers().shards().why();
+  if (questions.recoveries && !is_recovering(seen) && (why.empty() || why == kStartedOver))
     questions.move = next_move(cluster, seen);
 }
 

@@ -172,7 +172,9 @@ std::string told_of_blocked(const Observation& seen, const model::RestoreSnapsho
 std::string why_restore_waits(const View& view, const Primaries& primaries, const std::string& operation) {
   const bool is_whole = std::ranges::all_of(
       view.cluster().nodes(), [&](const state::Node& node) { return !view.holds_data(node) || view.is_listed(node); });
-  if (primaries.starting > 0 || !is_whole) return "Not every primary shard is restored yet.";
+  // The master assigns the shards a moment after it has created them.
+  const bool has_just_begun = view.now() < from_us(view.cluster().health_since_at_us()) + kAnswerIsLate;
+  if (primaries.starting > 0 || !is_whole || has_just_begun) return "Not every primary shard is restored yet.";
   return fmt::format(
       "No node is restoring the missing primary shards of {}. If a restart or a failure ended the restore: esaas "
       "operation cancel {}, delete those of these indices that the snapshot has, and restore again.",

@@ -87,6 +87,9 @@ class PartialChanges(ClusterStory):
         assert "out of memory" not in self.esaas.run(*create).stdout
         assert "group master may run out of memory" in self.esaas.run(*create, "--master-mem-mib", "512").stdout
         assert "may run out of memory" in self.preview("resize", "--mem-mib", "300")
+        unplaced = ("--tenant", "shop", "--version", "7.17.28", "--constraint", "rack like nowhere")
+        assert "out of memory" not in self.esaas.run("cluster", "create", "usual", *unplaced).stderr
+        assert "out of memory with 768 MiB" in self.esaas.run("cluster", "create", "small", *unplaced, "--mem-mib", "768").stderr
 
 
 def main():
@@ -94,11 +97,11 @@ def main():
         esaas.start()
         esaas.run("tenant", "create", "shop")
         story = PartialChanges(esaas, "search", "data").create_of(esaas.version, 1)
-        story.sizes()
         story.proxies()
         story.policies()
         story.campaign()
         story.windows()
+        story.sizes()
     print("1 passed, 0 failed")
 
 

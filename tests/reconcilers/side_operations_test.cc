@@ -511,6 +511,11 @@ TEST(RestoreOperation, ThatNoNodeWorksOnNamesItsIndicesAndTheWayOut) {
   side.reconcile();
   EXPECT_TRUE(side.why(reconcile::kSideOperationWaitsForShards).ends_with("Not every primary shard is restored yet."));
   side.scene.observation.shards[1].state = ShardState::kStarted;
+  side.scene.cluster.set_health_since_at_us(to_us(side.scene.now));
+  side.look();
+  side.reconcile();
+  EXPECT_TRUE(side.why(reconcile::kSideOperationWaitsForShards).ends_with("restored yet.")) << "it has just begun";
+  side.scene.now += std::chrono::seconds{20};
   side.look();
   side.reconcile();
   const std::string why = side.why(reconcile::kSideOperationWaitsForShards);

@@ -86,6 +86,27 @@ TEST_F(LongWork, StallsOnceAndNamesTheRecovery) {
   EXPECT_FALSE(scene.cluster.transfers().shards().stalled());
 }
 
+TEST_F(LongWork, ThatStartsOverSaysSoAndKeepsItsTotal) {
+  measure_after({});
+  measure_after(minutes{1}, 50 * kOneGib);
+  seen.recoveries[0].done_bytes = 0;
+  measure_after(minutes{1}, kOneGib);
+  measure_after(minutes{1}, kOneGib);
+  EXPECT_THAT(lines(), ElementsAre(testing::AllOf(HasSubstr(" 2 GiB of 200 GiB"), HasSubstr("started over"))));
+  seen.shards[1].state = ShardState::kStarted;
+  seen.recoveries.clear();
+  measure_after(minutes{1});
+  EXPECT_THAT(lines(), ElementsAre(testing::AllOf(HasSubstr("100 GiB of 200 GiB"), testing::EndsWith("left."))));
+}
+
+TEST_F(LongWork, OfARestoreCountsReplicasAtTheirFullSize) {
+  seen.shards = {{"logs", 0, true, ShardState::kInitializing, "data-1", ""},
+                 {"logs", 0, false, ShardState::kUnassigned, "", ""}};
+  seen.shard_bytes = {{{"logs", 0}, kOneGib}};
+  measure_after({}, kOneGib);
+  EXPECT_THAT(lines(), ElementsAre("Copying shards: 1 GiB of 200 GiB done."));
+}
+
 TEST_F(LongWork, IsNotStalledByAMissingAnswer) {
   measure_after({});
   seen.asked.recoveries = false;

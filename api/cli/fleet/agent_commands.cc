@@ -142,10 +142,10 @@ int declare_node_lost(const Session& session, const AgentOptions& options) {
   if (!options.confirm) {
     if (const auto taken = check_change(session, options, target); !taken) return print_error(taken.error());
     std::cerr << "Nothing was changed. With --confirm node " << name
-              << " is recreated on another agent with an empty volume. Data without a copy on another node is lost.\n";
+              << " is recreated with an empty volume. Data without a copy on another node is lost.\n";
     return kSuccess;
   }
-  return change_agent(session, options, target, "node " + name + " is lost: it will be recreated on another agent");
+  return change_agent(session, options, target, "node " + name + " is lost: it will be recreated with an empty volume");
 }
 
 int reboot(const Session& session, const AgentOptions& options) {

@@ -198,7 +198,8 @@ Result<std::vector<SnapshotInfo>> parse_snapshots(std::string_view body, std::st
     if (snapshot.state != "IN_PROGRESS") snapshot.ended_at_us = moment_in(*object, "end_time_in_millis");
     if (const json::object* shards = json_at(*object, {"shards"}).if_object()) {
       snapshot.shards = count_in(*shards, "total");
-      snapshot.failed = count_in(*shards, "failed");
+      // While it runs, 7.x counts every unfinished shard as failed.
+      if (snapshot.state != "IN_PROGRESS") snapshot.failed = count_in(*shards, "failed");
     }
     const json::array* indices = with_indices ? json_at(*object, {"indices"}).if_array() : nullptr;
     if (indices == nullptr) continue;

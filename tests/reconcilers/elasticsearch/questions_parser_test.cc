@@ -152,6 +152,7 @@ TEST_P(EveryKindOfSnapshotAnswer, ListsSnapshotsAlsoThoseUnderWay) {
   ASSERT_EQ(one->size(), 1U);
   EXPECT_EQ(one->front().name, "second");
   EXPECT_EQ(one->front().state, "IN_PROGRESS");
+  EXPECT_EQ(one->front().failed, 0U);
 }
 
 TEST_P(EveryKindOfSnapshotAnswer, TellsAMissingSnapshotFromAMissingRepository) {
