@@ -90,6 +90,7 @@ class Installation:
         self.server = None
         self.environment = {}  # of the server, besides this program's
         self.relay, self.patience = None, 1
+        self.quick_clusters = set()  # names that the relay does not delay
         if first_agent_address and (delay := os.environ.get("ESAAS_SLOW_S")):
             self.slow_down(float(delay), first_agent_address)
         user = "nobody" if os.getuid() == 0 else os.environ.get("USER", "nobody")
@@ -127,7 +128,7 @@ task_user = "{user}"
             groups = {group["name"] for group in cluster["spec"]["node_groups"] if group["roles"][0] not in ("proxy", "kibana", "companion")}
             places = (node.get("place", {}) for node in cluster["nodes"] if node["group"] in groups)
             if any((place.get("address") or place.get("hostname"), place.get("http_port")) == (host, port) for place in places):
-                return True
+                return line["name"] not in self.quick_clusters
         return False
 
     def server_environment(self):
@@ -229,7 +230,7 @@ repository_root = "{self.repositories}"
     def get(self, path):
         token = (self.data / "admin-token").read_text().strip()
         request = urllib.request.Request(f"http://127.0.0.1:{self.port}{path}", headers={"Authorization": f"Bearer {token}"})
-        with urllib.request.urlopen(request, timeout=30) as answer:
+        with urllib.request.urlopen(request, timeout=30 * self.patience) as answer:
             return json.loads(answer.read())
 
     def cluster(self, name):

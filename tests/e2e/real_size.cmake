@@ -5,7 +5,20 @@ function(real_size_story name label)
 endfunction()
 
 real_size_story(wide_cluster wide wide_cluster 2.3.3 300)
-real_size_story(slow_master_nodes slow slow_master 2.3.3 nodes)
-real_size_story(slow_master_data slow slow_master 2.3.3 data)
+real_size_story(wide_cluster_opensearch wide-opensearch wide_cluster opensearch-2.19.1 300)
+
+# slow_stories(LABEL VERSION PART...): as many as fit into the memory at once.
+function(slow_stories label version)
+  foreach(part ${ARGN})
+    real_size_story(slow_master_${part}_${version} ${label} slow_master ${version} ${part})
+  endforeach()
+endfunction()
+slow_stories(slow 2.3.3 nodes data settings switch)
+slow_stories(slow-rollouts 2.3.3 install remove upgrade)
+slow_stories(slow-opensearch-1 opensearch-2.19.1 nodes data switch)
+slow_stories(slow-opensearch-2 opensearch-2.19.1 settings install remove)
+slow_stories(slow-opensearch-3 opensearch-2.19.1 upgrade security)
+
 real_size_story(long_recovery long long_recovery 2.3.3)
+real_size_story(long_recovery_opensearch long-opensearch long_recovery opensearch-2.19.1)
 real_size_story(stalled_drain long stalled_drain 2.3.3)

@@ -6,11 +6,12 @@ import sys
 import engines
 from cluster_story import ClusterStory
 from documents import KeptAlive, Writer, ask
+from indexing import configure
 from installation import Installation
 
 
 @contextlib.contextmanager
-def installation(network, agents, delay=None, **options):
+def installation(network, agents, delay=None, tables=lambda esaas: (), **options):
     """Of the program and the engine that the command line names. OpenSearch gets the next network, so both can run at once."""
     version = engines.named(sys.argv[2])
     address = f"127.0.{network + (version not in engines.OLD)}.11"
@@ -18,6 +19,7 @@ def installation(network, agents, delay=None, **options):
     with contextlib.closing(esaas):
         if delay is not None:
             esaas.slow_down(delay, address)
+        configure(esaas, *tables(esaas))
         esaas.start()
         esaas.run("tenant", "create", "shop")
         yield esaas
@@ -30,6 +32,7 @@ class LargeCluster(ClusterStory):
     def __init__(self, esaas, name):
         super().__init__(esaas, name, data_group="data")
         self.is_old = esaas.version in engines.OLD
+        self.has_stopped_writing = False
 
     def do(self, verb, *words, check=True):
         done = super().do(verb, *words, check=check)
@@ -49,13 +52,18 @@ class LargeCluster(ClusterStory):
     def pids(self, node):
         return self.esaas.processes(f"node.name={node}\0", f"cluster.name={self.name}\0")
 
-    def start_writer(self, addresses=None):
-        self.writer = Writer(addresses or self.addresses, kind=self.kind, pause=0.2)
+    def start_writer(self, addresses=None, pause=0.2):
+        self.writer = Writer(addresses or self.addresses, kind=self.kind, pause=pause)
         self.writer.start()
         self.esaas.wait("documents are written", lambda: self.writer.acknowledged > 20)
 
-    def expect_no_loss(self, address=None):
+    def stop_writer(self):
         self.writer.stop()
+        self.has_stopped_writing = True
+
+    def expect_no_loss(self, address=None):
+        if not self.has_stopped_writing:
+            self.stop_writer()
         self.learn_addresses()
         missing = self.writer.missing(address or self.known[0])
         self.report(f"{self.name}: {self.writer.acknowledged} acknowledged, {self.writer.failed} refused, {len(missing)} missing")

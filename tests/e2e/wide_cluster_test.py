@@ -31,6 +31,8 @@ def main():
         whole = [line for line in esaas.relay.requests if "routing_table,metadata" in line]
         wide.report(f"{len(whole)} of {len(esaas.relay.requests)} requests were for the whole cluster state")
         assert len(whole) <= 10, "only a node that joins or leaves between the parts of a poll needs the whole state"
+        advice = esaas.get("/v1/clusters/wide/advice")
+        assert "field_limit_near" not in advice["not_judged"], str(advice)[:3000]
 
         target.create_of(esaas.version, 2, *plain, mem_mib=4096)
         target.do("copy wide")

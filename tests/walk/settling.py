@@ -45,8 +45,10 @@ def open_indices(world, cluster, hold):
     return world.request("cluster", "indices", "open", cluster["name"], "*")
 
 
-def open_on_target(world, cluster, hold):
-    """An index that was closed before a switch. A copy that is stalled for another reason has no exit here."""
+def clear_the_target(world, cluster, hold):
+    """An index that was closed before a switch, or left out by it. A copy that is stalled for another reason has no exit here."""
+    if kept := re.search(r"index (\S+) cannot be copied: the follower keeps another", hold["why"]):
+        return world.request("kept", "restore", cluster["name"], kept[1])
     named = need(re.search(r"index (\S+) cannot be copied: it is closed on the target", hold["why"]))
     return world.request("cluster", "indices", "open", cluster["name"], named[1])
 
@@ -68,7 +70,7 @@ EXITS = {
     "waits_for_offer": (make_smaller, 0),
     "waits_for_room_to_grow": (make_smaller, 0),
     "closed_indices_do_not_move": (open_indices, 0),
-    "copy_is_stalled": (open_on_target, 30),
+    "copy_is_stalled": (clear_the_target, 30),
     "no_snapshot_in_progress": (abort_snapshot, 30),
     "side_operation_waits_for_shards": (cancel_restore, 30),
     "side_operation_waits_for_snapshot": (abort_snapshot, 30),
