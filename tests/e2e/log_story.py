@@ -61,7 +61,12 @@ class LogStory(ClusterStory):
         self.do("companion set", name, "--kind", kind, "--kafka", "logs", "--topic", topic, *words)
 
     def indices(self):
-        return {line["index"] for line in self.ask("/_cat/indices?format=json&h=index")}
+        path = "/_cat/indices?format=json&h=index"
+        try:
+            lines = self.ask(path)
+        except OSError:  # 2.x fails if an index is deleted while it collects the answer
+            lines = self.ask(path)
+        return {line["index"] for line in lines}
 
     def count(self, indices, query="*"):
         with contextlib.suppress(OSError):
