@@ -151,6 +151,7 @@ loop::HostConfig host_config_of(const config::Config& config, const MesosSecrets
   host.scheduler.framework_id = config.mesos.framework_id;
   host.scheduler.orphans = config.mesos.orphans;
   host.scheduler.unknown_tasks = config.mesos.unknown_tasks;
+  host.scheduler.tasks_trim_output = !config.mesos.embedded;
   host.framework.name = config.mesos.framework_name;
   host.framework.user = config.mesos.task_user;
   host.framework.principal = host.scheduler.principal;

@@ -43,6 +43,7 @@ struct SchedulerOptions {
   Duration ledger_period = std::chrono::minutes{10};       ///< the master's books are compared this often
   Duration out_of_sight_period = std::chrono::minutes{1};  ///< tasks on agents that are away are asked for this often
   Duration maintenance_period = std::chrono::minutes{1};   ///< an inverse offer is answered anew this often
+  bool tasks_trim_output = false;                          ///< the agents do not
 };
 
 struct FrameworkSpec {

@@ -158,6 +158,22 @@ class RealMesos(ClusterStory):
         self.cut_off_an_agent(agent)
         self.lose_all_three(agent)
 
+    def flood_output(self):
+        """The node also replaces its stderr with a link to a large file, which must stay whole."""
+        sandbox = Path(f"/proc/{self.processes('data-0')[0]}/fd/1").readlink().parent
+        for name in ("other", "stdout"):
+            with open(sandbox / name, "ab") as file:
+                file.write(b"a line of output\n" * (8 << 20))
+        (sandbox / "other").chmod(0o666)
+        (sandbox / "stderr").unlink()
+        (sandbox / "stderr").symlink_to("other")
+        return sandbox
+
+    def expect_trimmed_output(self, sandbox):
+        self.esaas.wait("the output is trimmed", lambda: (sandbox / "stdout").stat().st_blocks * 512 < 70 << 20)
+        assert "a line of output" in self.esaas.run("cluster", "logs", CLUSTER, "data-0", "--lines", "1000").stdout
+        assert (sandbox / "other").stat().st_blocks * 512 > 128 << 20
+
     def scale_out(self):
         self.esaas.run("cluster", "scale", CLUSTER, "4", "--wait", "--timeout", "180")
         self.wait_whole(4, "scaled out")
@@ -176,11 +192,13 @@ class RealMesos(ClusterStory):
         self.esaas.start()
         self.create()
         self.drain_the_only_copy()
+        sandbox = self.flood_output()
         self.begin_writing()
         self.lose_a_node()
         self.lose_parts()
         self.scale_out()
         self.end_writing()
+        self.expect_trimmed_output(sandbox)
         self.delete()
         self.esaas.stop()
         done = self.esaas.run("log", "fold", "--data-dir", str(self.esaas.data))

@@ -11,6 +11,7 @@
 #include "reconcilers/mesos/scheduler/disk_source.h"
 #include "reconcilers/mesos/scheduler/static_reservations.h"
 #include "reconcilers/mesos/scheduler/task_container.h"
+#include "reconcilers/mesos/scheduler/task_output.h"
 
 namespace esaas::mesos {
 namespace {
@@ -149,6 +150,7 @@ wire::TaskInfo task_of(const std::string& cluster, const event::TaskLaunchIntend
     *task.add_resources() = volume_of(resources, place, identity.principal);
   }
   *task.mutable_command() = command_of(intent.launch(), identity.task_user);
+  if (identity.tasks_trim_output) task.mutable_command()->mutable_value()->insert(0, kTrimOutput);
   add_container(task, intent.launch(), intent.inputs().confined());
   const std::chrono::nanoseconds grace = std::chrono::milliseconds{intent.launch().kill_grace_ms()};
   task.mutable_kill_policy()->mutable_grace_period()->set_nanoseconds(grace.count());

@@ -20,6 +20,7 @@ namespace esaas::mesos {
 struct WireIdentity {
   std::string principal;
   std::string task_user;  ///< empty: the agent's choice
+  bool tasks_trim_output = false;
 };
 
 /// Where the volume appears in the sandbox; LaunchSpec's command relies on it.

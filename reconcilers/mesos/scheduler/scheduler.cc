@@ -19,7 +19,9 @@ constexpr Duration kFirstLedger = std::chrono::seconds{10};
 
 void Part::use_offer(const std::string& cluster, const model::Place& place, const std::vector<event::Event>& intents,
                      const PooledOffer& offer) const {
-  const WireIdentity identity{.principal = options_.principal, .task_user = context_.options.task_user};
+  const WireIdentity identity{.principal = options_.principal,
+                              .task_user = context_.options.task_user,
+                              .tasks_trim_output = options_.tasks_trim_output};
   auto call = accept_call(cluster, place, intents, offer, identity);
   link_.send(call ? std::move(*call) : calls::decline({offer.view.id}, calls::Refusal{0}));
 }
