@@ -33,10 +33,10 @@ class RequestSeries {
   RequestAnswered ask(const WantedRequest& wanted);
   /// As `put_right` of policy_requests.h. Only the first few refusals are added to `why`.
   void put_right(const WantedRequest& wanted, std::string& why);
-
- private:
+  /// Without the pause after a refusal.
   void intend(const WantedRequest& wanted);
 
+ private:
   const View& view_;
   Draft& draft_;
   std::map<std::string_view, const state::ElasticsearchRequest*> by_subject_;

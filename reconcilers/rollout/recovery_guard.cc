@@ -200,12 +200,20 @@ IndexNames refused_indices(const View& view, std::string_view purpose, bool alon
   return names;
 }
 
+/// The request was refused for a block of its one index, which has been lifted since.
+bool is_unblocked(const View& view, const state::ElasticsearchRequest& request) {
+  if (!request.answered() || !request.why().contains("index read-only")) return false;
+  const auto& indices = view.fresh()->indices;
+  const auto index = std::ranges::lower_bound(indices, request.subject(), {}, &IndexInfo::name);
+  return index != indices.end() && index->name == request.subject() && !index->is_read_only;
+}
+
 /// Their guard was refused because they take no writes, so no copy of them becomes stale.
 IndexNames read_only_indices(const View& view) {
   IndexNames names;
   for (const state::ElasticsearchRequest& request : view.cluster().requests()) {
-    if (request.purpose() == kSetGuard && request.why().contains("read-only") && !request.subject().contains(','))
-      names.insert(request.subject());
+    if (request.purpose() != kSetGuard || request.subject().contains(',')) continue;
+    if (request.why().contains("read-only") && !is_unblocked(view, request)) names.insert(request.subject());
   }
   return names;
 }
@@ -227,7 +235,9 @@ void ask_for(const View& view, Draft& draft, std::string_view purpose, std::stri
   std::vector<std::string> together;
   RequestSeries series(view, draft, {}, purpose);
   for (const std::string& name : names) {
-    if (refused.contains(name)) {
+    if (const auto* last = series.find(name); last != nullptr && is_unblocked(view, *last)) {
+      series.intend(request_for(purpose, value, name));
+    } else if (refused.contains(name)) {
       series.put_right(request_for(purpose, value, name), why);
     } else {
       together.push_back(name);
@@ -310,11 +320,11 @@ void set_guards(const View& view, Draft& draft, const CopiesByIndex& indices, co
       for_all_copies.push_back(index.name);
     }
   }
-  const std::vector<std::string>& names = for_all_copies.empty() ? for_all_nodes : for_all_copies;
-  if (names.empty()) return;
   std::string why = "A stale shard copy may become primary if another node is lost now.";
   const std::size_t said = why.size();
-  ask_for(view, draft, kSetGuard, for_all_copies.empty() ? kAllNodes : kAllCopies, names, why);
+  ask_for(view, draft, kSetGuard, kAllCopies, for_all_copies, why);
+  const std::vector<std::string>& names = why.size() == said ? for_all_nodes : for_all_copies;
+  ask_for(view, draft, kSetGuard, kAllNodes, for_all_nodes, why);
   if (why.size() == said) return;
   draft.hold(kGuardIsRefused, "", {std::move(why), {figure("indices", listed(names))}});
 }
@@ -378,7 +388,8 @@ std::optional<std::vector<std::string>> unguarded_on(const View& view, const Nod
 }
 
 /// Names of the indices of which a data node that runs may have a stale copy.
-std::vector<std::string> exposed_to_stale_copies(const View& view, const IndexNames& except) {
+std::vector<std::string> exposed_to_stale_copies(const View& view) {
+  const IndexNames read_only = read_only_indices(view);
   struct Shard {
     std::ptrdiff_t in_sync = 0;
     bool lacks_a_copy = false;
@@ -399,7 +410,7 @@ std::vector<std::string> exposed_to_stale_copies(const View& view, const IndexNa
   const std::string_view by_default = default_of(view.cluster());
   std::vector<std::string> names;
   for (const IndexInfo& index : view.fresh()->indices) {
-    if (by_default == kFull || !exposed.contains(index.name) || except.contains(index.name)) continue;
+    if (by_default == kFull || !exposed.contains(index.name) || read_only.contains(index.name)) continue;
     if (index.replicas > 0 && is_free(index, by_default)) names.push_back(index.name);
   }
   return names;
@@ -433,13 +444,14 @@ void reconcile_recovery_guard(const View& view, Draft& draft) {
       !view.cluster().has_full_restart() && std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
         return is_returning(view, node) || recovers_after_crash(view, node);
       });
-  if ((in_step.empty() && !has_guards && !one_returns) || !is_of_2x(view)) return;
+  const bool is_exposed = one_returns || std::ranges::any_of(view.cluster().requests(), [&](const auto& request) {
+                            return request.purpose() == kSetGuard && is_unblocked(view, request);
+                          });
+  if ((in_step.empty() && !has_guards && !is_exposed) || !is_of_2x(view)) return;
   const CopiesByIndex indices = copies_by_index(view, in_step);
   const bool red_in_vain = hold_red(view, draft, red_ones(view, indices));
   const auto names = no_longer_guarded(view, draft, indices, !in_step.empty(), red_in_vain);
-  const IndexNames refused = refused_indices(view, kSetGuard, true);
-  set_guards(view, draft, indices, one_returns ? exposed_to_stale_copies(view, refused) : std::vector<std::string>(),
-             names);
+  set_guards(view, draft, indices, is_exposed ? exposed_to_stale_copies(view) : std::vector<std::string>(), names);
   std::string why;
   ask_for(view, draft, kTakeGuardAway, default_of(view.cluster()), names, why);
   if (!why.empty()) {
@@ -471,7 +483,7 @@ bool wait_for_guard(const View& view, Draft& draft, const Node& node) {
 bool wait_for_guard_to_stop_all(const View& view, Draft& draft) {
   if (view.fresh() == nullptr || !is_of_2x(view) || is_overridden(view, kWaitsForGuard, "")) return true;
   if (is_ending_writes(view)) return true;
-  const std::vector<std::string> names = exposed_to_stale_copies(view, read_only_indices(view));
+  const std::vector<std::string> names = exposed_to_stale_copies(view);
   if (names.empty()) return true;
   std::string why =
       "The nodes stop once Elasticsearch confirms that stale shard copies cannot become primary "

@@ -110,6 +110,9 @@ void refuse(Scene& scene, std::string_view purpose, const std::string& subject,
   request.set_answered(true);
   request.set_why("blocked by: [FORBIDDEN/" + block + " (api)];");
   request.set_answered_at_us(to_us(scene.now - seconds{1}));
+  const auto index = std::ranges::lower_bound(scene.observation.indices, subject, {}, &reconcile::IndexInfo::name);
+  if (index != scene.observation.indices.end() && index->name == subject)
+    index->is_read_only = block.contains("read-only");
 }
 
 // ---- Set ----
@@ -364,6 +367,21 @@ TEST(RecoveryGuard, IsNotWaitedForOnAReadOnlyIndex) {
   ASSERT_NE(told, plan.holds.end());
   EXPECT_THAT(told->why, HasSubstr("FORBIDDEN/5"));
   EXPECT_EQ(told->basis.at(0).value(), "books");
+}
+
+TEST(RecoveryGuard, IsSetAtOnceWhenAnIndexTakesWritesAgain) {
+  Scene scene = in_step();
+  refuse(scene, reconcile::kSetGuard, "books");
+  scene.observation.indices[0].is_read_only = false;
+  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings +9999"));
+  EXPECT_FALSE(scene.plans("stop_node"));
+
+  Scene recovering = at_rest();
+  recovering.observation.shards.back().state = ShardState::kInitializing;
+  refuse(recovering, reconcile::kSetGuard, "books");
+  EXPECT_THAT(asked(recovering), IsEmpty());
+  recovering.observation.indices[0].is_read_only = false;
+  EXPECT_THAT(asked(recovering), ElementsAre("/books/_settings +9999"));
 }
 
 TEST(RecoveryGuard, IsAskedForTwentyOfThousandsOfRefusedIndicesAtATime) {
@@ -624,7 +642,7 @@ TEST(RecoveryGuardStory, IsNotTakenAwayForEverWhereThatIsRefused) {
   EXPECT_TRUE(world.has_hold(std::string(reconcile::kGuardIsRefused)));
   EXPECT_EQ(world.indices.at("logs").initial_shards, "+9999");
   world.unchangeable.clear();
-  for (int i = 0; i < 700; ++i) world.round();
+  for (int i = 0; i < 10; ++i) world.round();
   EXPECT_EQ(world.indices.at("logs").initial_shards, "quorum");
 }
 

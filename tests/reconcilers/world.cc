@@ -403,7 +403,8 @@ Observation World::observe_now() const {
                             .replicas = index.replicas,
                             .auto_expand_replicas = {},
                             .created_version = created_version,
-                            .initial_shards = index.initial_shards});
+                            .initial_shards = index.initial_shards,
+                            .is_read_only = unchangeable.contains(name)});
   }
   seen.asked.nodes = true;
   for (const std::string& member : members) {

@@ -186,6 +186,10 @@ Result<IndexInfo> parse_index(std::string_view name, const json::object& object)
   }
   if (const json::object* blocks = json_at(*settings, {"blocks"}).if_object()) {
     index.blocks_writes = string_at(*blocks, {"write"}) == "true";
+    // Before 6.0 every other word means true.
+    const auto read_only = string_at(*blocks, {"read_only"});
+    index.is_read_only =
+        !read_only.empty() && read_only != "false" && read_only != "0" && read_only != "off" && read_only != "no";
   }
   if (const json::object* version = json_at(*settings, {"version"}).if_object()) {
     ESAAS_TRY(index.created_version, count_in(*version, "created"));

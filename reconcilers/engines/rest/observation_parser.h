@@ -32,6 +32,7 @@ inline constexpr std::string_view kStatePath =
     "metadata.indices.*.settings.index.routing.allocation,metadata.indices.*.aliases,"
     "metadata.indices.*.settings.index.refresh_interval,metadata.indices.*.settings.index.creation_date,"
     "metadata.indices.*.settings.index.translog.durability,metadata.indices.*.settings.index.blocks.write,"
+    "metadata.indices.*.settings.index.blocks.read_only,"
     "metadata.indices.*.settings.index.lifecycle.name,metadata.data_stream.data_stream.*.lifecycle.enabled,"
     "metadata.data_stream.data_stream.*.indices.index_name,"
     "metadata.repositories.*.type,metadata.repositories.*.settings.location,metadata.repositories.*.settings.readonly,"
