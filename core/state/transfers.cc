@@ -62,7 +62,9 @@ std::string reason_of_stall(const model::Transfer& transfer) {
 
 bool is_advancing(const Cluster& cluster, Duration patience, Time now) {
   const model::Transfers& transfers = cluster.transfers();
-  const std::int64_t at_us = std::max(transfers.shards().advanced_at_us(), transfers.snapshot().advanced_at_us());
+  const bool is_looping = transfers.shards().stalled() && transfers.shards().restarts() != 0;
+  const std::int64_t at_us =
+      std::max(is_looping ? 0 : transfers.shards().advanced_at_us(), transfers.snapshot().advanced_at_us());
   return at_us != 0 && now < from_us(at_us) + patience;
 }
 

@@ -18,13 +18,14 @@ namespace {
 constexpr Duration kStallsAfter = std::chrono::minutes{2};
 constexpr Duration kLoggedAtLeastEvery = std::chrono::minutes{2};
 constexpr std::size_t kReasonBytesMax = 1'000;
-constexpr int kPendingShift = 40;
+constexpr std::uint32_t kStallsAfterRestarts = 3;
 constexpr char kStartedOver[] = "A recovery has failed and started over; the log of its node has the cause.";
 
 struct Measurement {
   std::uint64_t left_bytes = 0;
   std::uint64_t done_bytes = 0;  ///< only of the work that is running
-  std::uint64_t work = 0;        ///< counters; from kPendingShift on a checksum of the shards that are not finished
+  std::uint64_t work = 0;
+  std::uint32_t pending_checksum = 0;
   std::string why_stalled = {};
 };
 
@@ -106,10 +107,10 @@ Measurement measure_shards(const state::Cluster& cluster, const Observation& see
   const std::uint64_t usual = sized.empty() ? 0 : (sum.done_bytes + sum.left_bytes) / sized.size();
   const DataNodes nodes = data_nodes_of(cluster);
   auto holders = holders_by_shard(seen);
-  std::uint64_t pending = 0;
   for (const ShardCopy& copy : seen.shards) {
     if (copy.state == ShardState::kStarted && !nodes.draining.contains(copy.node)) continue;
-    pending += std::hash<std::string>()(fmt::format("{}/{}", copy.index, copy.shard));
+    sum.pending_checksum +=
+        static_cast<std::uint32_t>(std::hash<std::string>()(fmt::format("{}/{}", copy.index, copy.shard)));
     if (sized.contains({key_of(copy), copy.state == ShardState::kRelocating ? copy.relocating_to : copy.node}))
       continue;
     if (copy.state == ShardState::kUnassigned && std::ranges::includes(holders[key_of(copy)], nodes.staying)) continue;
@@ -117,8 +118,6 @@ Measurement measure_shards(const state::Cluster& cluster, const Observation& see
     const auto size = sizes.find({copy.index, copy.shard});
     sum.left_bytes += size == sizes.end() ? usual : size->second;
   }
-  // Below 2^53, for readers of JSON.
-  sum.work = sum.work % (std::uint64_t{1} << kPendingShift) + ((1 + pending % 8'191) << kPendingShift);
   return sum;
 }
 
@@ -134,14 +133,24 @@ std::uint64_t seconds_between(std::int64_t begin_us, std::int64_t end_us) {
   return static_cast<std::uint64_t>(std::max<std::int64_t>((end_us - begin_us + 500'000) / 1'000'000, 1));
 }
 
+Duration logging_pause(const model::Transfer& transfer, Time at) {
+  return std::min((at - from_us(transfer.began_at_us())) / 20, kLoggedAtLeastEvery);
+}
+
+/// A master assigns the next shards in a later cluster state than the one that starts the last ones.
+bool is_between_recoveries(const model::Transfer& transfer, const Observation& seen) {
+  return seen.health.unassigned_shards() > 0 && seen.observed_at < from_us(transfer.advanced_at_us()) +
+                                                                       logging_pause(transfer, seen.observed_at) +
+                                                                       kStallsAfter;
+}
+
 /// Leaves `transfer` as it is if there is no news. Returns whether there is.
 bool advance(model::Transfer& transfer, const Measurement& now, Time at) {
-  const bool has_same_shards =
-      now.work >> kPendingShift != 0 && now.work >> kPendingShift == transfer.work() >> kPendingShift;
+  const bool has_same_shards = now.pending_checksum == transfer.pending_checksum();
   if (transfer.began_at_us() == 0) {
     transfer.set_began_at_us(to_us(at));
     transfer.set_done_bytes(now.done_bytes);
-  } else if (now.work == transfer.work()) {
+  } else if (has_same_shards && now.work == transfer.work()) {
     if (at < from_us(transfer.advanced_at_us()) + kStallsAfter) return false;
     // The engine's words contain figures that change, so only the first reason is logged.
     if (transfer.stalled() && (!transfer.why().empty() || now.why_stalled.empty())) return false;
@@ -150,26 +159,29 @@ bool advance(model::Transfer& transfer, const Measurement& now, Time at) {
     transfer.set_why(abridged(to_valid_utf8(now.why_stalled), kReasonBytesMax));
     return true;
   } else {
-    const Duration pause = std::min((at - from_us(transfer.began_at_us())) / 20, kLoggedAtLeastEvery);
-    if (at <= from_us(transfer.advanced_at_us()) + pause) return false;
+    if (at <= from_us(transfer.advanced_at_us()) + logging_pause(transfer, at)) return false;
     // Finished recoveries drop out of `done_bytes`, and new work raises `left_bytes`. Each gives a lower bound.
     const std::uint64_t gained = std::max(transfer.left_bytes() - std::min(transfer.left_bytes(), now.left_bytes),
                                           now.done_bytes - std::min(now.done_bytes, transfer.running_bytes()));
     const std::uint64_t rate = transfer.stalled() ? 0 : gained / seconds_between(transfer.advanced_at_us(), to_us(at));
     transfer.set_bytes_per_s(transfer.bytes_per_s() == 0 ? rate : (2 * transfer.bytes_per_s() + rate) / 3);
     transfer.set_done_bytes(transfer.done_bytes() + gained);
-    if (transfer.stalled() || !has_same_shards) transfer.clear_why();
-    if (has_same_shards && now.done_bytes < transfer.running_bytes() && now.left_bytes > transfer.left_bytes()) {
+    if (!has_same_shards) transfer.clear_restarts();
+    if (has_same_shards && now.pending_checksum != 0 && now.done_bytes < transfer.running_bytes() &&
+        now.left_bytes > transfer.left_bytes()) {
       const std::uint64_t discarded = transfer.running_bytes() - now.done_bytes;
       transfer.set_done_bytes(transfer.done_bytes() - std::min(transfer.done_bytes(), discarded));
-      transfer.set_why(kStartedOver);
+      transfer.set_restarts(transfer.restarts() + 1);
     }
+    transfer.set_why(transfer.restarts() == 0 ? "" : kStartedOver);
   }
   transfer.set_left_bytes(now.left_bytes);
   transfer.set_running_bytes(now.done_bytes);
   transfer.set_work(now.work);
+  transfer.set_pending_checksum(now.pending_checksum);
   transfer.set_advanced_at_us(to_us(at));
-  transfer.set_stalled(false);
+  transfer.set_stalled(transfer.restarts() >= kStallsAfterRestarts);
+  if (transfer.stalled()) transfer.clear_bytes_per_s();
   return true;
 }
 
@@ -219,8 +231,8 @@ std::optional<model::Transfers> measure_transfers(const state::Cluster& cluster,
   model::Transfers transfers = cluster.transfers();
   bool is_news = false;
   if (!moves_shards(cluster, seen)) {
-    is_news = transfers.has_shards();
-    end_shards(transfers);
+    is_news = transfers.has_shards() && !is_between_recoveries(transfers.shards(), seen);
+    if (is_news) end_shards(transfers);
   } else if (seen.asked.recoveries) {
     if (!transfers.has_shards()) transfers.set_follows_restart(follows_restart(cluster, seen));
     is_news = advance(*transfers.mutable_shards(), measure_shards(cluster, seen), seen.observed_at);

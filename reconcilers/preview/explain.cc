@@ -105,16 +105,17 @@ void add_doing(const Cluster& cluster, const Node& node, std::vector<std::string
   if (node.drain() == state::DRAIN_STATUS_BEGAN)
     doing.push_back(title + " is being drained: its shards are moving to other nodes.");
   if (node.has_restart()) {
+    const char* stage = node.restart().prepared() ? "flushed and stopping" : "being prepared";
+    if (node.task().launch_seq() > node.restart().seq()) stage = "starting again";
     doing.push_back(fmt::format("{} has been restarting since {}: {} It is {}.", title,
-                                moment(node.restart().since_at_us()), node.restart().why(),
-                                node.restart().prepared() ? "flushed and stopping" : "being prepared"));
+                                moment(node.restart().since_at_us()), node.restart().why(), stage));
   }
   if (node.has_growth()) {
     doing.push_back(
         fmt::format("The reservation of {} grows to {}.", node.name(), model::text_of(node.growth().after())));
   }
-  if (node.has_task() && !state::runs_as_wanted(cluster, node)) {
-    doing.push_back(title + " runs with an outdated configuration and will be restarted.");
+  if (node.has_task() && !node.has_restart() && !state::runs_as_wanted(cluster, node)) {
+    doing.push_back(title + " waits for its restart.");
   }
 }
 

@@ -99,6 +99,33 @@ TEST_F(LongWork, ThatStartsOverSaysSoAndKeepsItsTotal) {
   EXPECT_THAT(lines(), ElementsAre(testing::AllOf(HasSubstr("100 GiB of 200 GiB"), testing::EndsWith("left."))));
 }
 
+TEST_F(LongWork, ThatKeepsStartingOverIsStalled) {
+  measure_after({});
+  for (int round = 0; round < 3; ++round) {
+    measure_after(minutes{1}, 50 * kOneGib);
+    EXPECT_TRUE(state::is_advancing(scene.cluster, minutes{10}, seen.observed_at));
+    seen.recoveries[0].done_bytes = 0;
+    measure_after(minutes{1}, kOneGib);
+  }
+  measure_after(minutes{1}, kOneGib);
+  EXPECT_THAT(lines(), ElementsAre(testing::AllOf(HasSubstr("no progress"), HasSubstr("started over"))));
+  EXPECT_FALSE(state::is_advancing(scene.cluster, minutes{10}, seen.observed_at));
+  seen.shards[1].state = ShardState::kStarted;
+  seen.recoveries.clear();
+  measure_after(minutes{1});
+  EXPECT_TRUE(state::is_advancing(scene.cluster, minutes{10}, seen.observed_at));
+}
+
+TEST_F(LongWork, GoesOnBetweenTwoRecoveries) {
+  measure_after({});
+  measure_after(minutes{1}, 50 * kOneGib);
+  seen.health.set_initializing_shards(0);
+  seen.health.set_unassigned_shards(1);
+  EXPECT_FALSE(measure_after(minutes{1}));
+  EXPECT_TRUE(measure_after(minutes{2})) << "no node takes the other shard";
+  EXPECT_FALSE(scene.cluster.transfers().has_shards());
+}
+
 TEST_F(LongWork, OfARestoreCountsReplicasAtTheirFullSize) {
   seen.shards = {{"logs", 0, true, ShardState::kInitializing, "data-1", ""},
                  {"logs", 0, false, ShardState::kUnassigned, "", ""}};
