@@ -19,6 +19,7 @@
 #include "core/state/companions.h"
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/removals.h"
 
 namespace esaas::command {
 namespace {
@@ -288,10 +289,12 @@ std::string what_remains(const state::Cluster& cluster) {
   for (const model::NodeGroup& group : cluster.spec().node_groups()) {
     const std::uint32_t members = members_of(cluster, group);
     if (members > group.count()) surplus += members - group.count();
+    const std::vector<const Node*> staying = state::reusable_nodes(cluster, group);
     for (const Node& node : cluster.nodes()) {
       if (node.group() != group.name()) continue;
       if (node.removing()) {
-        if (members < group.count()) leaving.push_back(node.name());
+        if (members + staying.size() < group.count() && std::ranges::count(staying, &node) == 0)
+          leaving.push_back(node.name());
       } else if (!same(node.resources(), group.resources())) {
         resized.push_back(node.name());
       } else if (!state::runs_as_wanted(cluster, node)) {

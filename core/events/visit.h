@@ -54,6 +54,7 @@ void visit(const Event& event, Visitor&& visitor) {
     case Event::kPoliciesChanged: return std::forward<Visitor>(visitor)(event.policies_changed());
     case Event::kNodeAdded: return std::forward<Visitor>(visitor)(event.node_added());
     case Event::kNodeRemovalBegan: return std::forward<Visitor>(visitor)(event.node_removal_began());
+    case Event::kNodeRemovalCancelled: return std::forward<Visitor>(visitor)(event.node_removal_cancelled());
     case Event::kNodeRemoved: return std::forward<Visitor>(visitor)(event.node_removed());
     case Event::kPlaceIntended: return std::forward<Visitor>(visitor)(event.place_intended());
     case Event::kPlaceReserved: return std::forward<Visitor>(visitor)(event.place_reserved());

@@ -76,6 +76,12 @@ void apply(Node& node, const event::NodeRemovalBegan& payload, const event::Even
   node.set_removal_reason(payload.why());
 }
 
+void apply(Node& node, const event::NodeRemovalCancelled&, const event::Event&) {
+  node.clear_removing();
+  node.clear_removal_reason();
+  node.clear_drain();
+}
+
 void apply(Node& node, const event::PlaceIntended& payload, const event::Event& event) {
   clear_place(node);
   *node.mutable_place() = payload.place();

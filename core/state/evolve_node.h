@@ -10,6 +10,7 @@ void clear_place(Node& node);
 
 void apply(Node& node, const event::NodeResized& payload, const event::Event& event);
 void apply(Node& node, const event::NodeRemovalBegan& payload, const event::Event& event);
+void apply(Node& node, const event::NodeRemovalCancelled& payload, const event::Event& event);
 void apply(Node& node, const event::PlaceIntended& payload, const event::Event& event);
 void apply(Node& node, const event::PlaceReserved& payload, const event::Event& event);
 void apply(Node& node, const event::PlaceFailed& payload, const event::Event& event);

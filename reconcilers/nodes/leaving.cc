@@ -166,6 +166,7 @@ void leave_after_a_crash(const View& view, Draft& draft, const Node& node) {
 }  // namespace
 
 void reconcile_leaving(const View& view, Draft& draft) {
+  if (draft.has_action("keep_nodes")) return;  // the view still shows them as leaving
   for (const Node& node : view.cluster().nodes()) {
     if (!node.removing() || !has_place(node)) continue;
     if (view.is_paused()) return hold_paused(view, draft);

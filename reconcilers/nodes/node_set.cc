@@ -7,6 +7,7 @@
 #include "core/model/ids.h"
 #include "core/state/companions.h"
 #include "core/state/fleet_state.h"
+#include "core/state/removals.h"
 #include "reconcilers/facts/group_members.h"
 #include "reconcilers/facts/master_count.h"
 #include "reconcilers/nodes/growth.h"
@@ -40,10 +41,21 @@ event::Event removal_began(const Node& node, std::string why) {
   return event;
 }
 
+event::Event removal_cancelled(const Node& node) {
+  event::Event event;
+  event.mutable_node_removal_cancelled()->set_node(node.name());
+  return event;
+}
+
+/// Nodes that are being drained come first: they need no spare machine, and have their data already.
 void add_missing(const state::Cluster& cluster, int index, std::uint32_t missing, Draft& draft) {
   const model::NodeGroup& group = cluster.spec().node_groups(index);
   const std::uint32_t first = index < cluster.next_ordinals_size() ? cluster.next_ordinals(index) : 0;
   std::vector<event::Event> events;
+  for (const Node* node : state::reusable_nodes(cluster, group)) {
+    if (events.size() < missing) events.push_back(removal_cancelled(*node));
+  }
+  if (!events.empty()) return draft.act("keep_nodes", std::move(events));
   for (std::uint32_t i = 0; i < missing; ++i) {
     events.push_back(node_added(model::node_name(group.name(), first + i), group, ""));
   }
@@ -79,6 +91,21 @@ void hold_stranger_on_platform(const View& view, Draft& draft, const Node& node,
              {"The node runs on the new platform and has not joined: the two networks may not reach each other. If "
               "they cannot, cancel the move and use esaas cluster copy.",
               {}});
+}
+
+/// After a cancelled resize or move, the node that is being drained is the one that fits. Its replacement leaves next.
+bool keep_replaced_node(const View& view, Draft& draft) {
+  const state::Cluster& cluster = view.cluster();
+  for (const Node& node : cluster.nodes()) {
+    const Node* old = node.removing() ? nullptr : state::find_node(cluster, node.replaces());
+    const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
+    if (old == nullptr || group == nullptr || !state::can_stay(cluster, *group, *old)) continue;
+    if (state::needs_replacement(cluster, *group, *old) || is_left(view, old->place().agent_id())) continue;
+    if (!state::needs_replacement(cluster, *group, node)) continue;
+    draft.act("keep_nodes", removal_cancelled(*old));
+    return true;
+  }
+  return false;
 }
 
 /// Ends replacements that are done or no longer wanted. True while one is under way.
@@ -269,7 +296,7 @@ void reconcile_node_set(const View& view, Draft& draft) {
   });
   if (!outdated) return;
   if (view.is_paused()) return hold_paused(view, draft);
-  if (!finish_replacements(view, draft)) begin_resize(view, draft);
+  if (!keep_replaced_node(view, draft) && !finish_replacements(view, draft)) begin_resize(view, draft);
 }
 
 }  // namespace esaas::reconcile

@@ -26,6 +26,7 @@ std::optional<std::string_view> stands_on(const event::Event& event) {
       // One that replaces another waits until the cluster is as it was.
       if (!event.node_added().replaces().empty()) return kObserved;
       return "";
+    case E::kNodeRemovalCancelled: return kObserved;
     case E::kNodeRemovalBegan: return "";
     case E::kPlaceIntended:
     case E::kPlaceReleaseIntended:
@@ -107,6 +108,7 @@ Plan plan_of(const state::FleetState& state, const state::Cluster& cluster, cons
                             .operation = state.find_operation(cluster.active_operation()),
                             .side_operations = std::move(beside),
                             .tenant = state.find_tenant(cluster.tenant()),
+                            .fleet = &state,
                             .observation = cluster.phase() == state::CLUSTER_PHASE_RUNNING ? &observation : nullptr,
                             .offers = no_offers,
                             .settings = settings,

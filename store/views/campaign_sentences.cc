@@ -3,12 +3,12 @@
 #include <fmt/format.h>
 
 #include "core/base/time.h"
+#include "store/views/because.h"
 #include "store/views/timeline_entry.h"
 
 namespace esaas::store {
 namespace {
 
-std::string because(const std::string& why) { return why.empty() ? "." : ": " + why; }
 std::string moment_text(std::int64_t at_us) { return to_rfc3339(from_us(at_us)).substr(0, 19) + "Z"; }
 
 }  // namespace

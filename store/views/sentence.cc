@@ -10,15 +10,15 @@
 #include "core/model/task_state.h"
 #include "core/state/security.h"
 #include "core/state/transfers.h"
+#include "store/views/because.h"
 #include "store/views/campaign_sentences.h"
+#include "store/views/monitoring_sentences.h"
 #include "store/views/operation_view.h"
 
 namespace esaas::store {
 namespace {
 
 using std::to_string;
-
-std::string because(const std::string& why) { return why.empty() ? "." : ": " + why; }
 
 /// "MESOS_OPERATION_STATE_FINISHED" -> "finished".
 template <typename Name>
@@ -186,6 +186,7 @@ std::string say(const event::NodeAdded& e) {
          (e.replaces().empty() ? "." : " to replace " + e.replaces() + ".");
 }
 std::string say(const event::NodeRemovalBegan& e) { return "Node " + e.node() + " should leave" + because(e.why()); }
+std::string say(const event::NodeRemovalCancelled& e) { return "Node " + e.node() + " is wanted again, and stays."; }
 std::string say(const event::NodeRemoved& e) { return "Node " + e.node() + " is gone."; }
 std::string say(const event::ClusterPlatformChanged& e) {
   if (e.before() == e.after()) return "The proxies on other platforms are released.";
@@ -561,31 +562,6 @@ std::string say(const event::PolicyRunBegan& e) { return "Policy " + e.policy() 
 std::string say(const event::PolicyRunFinished& e) {
   return "Policy " + e.policy() + (e.failure().empty() ? " is done with " : " failed at ") + e.subject() +
          because(e.failure());
-}
-
-std::string say(const event::AlertFired& e) {
-  return "Alert " + e.alert().name() + " fired" + because(e.alert().summary());
-}
-std::string say(const event::AlertResolved& e) { return "Alert " + e.name() + " ended" + because(e.why()); }
-std::string say(const event::AlertSilenced& e) {
-  return "Alert " + e.silence().alert() + " was silenced until " + to_rfc3339(from_us(e.silence().expires_at_us())) +
-         because(e.silence().reason());
-}
-std::string say(const event::SilenceEnded& e) {
-  return "Alert " + e.alert() + " is no longer silenced" + because(e.reason());
-}
-std::string say(const event::AutoscalingSet& e) {
-  return "Autoscaling of group " + e.group() + (e.has_after() ? " was set" : " was turned off") + because(e.reason());
-}
-std::string say(const event::ScalingDecided& e) {
-  const std::string change = "group " + e.group() + " from " + to_string(e.count_before()) + " to " +
-                             to_string(e.count_after()) + because(e.why());
-  switch (e.outcome()) {
-    case model::SCALING_OUTCOME_ADVISED: return "The autoscaler advises scaling " + change;
-    case model::SCALING_OUTCOME_ACTED: return "The autoscaler scales " + change;
-    case model::SCALING_OUTCOME_HELD: return "The autoscaler cannot scale " + change;
-    default: return "The autoscaler leaves group " + e.group() + " as it is" + because(e.why());
-  }
 }
 
 }  // namespace

@@ -117,11 +117,13 @@ Keys keys_of(const event::NodeJoined& e) {
 
 // Nodes on their way.
 Keys keys_of(const event::NodeRemovalBegan& e) { return begin(key("removal", e.node())); }
-Keys keys_of(const event::NodeRemoved& e) {
-  Keys keys = end(key("removal", e.node()));
-  keys.ends.push_back(key("drain", e.node()));
+Keys end_removal(const std::string& node) {
+  Keys keys = end(key("removal", node));
+  keys.ends.push_back(key("drain", node));
   return keys;
 }
+Keys keys_of(const event::NodeRemovalCancelled& e) { return end_removal(e.node()); }
+Keys keys_of(const event::NodeRemoved& e) { return end_removal(e.node()); }
 Keys keys_of(const event::DrainBegan& e) { return begin(key("drain", e.node())); }
 Keys keys_of(const event::DrainFinished& e) { return end(key("drain", e.node())); }
 Keys keys_of(const event::NodeRestartBegan& e) { return begin(key("restart", e.node())); }

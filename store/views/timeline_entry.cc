@@ -168,6 +168,7 @@ Entry in_usual_words(const Event& event) {
     case Event::kNodeRestartBegan: return entry("restart", kInfo, event.node_restart_began().node());
     case Event::kFullRestartBegan: return entry("restart", kWarning);
     case Event::kNodeRemovalBegan: return entry("move", kInfo, event.node_removal_began().node());
+    case Event::kNodeRemovalCancelled: return entry("move", kInfo, event.node_removal_cancelled().node());
     case Event::kDrainBegan: return entry("move", kInfo, event.drain_began().node());
     case Event::kNodeRemoved: return entry("move", kInfo, event.node_removed().node());
     case Event::kPlaceGrown: return entry("move", kInfo, event.place_grown().node());

@@ -1,4 +1,5 @@
-"""stalled_drain_test.py ESAAS VERSION: the low watermark stops a drain, before it begins and halfway. Both times it is named."""
+"""stalled_drain_test.py ESAAS VERSION: the low watermark stops a drain, before it begins and halfway. Both times it is named,
+and a cancel keeps the node, although no agent is free."""
 
 import os
 import time
@@ -40,6 +41,12 @@ def main():
         said = " ".join((waiting.stdout + waiting.stderr).split())
         story.report(said)
         assert "no progress at" in said and "disk" in said and "close and open" not in said, said
+        assert "replaced" not in esaas.run("operation", "cancel", operation).stdout
+        esaas.wait("the exclusion is lifted", lambda: "data-2" not in str(story.ask("/_cluster/settings")))
+        assert story.attempts() == {"data-0": 1, "data-1": 1, "data-2": 1}
+        assert "is wanted again" in esaas.run("cluster", "timeline", "full").stdout
+        operation = esaas.json("cluster", "scale", "full", "2")["operation_id"]
+        wait_for_words("watermark.low (0.01%)")
         set_watermark("89%", "40mb")
         esaas.run("operation", "wait", operation)
         story.learn_addresses()

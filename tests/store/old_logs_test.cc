@@ -147,6 +147,7 @@ TEST(OldLogs, KeepEveryKindOfEventOfTheFirstFormat) {
                                             "drill_changed",
                                             "keystore_changed",
                                             "transfers_measured",
+                                            "node_removal_cancelled",
                                             "indices_spared",
                                             "lifecycle_changed",
                                             "index_drop_intended",
@@ -274,8 +275,9 @@ TEST(OldLogs, KeepTheEventsOfTheLogPlatform) {
     EXPECT_TRUE(kinds.contains(kind)) << kind;
 }
 
-TEST(OldLogs, KeepTheProgressOfLongWork) {
-  EXPECT_TRUE(kinds_below("format-1-real-size/").contains("transfers_measured"));
+TEST(OldLogs, KeepTheEventsOfLongWork) {
+  const std::set<std::string> kinds = kinds_below("format-1-real-size/");
+  for (const char* kind : {"transfers_measured", "node_removal_cancelled"}) EXPECT_TRUE(kinds.contains(kind)) << kind;
 }
 
 TEST(OldLogs, KeepTheEventsOfCampaigns) {

@@ -1,0 +1,16 @@
+#pragma once
+// Which removals of nodes can still be cancelled. Pure.
+
+#include <vector>
+
+#include "core/state/state.pb.h"
+
+namespace esaas::state {
+
+/// A data node that is leaving and is still a full member: it has its vote, and nothing has begun to stop it.
+bool can_stay(const Cluster& cluster, const model::NodeGroup& group, const Node& node);
+
+/// The nodes of the group that can stay and have no replacement.
+std::vector<const Node*> reusable_nodes(const Cluster& cluster, const model::NodeGroup& group);
+
+}  // namespace esaas::state
