@@ -74,11 +74,12 @@ class Installation:
     With `unpacked`, nodes of 2.x start from the folder of .ci/fetch-unpacked, which is for stories that start many."""
 
     def __init__(self, binary, first_agent_address=None, agents=5, version="2.3.3", master=None,
-                 embedded_settings="", other_versions=(), isolation=UNCONFINED, limits=False, x_pack=False, unpacked=False):
+                 embedded_settings="", other_versions=(), isolation=UNCONFINED, limits=False, x_pack=False, unpacked=False,
+                 profile="small"):
         # Who is told to stop cleans up all the same.
         signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
         self.binary = Path(binary).resolve()
-        self.version, self.x_pack, self.unpacked = version, x_pack, unpacked
+        self.version, self.x_pack, self.unpacked, self.profile = version, x_pack, unpacked, profile
         # Tasks run as a user that is not root, and have to reach their sandboxes.
         self.root = Path(tempfile.mkdtemp(prefix="esaas-e2e-"))
         self.root.chmod(0o755)
@@ -91,8 +92,8 @@ class Installation:
         self.environment = {}  # of the server, besides this program's
         self.relay, self.patience = None, 1
         self.quick_clusters = set()  # names that the relay does not delay
-        if first_agent_address and (delay := os.environ.get("ESAAS_SLOW_S")):
-            self.slow_down(float(delay), first_agent_address)
+        if delay := os.environ.get("ESAAS_SLOW_S"):
+            self.slow_down(float(delay))
         user = "nobody" if os.getuid() == 0 else os.environ.get("USER", "nobody")
         if master:
             which = f'embedded = false\nmaster = "http://{master}"'
@@ -117,9 +118,9 @@ task_user = "{user}"
 {isolation}
 {"".join(self.artifact(each) for each in (version, *other_versions))}""")
 
-    def slow_down(self, delay, agent_address):
+    def slow_down(self, delay):
         """Before `start`: each answer of an engine to the controller takes `self.relay.delay` seconds, and waits are longer."""
-        self.relay = SlowAnswers(agent_address, self.is_engine, delay)
+        self.relay = SlowAnswers(self.root / "relay", self.is_engine, delay)
         self.patience = 1 + int(delay) // 4
 
     def is_engine(self, host, port):
@@ -155,7 +156,7 @@ task_user = "{user}"
 version = "{engines.number(version)}"
 uri = "file://{archive}"
 java_home = "{java_home(version)}"
-profile = "small"
+profile = "{self.profile}"
 repository_root = "{self.repositories}"
 {keys}"""
 

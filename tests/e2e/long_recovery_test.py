@@ -5,6 +5,7 @@ import base64
 import os
 import re
 import signal
+import sys
 import time
 
 from documents import ask
@@ -73,7 +74,8 @@ class LongRecovery(LargeCluster):
 
 
 def main():
-    with installation(190, agents=3) as esaas:
+    # The compiler of the small profile lacks the processor's AES instructions, without which TLS is too slow for 2 GB.
+    with installation(190, agents=3, profile="production" if "opensearch" in sys.argv[2] else "small") as esaas:
         story = LongRecovery(esaas, "long").create_of(esaas.version, 3, mem_mib=1536, disk_mib=6144)
         story.fill()
         story.throttle("900kb")

@@ -73,7 +73,7 @@ def main(story, versions=("2.3.3",), machines=3, with_mesos=False, platform=None
     """`story(esaas, lab).run()` with the binary that the command line names."""
     with contextlib.ExitStack() as stack:
         lab = stack.enter_context(kubernetes(versions, machines, with_mesos))
-        master = stack.enter_context(mesos_beside(lab)).master.endpoint if with_mesos else None
+        master = stack.enter_context(mesos_beside(lab, max(machines, 4))).master.endpoint if with_mesos else None
         esaas = installation(sys.argv[1], lab, master, platform, version=versions[0], other_versions=versions[1:])
         stack.callback(esaas.close)
         esaas.start()

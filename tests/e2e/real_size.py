@@ -9,6 +9,8 @@ from documents import KeptAlive, Writer, ask
 from indexing import configure
 from installation import Installation
 
+DELAY_S = 20
+
 
 @contextlib.contextmanager
 def installation(network, agents, delay=None, tables=lambda esaas: (), **options):
@@ -18,7 +20,7 @@ def installation(network, agents, delay=None, tables=lambda esaas: (), **options
     esaas = Installation(sys.argv[1], address, agents, version, embedded_settings="mem_mib = 16384\ncpus_milli = 16000", **options)
     with contextlib.closing(esaas):
         if delay is not None:
-            esaas.slow_down(delay, address)
+            esaas.slow_down(delay)
         configure(esaas, *tables(esaas))
         esaas.start()
         esaas.run("tenant", "create", "shop")
@@ -33,6 +35,13 @@ class LargeCluster(ClusterStory):
         super().__init__(esaas, name, data_group="data")
         self.is_old = esaas.version in engines.OLD
         self.has_stopped_writing = False
+
+    @contextlib.contextmanager
+    def undelayed(self):
+        """For preparations that another part tests."""
+        self.esaas.relay.delay = 0
+        yield
+        self.esaas.relay.delay = DELAY_S
 
     def do(self, verb, *words, check=True):
         done = super().do(verb, *words, check=check)

@@ -3,6 +3,8 @@ other directly. support/through_relay.cc sends the controller here."""
 
 import asyncio
 import contextlib
+import ipaddress
+import os
 import socket
 import threading
 import time
@@ -20,22 +22,23 @@ def has_request(data):
 class SlowAnswers:
     """`delay` (seconds) may change at any time. `is_engine(host, port)` tells nodes from proxies and agents."""
 
-    def __init__(self, agent_address, is_engine, delay):
-        self.network = agent_address.split(".")[2]
+    def __init__(self, folder, is_engine, delay):
+        self.folder = folder
+        folder.mkdir(exist_ok=True)
         self.is_engine, self.delay = is_engine, delay
         self.requests = []  # first lines, of plain HTTP only
         self.listener = socket.create_server(("127.0.0.1", 0), backlog=512)
         threading.Thread(target=lambda: asyncio.run(self.serve()), daemon=True).start()
 
     def setting(self):
-        return f"{self.network} {self.listener.getsockname()[1]}"
+        return f"{self.listener.getsockname()[1]}{self.folder}"
 
     async def serve(self):
         await (await asyncio.start_server(self.relay, sock=self.listener)).serve_forever()
 
     async def relay(self, from_controller, to_controller):
-        _, agent, high, low = map(int, to_controller.get_extra_info("peername")[0].split("."))
-        host, port = f"127.0.{self.network}.{agent}", high << 8 | low
+        number, port = map(int, os.readlink(self.folder / str(to_controller.get_extra_info("peername")[1])).split())
+        host = str(ipaddress.ip_address(number))
         due = 0
 
         async def forward_requests(to_node, is_slow):

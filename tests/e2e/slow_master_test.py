@@ -9,22 +9,15 @@ import sys
 
 import engines
 from documents import ask
-from node_files_test import kibana_table, reloading_plugin
 from plugin_archives import plugin_of
-from real_size import LargeCluster, installation
+from probes import kibana_table, kibana_version, reloading_plugin
+from real_size import DELAY_S, LargeCluster, installation
 
-DELAY_S = 20
+SLEEPER = '[[companion]]\nname = "sleeper"\ncommand = "exec sleep 3600"\naccess = "monitor"\n'
 NEXT_VERSION = {"2.3.3": "2.4.6", "opensearch 2.19.1": "opensearch 3.5.0"}
 
 
 class SlowCluster(LargeCluster):
-    @contextlib.contextmanager
-    def undelayed(self):
-        """For preparations that another part tests."""
-        self.esaas.relay.delay = 0
-        yield
-        self.esaas.relay.delay = DELAY_S
-
     def index_names(self):
         return set(self.ask("/_alias"))
 
@@ -45,11 +38,44 @@ class SlowCluster(LargeCluster):
         self.heals_a_crash()
         self.do("scale", "4")
         self.do("scale", "3")
-        before = self.attempts()
-        self.do("restart")
-        assert all(attempt == before[node] + 1 for node, attempt in self.attempts().items() if node != "proxy-0"), self.attempts()
         self.do("suspend")
         self.do("resume")
+
+    def restarts(self):
+        self.create_index("archive", 1, {})
+        self.wait_green()
+        self.ask("/archive/_settings", {"index.blocks.read_only": True}, "PUT")  # so it refuses the recovery guard
+        before = self.attempts()
+        self.do(*(("replace-ca", "add") if self.authority else ("restart",)))
+        assert all(attempt == before[node] + 1 for node, attempt in self.attempts().items() if node != "proxy-0"), self.attempts()
+
+    def agent_of(self, node):
+        return self.esaas.nodes(self.name)[node]["place"]["hostname"]
+
+    def follows_the_fleet(self):
+        self.do("policies", "--node-start", "45m", "--node-stop", "10m")
+        self.do("restart", "--node", "data-0")
+        assert [node for node, attempt in self.attempts().items() if attempt > 1] == ["data-0"]
+        self.do("protect")
+        self.do("unprotect")
+        self.do("companion set", "sleeper", "--kind", "sleeper")
+        assert self.esaas.companions("sleep", "3600")
+        self.do("companion remove", "sleeper")
+
+        def has_settled_with(*names):
+            cluster = self.esaas.cluster(self.name)
+            return not cluster["active_operation"] and {node["name"] for node in cluster["nodes"] if node["group"] == "data"} == set(names)
+        self.esaas.run("autoscale", "set", self.name, "data", "--min", "3", "--max", "4", "--disk-percent", "10", "--out-after", "3m", "--act")
+        self.create_index("ballast", 3, {"blob": {"type": "object", "enabled": False}})
+        for number in range(120):
+            self.ask(f"/ballast/{self.kind}/{number}", {"blob": {"data": os.urandom(750_000).hex()}}, "PUT")
+        self.ask("/ballast/_flush", method="POST")
+        self.esaas.wait("the autoscaler adds a node", lambda: has_settled_with("data-0", "data-1", "data-2", "data-3"), timeout=150)
+        self.report("autoscaled")
+        leaver, stayer = sorted(("data-1", "data-2"), key=lambda node: self.agent_of(node) == self.agent_of("proxy-0"))
+        self.esaas.run("agent", "evacuate", self.agent_of(leaver), "--reason", "a new disk")
+        self.esaas.wait("its node has moved", lambda: has_settled_with("data-0", stayer, "data-3", "data-4"), timeout=150)
+        self.report("evacuated")
 
     def changes_data(self):
         self.create_index("books", 1, {})
@@ -109,28 +135,38 @@ class SlowCluster(LargeCluster):
         self.esaas.wait("the alias rolls over", lambda: sum(name.startswith("events") for name in self.index_names()) > 1)
 
     def changes_settings(self):
+        self.do("kibana install", "--version", kibana_version(self.esaas))
+        self.do("kibana remove")
         self.do("configure", "indices.queries.cache.size=7%")
         assert str(self.ask("/_nodes/settings")).count("7%") == 3
         self.do("resize", "--mem-mib", "1280")
         assert all(node["jvm"]["mem"]["heap_max_in_bytes"] > 600 << 20 for node in self.ask("/_nodes/data-*/jvm")["nodes"].values())
-        self.do("kibana install", "--version", self.esaas.version)
-        self.do("kibana remove")
         request = json.dumps({"replicas": {"replicas": 2, "indices": ["documents"]}})
         self.esaas.run("campaign", "start", request, "--all", "--watch", "1m", "--wait")
         assert self.ask("/documents/_settings")["documents"]["settings"]["index"]["number_of_replicas"] == "2"
 
-    def change_plugin(self, verb, nodes_with_it):
-        name = "delete-by-query" if self.is_old else "probe"
-        self.do("plugin " + verb, name)
-        assert sum(line["component"] == name for line in self.ask("/_cat/plugins?format=json")) == nodes_with_it
+    def plugin(self):
+        return "delete-by-query" if self.is_old else "probe"
+
+    def nodes_with_plugin(self):
+        return sum(line["component"] == self.plugin() for line in self.ask("/_cat/plugins?format=json"))
+
+    def create_with_plugin(self):
+        groups = [{"name": role, "roles": [role], "count": 3, "resources": {"cpus_milli": 500, "mem_mib": 1024, "disk_mib": 1024}}
+                  for role in ("master", "data")]
+        spec = {"version": self.esaas.version, "node_groups": groups, "plugins": [{"name": self.plugin()}]}
+        definition = self.write(json.dumps({"name": self.name, "tenant": "shop", "spec": spec}))
+        self.esaas.run("cluster", "create", "--file", definition, "--wait", "--timeout", "1500")
+        self.sign_in()
+        assert self.nodes_with_plugin() == 6
 
     def installs_plugin(self):
-        self.change_plugin("install", 6)
+        self.do("plugin install", self.plugin())
+        assert self.nodes_with_plugin() == 6
 
     def removes_plugin(self):
-        with self.undelayed():
-            self.installs_plugin()
-        self.change_plugin("remove", 0)
+        self.do("plugin remove", self.plugin())
+        assert self.nodes_with_plugin() == 0
 
     def upgrades(self):
         self.add_follower().do("release", "--detach", "--confirm", "next")
@@ -141,8 +177,6 @@ class SlowCluster(LargeCluster):
         self.do("undelete")
 
     def changes_keystore(self):
-        with self.undelayed():
-            self.installs_plugin()
         for secret in ("first", "second"):
             self.do("keystore set", f"probe.secret={self.write(secret)}")
             assert f"PROBE {secret[::-1]}" in self.esaas.run("cluster", "logs", self.name, "data-0", "--lines", "1000").stdout
@@ -158,11 +192,26 @@ class SlowCluster(LargeCluster):
     def add_follower(self):
         """Its own answers are not delayed: a pass makes many requests to it, one after the other."""
         self.esaas.quick_clusters.add("next")
-        follower = LargeCluster(self.esaas, "next").create_of(self.esaas.version, 1, mem_mib=1024)
+        plain = [] if self.is_old or self.authority else ["--no-security"]
+        follower = LargeCluster(self.esaas, "next").create_of(self.esaas.version, 1, *plain, mem_mib=1024)
         follower.do("copy " + self.name, "--standby")
         follower.ask("/_refresh", method="POST")
         assert follower.ask("/documents/_count")["count"] > 20
         return follower
+
+    def keeps_data(self):
+        with self.undelayed():
+            follower = self.add_follower()
+            for name in ("late", "scratch"):
+                follower.create_index(name, 1, {}, number_of_replicas=0)
+                follower.ask(f"/{name}/{self.kind}/1?refresh=true", {"title": "Emma"}, "PUT")
+        follower.do("limit-copy", "5MiB")
+        self.esaas.wait("the follower's own indices are kept", lambda: len(self.esaas.json("kept", "list", "next")) == 2, timeout=150)
+        self.esaas.run("kept", "purge", "next", "scratch", "--confirm", "next", "--wait", "--timeout", "1500")
+        self.esaas.run("kept", "restore", "next", "late", "--wait", "--timeout", "1500")
+        assert self.ask(f"/late/{self.kind}/1")["found"]
+        self.esaas.wait("the purged index is gone", lambda: "scratch" not in follower.ask("/_alias"))
+        follower.do("release", "--detach", "--confirm", "next")
 
     def switches(self):
         with self.undelayed():
@@ -173,13 +222,14 @@ class SlowCluster(LargeCluster):
 
 PARTS = {"nodes": SlowCluster.changes_nodes, "data": SlowCluster.changes_data, "settings": SlowCluster.changes_settings,
          "install": SlowCluster.installs_plugin, "upgrade": SlowCluster.upgrades, "security": SlowCluster.changes_security,
-         "switch": SlowCluster.switches, "remove": SlowCluster.removes_plugin}
+         "switch": SlowCluster.switches, "remove": SlowCluster.removes_plugin, "fleet": SlowCluster.follows_the_fleet,
+         "kept": SlowCluster.keeps_data, "restart": SlowCluster.restarts}
 
 
 def catalogue(esaas):
     is_old = esaas.version in engines.OLD
     name, archive = plugin_of(esaas.version, esaas.root) if is_old else ("probe", reloading_plugin(esaas.version, esaas.root))
-    return [f'[[{engines.product(esaas.version)}.plugins]]\nname = "{name}"\nuri = "file://{archive}"\n', kibana_table(esaas)]
+    return [f'[[{engines.product(esaas.version)}.plugins]]\nname = "{name}"\nuri = "file://{archive}"\n', kibana_table(esaas), SLEEPER]
 
 
 def main():
@@ -189,8 +239,11 @@ def main():
     with installation(202 + 2 * list(PARTS).index(part), agents=8, delay=DELAY_S, unpacked=part not in ("install", "remove"), **options) as esaas:
         story = SlowCluster(esaas, "slow")
         with contextlib.nullcontext() if part == "nodes" else story.undelayed():
-            story.create_of(version, 3, "--masters", "3", "--master-mem-mib", "768", *words, mem_mib=1024)
-        story.create_index("documents", 1 if part in ("switch", "upgrade") else 4, {})  # a copy asks about each shard
+            if part in ("remove", "security"):
+                story.create_with_plugin()
+            else:
+                story.create_of(version, 3, "--masters", "3", "--master-mem-mib", "768", *words, mem_mib=1024)
+        story.create_index("documents", 1 if part in ("switch", "upgrade", "kept") else 4, {})  # a copy asks about each shard
         story.do("proxies", "--count", "1")
         address = story.endpoint()
         story.start_writer(lambda: [address], pause=0.2 if story.is_old else 1)  # through a secured proxy a write is costly

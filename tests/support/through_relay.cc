@@ -1,26 +1,52 @@
-// A library to be preloaded: connections to the agents 127.0.NET.x go to a relay on 127.0.0.1 (e2e/slow_answers.py).
-// THROUGH_RELAY is "NET PORT". The relay learns the destination from the source address, 127.x.PORT_HIGH.PORT_LOW.
+// A library to be preloaded: TCP connections go to a relay on 127.0.0.1 (e2e/slow_answers.py).
+// THROUGH_RELAY is the relay's port, followed by a folder. A link there, named after the source port, has the
+// destination.
 
 #include <netinet/in.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include <array>
+#include <climits>
 #include <cstdint>
+#include <cstdio>
 #include <cstdlib>
 
 namespace {
 
-std::uint32_t agents_network = 0;
 std::uint16_t relay_port = 0;
+char* folder = nullptr;
 
 /// Children, such as the embedded Mesos and its tasks, connect directly.
 [[gnu::constructor]] void read_relay() {
-  char* text = std::getenv("THROUGH_RELAY");
+  const char* text = std::getenv("THROUGH_RELAY");
   if (text == nullptr) return;
-  agents_network = 0x7F0000 | static_cast<std::uint32_t>(std::strtoul(text, &text, 10));
-  relay_port = static_cast<std::uint16_t>(std::strtoul(text, nullptr, 10));
+  relay_port = static_cast<std::uint16_t>(std::strtoul(text, &folder, 10));
   ::unsetenv("THROUGH_RELAY");
+}
+
+/// The labs' masters, API servers and brokers have addresses that end in .0.1.
+bool is_relayed(int descriptor, const sockaddr_in& to) {
+  if (relay_port == 0 || to.sin_family != AF_INET || (ntohl(to.sin_addr.s_addr) & 0xFFFF) == 1) return false;
+  int type = 0;
+  socklen_t size = sizeof type;
+  return ::getsockopt(descriptor, SOL_SOCKET, SO_TYPE, &type, &size) == 0 && type == SOCK_STREAM;
+}
+
+bool note_destination(int descriptor, const sockaddr_in& to) {
+  sockaddr_in from{};
+  from.sin_family = AF_INET;
+  from.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  socklen_t size = sizeof from;
+  auto* source = reinterpret_cast<sockaddr*>(&from);
+  if (::bind(descriptor, source, size) != 0 || ::getsockname(descriptor, source, &size) != 0) return false;
+  std::array<char, PATH_MAX> link{};
+  std::array<char, 32> target{};
+  std::snprintf(link.data(), link.size(), "%s/%d", folder, ntohs(from.sin_port));
+  std::snprintf(target.data(), target.size(), "%u %d", ntohl(to.sin_addr.s_addr), ntohs(to.sin_port));
+  ::unlink(link.data());
+  return ::symlink(target.data(), link.data()) == 0;
 }
 
 }  // namespace
@@ -28,12 +54,8 @@ std::uint16_t relay_port = 0;
 extern "C" int connect(int descriptor, const sockaddr* address, socklen_t size) {
   sockaddr_in to{};
   if (address->sa_family == AF_INET) to = *reinterpret_cast<const sockaddr_in*>(address);
-  const std::uint32_t host = ntohl(to.sin_addr.s_addr);
-  if (relay_port != 0 && host >> 8 == agents_network && host != INADDR_LOOPBACK) {
-    sockaddr_in from = to;
-    from.sin_port = 0;
-    from.sin_addr.s_addr = htonl(0x7F000000 | (host & 0xFF) << 16 | ntohs(to.sin_port));
-    if (::bind(descriptor, reinterpret_cast<const sockaddr*>(&from), sizeof from) != 0) return -1;
+  if (is_relayed(descriptor, to)) {
+    if (!note_destination(descriptor, to)) return -1;
     to.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
     to.sin_port = htons(relay_port);
     address = reinterpret_cast<const sockaddr*>(&to);
