@@ -27,6 +27,7 @@ class SlowAnswers:
         folder.mkdir(exist_ok=True)
         self.is_engine, self.delay = is_engine, delay
         self.requests = []  # first lines, of plain HTTP only
+        self.tasks = set()  # the event loop holds them only weakly
         self.listener = socket.create_server(("127.0.0.1", 0), backlog=512)
         threading.Thread(target=lambda: asyncio.run(self.serve()), daemon=True).start()
 
@@ -37,6 +38,9 @@ class SlowAnswers:
         await (await asyncio.start_server(self.relay, sock=self.listener)).serve_forever()
 
     async def relay(self, from_controller, to_controller):
+        task = asyncio.current_task()
+        self.tasks.add(task)
+        task.add_done_callback(self.tasks.discard)
         number, port = map(int, os.readlink(self.folder / str(to_controller.get_extra_info("peername")[1])).split())
         host = str(ipaddress.ip_address(number))
         due = 0

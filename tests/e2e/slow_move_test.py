@@ -29,7 +29,7 @@ class SlowMove(LargeCluster):
         self.do("move", "--to", "kube")
         nodes = [node for node in self.esaas.nodes(self.name).values() if node["group"] != "proxy"]
         assert len(nodes) == 6 and all(node["place"]["agent_id"].endswith("@kube") for node in nodes), nodes
-        self.expect_no_loss()
+        self.expect_no_loss(address)
 
 
 main(SlowMove, (engines.named(sys.argv[2]),), machines=6, with_mesos=True, platform={"reaches": ["mesos"]}, installation=slow_installation)
