@@ -6,8 +6,9 @@
 // campaign's preview takes 2 s, and other tenants' p99 at most doubles.
 //
 // Usage: with_kafka.py BROKERS fleet_scale PATH-OF-esaas [clusters=N] [events=N] [readers=N] [seconds=N] [rest=N]
-// [keep=FOLDER] `seconds` is the length of each phase that is observed. `rest` sets the seconds between polls and
-// between samples, and ends the run after the idle phase. Below `keep` the generated log stays for the next run.
+// [keep=FOLDER] [idle]. `seconds` is the length of each phase that is observed. `idle` ends the run after the idle
+// phase. So does `rest`, which sets the seconds between polls and between samples. Below `keep` the generated log stays
+// for the next run.
 
 #include <fmt/format.h>
 #include <sys/wait.h>
@@ -46,6 +47,7 @@ struct Options {
   std::size_t readers = size_of_run(200, 16);
   std::chrono::seconds phase{size_of_run(30, 1)};
   std::size_t rest_s = 0;
+  bool only_idle = false;
   fs::path keep = {};
 };
 
@@ -128,7 +130,7 @@ class Scenario {
     ESAAS_CHECK(start_standby(second_));
     fmt::print("idle, {} s\n", options_.phase.count());
     observe([&] { std::this_thread::sleep_for(options_.phase); });
-    if (options_.rest_s != 0) return {};
+    if (options_.only_idle || options_.rest_s != 0) return {};
     Timings alone;
     ESAAS_CHECK(serve_readers(1, alone));
     ESAAS_TRY(const std::string campaign, serve_beside_campaign(alone));
@@ -361,6 +363,8 @@ std::optional<Options> read_options(std::span<char*> words) {
     const std::size_t number = number_after("=", word);
     if (word.starts_with("keep=")) {
       options.keep = word.substr(5);
+    } else if (word == "idle") {
+      options.only_idle = true;
     } else if (word.starts_with("clusters=") && number > 0) {
       options.clusters = number;
     } else if (word.starts_with("events=") && number > 0) {
@@ -385,9 +389,9 @@ int main(int argc, char** argv) {
   using namespace esaas::bench;
   const auto options = read_options({argv + 1, argv + argc});
   if (!options) {
-    fmt::print(
-        stderr,
-        "usage: fleet_scale PATH-OF-esaas [clusters=N] [events=N] [readers=N] [seconds=N] [rest=N] [keep=DIR]\n");
+    fmt::print(stderr,
+               "usage: fleet_scale PATH-OF-esaas [clusters=N] [events=N] [readers=N] [seconds=N] [rest=N] [keep=DIR] "
+               "[idle]\n");
     return EXIT_FAILURE;
   }
   return run_beside_kafka([&](const std::filesystem::path& folder) { return run(*options, folder); });

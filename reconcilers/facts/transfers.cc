@@ -160,9 +160,11 @@ bool advance(model::Transfer& transfer, const Measurement& now, Time at) {
     return true;
   } else {
     if (at <= from_us(transfer.advanced_at_us()) + logging_pause(transfer, at)) return false;
-    // Finished recoveries drop out of `done_bytes`, and new work raises `left_bytes`. Each gives a lower bound.
-    const std::uint64_t gained = std::max(transfer.left_bytes() - std::min(transfer.left_bytes(), now.left_bytes),
-                                          now.done_bytes - std::min(now.done_bytes, transfer.running_bytes()));
+    // Finished recoveries drop out of `done_bytes`, so only `left_bytes` shows them. While none finishes, a merge in a
+    // waiting shard also lowers `left_bytes`.
+    std::uint64_t gained = now.done_bytes - std::min(now.done_bytes, transfer.running_bytes());
+    if (!has_same_shards)
+      gained = std::max(gained, transfer.left_bytes() - std::min(transfer.left_bytes(), now.left_bytes));
     const std::uint64_t rate = transfer.stalled() ? 0 : gained / seconds_between(transfer.advanced_at_us(), to_us(at));
     transfer.set_bytes_per_s(transfer.bytes_per_s() == 0 ? rate : (2 * transfer.bytes_per_s() + rate) / 3);
     transfer.set_done_bytes(transfer.done_bytes() + gained);

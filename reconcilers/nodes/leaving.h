@@ -2,12 +2,13 @@
 // How a node leaves a cluster that goes on. Removal was decided elsewhere (node_set.h); here it is
 // done, step by step, and each step is an event, so that a restart goes on where it was:
 //
-//   a data node     excluded from allocation -> DrainBegan -> empty in an observation that was
-//   asked after that ->
+//   a data node     excluded from allocation -> DrainBegan -> empty in an observation that was asked after that ->
 //                   DrainFinished -> killed -> place given back -> NodeRemoved -> exclusion lifted
-//   a master only   minimum_master_nodes (minimum_master_nodes.h) -> killed -> place given back ->
-//   NodeRemoved never joined    killed -> place given back -> NodeRemoved
+//   a master only   minimum_master_nodes (minimum_master_nodes.h) -> killed -> place given back -> NodeRemoved
+//   never joined    killed -> place given back -> NodeRemoved
 //   neither         killed -> NodeRemoved, whatever the cluster says: nothing is lost with it
+//
+// A cancel or a correction keeps a node that is still draining.
 //
 // Several nodes may drain at once (a copy then moves once and not from one leaving node to the
 // next), but they are stopped one at a time. All rules are in rules/stop_rules.h and fail closed:

@@ -163,6 +163,16 @@ TEST(RecoveryGuard, CountsCopiesOnlyWhenEveryDataNodeIsAMember) {
   EXPECT_THAT(asked(scene), ElementsAre("/books/_settings all"));
 }
 
+TEST(RecoveryGuard, IsRaisedWhileAnotherIndexRefusesToLowerIt) {
+  Scene scene = red("+9999");
+  scene.observation.nodes.insert(scene.observation.nodes.begin(), "data-0");
+  scene.node("data-0").mutable_task()->set_joined(true);
+  refuse(scene, reconcile::kSetGuard, "books", "9/index metadata");
+  add_index(scene, "logs", {"data-1", "data-2"}, "all");
+  scene.observation.shards.back().state = ShardState::kInitializing;
+  EXPECT_THAT(asked(scene), ElementsAre("/logs/_settings +9999"));
+}
+
 TEST(RecoveryGuard, StopsCountingCopiesOnceThePrimaryIsBack) {
   Scene recovering = at_rest("all");
   recovering.observation.shards[1].state = ShardState::kInitializing;

@@ -62,6 +62,13 @@ TEST_F(LongWork, ShowsBytesRateAndTimeLeftWithTheShardsThatWait) {
   EXPECT_EQ(state::time_to_move(scene.cluster, 10 * kOneGib), seconds{640});
 }
 
+TEST_F(LongWork, DoesNotCountAMergeInAWaitingShard) {
+  measure_after({});
+  seen.shard_bytes[{"logs", 1}] = 60 * kOneGib;
+  measure_after(seconds{64}, kOneGib);
+  EXPECT_THAT(lines(), ElementsAre(HasSubstr(" 1 GiB of 160 GiB done at 16 MiB/s")));
+}
+
 TEST_F(LongWork, IsLoggedEveryFewMinutesAndNeverStuckWhileItAdvances) {
   int logged = 0;
   for (int i = 0; i < 2'400; ++i) {
