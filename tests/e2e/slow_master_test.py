@@ -156,7 +156,7 @@ class SlowCluster(LargeCluster):
                   for role in ("master", "data")]
         spec = {"version": self.esaas.version, "node_groups": groups, "plugins": [{"name": self.plugin()}]}
         definition = self.write(json.dumps({"name": self.name, "tenant": "shop", "spec": spec}))
-        self.esaas.run("cluster", "create", "--file", definition, "--wait", "--timeout", "1500")
+        self.esaas.run("cluster", "create", self.name, "--file", definition, "--wait", "--timeout", "1500")
         self.sign_in()
         assert self.nodes_with_plugin() == 6
 
