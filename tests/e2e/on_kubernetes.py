@@ -66,7 +66,9 @@ def kubernetes(versions, machines=3, with_mesos=False, shared=None, images=()):
 def mesos_beside(lab, agents=4):
     for number in range(agents):
         lab.add_address(f"{NETWORK}.0.{101 + number}")
-    return MesosLab([AgentSpec(cpus=4, mem_mib=2048, disk_mib=4096) for _ in range(agents)], first_agent_address=f"{NETWORK}.0.101")
+    environment = {"PATH": "/usr/sbin:/usr/bin", "LD_PRELOAD": str(lab.root / "generous_limits.so"), "ASAN_OPTIONS": "verify_asan_link_order=0"}
+    return MesosLab([AgentSpec(cpus=4, mem_mib=2048, disk_mib=4096) for _ in range(agents)], first_agent_address=f"{NETWORK}.0.101",
+                    agent_flags={"executor_environment_variables": json.dumps(environment)})
 
 
 def main(story, versions=("2.3.3",), machines=3, with_mesos=False, platform=None, installation=KubernetesInstallation):

@@ -1,10 +1,12 @@
-// Preloaded in the lab's Pods. Engines that listen beyond loopback demand limits that a test cannot always raise.
+// Preloaded in the lab's Pods, and in the tasks of a Mesos beside them. Engines that listen beyond loopback demand
+// limits that a test cannot always raise.
 
 #define _GNU_SOURCE
 #include <errno.h>
 #include <fcntl.h>
 #include <stdarg.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/syscall.h>
 #include <unistd.h>
@@ -20,5 +22,8 @@ int open64(const char* path, int flags, ...) {
   va_start(rest, flags);
   const mode_t mode = va_arg(rest, mode_t);
   va_end(rest);
-  return openat(AT_FDCWD, strcmp(path, "/proc/sys/vm/max_map_count") == 0 ? "/lab/max_map_count" : path, flags, mode);
+  if (strcmp(path, "/proc/sys/vm/max_map_count") != 0) return openat(AT_FDCWD, path, flags, mode);
+  static const char count[] = "1048576\n";
+  const int file = memfd_create("max_map_count", MFD_CLOEXEC);
+  return pwrite(file, count, strlen(count), 0) < 0 ? -1 : file;
 }

@@ -30,7 +30,7 @@ def write_images(archive, programs):
     subprocess.run(["gcc", "-O", "-shared", "-fPIC", "-o", shim, Path(__file__).with_name("generous_limits.c")], check=True)
     layer = tar_of({**{name: f"usr/{name}" for name in ("bin", "sbin", "lib", "lib64")}, "lab": None, "etc": None,
                     "lab/pause": (programs / "usr/bin/catatonit").read_bytes(), "lab/limits.so": shim.read_bytes(),
-                    "lab/max_map_count": b"1048576\n", "etc/passwd": b"esaas:x:1000:1000::/:/bin/sh\n", "etc/group": b"esaas:x:1000:\n"})
+                    "etc/passwd": b"esaas:x:1000:1000::/:/bin/sh\n", "etc/group": b"esaas:x:1000:\n"})
     settings = {PAUSE: {"Entrypoint": ["/lab/pause", "-P"]},
                 IMAGE: {"Env": ["PATH=/lab/bin:/usr/sbin:/usr/bin", "LD_PRELOAD=/lab/limits.so", "ASAN_OPTIONS=verify_asan_link_order=0"]}}
     files, manifest = {"layer.tar": layer}, []
