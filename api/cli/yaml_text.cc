@@ -154,7 +154,7 @@ class Converter {
 void emit_text(std::string_view text, YAML::Emitter& out) {
   static const re2::RE2 kNoText(R"((?i)true|false|yes|no|on|off|y|n|<<|[-+]?[0-9_:]*\.?[0-9_]*(e[-+]?[0-9]+)?|)"
                                 R"([-+]?(0[xob][0-9a-f_]+|\.inf|\.nan)|[0-9]{4}-[0-9]+-[0-9]+([t ].*)?|=)");
-  if (re2::RE2::FullMatch(text, kNoText)) out << YAML::DoubleQuoted;
+  if (re2::RE2::FullMatch({text.data(), text.size()}, kNoText)) out << YAML::DoubleQuoted;
   out << std::string(text);
 }
 

@@ -56,7 +56,9 @@ std::string version_of(const App& app) {
 
 }  // namespace
 
-bool mentions(std::string_view text, const std::string& pattern) { return RE2::PartialMatch(text, "(?i)" + pattern); }
+bool mentions(std::string_view text, const std::string& pattern) {
+  return RE2::PartialMatch({text.data(), text.size()}, "(?i)" + pattern);
+}
 
 bool is_named(const App& app, const std::string& words) {
   return mentions(leaf_of(app.id), "(^|[^a-z])(" + words + ")($|[^a-z])");
@@ -110,7 +112,7 @@ std::vector<std::string> Program::words_of(std::string_view line) {
       quote = quote == 0 ? c : '\0';
     } else if (quote == 0 && std::string_view(" \t\r\n;&|").contains(c)) {
       if (!words.back().empty()) words.emplace_back();
-    } else if (c == '$' && RE2::PartialMatch(line.substr(i), kVariable, &use)) {
+    } else if (c == '$' && RE2::PartialMatch({&line[i], line.size() - i}, kVariable, &use)) {
       const auto known = app.env.find(use[1] == '{' ? use.substr(2, use.size() - 3) : use.substr(1));
       const bool is_filled = known != app.env.end() && is_plain(known->first, known->second);
       words.back() += is_filled ? known->second : use;

@@ -13,7 +13,7 @@ std::optional<std::chrono::minutes> parse_time_of_day(std::string_view text) {
   if (text == "24:00") return std::chrono::minutes{0};
   int hours = 0;
   int minutes = 0;
-  if (!RE2::FullMatch(text, kPattern, &hours, &minutes)) return std::nullopt;
+  if (!RE2::FullMatch({text.data(), text.size()}, kPattern, &hours, &minutes)) return std::nullopt;
   return std::chrono::hours{hours} + std::chrono::minutes{minutes};
 }
 

@@ -6,7 +6,9 @@
 namespace esaas::reconcile {
 namespace {
 
-bool matches(const ConstraintSubject& subject) { return re2::RE2::FullMatch(*subject.value, *subject.pattern); }
+bool matches(const ConstraintSubject& subject) {
+  return re2::RE2::FullMatch({subject.value->data(), subject.value->size()}, *subject.pattern);
+}
 
 bool has_pattern(const ConstraintSubject& subject) { return subject.pattern != nullptr && subject.pattern->ok(); }
 

@@ -15,9 +15,11 @@ std::optional<SeriesName> dated(std::string_view name) {
   int year = 0;
   unsigned month = 0;
   unsigned day = 0;
-  const auto day_by = [&](const re2::RE2& form) { return re2::RE2::FullMatch(name, form, &stem, &year, &month, &day); };
+  const auto day_by = [&](const re2::RE2& form) {
+    return re2::RE2::FullMatch({name.data(), name.size()}, form, &stem, &year, &month, &day);
+  };
   const bool has_day = day_by(kDay) || day_by(kCompactDay);
-  if (!has_day && !re2::RE2::FullMatch(name, kMonth, &stem, &year, &month)) return std::nullopt;
+  if (!has_day && !re2::RE2::FullMatch({name.data(), name.size()}, kMonth, &stem, &year, &month)) return std::nullopt;
   const auto date = std::chrono::year{year} / std::chrono::month{month} / std::chrono::day{has_day ? day : 1};
   if (!date.ok()) return std::nullopt;
   const std::chrono::sys_days end = has_day ? std::chrono::sys_days(date) + std::chrono::days{1}
@@ -32,7 +34,7 @@ SeriesName series_name_of(std::string_view index) {
   static const re2::RE2 kNumbered(R"((.+)-(\d{1,6}))");
   re2::StringPiece before;
   std::uint32_t number = 0;
-  if (!re2::RE2::FullMatch(index, kNumbered, &before, &number)) return {.stem = index};
+  if (!re2::RE2::FullMatch({index.data(), index.size()}, kNumbered, &before, &number)) return {.stem = index};
   const std::string_view stem(before.data(), before.size());
   SeriesName name = dated(stem).value_or(SeriesName{.stem = stem});
   name.number = number;

@@ -7,6 +7,9 @@
 // the store as ever, which also reports whatever damage ended the collection. Thread-safe; must not outlive the store.
 
 #include <rocksdb/cache.h>
+#if __has_include(<rocksdb/advanced_cache.h>)  // RocksDB 8 has moved the class Cache there
+#include <rocksdb/advanced_cache.h>
+#endif
 
 #include <algorithm>
 #include <atomic>

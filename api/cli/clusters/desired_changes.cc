@@ -258,7 +258,7 @@ std::string field_of_cluster(const json::object& cluster, const DesiredChange& c
   static const re2::RE2 kOfRequest(R"((?:request\.\w+\.(?:plugin\.)?|policy\.)(.+))");
   static const re2::RE2 kKeyed(R"((settings|labels)\[(\d+)\](.*))");
   std::string inner;
-  if (!re2::RE2::FullMatch(field, kOfRequest, &inner)) return change.path;
+  if (!re2::RE2::FullMatch({field.data(), field.size()}, kOfRequest, &inner)) return change.path;
   const std::string above = change.path.empty() ? "" : change.path + ".";
   std::string list;
   std::string rest;
