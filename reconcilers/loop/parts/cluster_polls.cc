@@ -42,7 +42,10 @@ constexpr std::uint32_t kPatientPolls = 180;
 constexpr Duration kPauseEach = std::chrono::milliseconds{5};
 /// Clusters at rest are asked at this pace, as long as that keeps their observations fresh.
 constexpr Duration kIdlePace = std::chrono::milliseconds{1};
-/// At a start. The others follow at kIdlePace: all at once would need more sockets than a process has.
+/// A first poll reads the whole routing table and costs several idle ones. At the idle pace, those of a large fleet
+/// would delay the reconciliation of its tasks.
+constexpr int kCostOfFirstPoll = 4;
+/// At a start. The others follow one by one: all at once would need more sockets than a process has.
 constexpr std::int64_t kAskedAtOnce = 128;
 /// To an answer that changed something: what is asked after it shows that, and a step waits to see it.
 constexpr Duration kMoment = std::chrono::milliseconds{1};
@@ -120,7 +123,8 @@ void ClusterPolls::begin(Time now) {
   const Duration even = idle_interval() / (std::ssize(clusters) + 1);
   Time at = now;
   for (const bool is_busy : {true, false}) {
-    const Duration pace = !is_busy && options_.poll_at_rest ? even : std::min(kIdlePace, even);
+    Duration pace = std::min(kIdlePace, even);
+    if (!is_busy) pace = options_.poll_at_rest ? even : kCostOfFirstPoll * pace;
     for (const auto& [name, cluster] : clusters) {
       if (reconcile::wants_observation(cluster) != is_busy) continue;
       if (++place > 0) at += pace;

@@ -57,7 +57,9 @@ TEST_F(LargeFleet, AStartAsksTheTroubledFirstAndTheOthersByAndBy) {
   begin(std::move(fleet));
   EXPECT_EQ(polls_of("c999"), 1U);
   EXPECT_LT(ports_.observed.size(), 200U);
-  for (int i = 0; i < 20; ++i) {
+  pass(400ms);
+  EXPECT_EQ(ports_.observed.size(), 128U + 100U);
+  for (int i = 0; i < 76; ++i) {
     answer_all();
     pass(100ms);
   }
@@ -68,7 +70,7 @@ TEST_F(LargeFleet, PollsThatAreNotAnsweredDoNotTakeASocketForEveryCluster) {
   state::FleetState fleet = fleet_of(2'000);
   for (auto& [name, cluster] : fleet.clusters) cluster.set_tenant("of-" + name);
   begin(std::move(fleet));
-  pass(2s);
+  pass(8s);
   EXPECT_EQ(ports_.observed.size(), 512U);
   answer_all();
   pass(1ms);
@@ -79,7 +81,7 @@ TEST_F(LargeFleet, ATenantWhoseClustersDoNotAnswerLeavesRoomForTheOthers) {
   state::FleetState fleet = fleet_of(2'000);
   fleet.clusters.at("c999").set_tenant("games");  // the last to be due
   begin(std::move(fleet));
-  pass(2s);
+  pass(8s);
   EXPECT_EQ(polls_of("c999"), 1U);
   EXPECT_NEAR(static_cast<double>(ports_.observed.size()), 512 * 2 / 3.0, 2);
 }
