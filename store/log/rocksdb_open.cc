@@ -43,8 +43,6 @@ rocksdb::DBOptions database_options(rocksdb::Env& env, bool fresh) {
   db.max_background_jobs = 2;
   db.allow_concurrent_memtable_write = false;  // there is one appender
   db.enable_write_thread_adaptive_yield = false;
-  // Pages of the audit read the same recent events again and again.
-  db.row_cache = rocksdb::NewLRUCache(8U << 20U);
   db.keep_log_file_num = 3;
   db.max_log_file_size = 4U << 20U;
   db.info_log_level = rocksdb::InfoLogLevel::WARN_LEVEL;
@@ -234,10 +232,8 @@ Result<std::unique_ptr<RocksDbStore>> RocksDbStore::open_in(const RocksDbLogOpti
   if (way == Way::kToReadAndHold) ESAAS_CHECK(store->hold(options));
   std::vector<rocksdb::ColumnFamilyHandle*> handles;
   rocksdb::DB* db = nullptr;
-  auto settings = database_options(*store->env_, fresh);
+  const auto settings = database_options(*store->env_, fresh);
   const bool only_reads = way == Way::kToRead || way == Way::kToReadAndHold;
-  // A read-only database answers "not found" for a key that it finds in the row cache.
-  if (only_reads) settings.row_cache = nullptr;
   const auto status =
       only_reads ? rocksdb::DB::OpenForReadOnly(settings, path.string(), families(store->cache_), &handles, &db)
                  : rocksdb::DB::Open(settings, path.string(), families(store->cache_), &handles, &db);
