@@ -11,6 +11,7 @@ set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
+option(BUILD_TESTING "Build the tests and benches, which need more libraries" ON)
 option(ESAAS_SANITIZE_ADDRESS "Build with AddressSanitizer and UndefinedBehaviorSanitizer" OFF)
 option(ESAAS_SANITIZE_THREAD "Build with ThreadSanitizer" OFF)
 option(ESAAS_WARNINGS_ARE_ERRORS "Stop at a warning in our own code (dev, release, syntax and asan do)" OFF)
@@ -27,8 +28,7 @@ if(MOLD)
   add_link_options(-fuse-ld=mold)
 endif()
 
-set(Boost_NO_BOOST_CMAKE OFF)
-find_package(Boost 1.81 REQUIRED COMPONENTS json url)
+find_package(Boost 1.81 CONFIG REQUIRED COMPONENTS json url)
 find_package(Protobuf REQUIRED)
 find_package(RocksDB REQUIRED)
 find_package(OpenSSL REQUIRED)
@@ -38,13 +38,11 @@ find_package(fmt REQUIRED)
 find_package(spdlog REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(SODIUM REQUIRED IMPORTED_TARGET libsodium)
-pkg_check_modules(ZSTD REQUIRED IMPORTED_TARGET libzstd)
+pkg_check_modules(LIBZSTD REQUIRED IMPORTED_TARGET libzstd)  # RocksDB's own search uses the variables ZSTD_*
 find_package(yaml-cpp REQUIRED)
 pkg_check_modules(XLSXWRITER REQUIRED IMPORTED_TARGET xlsxwriter)
 pkg_check_modules(JEMALLOC REQUIRED IMPORTED_TARGET jemalloc)
 pkg_check_modules(RDKAFKA REQUIRED IMPORTED_TARGET rdkafka)
-find_package(GTest REQUIRED)
-enable_testing()
 
 if(ESAAS_SANITIZE_ADDRESS)
   add_compile_options(-fsanitize=address,undefined -fno-omit-frame-pointer -fno-sanitize-recover=undefined)
@@ -236,10 +234,6 @@ set(edge_headers ${common_headers} <fstream> <iostream> <thread>
 esaas_precompile(common HEADERS ${common_headers})
 # UBSan's check of object sizes only exists with optimisation, and has not been tried on the libraries of the edge.
 esaas_precompile(edge HEADERS ${edge_headers} OPTIONS ${for_edge} $<$<BOOL:${ESAAS_QUICK_SANITIZERS}>:-fno-sanitize=object-size>)
-# A test runs each line once, so optimising it costs more than it saves.
-esaas_precompile(test HEADERS ${edge_headers} <core/events/event.pb.h> <reconcilers/mesos/wire/scheduler.pb.h>
-                 <reconcilers/mesos/wire/master.pb.h> <gmock/gmock.h> <gtest/gtest.h>
-                 DEPS esaas_event_proto esaas_mesos_proto GTest::gmock OPTIONS -O0 ${for_tests})
 
 # Reads and writes the description of the API. Debian's has PyYAML where another one that comes first may lack it.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
@@ -249,9 +243,20 @@ if(lacks_yaml)
   set(python_with_yaml /usr/bin/python3)
 endif()
 
-foreach(folder core store reconcilers api tests bench)
+foreach(folder core store reconcilers api)
   add_subdirectory(${folder})
 endforeach()
+
+if(BUILD_TESTING)
+  find_package(GTest REQUIRED)
+  enable_testing()
+  # A test runs each line once, so optimising it costs more than it saves.
+  esaas_precompile(test HEADERS ${edge_headers} <core/events/event.pb.h> <reconcilers/mesos/wire/scheduler.pb.h>
+                   <reconcilers/mesos/wire/master.pb.h> <gmock/gmock.h> <gtest/gtest.h>
+                   DEPS esaas_event_proto esaas_mesos_proto GTest::gmock OPTIONS -O0 ${for_tests})
+  add_subdirectory(tests)
+  add_subdirectory(bench)
+endif()
 
 if(ESAAS_UNITY_BUILD)
   get_property(grouped GLOBAL PROPERTY esaas_grouped)

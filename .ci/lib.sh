@@ -9,7 +9,6 @@ esac
 
 scripts=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 repo=${scripts%/*}
-jobs=${ESAAS_JOBS:-$(nproc)}
 version_es=2.3.3
 
 # What tasks of the embedded Mesos read must be readable by a user that is not root, so root's cache is not in root's home.
@@ -32,29 +31,10 @@ as_root() {
   else die "this needs root: run as root, or install sudo"; fi
 }
 
-# The Java 17 that Elasticsearch runs on here; newer ones do not start 2.x.
-java_home() {
-  local home
-  for home in "${ESAAS_JAVA_HOME:-}" /usr/lib/jvm/java-17-openjdk-*; do
-    if [ -n "$home" ] && [ -x "$home/bin/java" ]; then echo "$home"; return 0; fi
-  done
-  die "no Java 17 found: run .ci/setup, or set ESAAS_JAVA_HOME"
-}
+java_home() { "$scripts/fetch-java" 17; }
 
-# room_for_engines FOLDER GIB: whether its file system stays under 85 % full with so much more on it. Above that watermark
-# Elasticsearch assigns no replicas. It counts blocks that are reserved as used, which df's own percentage does not.
-room_for_engines() {
-  df -Pk "$1" | awk -v more="$2" 'NR == 2 { exit !($4 - more * 1048576 > $2 * 0.15) }'
-}
-
-# scratch_for_engines GIB: prints a folder for the data of real engines, to which builds and tests will add so much.
-scratch_for_engines() {
-  local usual=${TMPDIR:-/tmp}
-  if room_for_engines "$usual" "$1"; then echo "$usual"
-  elif room_for_engines /dev/shm 6 && ! findmnt -no OPTIONS /dev/shm | grep -q noexec; then echo /dev/shm
-  elif room_for_engines "$usual" 1; then echo "$usual"  # the builds may be there already, or elsewhere
-  else die "the file system of $usual is over 85 % full, so Elasticsearch would assign no replicas: free space, or set TMPDIR"; fi
-}
+. "$scripts/machine.sh"
+jobs=${ESAAS_JOBS:-$(jobs_that_fit)}
 
 # The seconds that the steps after the present one are expected to take; progress.py adds them to its estimate.
 seconds_after=0
@@ -130,6 +110,9 @@ fetched() (
   chmod -R a+rX "$folder" 2>/dev/null || true
   echo "$folder"
 )
+
+# from_conda PACKAGE: downloads a file of conda-forge into the current folder. CONDA_CHANNEL_ALIAS names a mirror.
+from_conda() { curl -fsSL --max-time 600 -O "${CONDA_CHANNEL_ALIAS:-https://conda.anaconda.org}/conda-forge/linux-64/$1"; }
 
 # from_maven COORDINATES FOLDER
 from_maven() {

@@ -25,7 +25,7 @@ pkg_check_modules(PROMETHEUS REQUIRED IMPORTED_TARGET GLOBAL prometheus-cpp-core
 esaas_library(esaas_runtime PRECOMPILED edge
   SOURCES kubernetes/client/*.cc mesos/client/*.cc runtime/**.cc EXCEPT ${ha_rules}
   DEPS esaas_loop Boost::headers OpenSSL::SSL OpenSSL::Crypto PkgConfig::PROMETHEUS
-  PRIVATE_DEPS ${ZOOKEEPER_MT} esaas_rocksdb re2 spdlog::spdlog PkgConfig::RDKAFKA PkgConfig::SODIUM PkgConfig::ZSTD crypt
+  PRIVATE_DEPS ${ZOOKEEPER_MT} esaas_rocksdb re2 spdlog::spdlog PkgConfig::RDKAFKA PkgConfig::SODIUM PkgConfig::LIBZSTD crypt
                yaml-cpp)
 
 esaas_library(esaas_embedded PRECOMPILED edge SOURCES mesos/embedded/**.cc DEPS esaas_runtime)

@@ -6,4 +6,4 @@ esaas_proto_library(esaas_store_proto
 esaas_library(esaas_store PRECOMPILED common
   SOURCES **.cc
   DEPS esaas_core esaas_store_proto Threads::Threads
-  PRIVATE_DEPS esaas_rocksdb PkgConfig::SODIUM PkgConfig::ZSTD ICU::uc)
+  PRIVATE_DEPS esaas_rocksdb PkgConfig::SODIUM PkgConfig::LIBZSTD ICU::uc)

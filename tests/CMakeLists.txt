@@ -32,7 +32,7 @@ set(models reconcilers/loop/fake_ports.cc reconcilers/placement_oracle.cc reconc
 esaas_library(esaas_test_models PRECOMPILED common
   SOURCES ${models}
   DEPS esaas_loop esaas_source_dir
-  PRIVATE_DEPS re2 PkgConfig::ZSTD)
+  PRIVATE_DEPS re2 PkgConfig::LIBZSTD)
 
 set(peers api/fake_front.cc api/test_api.cc api/test_client.cc contract/mesos/framework.cc contract/mesos/raw_client.cc
     core/story.cc lab/zookeeper/group_member.cc monitor/monitored_fleet.cc reconcilers/elasticsearch/fake_node.cc
@@ -84,7 +84,7 @@ set_tests_properties(core_test_0 core_test_1 PROPERTIES ENVIRONMENT_MODIFICATION
 
 esaas_test_program(store_test
   SOURCES store/*_test.cc store/fault_file_system.cc store/tampering.cc
-  DEPS esaas_rocksdb rapidcheck PkgConfig::ZSTD)
+  DEPS esaas_rocksdb rapidcheck PkgConfig::LIBZSTD)
 esaas_unit_test(store_test SHARDS 6)
 
 esaas_test_program(reconcilers_test

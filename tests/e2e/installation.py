@@ -60,11 +60,7 @@ def fetched_tool(name, *arguments):
 def java_home(version=None):
     if version in engines.NEED_NEW_JAVA:
         return str(fetched_tool("java"))
-    homes = [os.environ.get("ESAAS_JAVA_HOME", ""), *map(str, Path("/usr/lib/jvm").glob("java-17-openjdk-*"))]
-    for home in homes:
-        if home and Path(home, "bin/java").exists():
-            return home
-    skip("there is no Java 17: run .ci/setup, or set ESAAS_JAVA_HOME")
+    return str(fetched_tool("java", "17"))
 
 
 class Installation:

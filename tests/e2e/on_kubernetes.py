@@ -6,7 +6,7 @@ import sys
 from pathlib import Path
 
 import engines
-from installation import TOP, Installation, elasticsearch_archive, fetched_tool, skip
+from installation import TOP, Installation, elasticsearch_archive, fetched_tool, java_home, skip
 
 sys.path.insert(0, str(TOP / "tests/lab/kubernetes"))
 from kubernetes_lab import ADDRESS, IMAGE, NETWORK, KubernetesLab, Refused, Unavailable, enter_own_network  # noqa: E402
@@ -50,9 +50,10 @@ class KubernetesInstallation(Installation):
 
 @contextlib.contextmanager
 def kubernetes(versions, machines=3, with_mesos=False, shared=None, images=()):
-    """The lab, whose Pods can read the archives of these engines."""
+    """The lab, whose Pods can read the archives and the Java of these engines."""
     archives = [elasticsearch_archive(version) for version in versions]
     archives += [fetched_tool("plugin", version) for version in versions if version == engines.HAS_SECURITY_PLUGIN]
+    archives += [home for home in map(java_home, versions) if not home.startswith("/usr/")]
     if with_mesos:
         fetched_tool("mesos")
     try:

@@ -58,9 +58,9 @@ def paste(commands, folder):
     return printed
 
 
-def run_demo(demo):
+def run_demo(demo, *arguments):
     environment = {**os.environ, "ESAAS": os.path.abspath(sys.argv[1]), "ESAAS_DEMO": str(demo)}
-    return subprocess.run([TOP / ".ci/demo"], env=environment, stdout=subprocess.PIPE, text=True, check=True).stdout
+    return subprocess.run([TOP / ".ci/demo", *arguments], env=environment, stdout=subprocess.PIPE, text=True, check=True).stdout
 
 
 def follow(root):
@@ -82,8 +82,25 @@ def follow(root):
     print(f"{len(printed) - len(defaults) - 1} commands of the three pages worked")
 
 
+def others_in_this_network():
+    here = os.readlink("/proc/self/ns/net")
+    for process in Path("/proc").glob("[0-9]*"):
+        with contextlib.suppress(OSError):  # it ended by itself
+            if int(process.name) != os.getpid() and os.readlink(process / "ns/net") == here:
+                yield int(process.name)
+
+
+def stop_and_start(root):
+    run_demo(root / "demo", "stop")
+    assert not list(others_in_this_network())
+    exports = re.search(r"^    (export .*\n)", run_demo(root / "demo"), re.MULTILINE)[1]
+    search = "curl -sS $(esaas cluster endpoints demo | grep -om 1 'http[^ ]*')/books/_search?q=austen\n"
+    assert "Pride and Prejudice" in paste([exports, search], root)[1][1]
+
+
 def main():
     if own_network.ENTERED not in os.environ:  # there is nothing to fetch from in there
+        fetched_tool("java", "17")
         for version in ("2.3.3", "2.4.6"):
             fetched_tool("elasticsearch", version)
             fetched_tool("plugin", version)
@@ -93,12 +110,11 @@ def main():
     root.chmod(0o755)
     try:
         follow(root)
+        stop_and_start(root)
     finally:
-        here = os.readlink("/proc/self/ns/net")
-        for process in Path("/proc").glob("[0-9]*"):
-            with contextlib.suppress(OSError):  # it ended by itself
-                if int(process.name) != os.getpid() and os.readlink(process / "ns/net") == here:
-                    os.kill(int(process.name), signal.SIGKILL)
+        for pid in others_in_this_network():
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(pid, signal.SIGKILL)
         shutil.rmtree(root, ignore_errors=True)
 
 

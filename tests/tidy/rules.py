@@ -108,7 +108,7 @@ DEBIAN_PACKAGES = {
     "yaml-cpp": ["libyaml-cpp-dev"],
     "jemalloc": ["libjemalloc-dev"],
     "spdlog": ["libspdlog-dev"],
-    "PkgConfig": ["pkg-config"],
+    "PkgConfig": ["pkgconf"],
     "libsodium": ["libsodium-dev"],
     "rdkafka": ["librdkafka-dev"],
     "ICU": ["libicu-dev"],

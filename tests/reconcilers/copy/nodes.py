@@ -72,11 +72,7 @@ def configure(node: Node, home: pathlib.Path) -> dict[str, str]:
         options += ["-javaagent:agent/opensearch-agent.jar", "--add-opens=java.base/java.nio=ALL-UNNAMED"]
     (home / "config/jvm.options").write_text("\n".join(options) + "\n")
     (home / "tmp").mkdir()
-    if has_agent or node.api >= 9:
-        java = fetch("fetch-java")
-    elif not (java := str(next(pathlib.Path("/usr/lib/jvm").glob("java-17-*"), ""))):
-        print("skipped: Java 17 is not installed: run .ci/setup")
-        sys.exit(77)
+    java = fetch("fetch-java") if has_agent or node.api >= 9 else fetch("fetch-java", "17")
     return (
         {"PATH": os.environ["PATH"], "LANG": "C.UTF-8", "ES_GC_OPTS": JVM if node.api == 2 else ""}
         | dict.fromkeys(["JAVA_HOME", "ES_JAVA_HOME", "OPENSEARCH_JAVA_HOME"], java)

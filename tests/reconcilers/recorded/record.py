@@ -39,7 +39,7 @@ class Lab:
         subprocess.run(["tar", "-xzf", archive, "-C", self.root], check=True)
         self.home = self.root / f"elasticsearch-{version}"
         (self.home / "plugins").mkdir(exist_ok=True)
-        self.java = str(next(Path("/usr/lib/jvm").glob("java-17-openjdk-*")))
+        self.java = subprocess.check_output([TOP / ".ci/fetch-java", "17"], text=True).strip()
         self.processes = {}
         subprocess.run(["chown", "-R", f"{NOBODY}:{NOBODY}", self.root], check=True)
         self.root.chmod(0o755)

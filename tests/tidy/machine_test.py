@@ -1,0 +1,62 @@
+"""What the two commands say on a machine that lacks something, before they install or build."""
+
+import os
+import shutil
+import socket
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+SCRIPTS = Path(__file__).resolve().parents[2] / ".ci"
+
+
+def run(*command, release="12", mib=16_000, free_gib=50, port=None):
+    """In a copy without sources, on a machine with these figures and a disk of 100 GiB."""
+    with tempfile.TemporaryDirectory() as top:
+        scripts = shutil.copytree(SCRIPTS, Path(top, ".ci"))
+        (scripts / "install-packages").unlink()
+        with open(scripts / "machine.sh", "a") as machine:
+            print(f"debian_release() {{ echo {release}; }}; available_mib() {{ echo {mib}; }}",
+                  f"disk_of() {{ echo {100 << 20} {free_gib << 20}; }}", "" if port else "is_listening() { false; }", sep="\n", file=machine)
+        environment = {"PATH": os.environ["PATH"], "ESAAS_CACHE": f"{top}/cache", "ESAAS_DEMO_PORT": str(port or 29080)}
+        done = subprocess.run([scripts / command[0], *command[1:]], env=environment, capture_output=True, text=True, check=False, timeout=120)
+        assert os.listdir(top) == [".ci"], done
+        return done
+
+
+class Machine(unittest.TestCase):
+    def refuses(self, command, reason, **machine):
+        done = run(command, **machine)
+        self.assertEqual((done.returncode, done.stdout), (1, ""))
+        self.assertIn(reason, done.stderr)
+
+    def test_another_system_is_shown_the_container(self):
+        for command in ("demo", "test"):
+            for release in ("", "11"):
+                self.refuses(command, "-f .ci/Containerfile", release=release)
+
+    def test_too_little_memory_or_disk_is_named(self):
+        for command in ("demo", "test"):
+            self.refuses(command, "of memory, and 1900 MiB are available", mib=1900)
+            self.refuses(command, "of disk space for the build, and 1024 MiB are free", free_gib=1)
+            self.refuses(command, "over 85 % full", free_gib=14)
+
+    def test_a_port_in_use_is_named(self):
+        with socket.create_server(("127.0.0.1", 0)) as server:
+            port = server.getsockname()[1]
+            self.refuses("demo", f"another program listens on port {port}", port=port)
+        self.refuses("demo", "http is not a port", port="http")
+
+    def test_a_demo_that_never_ran_can_be_stopped(self):
+        self.assertEqual(run("demo", "stop", mib=0, free_gib=0).returncode, 0)
+
+    def test_each_release_gets_its_own_packages(self):
+        old, new = (set(run("setup", "--list", "build", "engines", release=release).stdout.split()) for release in ("12", "13"))
+        self.assertIn("openjdk-17-jdk-headless", old - new)
+        self.assertIn("libboost1.83-dev", new - old)
+        self.assertFalse({"libgtest-dev", "qemu-system-x86", "etcd-server", "fonts-wqy-microhei"} & (old | new))
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=0)
