@@ -71,7 +71,8 @@ std::string file_command(const std::string& name, const std::vector<Piece>& piec
 
 Result<model::LaunchSpec> render_launch(const model::CompanionKind& kind, const Values& values) {
   model::LaunchSpec spec;
-  spec.set_command("set -e\numask 077\nPATH=\"$PATH:/usr/local/sbin:/usr/sbin:/sbin\"\nexport PATH\n");
+  spec.set_command(
+      "set -e\numask 077\nPATH=\"$PATH:/usr/local/sbin:/usr/sbin:/sbin:/usr/lib/esaas-agent\"\nexport PATH\n");
   add_source(kind.source, spec);
   add_values(values, spec);
   for (const model::TemplateFile& file : kind.files) {

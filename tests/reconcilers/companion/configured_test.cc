@@ -58,6 +58,11 @@ TEST(CompanionLaunch, TheShellPutsSecretsIntoFiles) {
   EXPECT_TRUE(writes("", "ERROR: The controller could not read secret: see its log."));
 }
 
+TEST(CompanionLaunch, LooksForTheProgramInTheAgentPackageLast) {
+  const auto launch = render_launch({.command = R"(test "${PATH##*:}" = /usr/lib/esaas-agent)"}, {});
+  EXPECT_EQ(std::system(launch.value().command().c_str()), 0);
+}
+
 TEST(CompanionLaunch, EveryBuiltInKindRendersWithAndWithoutSecurity) {
   Instance secured{.kafka = {.security_protocol = "sasl_ssl", .ca_file = "ca", .sasl_username = "user"}};
   secured.upstream.set_keys("keys");
