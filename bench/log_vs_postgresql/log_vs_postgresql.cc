@@ -408,7 +408,7 @@ class Run {
 
 int run(int argc, char** argv) {
   if (!PostgreSql::is_installed()) {
-    std::cout << "skipped: " << PostgreSql::kPrograms << " has no initdb (Debian's package postgresql-15)\n";
+    std::cout << "skipped: PostgreSQL is missing: run .ci/setup bench\n";
     return 77;
   }
   const std::size_t wanted = argc > 1 ? std::strtoull(argv[1], nullptr, 10) : size_of_run(10'000'000, 20'000);

@@ -26,7 +26,10 @@ void shell(const std::string& command) {
   ESAAS_ASSERT(status == 0, command + ": " + std::to_string(status));
 }
 
-std::string program(const char* name) { return (fs::path(PostgreSql::kPrograms) / name).string(); }
+/// Debian's server has the major version of its client library.
+std::string program(const char* name) {
+  return "/usr/lib/postgresql/" + std::to_string(PQlibVersion() / 10000) + "/bin/" + name;
+}
 
 }  // namespace
 

@@ -18,9 +18,6 @@ class CopyRows;
 
 class PostgreSql {
  public:
-  /// Where Debian has its programs.
-  static constexpr const char* kPrograms = "/usr/lib/postgresql/15/bin";
-
   static bool is_installed();
 
   /// Makes the data and starts the server: durable commits, 1 GiB of shared buffers, room for 8 GiB of WAL, else as it

@@ -1,19 +1,23 @@
-"""A bare Debian 12 in a folder, made from Debian's packages, with this project's two packages lying in it. Needs root."""
+"""A bare Debian of this machine's release in a folder, with this project's two packages lying in it. Needs root."""
 
 import os
+import platform
 import shutil
 import subprocess
+from pathlib import Path
 
-SUITE = "bookworm"
+SUITE = platform.freedesktop_os_release()["VERSION_CODENAME"]
+HAS_JAVA_17 = SUITE == "bookworm"
+JAVA_17 = "/usr/lib/jvm/java-17-openjdk-amd64"
 # A root that is no mount point is none that Java finds its disk by.
 ENTER = """mount --bind "$0" "$0" && cd "$0" && mount -t proc proc proc && exec chroot . "$@\""""
 
 
 def mirror():
     """The one that this machine's packages come from."""
-    listed = subprocess.run(["apt-get", "indextargets", "--format", "$(REPO_URI)", "Codename: bookworm"],
+    listed = subprocess.run(["apt-get", "indextargets", "--format", "$(REPO_URI)", f"Codename: {SUITE}"],
                             capture_output=True, text=True)
-    assert listed.stdout, "apt knows no source of Debian 12: run apt-get update"
+    assert listed.stdout, f"apt knows no source of {SUITE}: run apt-get update"
     return listed.stdout.split()[0]
 
 
@@ -31,6 +35,9 @@ def make_system(root):
     (root / "etc/apt/sources.list").unlink()
     shutil.copytree("/etc/apt", root / "etc/apt", dirs_exist_ok=True)
     shutil.copy("/etc/resolv.conf", root / "etc/resolv.conf")
+    if not HAS_JAVA_17:
+        java = subprocess.check_output([Path(__file__).resolve().parents[2] / ".ci/fetch-java", "17"], text=True).strip()
+        shutil.copytree(java, f"{root}{JAVA_17}", symlinks=True)
 
 
 def build_package(config, folder):

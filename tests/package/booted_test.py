@@ -1,4 +1,4 @@
-"""booted_test.py BUILD: both Debian packages on a Debian 12 that QEMU boots, with its own kernel, systemd and cgroup v2.
+"""booted_test.py BUILD: both Debian packages on a Debian that QEMU boots, with its own kernel, systemd and cgroup v2.
 
 The machine is emulated and has no network. booted_story.py is what happens in it. Needs root.
 """
@@ -24,7 +24,7 @@ PREPARE = """trap '[ $? = 0 ] || tail /apt.log >&3' EXIT
 exec 3>&2 >/apt.log 2>&1
 apt-get -q update
 apt-get -q install -y --no-install-recommends linux-image-cloud-amd64 systemd-sysv dbus udev e2fsprogs procps python3 \
-  openjdk-17-jre-headless libsasl2-2 libcurl4
+  '?exact-name(openjdk-17-jre-headless)' libsasl2-2 libcurl4
 for package in /esaas.deb /esaas-agent.deb; do apt-get -q satisfy -y --no-install-recommends "$(dpkg-deb --field $package Depends)"; done
 apt-get clean
 echo '127.0.0.1 localhost' >/etc/hosts

@@ -5,7 +5,8 @@ set -euo pipefail
 version=$1 port=$2
 
 apt-get -q update >/dev/null
-apt-get -q install -y --no-install-recommends /esaas.deb openjdk-17-jre-headless >/apt.log 2>&1 || { tail /apt.log; exit 1; }
+# Unlike a name, a pattern may match nothing, as on Debian 13.
+apt-get -q install -y --no-install-recommends /esaas.deb '?exact-name(openjdk-17-jre-headless)' >/apt.log 2>&1 || { tail /apt.log; exit 1; }
 echo "installed: $(esaas version), with $(dpkg -L esaas | wc -l) files"
 
 # shellcheck disable=SC1091

@@ -1,4 +1,4 @@
-"""image_test.py BUILD: the Containerfile, built on a bare Debian 12. `.ci/demo kubernetes --context` installs the chart with that
+"""image_test.py BUILD: the Containerfile, built on a bare Debian. `.ci/demo kubernetes --context` installs the chart with that
 image and TLS on a real Kubernetes, where it runs a cluster with a proxy. Containers get none of this machine's programs. Needs root."""
 
 import json
@@ -8,7 +8,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from bare_debian import build_package, make_system, proxies
+from bare_debian import HAS_JAVA_17, JAVA_17, build_package, make_system, proxies
 
 sys.path[1:1] = [str(Path(__file__).resolve().parents[1] / folder) for folder in ("e2e", "lab/docker")]
 from docker_lab import DockerLab, Unavailable  # noqa: E402
@@ -41,6 +41,8 @@ def install(lab):
     lab.kubectl("create", "namespace", "esaas-demo")
     lab.kubectl("--namespace=esaas-demo", "create", "secret", "tls", "tls", f"--key={key}", f"--cert={certificate}")
     engine = f'[[elasticsearch]]\nversion = "2.3.3"\nuri = "file://{elasticsearch_archive("2.3.3")}"\nprofile = "small"\n'
+    if not HAS_JAVA_17:
+        engine += f'java_home = "{JAVA_17}"\n'
     values.write_text(json.dumps({"image": IMAGE, "tlsSecret": "tls", "config": engine, "platform": {"limits_cpu": False}}))
     subprocess.run([TOP / ".ci/demo", "kubernetes", "--context", "lab", "--values", values], check=True,
                    env={**os.environ, "KUBECONFIG": str(lab.kubeconfig)})

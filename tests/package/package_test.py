@@ -1,4 +1,4 @@
-"""package_test.py BUILD: the Debian package on a bare Debian 12, without a checkout, from its installation to its removal.
+"""package_test.py BUILD: the Debian package on a bare Debian, without a checkout, from its installation to its removal.
 
 first_hour.sh is what happens in it. Then `cmake --install` into a prefix. Needs root.
 """
