@@ -14,11 +14,11 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 option(BUILD_TESTING "Build the tests and benches, which need more libraries" ON)
 option(ESAAS_SANITIZE_ADDRESS "Build with AddressSanitizer and UndefinedBehaviorSanitizer" OFF)
 option(ESAAS_SANITIZE_THREAD "Build with ThreadSanitizer" OFF)
-option(ESAAS_WARNINGS_ARE_ERRORS "Stop at a warning in our own code (dev, release, syntax and asan do)" OFF)
+option(ESAAS_WARNINGS_ARE_ERRORS "Stop at a warning in our own code (dev, test, release, syntax and asan do)" OFF)
 option(ESAAS_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
 option(ESAAS_UNITY_BUILD "Compile sources in groups: a cold build takes a fraction of the time, a small change more" OFF)
 set(ESAAS_UNITY_FOLDER unity CACHE STRING "Where the groups are written, below the build")
-option(ESAAS_QUICK_SANITIZERS "Tune clang's sanitized build for the least time of compiling and testing together" OFF)
+option(ESAAS_TEST_BUILD "With clang: optimise only the libraries that tests spend their time in, and check libstdc++'s preconditions" OFF)
 
 if(NOT CMAKE_CXX_COMPILER_LAUNCHER)
   set(CMAKE_CXX_COMPILER_LAUNCHER ${PROJECT_SOURCE_DIR}/.ci/compile)
@@ -48,20 +48,13 @@ if(ESAAS_SANITIZE_ADDRESS)
   add_compile_options(-fsanitize=address,undefined -fno-omit-frame-pointer -fno-sanitize-recover=undefined)
   add_link_options(-fsanitize=address,undefined)
 endif()
-if(ESAAS_QUICK_SANITIZERS)
-  add_compile_definitions(_GLIBCXX_ASSERTIONS ESAAS_QUICK_SANITIZERS)
-  # Each inlined copy of a function is instrumented and compiled again, so only accessors are inlined.
-  set(for_all inline-threshold=25 inlinehint-threshold=25 fast-isel experimental-debug-variable-locations=false)
-  # The edge waits for sockets, so better machine code would not repay its making.
-  set(for_edge optimize-regalloc=0 regalloc=fast disable-cgp disable-machine-cse disable-machine-sink disable-lsr disable-copyprop)
-  set(for_tests asan-use-stack-safety=0 asan-max-inline-poisoning-size=16)
-  foreach(options for_all for_edge for_tests)
-    list(TRANSFORM ${options} PREPEND "SHELL:-mllvm -")
-  endforeach()
-  list(APPEND for_tests -fsanitize-address-outline-instrumentation -g0)
+if(ESAAS_TEST_BUILD)
+  add_compile_definitions(_GLIBCXX_ASSERTIONS)
+endif()
+if(ESAAS_TEST_BUILD AND ESAAS_SANITIZE_ADDRESS)
+  add_compile_definitions(ESAAS_POINTER_CHECKS_TRAP)
   # Nearly every line has a check of a pointer, and a message for each would take a seventh of the build.
-  add_compile_options(${for_all} -fsanitize-trap=null,alignment,pointer-overflow,object-size
-                      -fno-sanitize-address-globals-dead-stripping)
+  add_compile_options(-fsanitize-trap=null,alignment,pointer-overflow,object-size)
   add_library(esaas_asan_options OBJECT tests/support/asan_options.cc)
   target_compile_options(esaas_asan_options PRIVATE -fno-sanitize=all)
   link_libraries($<TARGET_OBJECTS:esaas_asan_options>)
@@ -158,9 +151,9 @@ function(esaas_program name)
   add_executable(${name})
   esaas_compile(${name} ${ARG_PRECOMPILED} ${ARG_SOURCES})
   target_link_libraries(${name} PRIVATE ${ARG_DEPS})
-  # The linker keeps the first copy of a template, and the product would otherwise call the tests' unoptimised ones.
-  if(ESAAS_QUICK_SANITIZERS AND ARG_PRECOMPILED STREQUAL test)
-    foreach(optimised esaas_core esaas_store esaas_reconcilers esaas_loop esaas_runtime esaas_server)
+  # The linker keeps the first copy of a template, and the product would otherwise call unoptimised ones.
+  if(ESAAS_TEST_BUILD)
+    foreach(optimised esaas_core esaas_store esaas_reconcilers esaas_loop)
       target_link_options(${name} PRIVATE $<TARGET_FILE:${optimised}>)
       add_dependencies(${name} ${optimised})
     endforeach()
@@ -232,8 +225,8 @@ set(edge_headers ${common_headers} <fstream> <iostream> <thread>
     <boost/asio/ip/tcp.hpp> <boost/asio/post.hpp> <boost/asio/redirect_error.hpp> <boost/asio/steady_timer.hpp>
     <boost/asio/use_awaitable.hpp> <boost/asio/write.hpp>)
 esaas_precompile(common HEADERS ${common_headers})
-# UBSan's check of object sizes only exists with optimisation, and has not been tried on the libraries of the edge.
-esaas_precompile(edge HEADERS ${edge_headers} OPTIONS ${for_edge} $<$<BOOL:${ESAAS_QUICK_SANITIZERS}>:-fno-sanitize=object-size>)
+# The edge mostly waits for sockets.
+esaas_precompile(edge HEADERS ${edge_headers} OPTIONS $<$<BOOL:${ESAAS_TEST_BUILD}>:-O0>)
 
 # Reads and writes the description of the API. Debian's has PyYAML where another one that comes first may lack it.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
@@ -253,7 +246,7 @@ if(BUILD_TESTING)
   # A test runs each line once, so optimising it costs more than it saves.
   esaas_precompile(test HEADERS ${edge_headers} <core/events/event.pb.h> <reconcilers/mesos/wire/scheduler.pb.h>
                    <reconcilers/mesos/wire/master.pb.h> <gmock/gmock.h> <gtest/gtest.h>
-                   DEPS esaas_event_proto esaas_mesos_proto GTest::gmock OPTIONS -O0 ${for_tests})
+                   DEPS esaas_event_proto esaas_mesos_proto GTest::gmock OPTIONS -O0)
   add_subdirectory(tests)
   add_subdirectory(bench)
 endif()

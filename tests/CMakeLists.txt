@@ -6,7 +6,7 @@ include(add_test.cmake)
 # All in one folder, where a test finds the programs that it starts (support/source_dir.h).
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
 
-# What the unit tests run, what .ci/test runs, and what the stories of .ci/full run.
+# What the unit tests run, what .ci/test and the gate run, and what the other stories of .ci/full run.
 add_custom_target(unit_tests)
 add_custom_target(all_tests)
 add_custom_target(story_programs)
@@ -37,11 +37,7 @@ esaas_library(esaas_test_models PRECOMPILED common
 set(peers api/fake_front.cc api/test_api.cc api/test_client.cc contract/mesos/framework.cc contract/mesos/raw_client.cc
     core/story.cc lab/zookeeper/group_member.cc monitor/monitored_fleet.cc reconcilers/elasticsearch/fake_node.cc
     reconcilers/http_client/certificates.cc reconcilers/mesos/fake_master.cc)
-set(peers_headers edge)
-if(ESAAS_QUICK_SANITIZERS)  # only benches need them optimised
-  set(peers_headers test)
-endif()
-esaas_library(esaas_test_peers PRECOMPILED ${peers_headers}
+esaas_library(esaas_test_peers PRECOMPILED edge
   SOURCES ${peers}
   DEPS esaas_test_models esaas_server esaas_embedded GTest::gtest
   PRIVATE_DEPS ${ZOOKEEPER_MT})

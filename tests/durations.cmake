@@ -1,4 +1,4 @@
-# About how many seconds the longer tests of .ci/test take beside each other on two cores. ctest starts the longest first, and
+# About how many seconds the longer tests of the gate take beside each other on two cores. ctest starts the longest first, and
 # the estimate of the time left goes by these. Nothing fails when one is wrong.
 set(seconds_of_package_test 460)
 set(seconds_of_copies_standby_test 290)
@@ -40,7 +40,7 @@ set(seconds_of_exports_reader_test 40)
 set(seconds_of_mesos_contract_test 40)
 set(seconds_of_api_test_1 40)
 
-# The same for the longest of .ci/full.
+# The same for the longest of the other parts of .ci/full.
 foreach(engine 8.19.0 9.2.0 opensearch-1.3.20 7.17.28 6.8.23 5.6.16)
   set(seconds_of_operations_${engine}_test 1100)
 endforeach()

@@ -21,7 +21,7 @@ set_tests_properties(mesos_contract_test PROPERTIES ENVIRONMENT_MODIFICATION ESA
 
 # esaas_mesos_contract(NAME FILTER OPTION...): the cases of FILTER on a real Mesos with these options of with_mesos.py.
 function(esaas_mesos_contract name filter)
-  esaas_real_mesos_test(${name}_test e2e LAB ${ARGN} RUN $<TARGET_FILE:contract_test> --gtest_filter=${filter})
+  esaas_real_mesos_test(${name}_test gate LAB ${ARGN} RUN $<TARGET_FILE:contract_test> --gtest_filter=${filter})
 endfunction()
 
 esaas_mesos_contract(mesos_real_contract Masters/MesosContract.*/Real*:Masters/VolumeGrowth.*/Real* --agents 2)
@@ -61,4 +61,4 @@ set_tests_properties(mesos_lost_agents_test mesos_returning_agents_test mesos_na
                      PROPERTIES RESOURCE_LOCK real_mesos)
 
 # The suite of every EventLog, and the fence, on a real Kafka.
-esaas_script_test(log_on_kafka_test e2e ../api/ha/log_on_kafka_test.py $<TARGET_FILE:log_on_kafka>)
+esaas_script_test(log_on_kafka_test gate ../api/ha/log_on_kafka_test.py $<TARGET_FILE:log_on_kafka>)

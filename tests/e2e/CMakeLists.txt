@@ -1,4 +1,4 @@
-# The real binary with real engines, on the embedded or a real Mesos. The label `e2e` is run by .ci/test: every feature once.
+# The real binary with real engines, on the embedded or a real Mesos. The label `e2e` is run by .ci/test: the main features.
 # Each other label is a part of .ci/full. Each story has agent addresses of its own, so that several can run at once.
 set(esaas $<TARGET_FILE:esaas>)
 set(clock $<TARGET_FILE:shifted_clock>)

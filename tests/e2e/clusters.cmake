@@ -1,7 +1,7 @@
 # The life of a cluster, and what runs beside its nodes.
 story(main_job e2e main_job)
-story(elasticsearch_operations e2e elasticsearch_operations)
-story(second_chance e2e second_chance)
+story(elasticsearch_operations gate elasticsearch_operations)
+story(second_chance gate second_chance)
 story(former_source copies former_source)
 foreach(name life_cycle stale_copy restored_secrets preemptible_node repositories two_installations owners_settings)
   story(${name} stories ${name})
@@ -13,8 +13,8 @@ endforeach()
 story(abandoned_shard faults abandoned_shard)
 
 # Tenants are kept apart.
-story(isolation e2e isolation embedded)
-story(noisy_caller e2e noisy_caller)
+story(isolation gate isolation embedded)
+story(noisy_caller gate noisy_caller)
 story(limits stories limits)
 
 # Wrong configurations: tried beforehand, explained, and left by a way that keeps the data.
@@ -29,13 +29,13 @@ story(independent_client_2.3.3 stories independent_client 2.3.3)
 story(kibana console kibana)
 
 # Companions with real Kafka, rsyslog, carbon and exporter; from lag to an alert to one more indexer.
-story(companions e2e companions indexer 2.3.3)
+story(companions gate companions indexer 2.3.3)
 foreach(name catalogue following image)
   story(companions_${name} stories companions ${name} 2.3.3)
 endforeach()
 story(kafka_lag stories kafka_lag $<TARGET_FILE:read_lag>)
 story(signals stories signals)
-story(served_marathon e2e marathon)
+story(served_marathon gate marathon)
 
 # Nodes and proxies from images, each test with a Docker daemon of its own.
 story(containers stories containers embedded)

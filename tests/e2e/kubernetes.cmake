@@ -6,7 +6,7 @@ foreach(name move operators operations isolation chart zones)
 endforeach()
 story(kubernetes_move_failover kubernetes kubernetes_move failover)
 set_tests_properties(kubernetes_move_failover_test PROPERTIES TIMEOUT 1500 RESOURCE_LOCK kubernetes)
-story(kubernetes_client e2e kubernetes_client)
+story(kubernetes_client gate kubernetes_client)
 
 foreach(platform embedded mesos kubernetes)
   story(platform_contract_${platform} kubernetes platform_contract ${platform})

@@ -23,12 +23,12 @@ story_on_mesos(preemptible_node mesos preemptible_node
 
 # How it finds its master, by a real ZooKeeper, and who it is on a master that asks.
 story(master_detection mesos master_detection $<TARGET_FILE:master_in_zookeeper>)
-story(master_credentials e2e master_credentials)
+story(master_credentials gate master_credentials)
 set_tests_properties(master_credentials_test PROPERTIES RESOURCE_LOCK real_mesos)
 
 # Guarantees and limits beside a neighbour that takes all it is offered.
 story(quota stories quota)
-story_on_mesos(quota e2e quota LAB --agents 4 --first-agent-address 127.0.9.81)
+story_on_mesos(quota gate quota LAB --agents 4 --first-agent-address 127.0.9.81)
 
 # One tenant's role is allowed, another's is not.
 story_on_mesos(refused_roles mesos refused_roles LAB --own --agents 2 --first-agent-address 127.0.9.221

@@ -1,5 +1,5 @@
 # On a bare Debian that is made from its packages, which needs root.
-esaas_script_test(package_test e2e package_test.py ${PROJECT_BINARY_DIR})
+esaas_script_test(package_test gate package_test.py ${PROJECT_BINARY_DIR})
 esaas_script_test(booted_test booted booted_test.py ${PROJECT_BINARY_DIR})
 set_tests_properties(booted_test PROPERTIES TIMEOUT 3000)
 esaas_script_test(image_test kubernetes image_test.py ${PROJECT_BINARY_DIR})

@@ -6,7 +6,7 @@
 #include <limits>
 #include <memory>
 
-#ifdef ESAAS_QUICK_SANITIZERS
+#ifdef ESAAS_POINTER_CHECKS_TRAP
 #include <sanitizer/lsan_interface.h>
 
 namespace esaas::test {

@@ -1,4 +1,4 @@
-# The random walk: a short one for .ci/test, and long ones for the parts `walk-*` of .ci/full.
+# The random walk: a short one for the gate, and long ones for the parts `walk-*` of .ci/full.
 esaas_script_test(walk_checker_test unit checker_test.py)
 
 # walk(NAME LABEL LAST_BYTE_OF_THE_FIRST_AGENT OPTION...)
@@ -6,7 +6,7 @@ function(walk name label agent)
   esaas_script_test(${name}_test ${label} walk_test.py $<TARGET_FILE:esaas> --first-agent-address 127.0.71.${agent} ${ARGN})
 endfunction()
 
-walk(walk e2e 11 --seed 2 --steps 40 --nodes 2)
+walk(walk gate 11 --seed 2 --steps 40 --nodes 2)
 walk(walk_1 walk-1 16 --seed 1 --steps 600)
 walk(walk_2 walk-1 26 --seed 2 --steps 600)
 walk(walk_3 walk-2 36 --seed 3 --steps 600)
