@@ -322,7 +322,7 @@ TEST_F(RocksDbLog, IsNotHeldUpByHowMuchIsStored) {
   rocksdb::DBOptions options;
   std::vector<rocksdb::ColumnFamilyDescriptor> families;
   const auto path = (directory_.path() / "db").string();
-  ASSERT_TRUE(rocksdb::LoadLatestOptions(path, rocksdb::Env::Default(), &options, &families).ok());
+  ASSERT_TRUE(rocksdb::LoadLatestOptions(rocksdb::ConfigOptions(), path, &options, &families).ok());
   const auto events = std::ranges::find(families, "events", &rocksdb::ColumnFamilyDescriptor::name);
   ASSERT_NE(events, families.end());
   EXPECT_EQ(events->options.soft_pending_compaction_bytes_limit, 0U);
@@ -337,7 +337,7 @@ TEST_F(RocksDbLog, KeepsWhatIsColdInZstdWithADictionary) {
   const auto path = (directory_.path() / "db").string();
   rocksdb::DBOptions options;
   std::vector<rocksdb::ColumnFamilyDescriptor> families;
-  ASSERT_TRUE(rocksdb::LoadLatestOptions(path, rocksdb::Env::Default(), &options, &families).ok());
+  ASSERT_TRUE(rocksdb::LoadLatestOptions(rocksdb::ConfigOptions(), path, &options, &families).ok());
   std::vector<rocksdb::ColumnFamilyHandle*> handles;
   rocksdb::DB* opened = nullptr;
   ASSERT_TRUE(rocksdb::DB::Open(options, path, families, &handles, &opened).ok());
