@@ -94,6 +94,7 @@ rocksdb::ColumnFamilyOptions events_options(const Cache& cache) {
   // is there, and then lies on the first level for ever, which is as deep as any need to be.
   family.level0_file_num_compaction_trigger = 1;
   family.max_bytes_for_level_base = std::uint64_t{1} << 50U;
+  family.level_compaction_dynamic_level_bytes = false;  // the default of RocksDB 9 would fill the last level instead
   // RocksDB takes all of that level for what a table has to be merged with, and would hold up appends to a large log
   // whenever there is a new one.
   family.soft_pending_compaction_bytes_limit = 0;
