@@ -16,9 +16,10 @@ if [ -n "${ESAAS_CACHE:-}" ]; then cache=$ESAAS_CACHE
 elif [ "$(id -u)" = 0 ]; then cache=/var/cache/esaas
 else cache=${XDG_CACHE_HOME:-$HOME/.cache}/esaas; fi
 export ESAAS_CACHE=$cache
+[ "$(id -u)" != 0 ] || umask 022
 
 # Maven only downloads here, and would spend most of its time on optimising itself.
-export MAVEN_OPTS=${MAVEN_OPTS:--XX:TieredStopAtLevel=1 -XX:+UseSerialGC}
+export MAVEN_OPTS=${MAVEN_OPTS:--XX:TieredStopAtLevel=1}
 
 say() { printf '\n== %s\n' "$*"; }
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }
@@ -27,9 +28,15 @@ skip() { printf 'skipped: %s\n' "$*" >&2; exit 77; }
 
 as_root() {
   if [ "$(id -u)" = 0 ]; then "$@"
-  elif command -v sudo >/dev/null; then sudo "$@"
+  elif command -v sudo >/dev/null; then sudo --preserve-env=http_proxy,https_proxy,no_proxy "$@"
   else die "this needs root: run as root, or install sudo"; fi
 }
+
+# is_ready URL: on this machine, so past any proxy.
+is_ready() { curl -fs --noproxy '*' --max-time 2 -o /dev/null "$1"; }
+
+# export_line PROGRAM: what a person pastes to use a demo from the command line.
+export_line() { printf 'export ESAAS_SERVER=%s ESAAS_TOKEN_FILE=%q PATH=%q:%s' "${ESAAS_SERVER:?}" "${ESAAS_TOKEN_FILE:?}" "${1%/*}" "\$PATH"; }
 
 java_home() { "$scripts/fetch-java" 17; }
 
@@ -118,7 +125,7 @@ from_conda() { curl -fsSL --max-time 600 -O "${CONDA_CHANNEL_ALIAS:-https://cond
 from_maven() {
   timeout 600 mvn -q -B dependency:copy -Dartifact="$1" -DoutputDirectory="$2" >"$2/log" 2>&1 && return
   tail -n 20 "$2/log" >&2
-  die "Maven could not fetch $1"
+  die "Maven could not fetch $1${https_proxy:+. It ignores https_proxy: name the proxy in ~/.m2/settings.xml}"
 }
 
 # A virtual environment works only with the interpreter that made it.

@@ -47,16 +47,26 @@ require_disk() {
 
 # require_room_to_build PRESET GIB: a later build replaces the files of the first.
 require_room_to_build() {
-  [ -e "${repo:?}/.build/$1/api/esaas" ] || require_disk "$repo/.build" "$2" "the build"
+  local folder
+  for folder in "${repo:?}"/.build{,"/$1"}; do
+    [[ ! -e $folder || -w $folder ]] || die "$folder belongs to another user: run sudo chown -R $(id -un) ${folder@Q}"
+  done
+  [ -e "$repo/.build/$1/api/esaas" ] || require_disk "$repo/.build" "$2" "the build"
 }
 
 is_listening() { (: <"/dev/tcp/$1/$2") 2>/dev/null; }
+
+# demo_port DEFAULT: the first of a demo's ports.
+demo_port() {
+  local port=${ESAAS_DEMO_PORT:-$1}
+  [[ $port =~ ^[1-9][0-9]{0,4}$ && $port -le 65534 ]] || die "$port is not a port: correct ESAAS_DEMO_PORT"
+  echo "$port"
+}
 
 # require_ports PORT...
 require_ports() {
   local port
   for port; do
-    [[ $port =~ ^[1-9][0-9]{0,4}$ && $port -le 65535 ]] || die "$port is not a port: correct ESAAS_DEMO_PORT"
     ! is_listening 127.0.0.1 "$port" || die "another program listens on port $port: end it, or set ESAAS_DEMO_PORT"
   done
 }

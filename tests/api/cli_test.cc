@@ -382,7 +382,9 @@ TEST_F(Cli, ListsFollowTheirPages) {
       EXPECT_NE(ran.err.find("--limit"), std::string::npos) << ran.err;
     }
   }
-  EXPECT_NE(esaas({"audit", "--limit", "99999"}).err.find("not in range 0 to 10000"), std::string::npos);
+  // The wording depends on the version of CLI11.
+  EXPECT_THAT(esaas({"audit", "--limit", "99999"}).err,
+              ::testing::AnyOf(HasSubstr("not in range 0 to 10000"), HasSubstr("not in range [0 - 10000]")));
 }
 
 TEST_F(Cli, ListsAllOpenOperationsAndSomeOfTheFinishedOnes) {

@@ -1,17 +1,19 @@
 """What the two commands say on a machine that lacks something, before they install or build."""
 
+import http.server
 import os
 import shutil
 import socket
 import subprocess
 import tempfile
+import threading
 import unittest
 from pathlib import Path
 
 SCRIPTS = Path(__file__).resolve().parents[2] / ".ci"
 
 
-def run(*command, release="12", mib=16_000, free_gib=50, port=None):
+def run(*command, release="12", mib=16_000, free_gib=50, port=None, demo=""):
     """In a copy without sources, on a machine with these figures and a disk of 100 GiB."""
     with tempfile.TemporaryDirectory() as top:
         scripts = shutil.copytree(SCRIPTS, Path(top, ".ci"))
@@ -19,10 +21,15 @@ def run(*command, release="12", mib=16_000, free_gib=50, port=None):
         with open(scripts / "machine.sh", "a") as machine:
             print(f"debian_release() {{ echo {release}; }}; available_mib() {{ echo {mib}; }}",
                   f"disk_of() {{ echo {100 << 20} {free_gib << 20}; }}", "" if port else "is_listening() { false; }", sep="\n", file=machine)
-        environment = {"PATH": os.environ["PATH"], "ESAAS_CACHE": f"{top}/cache", "ESAAS_DEMO_PORT": str(port or 29080)}
+        environment = {"PATH": os.environ["PATH"], "ESAAS_CACHE": f"{top}/cache", "ESAAS_DEMO_PORT": str(port or 29080), "ESAAS_DEMO": demo}
         done = subprocess.run([scripts / command[0], *command[1:]], env=environment, capture_output=True, text=True, check=False, timeout=120)
         assert os.listdir(top) == [".ci"], done
         return done
+
+
+def shell(script, **variables):
+    environment = {"PATH": os.environ["PATH"], "HOME": "/", **variables}
+    return subprocess.check_output(["bash", "-c", f'. "$0"; {script}', SCRIPTS / "lib.sh"], env=environment, text=True)
 
 
 class Machine(unittest.TestCase):
@@ -49,7 +56,23 @@ class Machine(unittest.TestCase):
         self.refuses("demo", "http is not a port", port="http")
 
     def test_a_demo_that_never_ran_can_be_stopped(self):
-        self.assertEqual(run("demo", "stop", mib=0, free_gib=0).returncode, 0)
+        done = run("demo", "stop", mib=0, free_gib=0)
+        self.assertEqual(done.returncode, 0)
+        self.assertIn("There is no demo in", done.stdout)
+
+    def test_a_space_in_the_folder_of_nodes_is_refused(self):
+        self.refuses("demo", "the space in /nonexistent/my demo", demo="/nonexistent/my demo")
+
+    def test_the_export_line_can_be_pasted(self):
+        pasted = shell('eval "$(export_line "/my projects/esaas")"; echo "$ESAAS_TOKEN_FILE|$PATH"', ESAAS_SERVER="x", ESAAS_TOKEN_FILE="/it's")
+        self.assertEqual(pasted, f"/it's|/my projects:{os.environ['PATH']}\n")
+
+    def test_the_demo_is_reached_past_a_proxy(self):
+        with http.server.HTTPServer(("127.0.0.1", 0), http.server.SimpleHTTPRequestHandler) as server, socket.socket() as closed:
+            closed.bind(("127.0.0.1", 0))
+            threading.Thread(target=server.handle_request, daemon=True).start()
+            proxy = f"http://127.0.0.1:{closed.getsockname()[1]}"
+            self.assertEqual(shell(f"is_ready http://127.0.0.1:{server.server_port}/ && echo ready", http_proxy=proxy), "ready\n")
 
     def test_each_release_gets_its_own_packages(self):
         old, new = (set(run("setup", "--list", "build", "engines", release=release).stdout.split()) for release in ("12", "13"))
