@@ -1,6 +1,7 @@
 """One running esaas: a data directory, a configuration, the server, and the command line that talks to it."""
 
 import contextlib
+import getpass
 import http.client
 import json
 import os
@@ -90,7 +91,7 @@ class Installation:
         self.quick_clusters = set()  # names that the relay does not delay
         if delay := os.environ.get("ESAAS_SLOW_S"):
             self.slow_down(float(delay))
-        user = "nobody" if os.getuid() == 0 else os.environ.get("USER", "nobody")
+        user = "nobody" if os.getuid() == 0 else getpass.getuser()
         if master:
             which = f'embedded = false\nmaster = "http://{master}"'
             details = ""
