@@ -14,9 +14,8 @@ from real_mesos_test import CLUSTER
 
 
 class Agents(Operators):
-    def wait_moved(self, name, why):
-        """The node has another volume, or another took its place."""
-        before = self.place(name).get("volume_id")
+    def wait_moved(self, name, before, why):
+        """The node has another volume than `before`, or another took its place."""
         self.esaas.wait(f"{name} is elsewhere, {why}", lambda: before not in (
             node.get("place", {}).get("volume_id") for node in self.esaas.nodes(CLUSTER).values()), timeout=240)
         self.wait_whole(3, why)
@@ -25,8 +24,9 @@ class Agents(Operators):
     def evacuate(self):
         agent = self.occupied_agent()
         name, agent_id = self.node_on(agent), self.agent_id(agent)
+        before = self.place(name)["volume_id"]
         self.esaas.run("agent", "evacuate", agent.address, "--reason", "a new disk")
-        self.wait_moved(name, "after its agent was evacuated")
+        self.wait_moved(name, before, "after its agent was evacuated")
         assert not self.node_on(agent)
         assert "a new disk" in self.esaas.run("agent", "list").stdout
         assert "evacuate_agent" in self.esaas.run("audit").stdout
@@ -37,13 +37,14 @@ class Agents(Operators):
         """What Mesos does to an agent whose maintenance begins: it is removed, and its tasks are lost."""
         agent = self.occupied_agent()
         name = self.node_on(agent)
-        self.volume_that_returns = self.place(name)["volume_id"]
+        before = self.place(name)["volume_id"]
+        self.volume_that_returns = before
         machine = {"hostname": agent.address, "ip": agent.address}
         window = {"machine_ids": [machine], "unavailability": {"start": {"nanoseconds": int(time.time() * 1e9)}}}
         self.lab.operator("UPDATE_MAINTENANCE_SCHEDULE", update_maintenance_schedule={"schedule": {"windows": [window]}})
         self.lab.operator("START_MAINTENANCE", start_maintenance={"machines": [machine]})
         self.lab.power_off(agent)
-        self.wait_moved(name, "after its machine was taken down")
+        self.wait_moved(name, before, "after its machine was taken down")
         self.lab.operator("STOP_MAINTENANCE", stop_maintenance={"machines": [machine]})
         agent.start()
         self.lab.wait_ready()
@@ -53,19 +54,21 @@ class Agents(Operators):
         """A machine that was set up anew: nothing of the old agent is left, and a new one listens where it did."""
         agent = self.occupied_agent()
         name = self.node_on(agent)
+        before = self.place(name)["volume_id"]
         self.lab.power_off(agent)
         home = self.lab.root / agent.name
         for folder in ("work", "runtime"):
             shutil.rmtree(home / folder, ignore_errors=True)
         agent.start()
         self.lab.wait_ready()
-        self.wait_moved(name, "after its machine was wiped")
+        self.wait_moved(name, before, "after its machine was wiped")
         self.check_ledger("after a machine was wiped", kept=[self.volume_that_returns])
         self.report(f"machine wiped: {name} has a new volume")
 
     def declare_lost(self):
         agent = self.occupied_agent()
         name, agent_id = self.node_on(agent), self.agent_id(agent)
+        before = self.place(name)["volume_id"]
         refused = self.esaas.run("agent", "lost", agent_id, "--confirm", check=False)
         assert refused.returncode == 3 and "task_is_seen" in refused.stderr, refused
         self.lab.power_off(agent)
@@ -75,7 +78,7 @@ class Agents(Operators):
         shown = self.esaas.run("agent", "lost", agent_id)
         assert f"{CLUSTER}/{name}" in shown.stdout and "Nothing was changed" in shown.stderr, shown
         self.esaas.run("agent", "lost", agent_id, "--confirm", "--reason", "it burnt")
-        self.wait_moved(name, "after its agent was declared lost")
+        self.wait_moved(name, before, "after its agent was declared lost")
         self.report(f"machine cut off and declared lost: {name} is on another")
 
     def run(self):

@@ -185,9 +185,11 @@ class Operators(RealMesos):
         self.lab.operator("REACTIVATE_AGENT", reactivate_agent={"agent_id": {"value": self.agent_id(agent)}})
         self.learn_addresses()
         self.check_single(3)
-        self.check_ledger("after a drain")
+        self.check_ledger("after a drain", kept=[before["volume_id"]])
+        self.esaas.run("kept", "purge", CLUSTER, before["volume_id"], "--confirm", CLUSTER)
+        self.check_ledger("after the old volume was purged")
         self.report(f"agent drained, which ends with our acknowledgement: {name} began anew on the spare one, and "
-                    "what it had before is released since the agent is back")
+                    "its old volume was kept until it was purged")
 
     def lose_by_mistake(self):
         agent = self.occupied_agent()
