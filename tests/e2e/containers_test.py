@@ -82,7 +82,7 @@ class Containers(ClusterStory):
         (self.esaas.repositories / "bank").mkdir()
         assert os.listdir(Path(f"/proc/{java}", "root", *self.esaas.repositories.parts[1:])) == ["shop"]
         assert MEM_MIB <= memory_limit_mib(java) <= MEM_MIB + EXECUTOR_MIB, memory_limit_mib(java)
-        for node, words in (("data-0", "version[2.19.1]"), ("proxy-0", "elasticsearch/es1")):
+        for node, words in (("data-0", "version[2.19.1-SNAPSHOT]"), ("proxy-0", "elasticsearch/es1")):
             log = self.esaas.run("cluster", "logs", self.name, node, "--lines", "1000").stdout
             assert words in log, log
         self.report("user, processes, snapshots, memory limit and logs are the task's")
@@ -187,7 +187,7 @@ class Containers(ClusterStory):
 
 def main():
     binary, kind = sys.argv[1:]
-    own_network.enter()
+    own_network.enter("docker", "mesos", "elasticsearch opensearch-2.19.1", "plugin opensearch-2.19.1")
     with contextlib.ExitStack() as stack:
         try:
             docker = stack.enter_context(DockerLab())

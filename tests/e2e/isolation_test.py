@@ -159,7 +159,7 @@ class Story:
 
 
 def main():
-    own_network.enter()
+    own_network.enter("elasticsearch 2.3.3", "mesos")
     if sys.argv[2] == "real":
         real_mesos.main(Story, "127.0.67.211")
         return

@@ -9,6 +9,7 @@ import sys
 import time
 
 from documents import ask
+from installation import fetched_tool
 from kubernetes_pair import Pair
 from kubernetes_story import KubernetesStory
 from on_kubernetes import KubernetesInstallation, main
@@ -131,4 +132,5 @@ class Move(KubernetesStory):
         self.delete_for_good()
 
 
+fetched_tool("kafka")  # the lab's network reaches no registry
 main(Move, with_mesos=True, platform={"reaches": ["mesos"]}, installation=Pair if sys.argv[2:] == ["failover"] else KubernetesInstallation)

@@ -6,7 +6,7 @@ import subprocess
 import sys
 import tempfile
 
-from installation import can_confine, skip
+from installation import can_confine, fetched_tool, skip
 
 ENTERED = "ESAAS_TEST_HAS_OWN_NETWORK"
 AS_A_TASK = ("unshare", "--net", "--mount", "setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups")
@@ -16,11 +16,13 @@ def shell(command, *prefix):
     subprocess.run([*prefix, "sh", "-ec", command], check=True)
 
 
-def enter():
-    """Runs this program anew, in namespaces that end with it."""
+def enter(*downloads):
+    """Runs this program anew, in namespaces that end with it. They reach no registry, so Java and `downloads` are fetched first."""
     if ENTERED not in os.environ:
         if not can_confine(*AS_A_TASK):
             skip("it needs root and namespaces: run it as root, outside of a chroot or container")
+        for download in ("java 17", *downloads):
+            fetched_tool(*download.split())
         os.environ[ENTERED] = "1"
         os.execvp("unshare", ["unshare", "--net", "--mount", sys.executable, "-B", *sys.argv])
     with tempfile.NamedTemporaryFile("w") as groups:

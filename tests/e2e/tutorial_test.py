@@ -15,7 +15,7 @@ import textwrap
 from pathlib import Path
 
 import own_network
-from installation import TOP, fetched_tool
+from installation import TOP
 
 # What a reader is told to expect, by the beginning of the command.
 EXPECTED = {
@@ -99,12 +99,7 @@ def stop_and_start(root):
 
 
 def main():
-    if own_network.ENTERED not in os.environ:  # there is nothing to fetch from in there
-        fetched_tool("java", "17")
-        for version in ("2.3.3", "2.4.6"):
-            fetched_tool("elasticsearch", version)
-            fetched_tool("plugin", version)
-    own_network.enter()
+    own_network.enter("elasticsearch 2.3.3", "plugin 2.3.3", "elasticsearch 2.4.6", "plugin 2.4.6")
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     root = Path(tempfile.mkdtemp(prefix="esaas-tutorial-"))
     root.chmod(0o755)
