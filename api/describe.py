@@ -30,7 +30,7 @@ SCALARS: dict[str, Schema] = {
 # In a request a message of core/model may lack any member: there it has this prefix.
 ASKED = "asked."
 # What no answer shows (api/routes/present.cc).
-HIDDEN = {"state.Cluster": {"next_ordinals", "restart_seqs"}, "state.Token": {"hash"}, "event.TokenIssued": {"hash"},
+HIDDEN = {"state.Cluster": {"next_ordinals", "restart_seqs", "timers", "joined_state_version"}, "state.Token": {"hash"}, "event.TokenIssued": {"hash"},
           "event.SignedIn": {"hash"}, "state.Session": {"hash"}, "model.Campaign": {"waiting"}}
 
 

@@ -769,6 +769,7 @@ components:
           properties:
             fits: {type: boolean, description: Absent when it is not known}
             text: {type: string}
+            takes_room: {type: boolean, description: The operation fits and needs more of the agents}
             group: {type: string, description: The first that lacks room}
             count: {type: integer, description: The most nodes of the wanted size with which that group fits}
             resources: {$ref: '#/components/schemas/model.Resources', description: The nearest size with which the wanted number fits}

@@ -13,8 +13,8 @@
 
 #include "bench/smoke.h"
 #include "core/base/assert.h"
-#include "reconcilers/preview/capacity.h"
-#include "reconcilers/preview/fit.h"
+#include "reconcilers/fleet/preview/capacity.h"
+#include "reconcilers/fleet/preview/fit.h"
 
 namespace esaas::bench {
 namespace {

@@ -9,13 +9,13 @@ esaas_proto_library(esaas_runtime_proto
   DEPS esaas_store_proto)
 
 esaas_library(esaas_reconcilers PRECOMPILED common
-  SOURCES **.cc EXCEPT kubernetes/**.cc loop/**.cc mesos/**.cc reports/*.cc runtime/**.cc
+  SOURCES **.cc EXCEPT kubernetes/**.cc loop/**.cc mesos/**.cc fleet/reports/*.cc runtime/**.cc
   DEPS esaas_core
   PRIVATE_DEPS re2 OpenSSL::Crypto)
 
 set(ha_rules runtime/ha/rules/*.cc runtime/ha/topic/*.cc)
 esaas_library(esaas_loop PRECOMPILED common
-  SOURCES loop/**.cc mesos/*.cc mesos/protocol/*.cc mesos/scheduler/*.cc reports/*.cc ${ha_rules}
+  SOURCES loop/**.cc mesos/*.cc mesos/protocol/*.cc mesos/scheduler/*.cc fleet/reports/*.cc ${ha_rules}
           kubernetes/manifests/*.cc kubernetes/objects/*.cc kubernetes/platform/*.cc kubernetes/watch/*.cc
   DEPS esaas_reconcilers esaas_store esaas_mesos_proto esaas_runtime_proto
   PRIVATE_DEPS PkgConfig::SODIUM re2)

@@ -8,10 +8,10 @@
 #include "core/state/fleet_state.h"
 #include "core/state/node_facts.h"
 #include "core/state/outage.h"
-#include "reconcilers/facts/allocation_setting.h"
-#include "reconcilers/facts/transfers.h"
+#include "reconcilers/plan/facts/allocation_setting.h"
+#include "reconcilers/plan/facts/transfers.h"
+#include "reconcilers/plan/requests/repository_writers.h"
 #include "reconcilers/reconcile.h"
-#include "reconcilers/requests/repository_writers.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -113,6 +113,7 @@ std::vector<event::Event> observe(const state::Cluster& cluster, const Observati
         joined.set_node(node.name());
         joined.set_task_id(node.task().task_id());
         joined.set_start_id(std::string(listed_start(observation, node)));
+        if (observation.state_version > 0) joined.set_state_version(observation.state_version);
       } else if (node.task().joined() && !lists(observation, node)) {
         events.emplace_back().mutable_node_left()->set_node(node.name());
         events.back().mutable_node_left()->set_task_id(node.task().task_id());

@@ -3,53 +3,54 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/assert.h"
 #include "core/events/event.pb.h"
 #include "core/state/contents.h"
 #include "core/state/following.h"
 #include "core/state/node_files.h"
-#include "reconcilers/facts/health.h"
-#include "reconcilers/following/following.h"
-#include "reconcilers/following/released.h"
-#include "reconcilers/following/stale_receipts.h"
-#include "reconcilers/following/write_blocks.h"
-#include "reconcilers/masters/minimum_master_nodes.h"
-#include "reconcilers/masters/voting.h"
-#include "reconcilers/nodes/abandoned_shards.h"
+#include "reconcilers/before7/abandoned_shards.h"
+#include "reconcilers/before7/minimum_master_nodes.h"
+#include "reconcilers/before7/recovery_guard.h"
+#include "reconcilers/before7/write_quorum.h"
+#include "reconcilers/before7/write_stop.h"
+#include "reconcilers/clusters/following/following.h"
+#include "reconcilers/clusters/following/released.h"
+#include "reconcilers/clusters/following/stale_receipts.h"
+#include "reconcilers/clusters/following/write_blocks.h"
+#include "reconcilers/clusters/operations/progress.h"
+#include "reconcilers/clusters/operations/side_operations.h"
+#include "reconcilers/clusters/policies/policies.h"
+#include "reconcilers/clusters/policies/policy_node_files.h"
 #include "reconcilers/nodes/exclusions.h"
 #include "reconcilers/nodes/growth.h"
 #include "reconcilers/nodes/launching.h"
 #include "reconcilers/nodes/leaving.h"
 #include "reconcilers/nodes/node_set.h"
-#include "reconcilers/nodes/phase.h"
+#include "reconcilers/nodes/placement/placement.h"
+#include "reconcilers/nodes/placement/zone_spread.h"
+#include "reconcilers/nodes/proxies/companions.h"
+#include "reconcilers/nodes/proxies/grants.h"
+#include "reconcilers/nodes/proxies/servers.h"
 #include "reconcilers/nodes/recovery.h"
 #include "reconcilers/nodes/rerouting.h"
+#include "reconcilers/nodes/restarts/allocation.h"
+#include "reconcilers/nodes/restarts/full_restart.h"
+#include "reconcilers/nodes/restarts/plugins.h"
+#include "reconcilers/nodes/restarts/rehearsal.h"
+#include "reconcilers/nodes/restarts/renewal.h"
+#include "reconcilers/nodes/restarts/rollout.h"
+#include "reconcilers/nodes/restarts/take_back.h"
+#include "reconcilers/nodes/restarts/upgrade.h"
 #include "reconcilers/nodes/restoring.h"
-#include "reconcilers/nodes/write_quorum.h"
-#include "reconcilers/operations/progress.h"
-#include "reconcilers/operations/side_operations.h"
-#include "reconcilers/placement/placement.h"
-#include "reconcilers/placement/zone_spread.h"
-#include "reconcilers/policies/policies.h"
-#include "reconcilers/policies/policy_node_files.h"
-#include "reconcilers/proxies/companions.h"
-#include "reconcilers/proxies/grants.h"
-#include "reconcilers/proxies/servers.h"
-#include "reconcilers/requests/refused_settings.h"
-#include "reconcilers/reservations/evacuation.h"
-#include "reconcilers/reservations/kept.h"
-#include "reconcilers/reservations/ledger.h"
-#include "reconcilers/reservations/release.h"
-#include "reconcilers/reservations/scheduled.h"
-#include "reconcilers/rollout/allocation.h"
-#include "reconcilers/rollout/full_restart.h"
-#include "reconcilers/rollout/plugins.h"
-#include "reconcilers/rollout/recovery_guard.h"
-#include "reconcilers/rollout/rehearsal.h"
-#include "reconcilers/rollout/renewal.h"
-#include "reconcilers/rollout/rollout.h"
-#include "reconcilers/rollout/take_back.h"
-#include "reconcilers/rollout/upgrade.h"
-#include "reconcilers/rollout/write_stop.h"
+#include "reconcilers/nodes/shutdown.h"
+#include "reconcilers/nodes/volumes/evacuation.h"
+#include "reconcilers/nodes/volumes/kept.h"
+#include "reconcilers/nodes/volumes/ledger.h"
+#include "reconcilers/nodes/volumes/release.h"
+#include "reconcilers/nodes/volumes/scheduled.h"
+#include "reconcilers/nodes/voting.h"
+#include "reconcilers/plan/facts/health.h"
+#include "reconcilers/plan/requests/refused_settings.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -58,7 +59,7 @@ using state::Node;
 
 /// The plan has an end for the active operation already.
 bool ends_operation(const Draft& draft) {
-  constexpr std::array<std::string_view, 2> kEnds{"take_back", "finish_operation"};
+  constexpr std::array<std::string_view, 2> kEnds{action::kTakeBack, action::kFinishOperation};
   return std::ranges::any_of(kEnds, [&](std::string_view name) { return draft.has_action(name); });
 }
 
@@ -95,7 +96,7 @@ void reconcile_running(const View& view, Draft& draft) {
   reconcile_plugins(view, draft);
   if (!ends_operation(draft)) reconcile_trial(view, draft);
   reconcile_rollout(view, draft);
-  reconcile_minimum_master_nodes(view, draft);
+  reconcile_minimum_master_nodes(view, draft, waits_for_lower_quorum(view));
   reconcile_allocation(view, draft);
   reconcile_rerouting(view, draft);
   reconcile_abandoned_shards(view, draft);
@@ -128,6 +129,8 @@ void reconcile_suspended(const View& view, Draft& draft) {
     reconcile_launches(view, draft, choose_places(view, draft, may_place_companion));
     reconcile_servers(view, draft);
     reconcile_companions(view, draft);
+  } else {
+    reconcile_launches(view, draft, {});
   }
   reconcile_outcome(view, draft);
   reconcile_side_operations(view, draft);
@@ -168,19 +171,20 @@ bool is_under_way(const View& view) {
 bool waits_for_offers_alone(const View& view, const Draft& draft) {
   const auto& nodes = view.cluster().nodes();
   return !nodes.empty() && std::ranges::all_of(nodes, [&](const Node& node) {
-    return !has_place(node) && is_stopped(node) && !node.removing() && draft.has_hold(kWaitsForOffer, node.name());
+    return !has_place(node) && is_stopped(node) && !node.removing() &&
+           draft.has_hold(rule::kWaitsForOffer, node.name());
   });
 }
 
 bool waits_to_move(const state::Cluster& cluster) {
   return std::ranges::any_of(cluster.holds(),
-                             [](const state::Hold& hold) { return hold.rule() == kWaitsForAnotherAgent; });
+                             [](const state::Hold& hold) { return hold.rule() == rule::kWaitsForAnotherAgent; });
 }
 
 void hold_excess(const View& view, Draft& draft) {
   const Observation* newest = view.input().observation;
   if (newest == nullptr || newest->excess.empty()) return;
-  draft.hold(kAnswerIsTooLarge, "",
+  draft.hold(rule::kAnswerIsTooLarge, "",
              {"Elasticsearch reports " + newest->excess +
                   ". Until that is reduced in the cluster itself, it counts as not answering.",
               {}});
@@ -203,7 +207,14 @@ Plan reconcile(const Input& input) {
   hold_refused_settings(view, draft);
   if (input.cluster.phase() == state::CLUSTER_PHASE_RUNNING) hold_excess(view, draft);
   if (is_under_way(view) && !waits_for_offers_alone(view, draft)) draft.check_soon();
-  return draft.take();
+  Plan plan = draft.take();
+  for (const Action& action : plan.actions) {
+    for (const event::Event& event : action.events) {
+      const Result<void> passed = gate::check_step(input.cluster, view.evidence(), event, input.now);
+      ESAAS_ASSERT(passed.has_value(), action.name + ": " + passed.error().detail);
+    }
+  }
+  return plan;
 }
 
 bool wants_offers(const state::Cluster& cluster, Time now) {
@@ -218,7 +229,7 @@ bool wants_offers(const state::Cluster& cluster, Time now) {
     if (has_place(node) && is_out_of_sight(node)) return true;
     if (!is_reserved(node) || !is_stopped(node)) return false;
     if (node.removing() || is_given_up(node) || cluster.phase() == state::CLUSTER_PHASE_DELETING) return true;
-    return state::shall_run(cluster, node) && may_try;
+    return (state::shall_run(cluster, node) || must_heal_before_stop(cluster)) && may_try;
   });
 }
 

@@ -35,8 +35,8 @@
 #include "core/base/time.h"
 #include "core/events/fwd.h"
 #include "core/state/state.pb.h"
-#include "reconcilers/offers/offer.h"
 #include "reconcilers/plan/input.h"
+#include "reconcilers/plan/offers/offer.h"
 #include "reconcilers/plan/plan.h"
 
 namespace esaas::reconcile {

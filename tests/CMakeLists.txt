@@ -44,7 +44,7 @@ esaas_library(esaas_test_peers PRECOMPILED edge
 target_compile_definitions(esaas_test_peers PRIVATE THREADED)  # ZooKeeper's synchronous calls
 
 esaas_library(esaas_simulation_parts PRECOMPILED common
-  SOURCES simulation/**.cc EXCEPT simulation/**_test.cc simulation/main.cc
+  SOURCES simulation/**.cc EXCEPT simulation/**_test.cc simulation/main.cc simulation/search/main.cc
   DEPS esaas_test_models esaas_embedded)
 
 # esaas_helper(NAME SOURCE TARGET DEPENDENCY...): a program that tests start; TARGET builds it.
@@ -62,7 +62,8 @@ esaas_helper(master_in_zookeeper lab/zookeeper/master_in_zookeeper.cc story_prog
 esaas_helper(read_lag reconcilers/companion/read_lag.cc story_programs esaas_server)
 esaas_program(log_fixture_writer PRECOMPILED edge SOURCES store/log_fixture_writer.cc DEPS esaas_test_models)
 esaas_program(esaas_simulation PRECOMPILED edge SOURCES simulation/main.cc DEPS esaas_simulation_parts esaas_allocator)
-set_target_properties(esaas_simulation PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/simulation)
+esaas_program(esaas_search PRECOMPILED edge SOURCES simulation/search/main.cc DEPS esaas_simulation_parts esaas_allocator)
+set_target_properties(esaas_simulation esaas_search PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/simulation)
 
 # esaas_test_program(NAME SOURCES pattern... [EXCEPT pattern...] [DEPS target...])
 function(esaas_test_program name)

@@ -12,8 +12,6 @@
 namespace esaas::api::cli {
 namespace {
 
-/// What is parsed is a request's body to everybody else.
-constexpr std::string_view kBody = "the body";
 constexpr std::size_t kDataFileMibMax = 64;
 
 bool looks_like_json(std::string_view text) {
@@ -48,11 +46,10 @@ Result<DataFile> open_data_file(const std::string& path, std::string_view field)
   if (text.find_first_not_of(" \t\r\n") == std::string::npos) {
     return fail(ErrorCode::kInvalidArgument, path + " is empty", std::string(field), "json");
   }
-  auto value = looks_like_json(text) ? parse_json(text) : parse_yaml(text);
+  auto value = looks_like_json(text) ? parse_json(text, path) : parse_yaml(text);
   if (value) return DataFile{path, std::move(text), std::move(*value)};
   Error error = std::move(value).error();
-  error.detail =
-      error.detail.starts_with(kBody) ? path + error.detail.substr(kBody.size()) : path + ": " + error.detail;
+  if (!looks_like_json(text)) error.detail = path + ": " + error.detail;
   return std::unexpected(std::move(error));
 }
 

@@ -20,7 +20,7 @@
 #include "core/state/isolation.h"
 #include "reconcilers/kubernetes/config.h"
 #include "reconcilers/mesos/master_address.h"
-#include "reconcilers/reservations/adoption.h"
+#include "reconcilers/nodes/volumes/adoption.h"
 #include "reconcilers/runtime/ha/config.h"
 #include "reconcilers/runtime/jobs/backup_config.h"
 #include "reconcilers/runtime/logging/log.h"

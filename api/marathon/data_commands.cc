@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "api/marathon/proposal.h"
-#include "reconcilers/following/write_blocks.h"
+#include "reconcilers/clusters/following/write_blocks.h"
 
 namespace esaas::marathon {
 

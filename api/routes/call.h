@@ -24,8 +24,8 @@
 #include "api/routes/shares.h"
 #include "core/base/time.h"
 #include "core/commands/decide.h"
+#include "reconcilers/fleet/reports/findings.h"
 #include "reconcilers/loop/front.h"
-#include "reconcilers/reports/findings.h"
 #include "reconcilers/runtime/firewall/firewall_table.h"
 #include "reconcilers/runtime/sinks/progress.h"
 
@@ -33,7 +33,7 @@ namespace esaas::store {
 class EventLog;
 class SecretStore;
 class PastStates;
-}
+}  // namespace esaas::store
 
 namespace esaas::ha {
 class Peers;

@@ -14,12 +14,12 @@
 #include "core/model/request.h"
 #include "core/model/rule_names.h"
 #include "core/state/transfers.h"
-#include "reconcilers/preview/consequences.h"
-#include "reconcilers/preview/contents_outlook.h"
-#include "reconcilers/preview/data_moved.h"
-#include "reconcilers/preview/outlook.h"
-#include "reconcilers/preview/restart_time.h"
-#include "reconcilers/preview/write_block.h"
+#include "reconcilers/fleet/preview/consequences.h"
+#include "reconcilers/fleet/preview/contents_outlook.h"
+#include "reconcilers/fleet/preview/data_moved.h"
+#include "reconcilers/fleet/preview/outlook.h"
+#include "reconcilers/fleet/preview/restart_time.h"
+#include "reconcilers/fleet/preview/write_block.h"
 
 namespace esaas::api {
 namespace {

@@ -7,13 +7,14 @@
 #include "core/model/rule_names.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
-#include "reconcilers/preview/explain.h"
+#include "reconcilers/fleet/preview/explain.h"
 #include "store/views/user_names.h"
 
 namespace esaas::api {
 namespace json = boost::json;
 
-constexpr std::array<std::string_view, 3> kBookkeeping{"next_ordinals", "restart_seqs", "followers"};
+constexpr std::array<std::string_view, 5> kBookkeeping{"next_ordinals", "restart_seqs", "followers", "timers",
+                                                       "joined_state_version"};
 
 bool is_bookkeeping(std::string_view path) {
   return std::ranges::count(kBookkeeping, path.substr(0, path.find('.'))) > 0;

@@ -233,8 +233,10 @@ class Replica {
     Gate gate = shared_.gate();
     if (!loop::is_asked(gate, ha_.name) || !shared_.is_read().value_or(false) || steady_now() < next_attempt_) return;
     const auto tell = [this](const std::string& step) {
-      membership_.set(
-          {.seq = copy_->log().last_seq(), .problem = std::string(ha::kRefillsWords) + step, .is_halted = true});
+      membership_.set({.seq = copy_->log().last_seq(),
+                       .problem = "it refills Kafka: " + step,
+                       .is_halted = true,
+                       .refill_step = step});
     };
     tell("fencing the topic");
     const auto refilled = ha::refill_topics({.config = *config_.ha,

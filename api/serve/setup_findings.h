@@ -2,7 +2,7 @@
 // What `esaas doctor` finds in a configuration that is valid, but unsafe.
 
 #include "api/config/config.h"
-#include "reconcilers/reports/findings.h"
+#include "reconcilers/fleet/reports/findings.h"
 
 namespace esaas::api {
 

@@ -506,9 +506,9 @@ Result<void> from_json(const json::value& value, Message& message) {
   return Reader{}.object(value, message, Path{}, 0);
 }
 
-Result<json::value> parse_json(std::string_view text) {
+Result<json::value> parse_json(std::string_view text, const std::string& name) {
   if (is_utf16(text)) {
-    return fail(ErrorCode::kInvalidArgument, "the body is not JSON: it is UTF-16 text, save it as UTF-8", "", "json");
+    return fail(ErrorCode::kInvalidArgument, name + " is not JSON: it is UTF-16 text, save it as UTF-8", "", "json");
   }
   if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
   json::parse_options options;
@@ -526,13 +526,13 @@ Result<json::value> parse_json(std::string_view text) {
   }
   if (failed && !is_valid_utf8(text)) {
     return fail(ErrorCode::kInvalidArgument,
-                "the body is not JSON: it is not UTF-8 text in " + place_in(text, consumed) + ", at byte " +
+                name + " is not JSON: it is not UTF-8 text in " + place_in(text, consumed) + ", at byte " +
                     std::to_string(consumed) + ": save it as UTF-8",
                 "", "json");
   }
   if (failed) {
     return fail(ErrorCode::kInvalidArgument,
-                "the body is not JSON: " + failed.message() + " in " + place_in(text, consumed) + ", at byte " +
+                name + " is not JSON: " + failed.message() + " in " + place_in(text, consumed) + ", at byte " +
                     std::to_string(consumed) + std::string(habit_at(text, consumed)),
                 "", "json");
   }

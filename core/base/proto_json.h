@@ -25,6 +25,6 @@ Result<void> from_json(const boost::json::value& value, google::protobuf::Messag
 
 /// Parses UTF-8 text, with a byte order mark or without. A syntax error names its line, column and byte. Nesting is
 /// bounded at 32. A key that one object has twice is refused by name.
-Result<boost::json::value> parse_json(std::string_view text);
+Result<boost::json::value> parse_json(std::string_view text, const std::string& name = "the body");
 
 }  // namespace esaas

@@ -1,6 +1,6 @@
 #pragma once
-// decide for campaigns: their start, and what people do to them. Their steps are planned in reconcilers/campaigns.
-// Pure; part of decide.
+// decide for campaigns: their start, and what people do to them. Their steps are planned in
+// reconcilers/fleet/campaigns. Pure; part of decide.
 
 #include "core/commands/decide_operation.h"
 

@@ -6,11 +6,12 @@
 #include "core/base/result.h"
 #include "core/commands/begin.h"
 #include "core/commands/decide.h"
+#include "core/model/rule_ids.h"
 #include "core/state/fleet_state.h"
 
 namespace esaas::command {
 
-inline constexpr std::string_view kCopyIsStalled = "copy_is_stalled";
+inline constexpr std::string_view kCopyIsStalled = rule::kCopyIsStalled;
 
 Result<void> validate(const model::CopyCluster& request);
 Result<void> validate(const model::SwitchCluster& request);

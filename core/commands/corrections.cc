@@ -11,12 +11,14 @@
 #include "core/commands/second_chance.h"
 #include "core/events/event.pb.h"
 #include "core/model/request.h"
+#include "core/model/rule_ids.h"
 #include "core/model/rule_names.h"
 #include "core/model/task_state.h"
 #include "core/state/companions.h"
 #include "core/state/kept.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/policies.h"
+#include "core/state/timers.h"
 #include "core/state/transfers.h"
 
 namespace esaas::command {
@@ -31,17 +33,17 @@ constexpr std::uint32_t kFailedStartsMin = 2;
 
 /// These wait until data was copied, which takes as long as there is much of it.
 constexpr std::array<std::string_view, 10> kWaitForCopies{
-    "cluster_is_not_red",       "drain_waits_for_shards", "keeps_last_started_copy",   "no_primary_is_starting",
-    "no_snapshot_in_progress",  "one_node_at_a_time",     "shards_are_assigned_again", "waits_for_health",
-    "waits_for_recovery_guard", "waits_for_snapshot"};
+    rule::kClusterIsNotRed,       rule::kDrainWaitsForShards, rule::kKeepsLastStartedCopy,   rule::kNoPrimaryIsStarting,
+    rule::kNoSnapshotInProgress,  rule::kOneNodeAtATime,      rule::kShardsAreAssignedAgain, rule::kWaitsForHealth,
+    rule::kWaitsForRecoveryGuard, rule::kWaitsForSnapshot};
 /// Half of what Elasticsearch allows a node by itself.
 constexpr std::uint32_t kCopiedMibPerSecond = 20;
 
 /// As long as a node may take to stop and start, and the fullest node's disk to be copied.
 /// The second part counts only where no progress is measured.
 Duration ordinary_wait(const state::Cluster& cluster, const state::Tenant* tenant, const std::string& rule) {
-  if (rule == "waits_for_other_network") return {};  // it begins when the wait is over, and advises to cancel
-  if (rule == "waits_for_offer") return kOrdinaryWait;
+  if (rule == rule::kWaitsForOtherNetwork) return {};  // it begins when the wait is over, and advises to cancel
+  if (rule == rule::kWaitsForOffer) return kOrdinaryWait;
   const Duration restart = std::max(kOrdinaryWait, state::node_start_time(cluster, tenant)) +
                            std::chrono::seconds{state::policies_in_force(cluster, tenant).node_stop_s()};
   if (std::ranges::find(kWaitForCopies, rule) == kWaitForCopies.end()) return restart;
@@ -142,11 +144,10 @@ bool asks_for_less(const model::NodeGroup& group, const model::Request& request)
 std::string why_makes_room(const state::Cluster& cluster, const state::Operation& active, const model::Request& request,
                            Time now) {
   if (active.paused() || active.request().has_delete_() || model::runs_alongside(request)) return {};
-  for (const state::Hold& hold : cluster.holds()) {
-    if (hold.rule() != "waits_for_offer" || now < from_us(hold.since_at_us()) + kOffersComeWithin) continue;
-    const Node* node = state::find_node(cluster, hold.node());
-    const model::NodeGroup* group = node == nullptr ? nullptr : state::find_group(cluster.spec(), node->group());
-    if (group != nullptr && asks_for_less(*group, request)) return "because " + node->name() + " fits on no agent";
+  for (const Node& node : cluster.nodes()) {
+    if (now < state::timer_since(cluster, event::Timer::OFFER, node.name()).value_or(now) + kOffersComeWithin) continue;
+    const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
+    if (group != nullptr && asks_for_less(*group, request)) return "because " + node.name() + " fits on no agent";
   }
   return {};
 }
@@ -169,7 +170,7 @@ std::string why_repairs_companion(const state::Cluster& cluster, const state::Op
   if (!request.has_restart() || request.restart().full() || active.paused() || active.request().has_delete_())
     return {};
   for (const state::Hold& hold : cluster.holds()) {
-    if (hold.rule() != "companion_does_not_answer" || !holds_operation(hold, active, cluster)) continue;
+    if (hold.rule() != rule::kCompanionDoesNotAnswer || !holds_operation(hold, active, cluster)) continue;
     const Node* node = state::find_node(cluster, hold.node());
     if (node != nullptr && node->group() == request.restart().group())
       return "because " + node->name() + " does not answer";

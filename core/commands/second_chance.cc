@@ -16,6 +16,7 @@
 #include "core/state/following.h"
 #include "core/state/kept.h"
 #include "core/state/node_facts.h"
+#include "core/state/platforms.h"
 
 namespace esaas::command {
 namespace {
@@ -185,7 +186,7 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
   ESAAS_TRY(const model::Kept* kept, kept_named(cluster, request.name()));
   ESAAS_CHECK(validate_confirm(request.confirm(), cluster.name(), "the kept data is destroyed"));
   const state::Node* node = state::node_assigned_to(cluster, kept->name());
-  if (node != nullptr && node->place().volume_id() == kept->name())
+  if (node != nullptr && node->place().volume_id() == kept->name() && !state::is_unscheduled(*node))
     return conflict("node " + node->name() + " is starting on this volume", "is_kept");
   return Events{started(id)};
 }

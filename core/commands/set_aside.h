@@ -6,13 +6,14 @@
 
 #include "core/commands/begin.h"
 #include "core/commands/decide.h"
+#include "core/model/rule_ids.h"
 
 namespace esaas::command {
 
 /// Planning threw or failed an assertion. It is tried again by itself.
-inline constexpr std::string_view kPlanningFailed = "planning_failed";
+inline constexpr std::string_view kPlanningFailed = rule::kPlanningFailed;
 /// Planning did not return. Another try could stop the fleet again, so it takes an administrator or a delete.
-inline constexpr std::string_view kPlanningHung = "planning_hung";
+inline constexpr std::string_view kPlanningHung = rule::kPlanningHung;
 
 /// The hold kPlanningHung, or null.
 const state::Hold* hang_of(const state::Cluster& cluster);

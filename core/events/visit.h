@@ -166,6 +166,7 @@ void visit(const Event& event, Visitor&& visitor) {
     case Event::kNodeResized: return std::forward<Visitor>(visitor)(event.node_resized());
     case Event::kLifecycleChanged: return std::forward<Visitor>(visitor)(event.lifecycle_changed());
     case Event::kIndicesSpared: return std::forward<Visitor>(visitor)(event.indices_spared());
+    case Event::kTimersChanged: return std::forward<Visitor>(visitor)(event.timers_changed());
     case Event::kTransfersMeasured: return std::forward<Visitor>(visitor)(event.transfers_measured());
     case Event::kContentChanged: return std::forward<Visitor>(visitor)(event.content_changed());
     case Event::kDocumentsRead: return std::forward<Visitor>(visitor)(event.documents_read());

@@ -38,6 +38,8 @@ inline constexpr Engines kAnswerLocally{since({9})};
 // ---- Nodes ----
 /// It does not know which copies of a shard are in sync, and makes the first that it finds the primary.
 inline constexpr Engines kPromoteStaleCopies{before({5})};
+/// It does so at least at the first start of shards that such an engine has written.
+inline constexpr Engines kPromoteByVersion{before({6})};
 /// Its start script looks for the option -d in the text of all arguments, and so inside values too.
 inline constexpr Engines kFindDaemonOptionInValues{before({7})};
 /// A write to an index with two or more replicas waits for a majority of the copies.

@@ -1,5 +1,5 @@
 #pragma once
-// The write blocks that a close has put on indices of an old engine (reconcilers/operations/side_close.h). The
+// The write blocks that a close has put on indices of an old engine (reconcilers/before7/side_close.h). The
 // operation's requests are their only record.
 
 #include <algorithm>

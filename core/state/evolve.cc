@@ -28,6 +28,7 @@
 #include "core/state/people.h"
 #include "core/state/platforms.h"
 #include "core/state/security.h"
+#include "core/state/timers.h"
 #include "core/state/transfers.h"
 
 namespace esaas::state {
@@ -253,6 +254,8 @@ void apply(FleetState& state, const event::NodeJoined& payload, const event::Eve
   Node* node = find_node(cluster->second, payload.node());
   if (node == nullptr) return;
   apply(*node, payload, event);
+  cluster->second.clear_joined_state_version();
+  if (payload.has_state_version()) cluster->second.set_joined_state_version(payload.state_version());
   note_version_joined(cluster->second, *node);
   if (node->task().joined()) end_keeping(cluster->second, *node);
 }

@@ -1,5 +1,5 @@
 #pragma once
-// What the state shows of a network trial (reconcilers/rollout/network_trial.h). Pure.
+// What the state shows of a network trial (reconcilers/nodes/restarts/network_trial.h). Pure.
 
 #include <string_view>
 

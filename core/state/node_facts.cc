@@ -50,4 +50,8 @@ bool is_transient(const Node& node) { return node.place_status() == PLACE_STATUS
 
 bool is_given_up(const Node& node) { return node.release_seq() != 0; }
 
+bool was_ended_by_drain(const Node& node) {
+  return node.task().reason() == "REASON_AGENT_DRAINING" && node.task().agent_id() == node.place().agent_id();
+}
+
 }  // namespace esaas::state

@@ -36,4 +36,7 @@ bool is_transient(const Node& node);
 /// Giving its place back was begun: it is never started there again, whatever became of that.
 bool is_given_up(const Node& node);
 
+/// Mesos ended its last task because an operator drained the agent, which may be active again by now.
+bool was_ended_by_drain(const Node& node);
+
 }  // namespace esaas::state

@@ -11,8 +11,6 @@ namespace esaas::state {
 
 /// The purpose of the request by which a schedule deletes a snapshot.
 inline constexpr std::string_view kDeleteScheduledSnapshot = "policy_delete_snapshot";
-/// Why a task is killed that has been outside its cluster for `node_start_time`. Events store this text.
-inline constexpr std::string_view kNodeHangs = "It left the cluster and has not come back, although its process runs.";
 
 /// The cluster's own policies, or else its tenant's. `tenant` may be null.
 inline const model::Policies& policies_in_force(const Cluster& cluster, const Tenant* tenant) {

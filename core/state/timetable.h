@@ -11,13 +11,14 @@
 #include <vector>
 
 #include "core/base/time.h"
+#include "core/model/rule_ids.h"
 #include "core/model/weekly_hours.h"
 #include "core/state/state.pb.h"
 
 namespace esaas::state {
 
 inline constexpr std::string_view kFrozen = "frozen";
-inline constexpr std::string_view kWaitsForWindow = "waits_for_window";
+inline constexpr std::string_view kWaitsForWindow = rule::kWaitsForWindow;
 
 struct Closure {
   std::string_view rule;

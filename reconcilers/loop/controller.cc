@@ -17,9 +17,9 @@
 #include "reconcilers/loop/admission.h"
 #include "reconcilers/loop/holds.h"
 #include "reconcilers/loop/working_on.h"
-#include "reconcilers/placement/waiting.h"
+#include "reconcilers/nodes/placement/waiting.h"
+#include "reconcilers/nodes/volumes/kept.h"
 #include "reconcilers/reconcile.h"
-#include "reconcilers/reservations/kept.h"
 
 namespace esaas::loop {
 namespace {
@@ -285,6 +285,7 @@ void Controller::append_holds(const std::string& name, const reconcile::Plan& pl
   const state::Cluster* cluster = journal_.state().find_cluster(name);
   if (cluster == nullptr) return;
   auto changes = hold_changes(*cluster, plan.holds);
+  if (auto timers = timer_changes(*cluster, plan)) changes.push_back(std::move(*timers));
   if (changes.empty()) return;
   journal_.append(name, std::move(changes), event::ACTOR_KIND_CONTROLLER, journal_.cause_of(name), now);
   schedule_.unmark(name);  // a hold changes nothing that a plan depends on

@@ -10,8 +10,8 @@
 #include "reconcilers/loop/admission.h"
 #include "reconcilers/loop/controller.h"
 #include "reconcilers/loop/working_on.h"
+#include "reconcilers/nodes/restarts/upgrade_obstacles.h"
 #include "reconcilers/reconcile.h"
-#include "reconcilers/rollout/upgrade_obstacles.h"
 
 namespace esaas::loop {
 namespace {

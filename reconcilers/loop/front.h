@@ -19,9 +19,9 @@
 #include "reconcilers/engines/rest/request_answer.h"
 #include "reconcilers/loop/fair_shares.h"
 #include "reconcilers/loop/survey.h"
+#include "reconcilers/nodes/volumes/ledger.h"
 #include "reconcilers/plan/copy_meter.h"
 #include "reconcilers/plan/observation.h"
-#include "reconcilers/reservations/ledger.h"
 
 namespace esaas::loop {
 

@@ -10,7 +10,9 @@
 #include <utility>
 
 #include "core/events/event.pb.h"
-#include "reconcilers/placement/zone_spread.h"
+#include "core/model/rule_ids.h"
+#include "core/state/timers.h"
+#include "reconcilers/nodes/placement/zone_spread.h"
 
 namespace esaas::loop {
 namespace {
@@ -44,7 +46,7 @@ std::optional<std::uint64_t> offers_looked_at(const auto& basis) {
 /// The most that were ever looked at only grows, and so does what as many lacked: however offers come and go, this
 /// ends.
 bool tells_of_more_offers(const state::Hold& known, const reconcile::Hold& hold) {
-  if (hold.rule != reconcile::kWaitsForOffer) return false;
+  if (hold.rule != rule::kWaitsForOffer) return false;
   const auto before = offers_looked_at(known.basis());
   const auto now = offers_looked_at(hold.basis);
   if (!now) return false;
@@ -97,6 +99,21 @@ std::vector<event::Event> hold_changes(const state::Cluster& cluster, const std:
     if (is_news) changes.push_back(began(hold));
   }
   return changes;
+}
+
+std::optional<event::Event> timer_changes(const state::Cluster& cluster, const reconcile::Plan& plan) {
+  event::Event event;
+  for (const state::Timers::Running& one : cluster.timers().items()) {
+    if (!plan.timers.contains({one.timer().kind(), one.timer().subject()}))
+      *event.mutable_timers_changed()->add_stopped() = one.timer();
+  }
+  for (const auto& [kind, subject] : plan.timers) {
+    if (state::timer_since(cluster, kind, subject)) continue;
+    event::Timer& timer = *event.mutable_timers_changed()->add_started();
+    timer.set_kind(kind);
+    timer.set_subject(subject);
+  }
+  return event.has_timers_changed() ? std::optional(std::move(event)) : std::nullopt;
 }
 
 }  // namespace esaas::loop

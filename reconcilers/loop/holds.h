@@ -1,7 +1,8 @@
 #pragma once
 // Which holds begin and which end. A hold is one (rule, node); a changed sentence begins it anew, a changed basis alone
-// does not, so that nothing is logged per poll (of another shard it is told anew, and holds since it was told first); but a node that waits for an offer says so again when more of them were
-// looked at, or as many lacked more than before. Pure.
+// does not, so that nothing is logged per poll (of another shard it is told anew, and holds since it was told first);
+// but a node that waits for an offer says so again when more of them were looked at, or as many lacked more than
+// before. Pure.
 
 #include <vector>
 
@@ -13,5 +14,8 @@ namespace esaas::loop {
 
 /// HoldEnded and HoldBegan payloads that lead from the cluster's holds to the plan's.
 std::vector<event::Event> hold_changes(const state::Cluster& cluster, const std::vector<reconcile::Hold>& holds);
+
+/// The event that leads from the cluster's timers to the plan's, if they differ.
+std::optional<event::Event> timer_changes(const state::Cluster& cluster, const reconcile::Plan& plan);
 
 }  // namespace esaas::loop

@@ -26,8 +26,8 @@
 #include "reconcilers/loop/parts/failures.h"
 #include "reconcilers/loop/parts/journal.h"
 #include "reconcilers/loop/ports.h"
+#include "reconcilers/nodes/volumes/ledger.h"
 #include "reconcilers/plan/input.h"
-#include "reconcilers/reservations/ledger.h"
 
 namespace esaas::loop {
 

@@ -9,7 +9,7 @@
 
 #include "core/base/time.h"
 #include "reconcilers/mesos/master_address.h"
-#include "reconcilers/reservations/adoption.h"
+#include "reconcilers/nodes/volumes/adoption.h"
 
 namespace boost::asio::ssl {
 class context;

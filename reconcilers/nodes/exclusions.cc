@@ -5,11 +5,11 @@
 #include <vector>
 
 #include "core/events/event.pb.h"
-#include "reconcilers/facts/master_count.h"
-#include "reconcilers/facts/returning.h"
-#include "reconcilers/requests/owners_settings.h"
-#include "reconcilers/rules/operation_rules.h"
-#include "reconcilers/rules/stop_rules.h"
+#include "reconcilers/nodes/rules/node_rules.h"
+#include "reconcilers/nodes/rules/operation_rules.h"
+#include "reconcilers/plan/facts/master_count.h"
+#include "reconcilers/plan/facts/returning.h"
+#include "reconcilers/plan/requests/owners_settings.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -27,12 +27,10 @@ bool is_to_be_excluded(const View& view, const Node& node) {
 /// A node that is to be drained is excluded only once its drain can come to an end.
 bool may_be_excluded(const View& view, Draft& draft, const Node& node) {
   if (is_intended(view.cluster(), node) || !node.ever_joined()) return true;
-  auto refusal = first_refusal(kExclusionRules, view, node);
-  if (!refusal) return true;
-  draft.hold(refusal->rule, node.name(), std::move(refusal->refusal));
+  if (is_allowed(Before::kExclusion, view, draft, node)) return true;
   if (!view.is_known_and_not_red()) return false;
   // All that the owner has to mend is said at once.
-  for (const NodeRule& rule : kDrainRules) {
+  for (const NodeRule& rule : rules_for(Before::kDrain)) {
     auto other = rule.check(view, node);
     if (other && !is_overridden(view, rule.name, node.name())) draft.hold(rule.name, node.name(), std::move(*other));
   }
@@ -101,7 +99,7 @@ void reconcile_exclusions(const View& view, Draft& draft) {
   const bool is_unlogged = is_missing && !cluster.has_owners_exclusions();
   if (is_new || is_wish_new || is_outdated || is_unlogged || (!names.empty() && in_force == Shown::kInPart)) {
     owners.set_turn(owners.turn() + 1);
-    draft.act("set_exclusions", intended(names, owners));
+    draft.act(action::kSetExclusions, intended(names, owners));
   } else if (is_missing) {
     draft.repeat(intended(names, owners));
     draft.check_soon();

@@ -7,27 +7,20 @@
 #include "core/model/ids.h"
 #include "core/model/resources.h"
 #include "core/state/fleet_state.h"
-#include "reconcilers/facts/answer_age.h"
-#include "reconcilers/facts/growing.h"
-#include "reconcilers/facts/master_count.h"
-#include "reconcilers/facts/shard_facts.h"
-#include "reconcilers/offers/disks.h"
-#include "reconcilers/placement/own_offers.h"
-#include "reconcilers/plan/held.h"
+#include "reconcilers/nodes/placement/own_offers.h"
+#include "reconcilers/nodes/rules/node_rules.h"
+#include "reconcilers/nodes/rules/operation_rules.h"
+#include "reconcilers/nodes/stopping/stop.h"
+#include "reconcilers/plan/facts/growing.h"
+#include "reconcilers/plan/facts/master_count.h"
+#include "reconcilers/plan/facts/shard_facts.h"
 #include "reconcilers/plan/mesos_answer.h"
-#include "reconcilers/rollout/recovery_guard.h"
-#include "reconcilers/rollout/write_stop.h"
-#include "reconcilers/rules/operation_rules.h"
-#include "reconcilers/rules/stop_rules.h"
+#include "reconcilers/plan/offers/disks.h"
 
 namespace esaas::reconcile {
 namespace {
 
 using state::Node;
-
-constexpr std::string_view kMustHaveJoined = "growing_node_must_have_joined";
-constexpr std::string_view kNotShown = "growth_is_not_on_offer";
-constexpr std::string_view kReleaseRefused = "release_is_refused";
 
 std::int64_t lack(std::uint32_t after, std::uint32_t before) {
   return std::max(std::int64_t{after} - std::int64_t{before}, std::int64_t{0});
@@ -71,14 +64,14 @@ void refuse(Draft& draft, const Node& node, const model::Resources& after, std::
   name(payload, node);
   *payload.mutable_after() = after;
   payload.set_why(std::move(why));
-  draft.act("refuse_growth", std::move(event));
+  draft.act(action::kRefuseGrowth, std::move(event));
 }
 
 void grown(Draft& draft, const Node& node, const model::Resources& after) {
   event::Event event;
   name(*event.mutable_place_grown(), node);
   *event.mutable_place_grown()->mutable_resources() = after;
-  draft.act("note_growth", std::move(event));
+  draft.act(action::kNoteGrowth, std::move(event));
 }
 
 // ---- Nodes that are too small to be drained ----
@@ -134,22 +127,25 @@ Passing passing_of_last_copy(const View& view, const Node& node) {
   return worst;
 }
 
+Before step_to_grow(const View& view, const Node& node) {
+  if (view.is_companion(node)) return Before::kHarmlessStop;  // one node of a cluster grows at a time anyway
+  return is_red_and_full(view, node) ? Before::kRescue : Before::kGrowth;
+}
+
 std::optional<Obstacle> obstacle_to_restart(const View& view, const Node& node) {
-  if (view.is_companion(node)) return std::nullopt;  // one node of a cluster grows at a time anyway
-  auto refusal = first_refusal(is_red_and_full(view, node) ? kFullNodeRules : kRestartRules, view, node);
+  auto refusal = first_refusal(step_to_grow(view, node), view, node);
   if (!refusal) return std::nullopt;
   Passing passing = Passing::kPasses;
-  if (refusal->rule == kKeepsLastCopy) passing = passing_of_last_copy(view, node);
-  if (refusal->rule == kKeepsQuorum && count_masters(view).planned <= 2) passing = Passing::kNeverPasses;
+  if (refusal->rule == rule::kKeepsLastStartedCopy) passing = passing_of_last_copy(view, node);
+  if (refusal->rule == rule::kKeepsQuorumOfMasters && count_masters(view).planned <= 2) passing = Passing::kNeverPasses;
   return Obstacle{std::move(*refusal), passing};
 }
 
 /// Held, unless it does not pass or has not passed for too long: then why the node can not grow.
 std::optional<std::string> wait_or_give_up(const View& view, Draft& draft, const Node& node, Obstacle obstacle) {
   const Duration patience = view.settings().growth_patience;
-  const bool over =
-      obstacle.passing == Passing::kNeverPasses ||
-      (obstacle.passing == Passing::kMayNeverPass && held_for(view, obstacle.refused.rule, node) >= patience);
+  const bool over = obstacle.passing == Passing::kNeverPasses ||
+                    (obstacle.passing == Passing::kMayNeverPass && draft.wait(Timer::STOP, node.name()) >= patience);
   if (over) return std::move(obstacle.refused.refusal.why);
   draft.hold(obstacle.refused.rule, node.name(), std::move(obstacle.refused.refusal));
   return std::nullopt;
@@ -193,7 +189,7 @@ void intend(const View& view, Draft& draft, const Node& node, const model::Resou
   *payload.add_basis() = figure("offers_mem_mib", static_cast<std::uint64_t>(room.mem_mib));
   *payload.add_basis() = figure("offers_disk_mib", static_cast<std::uint64_t>(room.disk_mib));
   draft.use(index);
-  draft.act("grow_place", std::move(event));
+  draft.act(action::kGrowPlace, std::move(event));
 }
 
 bool take_room(const View& view, Draft& draft, const Node& node, const model::Resources& after) {
@@ -210,10 +206,10 @@ void look_for_room(const View& view, Draft& draft, const Node& node, const model
   if (take_room(view, draft, node, after)) return;
   const Quantities lacking = lack_of(node.place(), after);
   const Duration patience = view.settings().growth_patience;
-  const Duration waited = held_for(view, kWaitsForRoom, node);
+  const Duration waited = draft.wait(Timer::ROOM_TO_GROW, node.name());
   if (waited >= patience)
     return refuse(draft, node, after, "Its agent does not offer the additional resources for that size.");
-  draft.hold(kWaitsForRoom, node.name(),
+  draft.hold(rule::kWaitsForRoomToGrow, node.name(),
              {"The node is resized in place if its agent, " + node.place().hostname() +
                   ", offers the additional resources; otherwise it is replaced.",
               figures_of(lacking)},
@@ -238,8 +234,8 @@ bool has_grown(const Node& node, const OwnOffer& own) {
 }
 
 /// Somebody else took away what was added: offers of the agent do not show it, for too long to be chance.
-bool is_lost(const View& view, const Draft& draft, const Node& node) {
-  if (held_for(view, kNotShown, node) < view.settings().growth_patience) return false;
+bool is_lost(const View& view, Draft& draft, const Node& node) {
+  if (draft.wait(Timer::ADDITION, node.name()) < view.settings().growth_patience) return false;
   if (is_stopped(node)) {
     const auto own = find_own_offer(view, draft, node);
     return own && own->part->has_volume;
@@ -254,7 +250,7 @@ void wait_for_addition(const View& view, Draft& draft, const Node& node, const s
     return refuse(draft, node, node.growth().after(), why + " The added resources are no longer offered.");
   }
   draft.hold(
-      kNotShown, node.name(),
+      rule::kGrowthIsNotOnOffer, node.name(),
       {"The additional reservation of the node on " + node.place().hostname() + " has not been offered yet.", {}},
       view.now() + std::chrono::seconds{30});
 }
@@ -274,16 +270,16 @@ void give_back(const View& view, Draft& draft, const Node& node, std::string why
   payload.set_offer_id(own->offer->id);
   payload.set_why(std::move(why));
   draft.use(own->index);
-  draft.act("give_growth_back", std::move(event));
+  draft.act(action::kGiveGrowthBack, std::move(event));
 }
 
 /// Tried again now and then. The node does not wait for it: its place is there in the old size, for a launch.
 void give_back_again(const View& view, Draft& draft, const Node& node) {
   const Duration patience = view.settings().growth_patience;
-  const Duration held = held_for(view, kReleaseRefused, node);
+  const Duration held = draft.wait(Timer::RELEASE, node.name());
   const auto own = find_own_offer(view, draft, node);
   const bool is_due = held >= patience || (own && has_grown(node, *own));
-  draft.hold(kReleaseRefused, node.name(),
+  draft.hold(rule::kReleaseIsRefused, node.name(),
              {"Mesos did not release the additional reservation of the node on " + node.place().hostname() +
                   ": this is retried, and the node keeps its old size.",
               {figure("mesos_operation", node.growth().unreserve_operation())}},
@@ -297,26 +293,13 @@ void stop(const View& view, Draft& draft, const Node& node) {
   if (view.is_paused()) return hold_paused(view, draft);
   if (is_crashing(view, node)) return draft.check_soon();  // it grows when it has ended by itself
   if (auto obstacle = obstacle_to_restart(view, node)) {
-    NamedRefusal refused = obstacle->refused;
-    if (auto why = wait_or_give_up(view, draft, node, std::move(*obstacle))) {
-      // Held on while what was added is waited for: else its time would begin anew, and so for ever.
-      draft.hold(refused.rule, node.name(), std::move(refused.refusal));
+    if (auto why = wait_or_give_up(view, draft, node, std::move(*obstacle)))
       give_back(view, draft, node, std::move(*why));
-    }
     return;
   }
-  if (is_from_before_request(view)) return draft.check_soon();
-  if (!wait_for_guard(view, draft, node)) return;
-  const bool asks_cluster = !view.is_companion(node);
-  if ((asks_cluster && !view.knows_of_last_change()) || draft.has_action("stop_node")) return draft.check_soon();
-  if (!wait_for_writes_to_end(view, draft, node)) return;
-  event::Event event;
-  event::TaskKillIntended& payload = *event.mutable_task_kill_intended();
-  payload.set_node(node.name());
-  payload.set_task_id(node.task().task_id());
-  payload.set_why("It is resized in place, from " + model::text_of(node.place().resources()) + " to " +
-                  model::text_of(node.growth().after()) + ".");
-  draft.act("stop_node", std::move(event));
+  stop_nodes(view, draft, {&node},
+             {step_to_grow(view, node), "It is resized in place, from " + model::text_of(node.place().resources()) +
+                                            " to " + model::text_of(node.growth().after()) + "."});
 }
 
 void grow_volume(const View& view, Draft& draft, const Node& node) {
@@ -334,7 +317,7 @@ void grow_volume(const View& view, Draft& draft, const Node& node) {
                                                        view.input().incarnation));
   payload.set_offer_id(own->offer->id);
   draft.use(own->index);
-  draft.act("grow_volume", std::move(event));
+  draft.act(action::kGrowVolume, std::move(event));
 }
 
 void go_on(const View& view, Draft& draft, const Node& node) {
@@ -356,11 +339,13 @@ void grow_if_undrainable(const View& view, Draft& draft, const Node& node) {
   if (after == nullptr || is_nothing(lack_of(node.place(), *after)) || !could_grow(node, *after)) return;
   if (lack_of(node.place(), *after).disk_mib > 0 && node.place().disk_source().type() == kMountDisk) return;
   if (view.is_paused() || !(is_crashing(view, node) || is_red_and_full(view, node))) return;
-  if (draft.has_action("grow_place") || draft.has_action("refuse_growth") || draft.has_hold(kWaitsForRoom, node.name()))
+  if (draft.has_action(action::kGrowPlace) || draft.has_action(action::kRefuseGrowth) ||
+      draft.has_hold(rule::kWaitsForRoomToGrow, node.name()))
     return;
-  const bool is_due = may_grow(node, *after) || held_for(view, kWaitsForRoom, node) >= view.settings().growth_patience;
+  const bool is_due =
+      may_grow(node, *after) || draft.wait(Timer::ROOM_TO_GROW, node.name()) >= view.settings().growth_patience;
   if (is_due && take_room(view, draft, node, *after)) return;
-  draft.hold(kWaitsForRoom, node.name(),
+  draft.hold(rule::kWaitsForRoomToGrow, node.name(),
              {"The node is too small to hand its data over. It is resized in place when its agent, " +
                   node.place().hostname() + ", offers the additional resources.",
               figures_of(lack_of(node.place(), *after))});
@@ -381,8 +366,9 @@ bool begin_growth(const View& view, Draft& draft, const Node& node, const model:
     return true;
   }
   if (!is_joined(node)) {
-    const Obstacle obstacle{{kMustHaveJoined, {"A node can grow only while it is a cluster member.", {}}},
-                            Passing::kMayNeverPass};
+    const Obstacle obstacle{
+        {rule::kGrowingNodeMustHaveJoined, {"A node can grow only while it is a cluster member.", {}}},
+        Passing::kMayNeverPass};
     if (auto why = wait_or_give_up(view, draft, node, obstacle)) refuse(draft, node, after, std::move(*why));
     return true;
   }
@@ -408,10 +394,12 @@ void reconcile_growth(const View& view, Draft& draft) {
 
 bool wants_offer_to_grow(const state::Cluster& cluster) {
   if (cluster.phase() != state::CLUSTER_PHASE_RUNNING) return false;
-  const auto lacks_offer = [](const state::Hold& hold) {
-    return hold.rule() == kNotShown || hold.rule() == kWaitsForRoom;
+  const auto lacks_offer = [](const state::Hold& hold) { return hold.rule() == rule::kWaitsForRoomToGrow; };
+  const auto lacks_addition = [&](const Node& node) {
+    return state::timer_since(cluster, Timer::ADDITION, node.name()).has_value();
   };
-  if (std::ranges::any_of(cluster.holds(), lacks_offer)) return true;
+  if (std::ranges::any_of(cluster.holds(), lacks_offer) || std::ranges::any_of(cluster.nodes(), lacks_addition))
+    return true;
   bool busy = false;
   bool waits = false;
   for (const Node& node : cluster.nodes()) {

@@ -4,7 +4,7 @@
 //
 //   room on its agent      an offer shows what the place lacks -> PlaceGrowthIntended (RESERVE of the difference, while
 //                          the task runs on) -> PlaceGrowthReserved
-//   the task is stopped    under the rules of a restart (rules/stop_rules.h), on 2.x guarded as for one
+//   the task is stopped    under the rules of a restart (rules/node_rules.h), on 2.x guarded as for one
 //   (recovery_guard.h),
 //                          and stays so until the place has grown
 //   the disk grows         an offer shows the volume and the addition -> VolumeGrowthIntended (GROW_VOLUME)
@@ -28,9 +28,6 @@
 #include "reconcilers/plan/draft.h"
 
 namespace esaas::reconcile {
-
-/// waits_for_room_to_grow: the agent of a node that could grow does not offer what its place lacks.
-inline constexpr std::string_view kWaitsForRoom = "waits_for_room_to_grow";
 
 /// Begins to give the node the size of its group where it is. True when that is begun, settled or waited for; false
 /// when the node is to be replaced. Of a node whose size differs, while no other grows or is being replaced.

@@ -7,22 +7,23 @@
 #include "core/state/isolation.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/policies.h"
-#include "reconcilers/confinement/confinement.h"
+#include "reconcilers/before7/minimum_master_nodes.h"
+#include "reconcilers/before7/write_stop.h"
 #include "reconcilers/engines/launch/launch.h"
-#include "reconcilers/facts/certificates.h"
-#include "reconcilers/facts/growing.h"
-#include "reconcilers/facts/returning.h"
-#include "reconcilers/facts/votes.h"
-#include "reconcilers/facts/warrants.h"
-#include "reconcilers/masters/minimum_master_nodes.h"
+#include "reconcilers/nodes/placement/confinement.h"
+#include "reconcilers/nodes/placement/containerizer.h"
+#include "reconcilers/nodes/placement/own_offers.h"
+#include "reconcilers/nodes/proxies/companions.h"
+#include "reconcilers/nodes/restarts/rehearsal.h"
+#include "reconcilers/nodes/restarts/renewal.h"
 #include "reconcilers/nodes/restoring.h"
-#include "reconcilers/placement/containerizer.h"
-#include "reconcilers/placement/own_offers.h"
-#include "reconcilers/plan/kill_intent.h"
-#include "reconcilers/proxies/companions.h"
-#include "reconcilers/rollout/rehearsal.h"
-#include "reconcilers/rollout/renewal.h"
-#include "reconcilers/rules/operation_rules.h"
+#include "reconcilers/nodes/rules/operation_rules.h"
+#include "reconcilers/nodes/stopping/stop.h"
+#include "reconcilers/plan/facts/certificates.h"
+#include "reconcilers/plan/facts/growing.h"
+#include "reconcilers/plan/facts/returning.h"
+#include "reconcilers/plan/facts/votes.h"
+#include "reconcilers/plan/facts/warrants.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -72,6 +73,7 @@ es::LaunchInput launch_input(const View& view, const Node& node, const model::La
   input.has_snapshot_folder = view.settings().platforms.has_snapshot_folder(model::platform_of(input.place));
   const model::Policies& policies = state::policies_in_force(view.cluster(), view.input().tenant);
   if (policies.has_node_stop_s()) input.stop_s = policies.node_stop_s();
+  input.is_full_restart = view.cluster().has_full_restart();
   input.zone_aware = true;
   for (const Node& other : view.cluster().nodes()) {
     const model::Place* place = place_of(other, planned);
@@ -96,22 +98,29 @@ Result<model::LaunchSpec> render_engine(const View& view, const Node& node, mode
                                         std::span<const PlannedPlace> planned) {
   const es::LaunchInput input = launch_input(view, node, inputs, planned);
   inputs.set_program(es::program_of(view.settings().catalogue, inputs.version()));
+  inputs.clear_awaited_data_nodes();
   if (const std::uint32_t awaited = es::awaited_data_nodes(input); awaited != 0) inputs.set_awaited_data_nodes(awaited);
   return es::render_launch(input, view.settings().catalogue);
+}
+
+bool starts_before_stop(const View& view, const Node& node) {
+  return view.fresh() == nullptr && !view.keeps_nothing(node) && node.task().has_inputs() && node.ever_joined() &&
+         must_heal_before_stop(view.cluster());
 }
 
 /// Nothing, and a hold, when the version can not be rendered.
 std::optional<event::Event> launch_intended(const View& view, Draft& draft, const Node& node,
                                             std::span<const PlannedPlace> planned, const Offer& offer,
                                             std::uint64_t seq) {
-  model::LaunchInputs inputs = state::wanted_inputs(view.cluster(), node);
+  model::LaunchInputs inputs =
+      starts_before_stop(view, node) ? node.task().inputs() : state::wanted_inputs(view.cluster(), node);
   auto spec = view.is_companion(node) ? render_companion(view, node, inputs, planned)
                                       : render_engine(view, node, inputs, planned);
   if (!spec) {
     if (view.is_companion(node)) {
       hold_unrendered_companion(view, draft, node, spec.error());
     } else {
-      draft.hold("version_can_be_launched", node.name(), {spec.error().detail, {}});
+      draft.hold(rule::kVersionCanBeLaunched, node.name(), {spec.error().detail, {}});
     }
     return std::nullopt;
   }
@@ -158,31 +167,30 @@ void relaunch(const View& view, Draft& draft, const Node& node, std::span<const 
   if (view.is_paused() && node.attempt() == 0) return hold_paused(view, draft);
   // It crashed while its next configuration is tried: for that moment it waits.
   if (node.ever_joined() && !is_rehearsed(view, node.group())) return draft.check_soon();
-  if (!may_launch(view, draft, {node, planned})) return;
+  if (!may_launch(view, draft, {node, planned, starts_before_stop(view, node)})) return;
   const auto own = find_own_offer(view, draft, node);
   if (!own || !shows_place(*own, node.place().resources())) return hold_for_own_agent(view, draft, node);
   if (auto event = launch_intended(view, draft, node, planned, *own->offer, draft.next_seq())) {
     draft.use(own->index);
-    draft.act("launch_node", std::move(*event));
+    draft.act(action::kLaunchNode, std::move(*event));
   }
 }
 
 /// Companions that run trust only the former authority.
 void replace_keys(const View& view, Draft& draft) {
-  std::vector<event::Event> events(1);
-  events.front().mutable_cluster_keys_replaced();
-  *events.front().mutable_warrant() = asked_by(*view.input().operation);
-  for (const Node& node : view.cluster().nodes()) {
-    if (view.is_companion(node) && may_run(node) && !node.task().kill_intended())
-      events.push_back(kill_intent(node, "The cluster's keys are replaced."));
-  }
-  draft.act("replace_keys", std::move(events));
+  event::Event event;
+  event.mutable_cluster_keys_replaced();
+  *event.mutable_warrant() = asked_by(*view.input().operation);
+  stop_nodes(view, draft, nodes_to_stop(view, [&](const Node& node) { return view.is_companion(node); }),
+             {Before::kHarmlessStop, "The cluster's keys are replaced.", action::kRestartCompanion});
+  draft.act(action::kReplaceKeys, std::move(event));
 }
 
 }  // namespace
 
 bool wants_launch(const View& view, const Node& node) {
-  if (!is_reserved(node) || !is_stopped(node) || !state::shall_run(view.cluster(), node)) return false;
+  if (!is_reserved(node) || !is_stopped(node)) return false;
+  if (!state::shall_run(view.cluster(), node) && !starts_before_stop(view, node)) return false;
   if (is_given_up(node) || (swaps_its_volume(node) && node.task().kill_intended())) return false;
   if (keeps_from_launch(node) || (state::is_released(view.cluster()) && !view.is_proxy(node))) return false;
   return !node.removing() || must_start_again(view, node);
@@ -201,12 +209,12 @@ void reconcile_launches(const View& view, Draft& draft, std::vector<PlannedPlace
     }
     // Where nothing is reserved there is no place without a task.
     if (one.place.transient() && events.size() == 1) continue;
-    draft.act("place_node", std::move(events));
+    draft.act(action::kPlaceNode, std::move(events));
   }
   for (const Node& node : view.cluster().nodes()) {
-    if (wants_launch(view, node) && !draft.has_action("keep_volume")) relaunch(view, draft, node, planned);
+    if (wants_launch(view, node) && !draft.has_action(action::kKeepVolume)) relaunch(view, draft, node, planned);
   }
-  if (has_lost_keys(view) && may_replace_keys(view) && (draft.has_action("launch_node") || !planned.empty()))
+  if (has_lost_keys(view) && may_replace_keys(view) && (draft.has_action(action::kLaunchNode) || !planned.empty()))
     replace_keys(view, draft);
 }
 

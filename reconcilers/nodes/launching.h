@@ -6,8 +6,8 @@
 
 #include <vector>
 
+#include "reconcilers/nodes/rules/launch_rules.h"
 #include "reconcilers/plan/draft.h"
-#include "reconcilers/rules/launch_rules.h"
 
 namespace esaas::reconcile {
 

@@ -3,17 +3,15 @@
 #include <algorithm>
 
 #include "core/base/contains.h"
-#include "reconcilers/facts/answer_age.h"
-#include "reconcilers/facts/master_count.h"
-#include "reconcilers/facts/returning.h"
-#include "reconcilers/facts/shard_limits.h"
-#include "reconcilers/facts/votes.h"
-#include "reconcilers/plan/held.h"
-#include "reconcilers/plan/kill_intent.h"
-#include "reconcilers/proxies/shielding.h"
-#include "reconcilers/rules/operation_rules.h"
-#include "reconcilers/rules/rollout_rules.h"
-#include "reconcilers/rules/stop_rules.h"
+#include "reconcilers/before7/recovery_guard.h"
+#include "reconcilers/nodes/proxies/shielding.h"
+#include "reconcilers/nodes/rules/node_rules.h"
+#include "reconcilers/nodes/rules/operation_rules.h"
+#include "reconcilers/nodes/stopping/stop.h"
+#include "reconcilers/plan/facts/master_count.h"
+#include "reconcilers/plan/facts/returning.h"
+#include "reconcilers/plan/facts/shard_limits.h"
+#include "reconcilers/plan/facts/votes.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -37,64 +35,38 @@ bool is_excluded(const View& view, const Node& node) {
   return !seen || contains(*seen, node.name());
 }
 
-/// The hold that marks since when the drain is waited for; null before it is in the log.
-const state::Hold* drain_hold(const state::Cluster& cluster, const Node& node) {
-  const auto found = std::ranges::find_if(cluster.holds(), [&](const state::Hold& hold) {
-    return hold.rule() == kDrainWaits && hold.node() == node.name();
-  });
-  return found == cluster.holds().end() ? nullptr : &*found;
-}
-
 void begin_drain(const View& view, Draft& draft, const Node& node) {
   if (!is_excluded(view, node)) return draft.check_soon();  // exclusions.h puts it in force, or holds
   event::Event event;
   event.mutable_drain_began()->set_node(node.name());
   event.mutable_drain_began()->set_shards(view.copies_on(node));
-  draft.act("begin_drain", std::move(event));
+  draft.act(action::kBeginDrain, std::move(event));
 }
 
+/// An answer from before the drain began may show an empty node to which a shard is just being allocated.
 void continue_drain(const View& view, Draft& draft, const Node& node) {
-  if (auto refusal = first_refusal(kDrainRules, view, node)) {
-    return draft.hold(refusal->rule, node.name(), std::move(refusal->refusal));
-  }
-  const state::Hold* waits = drain_hold(view.cluster(), node);
-  const bool asked_after = waits != nullptr && to_us(view.fresh()->observed_at) > waits->since_at_us();
-  if (asked_after && copies_to_move(view, node) == 0 && is_excluded(view, node)) {
-    return draft.act("finish_drain", drain_finished(node));
-  }
-  draft.hold(kDrainWaits, node.name(), refuse_while_moving(view, node));
+  if (!is_allowed(Before::kDrain, view, draft, node)) return;
+  const Time since = view.now() - draft.wait(Timer::DRAIN, node.name());
+  if (view.fresh()->observed_at > since && copies_to_move(view, node) == 0 && is_excluded(view, node))
+    return draft.act(action::kFinishDrain, drain_finished(node));
+  draft.hold(rule::kDrainWaitsForShards, node.name(), refuse_while_moving(view, node));
 }
 
 void stop(const View& view, Draft& draft, const Node& node) {
-  if (node.task().kill_intended()) return;
-  if (auto refusal = first_refusal(kStopRules, view, node)) {
-    // Two masters can split from the moment when their quorum is lowered, so nothing may be left to wait for then.
-    if (refusal->rule == kKeepsQuorum && count_masters(view).joined == 2 && !shield(view, draft, node)) return;
-    return draft.hold(refusal->rule, node.name(), std::move(refusal->refusal));
+  const Before step = step_to_leave(view, node);
+  const auto refusal = first_refusal(step, view, node);
+  // Two masters can split from the moment when their quorum is lowered, so nothing may be left to wait for then.
+  const bool is_next = !refusal || (refusal->rule == rule::kKeepsQuorumOfMasters && count_masters(view).joined == 2);
+  if (is_next && is_joined(node) && !view.is_companion(node)) {
+    if (draft.stops()) return draft.check_soon();
+    if (!shield(view, draft, node)) return;
   }
-  if (draft.has_action("stop_node") || (view.holds_data(node) && !is_recent_after_settings(view, node)))
-    return draft.check_soon();
-  if (!shield(view, draft, node)) return;
-  if (view.holds_data(node) && !is_recent_after_proxies(view, node)) return draft.check_soon();
-  if (view.holds_data(node) && !is_recent_for_replicas(view, node, held_for(view, kHealthKnown, node))) {
-    draft.check_soon();
-    return draft.hold(kHealthKnown, node.name(),
-                      {"Elasticsearch answers late, so the replicas on this node may be the last copies by now.", {}});
-  }
-  draft.act("stop_node", kill_intent(node, "It leaves the cluster (" + node.removal_reason() + ") and is empty."));
+  stop_nodes(view, draft, {&node}, {step, "It leaves the cluster: " + node.removal_reason()});
 }
 
 void wait_for_it_to_join(Draft& draft, const Node& node) {
-  draft.hold("leaving_node_must_join_to_be_drained", node.name(),
+  draft.hold(rule::kLeavingNodeMustJoinToBeDrained, node.name(),
              {"The node is running but is not a cluster member, so its shards cannot be moved.", {}});
-}
-
-void leave(const View& view, Draft& draft, const Node& node) {
-  if (auto refusal = refuse_unknown_health(view)) return draft.hold(kHealthKnown, node.name(), std::move(*refusal));
-  if (!view.holds_data(node) || node.drain() == state::DRAIN_STATUS_FINISHED) return stop(view, draft, node);
-  if (!node.task().joined()) return wait_for_it_to_join(draft, node);
-  if (node.drain() == state::DRAIN_STATUS_NONE) return begin_drain(view, draft, node);
-  continue_drain(view, draft, node);
 }
 
 /// The cluster was asked after it was told to allocate nothing to the node, and does not list it. An answer from before
@@ -115,73 +87,88 @@ bool may_have_met_a_master(const View& view, const Node& node) {
 /// Nothing of the cluster is on it, unless it is joining right now, or has joined since the cluster answered last. So
 /// the cluster is told first to allocate nothing to it, and asked. A master may have been given a vote unseen.
 void leave_without_having_joined(const View& view, Draft& draft, const Node& node) {
-  if (node.task().kill_intended()) return;
   const bool has_time = view.now() < from_us(node.task().launched_at_us()) + view.settings().unanswered_max;
   if (may_have_joined_unseen(view, node) && has_time) return wait_for_it_to_join(draft, node);
   const bool may_vote = view.is_master_eligible(node) && keeps_voting_configuration(view);
   if (view.holds_data(node) || may_vote) {
-    if (auto refusal = refuse_unseen(view)) return draft.hold(kHealthKnown, node.name(), std::move(*refusal));
+    if (auto refusal = refuse_unseen(view)) return draft.hold(rule::kHealthUnknown, node.name(), std::move(*refusal));
   }
-  if (auto refusal = first_refusal(kUnjoinedStopRules, view, node)) {
-    draft.check_soon();
-    return draft.hold(refusal->rule, node.name(), std::move(refusal->refusal));
-  }
+  if (!is_allowed(Before::kUnjoinedLeave, view, draft, node)) return;
   if (view.holds_data(node) && view.fresh() != nullptr && !is_seen_to_stay_out(view, node)) return draft.check_soon();
   if (view.holds_data(node) || (may_vote && may_have_met_a_master(view, node))) {
     const Time formed_by = from_us(node.task().launched_at_us()) + kFormsUnseen;
     if (view.fresh() == nullptr && view.now() < formed_by) {
-      return draft.hold(kHealthKnown, node.name(), *refuse_unknown_health(view), formed_by);
+      return draft.hold(rule::kHealthUnknown, node.name(), *refuse_unknown_health(view), formed_by);
     }
     // A cluster that is only too slow may have formed.
     const Observation* last = view.input().observation;
-    if (last != nullptr && last->timed_out && !is_overridden(view, kHealthKnown, node.name()))
-      return draft.hold(kHealthKnown, node.name(), *refuse_unknown_health(view));
+    if (last != nullptr && last->timed_out && !is_overridden(view, rule::kHealthUnknown, node.name()))
+      return draft.hold(rule::kHealthUnknown, node.name(), *refuse_unknown_health(view));
   }
-  draft.act("stop_node", kill_intent(node, "It leaves the cluster (" + node.removal_reason() + ") and never joined."));
+  stop(view, draft, node);
 }
 
-/// There is nothing to drain, no vote to miss, and nothing to ask the cluster about; its address may be asked for.
-void leave_with_nothing(const View& view, Draft& draft, const Node& node) {
-  if (node.task().kill_intended()) return;
-  if (view.is_companion(node) && is_joined(node)) {
-    if (auto refusal = first_refusal(kCompanionStopRules, view, node)) {
-      draft.check_soon();
-      return draft.hold(refusal->rule, node.name(), std::move(refusal->refusal));
-    }
-  }
-  if (!view.is_companion(node) && is_joined(node) && !shield(view, draft, node)) return;
-  draft.act("stop_node",
-            kill_intent(node, "It leaves the cluster (" + node.removal_reason() + ") and stores no data."));
+void leave(const View& view, Draft& draft, const Node& node) {
+  if (view.keeps_nothing(node)) return stop(view, draft, node);
+  if (!node.ever_joined()) return leave_without_having_joined(view, draft, node);
+  if (auto refusal = refuse_unknown_health(view))
+    return draft.hold(rule::kHealthUnknown, node.name(), std::move(*refusal));
+  if (!view.holds_data(node) || node.drain() == state::DRAIN_STATUS_FINISHED) return stop(view, draft, node);
+  if (!node.task().joined()) return wait_for_it_to_join(draft, node);
+  if (node.drain() == state::DRAIN_STATUS_NONE) return begin_drain(view, draft, node);
+  continue_drain(view, draft, node);
 }
 
 /// It stopped by itself, not drained.
 void leave_after_a_crash(const View& view, Draft& draft, const Node& node) {
   if (!view.holds_data(node) || node.drain() == state::DRAIN_STATUS_FINISHED) return;
-  if (must_start_again(view, node)) return;
+  if (!node.ever_joined() || !is_reserved(node) || must_start_again(view, node)) return;
   // What was seen before it stopped says nothing about the cluster without it.
   if (!view.answers_without(node)) return draft.check_soon();
-  draft.act("finish_drain", drain_finished(node));
+  draft.act(action::kFinishDrain, drain_finished(node));
 }
 
 }  // namespace
 
 void reconcile_leaving(const View& view, Draft& draft) {
-  if (draft.has_action("keep_nodes")) return;  // the view still shows them as leaving
+  // The view does not show what these have done.
+  if (draft.has_action(action::kKeepNodes) || draft.has_action(action::kGiveUpLostPlace)) return;
   for (const Node& node : view.cluster().nodes()) {
     if (!node.removing() || !has_place(node)) continue;
     if (view.is_paused()) return hold_paused(view, draft);
-    if (is_stopped(node)) {
-      if (node.ever_joined() && is_reserved(node)) leave_after_a_crash(view, draft, node);
-    } else if (!may_run(node) || is_out_of_sight(node)) {
-      draft.check_soon();  // recovery.h holds it
-    } else if (view.keeps_nothing(node)) {
-      leave_with_nothing(view, draft, node);
-    } else if (node.ever_joined()) {
-      leave(view, draft, node);
-    } else {
-      leave_without_having_joined(view, draft, node);
+    switch (phase_of(node)) {
+      case NodePhase::kLeaving:
+      case NodePhase::kDrained: leave(view, draft, node); break;
+      // Its kill was for something else, and was lost.
+      case NodePhase::kStopping:
+        if (is_joined(node) && view.holds_data(node) && node.drain() != state::DRAIN_STATUS_FINISHED)
+          leave(view, draft, node);
+        break;
+      case NodePhase::kRetired: leave_after_a_crash(view, draft, node); break;
+      default: break;  // recovery.h and volumes/release.h go on
     }
   }
+}
+
+Before step_to_leave(const View& view, const Node& node) {
+  if (view.is_companion(node) && is_joined(node)) return Before::kCompanionStop;
+  if (view.keeps_nothing(node)) return Before::kHarmlessStop;
+  return node.ever_joined() ? Before::kLeave : Before::kUnjoinedLeave;
+}
+
+bool waits_only_for_votes(const View& view, const Node& node) {
+  if (!node.removing() || !is_joined(node) || !view.is_master_eligible(node)) return false;
+  if (view.holds_data(node) && node.drain() != state::DRAIN_STATUS_FINISHED) return false;
+  const auto refusal = first_refusal(Before::kLeave, view, node);
+  return !refusal || refusal->rule == rule::kVoteIsHandedOver || refusal->rule == rule::kKeepsQuorumOfMasters;
+}
+
+bool waits_for_lower_quorum(const View& view) {
+  return std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
+    if (!waits_only_for_votes(view, node)) return false;
+    return node.task().kill_intended() || count_masters(view).joined != 2 ||
+           (is_drained_by_proxies(view, node) && is_guarded(view, node));
+  });
 }
 
 }  // namespace esaas::reconcile

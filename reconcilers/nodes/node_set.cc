@@ -8,16 +8,16 @@
 #include "core/state/companions.h"
 #include "core/state/fleet_state.h"
 #include "core/state/removals.h"
-#include "reconcilers/facts/group_members.h"
-#include "reconcilers/facts/master_count.h"
 #include "reconcilers/nodes/growth.h"
+#include "reconcilers/nodes/placement/placement.h"
 #include "reconcilers/nodes/recovery.h"
-#include "reconcilers/placement/placement.h"
-#include "reconcilers/reservations/evacuation.h"
-#include "reconcilers/reservations/release.h"
-#include "reconcilers/rules/calendar_rules.h"
-#include "reconcilers/rules/operation_rules.h"
-#include "reconcilers/rules/stop_rules.h"
+#include "reconcilers/nodes/rules/calendar_rules.h"
+#include "reconcilers/nodes/rules/node_rules.h"
+#include "reconcilers/nodes/rules/operation_rules.h"
+#include "reconcilers/nodes/volumes/evacuation.h"
+#include "reconcilers/nodes/volumes/release.h"
+#include "reconcilers/plan/facts/group_members.h"
+#include "reconcilers/plan/facts/master_count.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -55,11 +55,11 @@ void add_missing(const state::Cluster& cluster, int index, std::uint32_t missing
   for (const Node* node : state::reusable_nodes(cluster, group)) {
     if (events.size() < missing) events.push_back(removal_cancelled(*node));
   }
-  if (!events.empty()) return draft.act("keep_nodes", std::move(events));
+  if (!events.empty()) return draft.act(action::kKeepNodes, std::move(events));
   for (std::uint32_t i = 0; i < missing; ++i) {
     events.push_back(node_added(model::node_name(group.name(), first + i), group, ""));
   }
-  draft.act("add_nodes", std::move(events));
+  draft.act(action::kAddNodes, std::move(events));
 }
 
 void let_surplus_go(const state::Cluster& cluster, const model::NodeGroup& group, std::uint32_t surplus, Draft& draft) {
@@ -69,12 +69,7 @@ void let_surplus_go(const state::Cluster& cluster, const model::NodeGroup& group
     events.push_back(removal_began(*node, is_released ? "The proxies on other platforms are released."
                                                       : "Group " + group.name() + " is being scaled down."));
   }
-  draft.act("remove_nodes", std::move(events));
-}
-
-/// Elasticsearch has no say in what becomes of a companion.
-std::optional<NamedRefusal> refuse_removal(const View& view, const Node& node) {
-  return view.is_companion(node) ? std::nullopt : first_refusal(kRemovalRules, view, node);
+  draft.act(action::kRemoveNodes, std::move(events));
 }
 
 /// The quorum may have been raised for it just before the old one stopped. Then the others need its vote.
@@ -87,7 +82,7 @@ void hold_stranger_on_platform(const View& view, Draft& draft, const Node& node,
   const bool runs_for_long = node.task().state() == model::TASK_STATE_RUNNING &&
                              view.now() >= from_us(node.task().state_since_at_us()) + view.settings().join_patience;
   if (!runs_for_long || node.ever_joined() || !state::is_elsewhere(view.cluster(), old)) return;
-  draft.hold("waits_for_other_network", node.name(),
+  draft.hold(rule::kWaitsForOtherNetwork, node.name(),
              {"The node runs on the new platform and has not joined: the two networks may not reach each other. If "
               "they cannot, cancel the move and use esaas cluster copy.",
               {}});
@@ -102,7 +97,7 @@ bool keep_replaced_node(const View& view, Draft& draft) {
     if (old == nullptr || group == nullptr || !state::can_stay(cluster, *group, *old)) continue;
     if (state::needs_replacement(cluster, *group, *old) || is_left(view, old->place().agent_id())) continue;
     if (!state::needs_replacement(cluster, *group, node)) continue;
-    draft.act("keep_nodes", removal_cancelled(*old));
+    draft.act(action::kKeepNodes, removal_cancelled(*old));
     return true;
   }
   return false;
@@ -117,23 +112,22 @@ bool finish_replacements(const View& view, Draft& draft) {
     if (old == nullptr) continue;
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
     if (node.attempt() == 0 && is_stopped_by_drain(view, *old) && !may_be_needed_as_voter(view, node, *old)) {
-      draft.act("remove_nodes",
+      draft.act(action::kRemoveNodes,
                 removal_began(node, old->name() + " has stopped and is itself being recreated on another agent."));
       return true;
     }
     const bool may_stay = reason_to_move(view, draft, *old) == nullptr;
     if (may_stay && group != nullptr && !state::needs_replacement(cluster, *group, *old)) {
-      draft.act("remove_nodes", removal_began(node, old->name() + " may stay as it is: no replacement is needed."));
+      draft.act(action::kRemoveNodes,
+                removal_began(node, old->name() + " may stay as it is: no replacement is needed."));
     } else if (view.has_kind(node) && !equal(node.resources(), group->resources())) {
-      draft.act("remove_nodes", removal_began(node, "Another size is wanted now."));
+      draft.act(action::kRemoveNodes, removal_began(node, "Another size is wanted now."));
     } else if (!is_joined(node)) {
       draft.check_soon();
       hold_stranger_on_platform(view, draft, node, *old);
       if (view.has_kind(node)) continue;  // a broken companion delays no other group
-    } else if (const auto refusal = refuse_removal(view, *old)) {
-      draft.hold(refusal->rule, old->name(), refusal->refusal);
-    } else {
-      draft.act("remove_nodes", removal_began(*old, node.name() + " replaces it."));
+    } else if (view.is_companion(*old) || is_allowed(Before::kReplacement, view, draft, *old)) {
+      draft.act(action::kRemoveNodes, removal_began(*old, node.name() + " replaces it."));
     }
     return true;
   }
@@ -143,15 +137,16 @@ bool finish_replacements(const View& view, Draft& draft) {
 void add_replacement(const state::Cluster& cluster, int index, const Node& node, Draft& draft) {
   const model::NodeGroup& group = cluster.spec().node_groups(index);
   const std::uint32_t ordinal = index < cluster.next_ordinals_size() ? cluster.next_ordinals(index) : 0;
-  draft.act("add_replacement", node_added(model::node_name(group.name(), ordinal), group, node.name()));
+  draft.act(action::kAddReplacement, node_added(model::node_name(group.name(), ordinal), group, node.name()));
 }
 
 void wait_for_another_agent(const View& view, Draft& draft, const Node& node, const state::Evacuation& evacuation,
                             const RefusalTally& tally) {
-  if (draft.has_hold(kWaitsForAnotherAgent, node.name())) return;
+  if (draft.has_hold(rule::kWaitsForAnotherAgent, node.name())) return;
+  draft.wait(Timer::OTHER_AGENT, node.name());
   std::vector<model::Figure> basis{figure("agent_id", node.place().agent_id())};
   tally.add_to(basis);
-  draft.hold(kWaitsForAnotherAgent, node.name(),
+  draft.hold(rule::kWaitsForAnotherAgent, node.name(),
              {"Its agent, " + node.place().hostname() + ", is being evacuated because " + why_it_is_left(evacuation) +
                   ", and no other agent offers what the node needs.",
               std::move(basis)},
@@ -212,7 +207,7 @@ bool move_stopped_companion(const View& view, Draft& draft) {
 bool release_former_proxy(const View& view, Draft& draft) {
   for (const Node& node : view.cluster().nodes()) {
     if (!state::is_former_proxy(view.cluster(), node) || reason_to_move(view, draft, node) == nullptr) continue;
-    draft.act("remove_nodes", removal_began(node, "It is a former proxy, and its agent is being evacuated."));
+    draft.act(action::kRemoveNodes, removal_began(node, "It is a former proxy, and its agent is being evacuated."));
     return true;
   }
   return false;
@@ -224,7 +219,7 @@ void begin_resize(const View& view, Draft& draft) {
   if (std::ranges::any_of(cluster.nodes(), [&](const Node& node) { return is_busy(view, node); })) return;
   if (!view.has_formed() && std::ranges::any_of(cluster.nodes(), may_run)) {
     // One more master beside those that have not met yet could make two clusters.
-    return draft.hold(kHealthKnown, "", {"The cluster has not formed yet.", {}});
+    return draft.hold(rule::kHealthUnknown, "", {"The cluster has not formed yet.", {}});
   }
   for (const Node& node : cluster.nodes()) {
     for (int index = 0; index < cluster.spec().node_groups_size(); ++index) {
@@ -254,7 +249,7 @@ bool resize_empty_nodes(const View& view, Draft& draft) {
       event::Event event;
       event.mutable_node_resized()->set_node(node.name());
       *event.mutable_node_resized()->mutable_resources() = group->resources();
-      draft.act("resize_node", std::move(event));
+      draft.act(action::kResizeNode, std::move(event));
       is_busy = true;
     } else if (node.attempt() == 0 && !node.ever_joined() && (is_given_up(node) || !view.has_formed())) {
       release_place(view, draft, node, gate::without_data("The node was never started."));
@@ -267,7 +262,7 @@ bool resize_empty_nodes(const View& view, Draft& draft) {
 }  // namespace
 
 void reconcile_node_set(const View& view, Draft& draft) {
-  if (draft.has_action("withdraw_place") || release_former_proxy(view, draft)) return;
+  if (draft.has_action(action::kWithdrawPlace) || release_former_proxy(view, draft)) return;
   if (!view.is_paused() && move_stopped_companion(view, draft)) return;
   const state::Cluster& cluster = view.cluster();
   bool settled = true;

@@ -6,29 +6,17 @@
 #include "core/events/event.pb.h"
 #include "core/state/following.h"
 #include "core/state/policies.h"
-#include "reconcilers/plan/held.h"
-#include "reconcilers/rules/launch_rules.h"
-#include "reconcilers/rules/rollout_rules.h"
+#include "reconcilers/before7/cold_start.h"
+#include "reconcilers/nodes/rules/launch_rules.h"
+#include "reconcilers/nodes/rules/node_rules.h"
+#include "reconcilers/nodes/stopping/stop.h"
 
 namespace esaas::reconcile {
 namespace {
 
 using state::Node;
 
-/// The node was told where to find masters that are elsewhere by now.
-constexpr std::string_view kNoMember = "waits_for_join";
-constexpr std::string_view kNoMaster = "waits_for_master";
-
 Duration joins_within(const View& view) { return state::node_start_time(view.cluster(), view.input().tenant); }
-
-void restart_outsider(Draft& draft, const Node& node, std::string_view why) {
-  event::Event event;
-  event::TaskKillIntended& payload = *event.mutable_task_kill_intended();
-  payload.set_node(node.name());
-  payload.set_task_id(node.task().task_id());
-  payload.set_why(std::string(why));
-  draft.act("restart_stranger", std::move(event));
-}
 
 std::string how_to_restart(const View& view, const std::string& node) {
   return "If it hangs, restart it with `esaas cluster restart " + view.cluster().name() + " --node " + node + "`.";
@@ -40,15 +28,6 @@ bool knows_old_masters(const View& view, const Node& node) {
   return std::ranges::any_of(view.cluster().nodes(), [&](const Node& other) {
     return &other != &node && !other.removing() && view.is_master_eligible(other) && is_reserved(other) &&
            other.place_seq() > node.task().launch_seq();
-  });
-}
-
-/// Some task is being killed, or will be by this plan: strangers go one after the other. One that is out of sight may
-/// never end, and is not waited for.
-bool is_another_stopping(const View& view, const Draft& draft, const Node& node) {
-  if (draft.has_action("restart_stranger") || draft.has_action("stop_node")) return true;
-  return std::ranges::any_of(view.cluster().nodes(), [&](const Node& other) {
-    return &other != &node && other.task().kill_intended() && may_run(other) && !is_out_of_sight(other);
   });
 }
 
@@ -69,7 +48,7 @@ void hold_unreachable(const View& view, Draft& draft, const Node& node) {
   const state::Task& task = node.task();
   if (task.state() != model::TASK_STATE_RUNNING || task.joined() || view.is_companion(node)) return;
   if (!is_unreachable(view, node)) return;
-  draft.hold("address_is_reachable", node.name(),
+  draft.hold(rule::kAddressIsReachable, node.name(),
              {"It binds " + node.place().address() + ", the address of agent " + node.place().agent_id() + " (" +
                   node.place().hostname() +
                   "), which other machines cannot reach: start that agent with --ip, or set mesos.address_attribute to "
@@ -92,10 +71,9 @@ void hold_without_master(const View& view, Draft& draft, const Node& node) {
   } else if (!node.removing()) {
     why += " " + how_to_restart(view, node.name());
   }
-  draft.hold(kNoMaster, node.name(), {std::move(why), {}}, view.now() + joins_within(view));
+  draft.hold(rule::kWaitsForMaster, node.name(), {std::move(why), {}}, view.now() + joins_within(view));
 }
 
-/// It is waited for at first; then the hold tells how long it has been no member without an interruption.
 void restart_stranger(const View& view, Draft& draft, const Node& node) {
   const state::Task& task = node.task();
   const Duration patience = view.settings().join_patience;
@@ -108,16 +86,16 @@ void restart_stranger(const View& view, Draft& draft, const Node& node) {
     draft.check_soon();
     return hold_without_master(view, draft, node);
   }
-  const Duration held = held_for(view, kNoMember, node);
-  const bool is_due = held >= patience;
-  if (!is_due || is_another_stopping(view, draft, node)) {
-    return draft.hold(kNoMember, node.name(),
-                      {"The node is running but has not joined: the masters have moved since it started. It is "
-                       "restarted if it does not find them.",
-                       {}},
-                      view.now() + (is_due ? view.settings().poll_interval : patience - held));
-  }
-  restart_outsider(draft, node, "It found no master: the masters have moved since it started.");
+  const Duration waited = draft.wait(Timer::JOIN, node.name());
+  if (waited >= patience)
+    return stop_nodes(
+        view, draft, {&node},
+        {Before::kRejoin, "It found no master: the masters have moved since it started.", action::kRestartStranger});
+  draft.hold(rule::kWaitsForJoin, node.name(),
+             {"The node is running but has not joined: the masters have moved since it started. It is "
+              "restarted if it does not find them.",
+              {}},
+             view.now() + patience - waited);
 }
 
 void restart_hung(const View& view, Draft& draft, const Node& node) {
@@ -125,49 +103,22 @@ void restart_hung(const View& view, Draft& draft, const Node& node) {
   if (view.now() < due) return draft.check_at(due);
   if (!view.answers_without(node)) return;
   const auto hold = [&](const std::string& why) {
-    draft.hold(kNoMaster, node.name(), {"The node left the cluster, but its process still runs. " + why, {}});
+    draft.hold(rule::kWaitsForMaster, node.name(),
+               {"The node left the cluster, but its process still runs. " + why, {}});
   };
   if (view.holds_data(node) && !view.is_known_and_not_red()) {
     return hold("It is not restarted automatically, because it may have the only copy of a shard. " +
                 how_to_restart(view, node.name()));
   }
-  if (view.cluster().has_full_restart() || first_refusal(kStrangerRules, view, node) ||
-      is_another_stopping(view, draft, node)) {
+  if (view.cluster().has_full_restart() || first_refusal(Before::kOutsiderRestart, view, node)) {
     return hold("It is restarted when no other node is being changed.");
   }
-  if (view.fresh()->observed_at < due || !view.knows_of_last_change()) return draft.check_soon();
-  restart_outsider(draft, node, state::kNodeHangs);
-}
-
-/// A master of 2.x that has run for a while, and whose cluster has not answered since.
-bool is_in_cold_start(const View& view, const Node& node) {
-  const state::Task& task = node.task();
-  return task.inputs().has_awaited_data_nodes() && task.state() == model::TASK_STATE_RUNNING && !task.joined() &&
-         !task.has_left_at_us() && view.fresh() == nullptr &&
-         view.cluster().health().status() == model::HEALTH_STATUS_UNKNOWN &&
-         view.now() >= from_us(std::max(task.state_since_at_us(), view.cluster().health_since_at_us())) +
-                           view.settings().unanswered_max;
-}
-
-bool may_join_with_data(const View& view, const Node& node) {
-  return view.holds_data(node) && node.drain() != state::DRAIN_STATUS_FINISHED &&
-         (has_place(node) || node.has_kept_volume());
-}
-
-/// True, with a hold, if a cold start waits for a data node that does not run.
-bool hold_cold_start(const View& view, Draft& draft) {
-  const auto& nodes = view.cluster().nodes();
-  if (std::ranges::none_of(nodes, [&](const Node& node) { return is_in_cold_start(view, node); })) return false;
-  const auto away = std::ranges::find_if(nodes, [&](const Node& node) {
-    return node.ever_joined() && may_join_with_data(view, node) && node.task().state() != model::TASK_STATE_RUNNING;
-  });
-  if (away == nodes.end()) return false;
-  draft.hold(kNoMaster, "",
-             {"The cluster starts when node " + away->name() + " is back, because it may have the newest writes." +
-                  how_to_give_up(view, away->name()),
-              {}},
-             view.now() + std::chrono::minutes{1});
-  return true;
+  if (view.fresh()->observed_at < due) return draft.check_soon();
+  stop_nodes(view, draft, {&node},
+             {.step = Before::kOutsiderRestart,
+              .why = "It left the cluster and has not come back, although its process runs.",
+              .action = action::kRestartStranger,
+              .hangs = true});
 }
 
 std::string advice_on_silence(const View& view) {
@@ -187,21 +138,14 @@ std::string advice_on_silence(const View& view) {
 
 }  // namespace
 
-bool awaits_lost_data_nodes(const View& view, const Node& node) {
-  if (!is_in_cold_start(view, node)) return false;
-  const auto left =
-      std::ranges::count_if(view.cluster().nodes(), [&](const Node& other) { return may_join_with_data(view, other); });
-  return std::cmp_less(left, node.task().inputs().awaited_data_nodes());
-}
-
 void reconcile_outsider(const View& view, Draft& draft, const Node& node) {
   hold_unreachable(view, draft, node);
   const state::Task& task = node.task();
   if (view.cluster().phase() != state::CLUSTER_PHASE_RUNNING || task.state() != model::TASK_STATE_RUNNING) return;
   if (task.joined() || task.kill_intended() || view.is_companion(node)) return;
   if (awaits_lost_data_nodes(view, node)) {
-    if (is_another_stopping(view, draft, node)) return draft.check_soon();
-    return restart_outsider(draft, node, "It waits for a data node that was given up.");
+    return stop_nodes(view, draft, {&node},
+                      {Before::kRejoin, "It waits for a data node that was given up.", action::kRestartStranger});
   }
   if (knows_old_masters(view, node)) return restart_stranger(view, draft, node);
   if (task.has_left_at_us() && !node.removing() && !node.has_restart()) return restart_hung(view, draft, node);
@@ -221,7 +165,7 @@ void hold_silent_cluster(const View& view, Draft& draft) {
   }
   const Time due = from_us(since_us) + joins_within(view);
   if (view.now() < due) return draft.check_at(due);
-  draft.hold(kNoMaster, "", {advice_on_silence(view), {}}, view.now() + joins_within(view));
+  draft.hold(rule::kWaitsForMaster, "", {advice_on_silence(view), {}}, view.now() + joins_within(view));
 }
 
 }  // namespace esaas::reconcile

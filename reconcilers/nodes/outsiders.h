@@ -18,7 +18,4 @@ void reconcile_outsider(const View& view, Draft& draft, const state::Node& node)
 /// Explains a cluster whose masters run, but which has not answered for a long time.
 void hold_silent_cluster(const View& view, Draft& draft);
 
-/// The third case above. The number is fixed at the launch, so only a restart lowers it.
-bool awaits_lost_data_nodes(const View& view, const state::Node& node);
-
 }  // namespace esaas::reconcile

@@ -6,31 +6,25 @@
 #include "core/model/task_state.h"
 #include "core/state/following.h"
 #include "core/state/kept.h"
-#include "reconcilers/facts/answer_age.h"
-#include "reconcilers/facts/downtime.h"
-#include "reconcilers/facts/drained.h"
-#include "reconcilers/facts/returning.h"
-#include "reconcilers/facts/warrants.h"
+#include "reconcilers/before7/cold_start.h"
+#include "reconcilers/nodes/leaving.h"
 #include "reconcilers/nodes/outsiders.h"
 #include "reconcilers/nodes/restoring.h"
-#include "reconcilers/plan/held.h"
-#include "reconcilers/reservations/evacuation.h"
-#include "reconcilers/rollout/write_stop.h"
-#include "reconcilers/rules/rollout_rules.h"
-#include "reconcilers/rules/stop_rules.h"
+#include "reconcilers/nodes/rules/node_rules.h"
+#include "reconcilers/nodes/stopping/stop.h"
+#include "reconcilers/nodes/volumes/evacuation.h"
+#include "reconcilers/plan/facts/downtime.h"
+#include "reconcilers/plan/facts/returning.h"
+#include "reconcilers/plan/facts/warrants.h"
 
 namespace esaas::reconcile {
 namespace {
 
 using state::Node;
 
-constexpr std::string_view kWaitsForUnreachable = "waits_for_unreachable_task";
-/// What is reserved is not what the log says; nothing is done about it while the node runs.
-constexpr std::string_view kLedgerDiffers = "ledger_differs";
-
 void hold_out_of_sight(const View& view, Draft& draft, const Node& node) {
   draft.hold(
-      kWaitsForUnreachable, node.name(),
+      rule::kWaitsForUnreachableTask, node.name(),
       {"Agent " + node.place().hostname() +
            " is unreachable. Its task may still be running, so the node is not started elsewhere. If the machine never "
            "comes back, give it up: esaas agent lost " +
@@ -43,23 +37,17 @@ void hold_out_of_sight(const View& view, Draft& draft, const Node& node) {
 /// Nothing that only this node had can be needed any more.
 bool holds_nothing(const View& view, const Node& node) {
   if (view.cluster().phase() == state::CLUSTER_PHASE_DELETING || view.is_companion(node)) return true;
-  const bool is_spared = view.knows_of_loss(node) && shows_every_shard(view);
-  if (!node.ever_joined()) {
-    // It may have been a member between two looks, and what the cluster misses may be there. Even a cluster that was
-    // never seen may have taken documents, so a volume that is only out of reach is waited for.
-    const bool may_be_missed =
-        state::may_hold_data(view.cluster(), node) && (view.has_formed() || is_stopped_by_drain(view, node));
-    return !may_be_missed || is_spared;
-  }
-  // Shards may have gone back to it since: an exclusion came late, say.
-  return node.removing() && node.drain() == state::DRAIN_STATUS_FINISHED && is_spared;
+  // It may have been a member between two looks. Even a cluster that was never seen may have taken documents, so a
+  // volume that is only out of reach is waited for.
+  return !node.ever_joined() &&
+         !(state::may_hold_data(view.cluster(), node) && (view.has_formed() || is_stopped_by_drain(view, node)));
 }
 
 /// Why the cluster cannot afford to lose what the node keeps; nothing: it can, or a person answers for it.
 std::optional<NamedRefusal> refuse_loss(const View& view, const Node& node) {
   if (node.declared_lost() || holds_nothing(view, node)) return std::nullopt;
-  auto refusal = first_refusal(kLossRules, view, node);
-  const bool is_only_red = refusal && refusal->rule != kHealthKnown && !view.holds_data(node);
+  auto refusal = first_refusal(Before::kGivingUp, view, node);
+  const bool is_only_red = refusal && refusal->rule != rule::kHealthUnknown && !view.holds_data(node);
   if (!refusal || is_only_red) return std::nullopt;
   if (is_stopped_by_drain(view, node)) {
     const bool is_overdue = downtime_of(view, node).stage() == model::AGENT_STAGE_OVERDUE;
@@ -81,11 +69,13 @@ model::Warrant warrant_for_loss(const View& view, const Node& node) {
   if (view.cluster().phase() == state::CLUSTER_PHASE_DELETING) return gate::by_request(0, "The cluster is deleted.");
   if (!state::may_hold_data(view.cluster(), node)) return gate::without_data("The node never stored anything.");
   if (!view.has_formed()) return gate::without_data("The cluster has never formed.");
-  const state::Operation* operation = view.input().operation;
-  if (!view.knows_of_loss(node) && is_overridden(view, kHealthKnown, node.name()))
-    return gate::by_request(operation->overrides().rbegin()->seq(), "A person overrode the rule health_unknown.");
+  if (const auto overridden = overridden_refusals(rules_for(Before::kGivingUp), view, node); !overridden.empty())
+    return gate::by_request(view.input().operation->overrides().rbegin()->seq(),
+                            "A person overrode the rule " + overridden.front().value() + ".");
   return seen_since(view, node.task().state_since_at_us(), "The cluster answers without the node.");
 }
+
+constexpr char kAgentWasRemoved[] = "REASON_AGENT_REMOVED";
 
 event::Event task_ended(const Node& node, model::TaskState state, std::string why) {
   event::Event event;
@@ -93,6 +83,7 @@ event::Event task_ended(const Node& node, model::TaskState state, std::string wh
   payload.set_node(node.name());
   payload.set_task_id(node.task().task_id());
   payload.set_state(state);
+  if (state == model::TASK_STATE_GONE_BY_OPERATOR) payload.set_reason(kAgentWasRemoved);
   payload.set_message(std::move(why));
   payload.set_agent_id(node.task().agent_id());
   return event;
@@ -101,8 +92,8 @@ event::Event task_ended(const Node& node, model::TaskState state, std::string wh
 constexpr std::string_view kRemovedAgent = "Its agent was removed from Mesos, and the cluster does not list it.";
 
 std::string why_agent_is_lost(const Node& node) {
-  return node.task().message() == kRemovedAgent ? std::string(kRemovedAgent)
-                                                : "Its agent was marked as permanently gone.";
+  return node.task().reason() == kAgentWasRemoved ? std::string(kRemovedAgent)
+                                                  : "Its agent was marked as permanently gone.";
 }
 
 /// True when it is dealt with. What Elasticsearch lists still runs, whatever the master has forgotten.
@@ -114,7 +105,7 @@ bool end_on_removed_agent(const View& view, Draft& draft, const Node& node) {
     return false;
   }
   if (view.cluster().phase() == state::CLUSTER_PHASE_SUSPENDED) {
-    draft.act("note_lost_task", task_ended(node, model::TASK_STATE_GONE, "Its agent was removed from Mesos."));
+    draft.act(action::kNoteLostTask, task_ended(node, model::TASK_STATE_GONE, "Its agent was removed from Mesos."));
     return true;
   }
   // A cluster that has not answered once may have formed, and the node have its only copy of something: then a person
@@ -124,12 +115,9 @@ bool end_on_removed_agent(const View& view, Draft& draft, const Node& node) {
     draft.check_soon();
     return false;
   }
-  if (auto refusal = refuse_loss(view, node)) {
-    draft.hold(refusal->rule, node.name(), std::move(refusal->refusal));
-    return true;
-  }
+  if (keeps_its_place(view, draft, node)) return true;
   // With it goes the place: reconcile_recovery gives it up in the next pass.
-  draft.act("note_lost_task", task_ended(node, model::TASK_STATE_GONE_BY_OPERATOR, std::string(kRemovedAgent)));
+  draft.act(action::kNoteLostTask, task_ended(node, model::TASK_STATE_GONE_BY_OPERATOR, std::string(kRemovedAgent)));
   return true;
 }
 
@@ -144,9 +132,9 @@ void reconcile_reservation(const View& view, Draft& draft, const Node& node) {
   if (is_lost && is_stopped(node)) return give_up_lost_place(view, draft, node, line->why);
   // An agent that lost its identity lost its processes.
   if (is_lost && line->is_renewed && is_out_of_sight(node)) {
-    return draft.act("note_lost_task", task_ended(node, model::TASK_STATE_GONE, line->why));
+    return draft.act(action::kNoteLostTask, task_ended(node, model::TASK_STATE_GONE, line->why));
   }
-  draft.hold(kLedgerDiffers, node.name(), {line->why, {figure("ledger", std::string(name_of(line->status)))}},
+  draft.hold(rule::kLedgerDiffers, node.name(), {line->why, {figure("ledger", std::string(name_of(line->status)))}},
              view.now() + std::chrono::minutes{10});
 }
 
@@ -188,39 +176,26 @@ bool note_renewed_machine(const View& view, Draft& draft, const Node& node) {
     failed.set_volume_id(node.place().volume_id());
     failed.set_why("The machine has registered as a new agent, and the state of the reservation is unknown.");
   }
-  draft.act("note_lost_task", std::move(events));
+  draft.act(action::kNoteLostTask, std::move(events));
   return true;
 }
 
-/// A kill that was lost on its way comes late, and by then the node may be one that can not be missed: another has died
-/// that held the other copy, say, or shards were moved back to a drained one because an old list of exclusions came
-/// last. What is suspended, released or deleted stops as a whole.
-std::optional<NamedRefusal> refusal_to_stop_now(const View& view, const Node& node) {
-  const bool is_told_alone = view.cluster().phase() == state::CLUSTER_PHASE_RUNNING &&
-                             !state::is_released(view.cluster()) && !view.cluster().has_full_restart() &&
-                             !view.is_companion(node);
-  if (!is_told_alone || swaps_its_volume(node)) return std::nullopt;
-  if (awaits_lost_data_nodes(view, node)) return std::nullopt;
-  if (restarts_in_silence(view, node)) return first_refusal(kSilentRestartRules, view, node);
-  if (!node.removing()) return first_refusal(is_joined(node) ? kRolloutStopRules : kStrangerRules, view, node);
-  if (view.keeps_nothing(node)) return std::nullopt;
-  return first_refusal(node.ever_joined() ? kLateStopRules : kUnjoinedStopRules, view, node);
+/// A kill that was lost is judged again: the node with the other copy may have died since.
+Before step_to_repeat(const View& view, const Node& node) {
+  const state::Cluster& cluster = view.cluster();
+  if (view.is_companion(node) || cluster.phase() == state::CLUSTER_PHASE_DELETING || state::is_released(cluster))
+    return Before::kHarmlessStop;
+  if (cluster.phase() != state::CLUSTER_PHASE_RUNNING || cluster.has_full_restart()) return Before::kStopOfAll;
+  if (swaps_its_volume(node) || awaits_lost_data_nodes(view, node)) return Before::kRejoin;
+  if (restarts_in_silence(view, node)) return Before::kRescue;
+  if (node.removing()) return step_to_leave(view, node);
+  return is_joined(node) ? Before::kRestart : Before::kOutsiderRestart;
 }
 
 void repeat_kill(const View& view, Draft& draft, const Node& node) {
   const Time due = from_us(node.task().kill_intended_at_us()) + view.settings().kill_repeat;
   if (view.now() < due) return draft.check_at(due);
-  // The master would keep it until the agent is back, whatever has happened until then.
-  if (is_out_of_sight(node)) return;
-  if (auto refusal = refusal_to_stop_now(view, node)) {
-    draft.check_soon();
-    return draft.hold(refusal->rule, node.name(), std::move(refusal->refusal));
-  }
-  if (!end_writes_for_lost_kill(view, draft, node) || !is_recent_for_repeat(view, node, due)) return draft.check_soon();
-  event::Event event;
-  event.mutable_task_kill_intended()->set_node(node.name());
-  event.mutable_task_kill_intended()->set_task_id(node.task().task_id());
-  draft.repeat(std::move(event));
+  stop_nodes(view, draft, {&node}, {step_to_repeat(view, node), {}});
   draft.check_at(view.now() + view.settings().kill_repeat);
 }
 
@@ -241,7 +216,7 @@ void give_up_lost_place(const View& view, Draft& draft, const Node& node, std::s
   payload.set_why(std::move(why));
   payload.set_data_lost(true);
   *event.mutable_warrant() = warrant_for_loss(view, node);
-  draft.act("give_up_lost_place", std::move(event));
+  draft.act(action::kGiveUpLostPlace, std::move(event));
 }
 
 void reconcile_recovery(const View& view, Draft& draft) {
@@ -265,7 +240,8 @@ void reconcile_recovery(const View& view, Draft& draft) {
     }
     reconcile_reservation(view, draft, node);
     reconcile_outsider(view, draft, node);
-    if (node.task().kill_intended() && may_run(node)) repeat_kill(view, draft, node);
+    // Not while it is unreachable: the master would keep the kill until the agent is back.
+    if (phase_of(node) == NodePhase::kStopping) repeat_kill(view, draft, node);
   }
   hold_silent_cluster(view, draft);
 }

@@ -8,8 +8,8 @@
 #include "core/events/event.pb.h"
 #include "core/state/evolve_elasticsearch.h"
 #include "core/state/fleet_state.h"
-#include "reconcilers/facts/shard_limits.h"
-#include "reconcilers/requests/requests.h"
+#include "reconcilers/plan/facts/shard_limits.h"
+#include "reconcilers/plan/requests/requests.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -17,29 +17,19 @@ namespace {
 constexpr Duration kPauseMin = std::chrono::minutes{1};
 constexpr Duration kPauseMax = std::chrono::hours{1};
 
-constexpr std::array<std::string_view, 3> kWaitForUnassigned{"cluster_is_not_red", "shards_are_assigned_again",
-                                                             "waits_for_health"};
+constexpr std::array<std::string_view, 3> kWaitForUnassigned{rule::kClusterIsNotRed, rule::kShardsAreAssignedAgain,
+                                                             rule::kWaitsForHealth};
 
 bool has_copy(const View& view, ShardState state) {
   return std::ranges::any_of(view.fresh()->shards, [&](const ShardCopy& copy) { return copy.state == state; });
 }
 
 bool waits_for_copies(const View& view, const state::Hold& hold) {
-  if (hold.rule() != kDrainWaits) {
+  if (hold.rule() != rule::kDrainWaitsForShards) {
     return contains(kWaitForUnassigned, hold.rule()) && view.fresh()->health.unassigned_shards() > 0;
   }
   const state::Node* node = state::find_node(view.cluster(), hold.node());
   return node != nullptr && view.copies_on(*node) > 0;
-}
-
-/// When the oldest wait began.
-std::optional<Time> waits_since(const View& view) {
-  std::optional<Time> oldest;
-  for (const state::Hold& hold : view.cluster().holds()) {
-    const Time since = from_us(hold.since_at_us());
-    if ((!oldest || since < *oldest) && waits_for_copies(view, hold)) oldest = since;
-  }
-  return oldest;
 }
 
 /// Of the moments at doubling distances from the first try, the earliest that is not before `from`.
@@ -60,18 +50,20 @@ event::Event reroute() {
 
 void reconcile_rerouting(const View& view, Draft& draft) {
   const auto* asked = find_request(view.cluster(), {}, state::kReroute);
+  const auto waits = [&](const state::Hold& hold) { return waits_for_copies(view, hold); };
+  const bool is_awaited = view.fresh() != nullptr && std::ranges::any_of(view.cluster().holds(), waits);
+  const Time since = view.now() - (is_awaited ? draft.wait(Timer::SHARD_COPIES) : Duration{});
   if (asked != nullptr && !asked->answered()) return repeat_request(view, draft, *asked);
-  const auto since = view.fresh() == nullptr ? std::nullopt : waits_since(view);
-  if (!since) return;
-  const bool is_first = asked == nullptr || from_us(asked->intended_at_us()) < *since;
+  if (!is_awaited) return;
+  const bool is_first = asked == nullptr || from_us(asked->intended_at_us()) < since;
   // A repeat stays due for as long as the controller skips further ones, so it is sent once.
-  const Time due = is_first ? *since + kPauseMin
+  const Time due = is_first ? since + kPauseMin
                             : later_try(from_us(asked->intended_at_us()), view.now() - view.settings().settings_repeat);
   if (view.now() < due) return draft.check_at(due);
   draft.check_soon();
   if (has_copy(view, ShardState::kInitializing) || has_copy(view, ShardState::kRelocating)) return;
   event::Event intent = reroute();
-  if (is_first) return draft.act("ask_elasticsearch", std::move(intent));
+  if (is_first) return draft.act(action::kAskElasticsearch, std::move(intent));
   intent.set_seq(asked->seq());
   draft.repeat(std::move(intent));
 }

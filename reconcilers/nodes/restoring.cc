@@ -5,15 +5,14 @@
 #include <utility>
 
 #include "core/state/kept.h"
-#include "reconcilers/facts/growing.h"
-#include "reconcilers/offers/disks.h"
-#include "reconcilers/offers/offer_rules.h"
-#include "reconcilers/placement/own_offers.h"
-#include "reconcilers/placement/placement.h"
-#include "reconcilers/plan/held.h"
-#include "reconcilers/plan/kill_intent.h"
-#include "reconcilers/reservations/kept.h"
-#include "reconcilers/reservations/orphans.h"
+#include "reconcilers/nodes/placement/own_offers.h"
+#include "reconcilers/nodes/placement/placement.h"
+#include "reconcilers/nodes/stopping/stop.h"
+#include "reconcilers/nodes/volumes/kept.h"
+#include "reconcilers/nodes/volumes/orphans.h"
+#include "reconcilers/plan/facts/growing.h"
+#include "reconcilers/plan/offers/disks.h"
+#include "reconcilers/plan/offers/offer_rules.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -37,13 +36,14 @@ std::optional<OwnOffer> find_volume(const View& view, const Draft& draft, const 
 
 void wait_for_volume(const View& view, Draft& draft, const Node& node, const model::Kept& kept) {
   // A node that stores nothing, such as a proxy, goes back only for its address.
-  if (!state::may_hold_data(view.cluster(), kept.name()) && held_for(view, kWaitsForKeptVolume, node) >= kProxyWaits) {
+  if (!state::may_hold_data(view.cluster(), kept.name()) &&
+      draft.wait(Timer::KEPT_VOLUME, node.name()) >= kProxyWaits) {
     event::Event event;
     event.mutable_kept_volume_assigned()->set_node(node.name());
-    return draft.act("leave_kept_volume", std::move(event));
+    return draft.act(action::kLeaveKeptVolume, std::move(event));
   }
   const std::string& cluster = view.cluster().name();
-  draft.hold(kWaitsForKeptVolume, node.name(),
+  draft.hold(rule::kWaitsForKeptVolume, node.name(),
              {"The node starts on its kept volume when " + kept.volume().hostname() +
                   " offers it with enough CPU and memory. To do without that data: esaas kept purge " + cluster + " " +
                   kept.name() + " --confirm " + cluster,
@@ -55,7 +55,7 @@ void leave_own_volume(const View& view, Draft& draft, const Node& node, const mo
   // It is not stopped for a volume that may never come.
   if (!node.task().kill_intended() && !find_volume(view, draft, kept)) return wait_for_volume(view, draft, node, kept);
   if (may_run(node) && !node.task().kill_intended() && !is_out_of_sight(node))
-    return draft.act("stop_node", kill_intent(node, "It is to start on volume " + kept.name() + "."));
+    return stop_nodes(view, draft, {&node}, {Before::kRejoin, "It is to start on volume " + kept.name() + "."});
   if (!is_stopped(node) || !is_reserved(node) || awaits_growth_answer(node)) return draft.check_soon();
   keep_place(draft, node, view.now() + view.settings().keep_for, false,
              "Node " + node.name() + " left it for volume " + kept.name() + ".");
@@ -81,7 +81,7 @@ std::optional<PlannedPlace> place_on_volume(const View& view, Draft& draft, cons
     event.mutable_node_resized()->set_node(node.name());
     *event.mutable_node_resized()->mutable_resources() = size;
     event.mutable_node_resized()->mutable_resources()->set_disk_mib(static_cast<std::uint32_t>(disk_mib));
-    draft.act("resize_node", std::move(event));
+    draft.act(action::kResizeNode, std::move(event));
     return std::nullopt;
   }
   model::Place place = place_on(view.cluster(), *own->offer, size, {.mib = disk_mib});

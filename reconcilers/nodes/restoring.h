@@ -5,13 +5,11 @@
 #include <string_view>
 #include <vector>
 
+#include "reconcilers/nodes/rules/launch_rules.h"
 #include "reconcilers/plan/draft.h"
 #include "reconcilers/plan/view.h"
-#include "reconcilers/rules/launch_rules.h"
 
 namespace esaas::reconcile {
-
-inline constexpr std::string_view kWaitsForKeptVolume = "waits_for_kept_volume";
 
 /// It has one volume and is to start on another.
 bool swaps_its_volume(const state::Node& node);

@@ -80,6 +80,11 @@ void Draft::hold_also(std::string_view rule, std::string_view node, Refusal refu
   for (model::Figure& one : refusal.basis) found.basis.push_back(std::move(one));
 }
 
+Duration Draft::wait(Timer::Kind kind, std::string_view subject) {
+  plan_.timers.emplace(kind, subject);
+  return std::max(input_.now - state::timer_since(input_.cluster, kind, subject).value_or(input_.now), Duration{});
+}
+
 void Draft::check_at(Time moment) {
   if (!plan_.next_check || moment < *plan_.next_check) plan_.next_check = moment;
 }
@@ -93,7 +98,7 @@ void Draft::use(std::size_t offer) {
 
 bool Draft::stops(std::string_view node) const {
   const auto kills = [&](const event::Event& event) {
-    return event.has_task_kill_intended() && event.task_kill_intended().node() == node;
+    return event.has_task_kill_intended() && (node.empty() || event.task_kill_intended().node() == node);
   };
   return std::ranges::any_of(plan_.actions,
                              [&](const Action& action) { return std::ranges::any_of(action.events, kills); });

@@ -10,11 +10,13 @@
 #include <vector>
 
 #include "core/model/figure.h"
+#include "core/state/timers.h"
 #include "reconcilers/plan/plan.h"
 #include "reconcilers/plan/view.h"
 
 namespace esaas::reconcile {
 
+using event::Timer;
 using model::figure;
 
 /// What a rule says when it refuses: a sentence that stays the same while the situation does, and
@@ -41,6 +43,10 @@ class Draft {
   void hold(std::string_view rule, std::string_view node, Refusal refusal, Time next_check);
   /// The same, but said beside what the rule holds back already: its sentence and figures are added to that hold.
   void hold_also(std::string_view rule, std::string_view node, Refusal refusal);
+  /// Keeps the timer running, and returns for how long every plan has.
+  Duration wait(Timer::Kind kind, std::string_view subject = {});
+  [[nodiscard]] bool waits(Timer::Kind kind) const { return plan_.timers.contains({kind, {}}); }
+
   /// Look again by then.
   void check_at(Time moment);
   void check_soon() { check_at(input_.now + input_.settings.poll_interval); }
@@ -62,8 +68,8 @@ class Draft {
   }
   /// The plan holds an action of this name.
   [[nodiscard]] bool has_action(std::string_view name) const;
-  /// The plan kills the node's task.
-  [[nodiscard]] bool stops(std::string_view node) const;
+  /// The plan kills the node's task; without a name, any task.
+  [[nodiscard]] bool stops(std::string_view node = {}) const;
 
   [[nodiscard]] Plan take();
 

@@ -1,5 +1,5 @@
 #pragma once
-// The intent to stop a node's task. Pure.
+// The intent to kill a task. For nodes, only nodes/stopping makes it; others do for rehearsals and stray tasks. Pure.
 
 #include <string>
 #include <utility>
@@ -9,11 +9,11 @@
 
 namespace esaas::reconcile {
 
-inline event::Event kill_intent(const state::Node& node, std::string why) {
+inline event::Event kill_intent(const state::Node& node, const std::string& task_id, std::string why) {
   event::Event event;
   event::TaskKillIntended& payload = *event.mutable_task_kill_intended();
   payload.set_node(node.name());
-  payload.set_task_id(node.task().task_id());
+  payload.set_task_id(task_id);
   payload.set_why(std::move(why));
   return event;
 }

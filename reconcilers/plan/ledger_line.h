@@ -1,12 +1,12 @@
 #pragma once
-// One reservation, as the log has it beside what the master's books say (reservations/ledger.h). A plain value.
+// One reservation, as the log has it beside what the master's books say (volumes/ledger.h). A plain value.
 
 #include <array>
 #include <cstdint>
 #include <string>
 #include <string_view>
 
-#include "reconcilers/offers/offer.h"
+#include "reconcilers/plan/offers/offer.h"
 
 namespace esaas::reconcile {
 

@@ -10,8 +10,8 @@ constexpr Duration kUsualAnswer = std::chrono::seconds{10};
 /// An offer and an answer to the next try are there within this time.
 constexpr Duration kNextTryTakes = std::chrono::minutes{1};
 
-/// The state does not keep when the operation was intended: it was not before the node stopped, if it needed that, and
-/// most often soon after the last step of the work that it belongs to.
+}  // namespace
+
 Time last_progress(const View& view, const state::Node& node) {
   std::int64_t at_us = node.task().state_since_at_us();
   if (const state::Operation* operation = view.input().operation; operation != nullptr) {
@@ -21,17 +21,15 @@ Time last_progress(const View& view, const state::Node& node) {
   return from_us(at_us);
 }
 
-}  // namespace
-
 bool tells_of_refusal(const View& view, const std::string& refusal, Time again) {
   return !refusal.empty() && view.now() < again + kNextTryTakes;
 }
 
 void wait_for_mesos_answer(const View& view, Draft& draft, const state::Node& node, const std::string& operation) {
   draft.check_soon();
-  if (model::is_scheduled(node.place())) return;  // reservations/scheduled.h quotes the platform
+  if (model::is_scheduled(node.place())) return;  // volumes/scheduled.h quotes the platform
   if (!is_stopped(node) || view.now() < last_progress(view, node) + kUsualAnswer) return;
-  draft.hold(kWaitsForMesosAnswer, node.name(),
+  draft.hold(rule::kWaitsForMesosAnswer, node.name(),
              {"Mesos has not confirmed an operation on the node's resources on " + node.place().hostname() +
                   ": the agent may be unreachable. If the machine never comes back, give it up: esaas agent lost " +
                   node.place().agent_id(),

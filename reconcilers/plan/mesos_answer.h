@@ -9,16 +9,15 @@
 
 namespace esaas::reconcile {
 
-/// waits_for_mesos_answer: Mesos has not said for long what became of an operation on the place of a stopped node, or
-/// has refused to give the place back and is asked again.
-inline constexpr std::string_view kWaitsForMesosAnswer = "waits_for_mesos_answer";
-
 /// What it refused may be tried from `again` on. The refusal is told until the next try has had time for an offer and
 /// an answer: one that comes and goes with each try would be seen by nobody who looks in between.
 [[nodiscard]] bool tells_of_refusal(const View& view, const std::string& refusal, Time again);
 
-/// Looks again soon, and holds the node by kWaitsForMesosAnswer once the answer to `operation` (its id) is late. A node
-/// that runs or is out of sight is not held: the operation keeps nothing of it waiting, or its task tells why.
+/// Looks again soon, and holds the node by waits_for_mesos_answer once the answer to `operation` (its id) is late. A
+/// node that runs or is out of sight is not held: the operation keeps nothing of it waiting, or its task tells why.
 void wait_for_mesos_answer(const View& view, Draft& draft, const state::Node& node, const std::string& operation);
+
+/// When the node's task or the active operation last changed.
+Time last_progress(const View& view, const state::Node& node);
 
 }  // namespace esaas::reconcile

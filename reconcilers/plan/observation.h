@@ -11,20 +11,12 @@
 
 #include "core/base/time.h"
 #include "core/model/model.pb.h"
+#include "core/model/shard_copy.h"
 
 namespace esaas::reconcile {
 
-enum class ShardState : std::uint8_t { kUnassigned, kInitializing, kStarted, kRelocating };
-
-/// One copy of a shard. A relocating copy is in sync at its source until the move is done.
-struct ShardCopy {
-  std::string index;
-  std::uint32_t shard = 0;
-  bool primary = false;
-  ShardState state = ShardState::kUnassigned;
-  std::string node;           ///< the node's name; empty while unassigned
-  std::string relocating_to;  ///< the target's name while relocating
-};
+using model::ShardCopy;
+using model::ShardState;
 
 /// One index, as the cluster's state has it.
 struct IndexInfo {
@@ -168,7 +160,6 @@ struct Observation {
   /// to see what came after a moment may compare with it. (The moment of the answer would not do:
   /// an answer can be on its way for long.)
   Time observed_at;
-  Time arrived_at{};           ///< when the controller took the answer
   model::Health health;        ///< UNKNOWN when it did not answer; then all below is empty
   bool has_no_master = false;  ///< it did not answer because its nodes, which do, have elected none
   std::string master;          ///< name of the elected master

@@ -59,7 +59,7 @@ struct Settings {
   Duration rehearsal_max = std::chrono::minutes{3};
   /// Of nodes and proxies. They are renewed after two thirds of it.
   Duration certificate_lifetime = std::chrono::days{365};
-  /// How long volumes and indices that the controller gives up are kept (decision 0045).
+  /// How long volumes that the controller gives up are kept (decision 0045).
   Duration keep_for = std::chrono::days{3};
   /// A standby with more lag does not take over by itself, unless it has a limit of its own.
   Duration failover_lag_max = std::chrono::minutes{1};

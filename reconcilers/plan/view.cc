@@ -90,10 +90,21 @@ bool View::answers_without(const state::Node& node) const {
   return fresh_ != nullptr && to_us(fresh_->observed_at) > node.task().state_since_at_us() && !is_listed(node);
 }
 
-bool View::knows_of_loss(const state::Node& node) const {
-  return answers_without(node) && std::ranges::none_of(cluster().nodes(), [&](const state::Node& other) {
-           return is_stopped(other) && is_listed(other);
-         });
+const gate::Evidence& View::evidence() const {
+  if (evidence_) return *evidence_;
+  gate::Evidence& evidence = evidence_.emplace();
+  evidence.has_no_master = has_no_master();
+  if (fresh_ == nullptr) return evidence;
+  for (const std::string& name : fresh_->nodes) {
+    const auto start = fresh_->starts.find(name);
+    evidence.members[name] = {start == fresh_->starts.end() ? std::string_view() : start->second,
+                              std::ranges::binary_search(fresh_->node_infos, name, {}, &NodeInfo::name)};
+  }
+  evidence.shards = fresh_->shards;
+  evidence.state_version = fresh_->state_version;
+  evidence.asked_at = fresh_->observed_at;
+  evidence.hides_closed_indices = !fresh_->closed_indices.empty();
+  return evidence;
 }
 
 bool View::knows_of_last_change() const {
@@ -101,6 +112,14 @@ bool View::knows_of_last_change() const {
   const std::int64_t asked_at_us = to_us(fresh_->observed_at);
   return std::ranges::all_of(cluster().nodes(),
                              [&](const state::Node& node) { return asked_at_us > node.task().state_since_at_us(); });
+}
+
+bool is_overridden(const View& view, std::string_view rule, std::string_view node) {
+  const state::Operation* operation = view.input().operation;
+  if (operation == nullptr) return false;
+  return std::ranges::any_of(operation->overrides(), [&](const state::RuleOverride& one) {
+    return one.rule() == rule && (one.node().empty() || one.node() == node);
+  });
 }
 
 }  // namespace esaas::reconcile

@@ -7,8 +7,11 @@
 #include <memory>
 #include <vector>
 
+#include "core/gate/node_steps.h"
 #include "core/model/resources.h"
+#include "core/model/rule_ids.h"
 #include "core/state/node_facts.h"
+#include "core/state/node_phase.h"
 #include "core/state/platforms.h"
 #include "reconcilers/plan/input.h"
 
@@ -27,6 +30,7 @@ using state::is_transient;
 using state::is_unscheduled;
 using state::lost_its_agent;
 using state::may_run;
+using state::NodePhase;
 
 struct ShardFindings;
 
@@ -81,9 +85,11 @@ class View {
   /// The cluster was asked after the node's task came to its present state, answered, and does not
   /// list the node. Of a stopped node: what the fresh observation says is so without it.
   [[nodiscard]] bool answers_without(const state::Node& node) const;
-  /// It answers without the node, and lists no other whose task has ended. Only then does its health tell whether the
-  /// node's volume can be spared: an earlier answer counts copies and votes that are gone.
-  [[nodiscard]] bool knows_of_loss(const state::Node& node) const;
+  [[nodiscard]] const gate::Evidence& evidence() const;
+  /// What the gate would say to the end of the stopped node's volume.
+  [[nodiscard]] gate::Doubt doubt_about(const state::Node& node) const {
+    return gate::prove_spare(cluster(), evidence(), node.place().volume_id());
+  }
   /// The fresh observation was asked for after the last change of every task: what it says of the copies and votes
   /// elsewhere is not from before a node crashed.
   [[nodiscard]] bool knows_of_last_change() const;
@@ -95,7 +101,11 @@ class View {
   const Input& input_;
   const Observation* fresh_ = nullptr;
   bool is_red_ = false;
+  mutable std::optional<gate::Evidence> evidence_;
   mutable std::shared_ptr<ShardFindings> shard_findings_;
 };
+
+/// A user who may do so put the rule out of force for the active operation: for this node, or for every one.
+bool is_overridden(const View& view, std::string_view rule, std::string_view node);
 
 }  // namespace esaas::reconcile

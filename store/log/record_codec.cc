@@ -29,9 +29,23 @@ Result<void> decode_event(std::string_view bytes, std::uint64_t seq, event::Even
   return {};
 }
 
+/// Every operation starts timers, and earlier versions refuse a log with an unknown payload. So timers are stored
+/// behind an empty HoldEnded, which those versions read. Of two members of a oneof, protobuf keeps the last.
+event::Event behind_known_payload(event::Event event) {
+  const std::string timers = event.timers_changed().SerializeAsString();
+  event.mutable_hold_ended();
+  event::Event::GetReflection()->MutableUnknownFields(&event)->AddLengthDelimited(event::Event::kTimersChanged, timers);
+  return event;
+}
+
+std::uint32_t stored_payload(const event::Event& event) {
+  return event.has_timers_changed() ? event::Event::kHoldEnded : event.payload_case();
+}
+
 }  // namespace
 
 Result<void> encode_record(const event::Event& event, std::string& record) {
+  if (event.has_timers_changed()) return encode_record(behind_known_payload(event), record);
   const std::size_t size = kRecordHeaderBytes + event.ByteSizeLong();
   if (size > kRecordBytesMax) {
     return fail(ErrorCode::kInvalidArgument, event_name(event.seq()) + " has " + std::to_string(size) + " bytes; " +
@@ -73,7 +87,7 @@ Result<void> decode_record(std::string_view record, std::uint64_t seq, event::Ev
     return fail(ErrorCode::kDataLoss,
                 "where " + event_name(seq) + " should be in the log is " + event_name(event.seq()));
   }
-  if (payload_of(record) != static_cast<std::uint32_t>(event.payload_case())) {
+  if (payload_of(record) != stored_payload(event)) {
     return fail(ErrorCode::kDataLoss, event_name(seq) + " in the log has a payload that does not match its header");
   }
   return {};

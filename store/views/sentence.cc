@@ -175,6 +175,9 @@ std::string say(const event::HoldBegan& e) {
   return "Held back by " + std::string(model::block_name(e.rule())) + (e.node().empty() ? "" : " at node " + e.node()) +
          because(e.why());
 }
+std::string say(const event::TimersChanged& e) {
+  return fmt::format("Timers of waits: {} started, {} stopped.", e.started_size(), e.stopped_size());
+}
 std::string say(const event::HoldEnded& e) {
   return "No longer held back by " + std::string(model::block_name(e.rule())) +
          (e.node().empty() ? "." : " at node " + e.node() + ".");
@@ -266,9 +269,10 @@ std::string say(const event::NodeLeft& e) { return "Node " + e.node() + " left t
 std::string say(const event::DrainBegan& e) {
   return "Node " + e.node() + " is being drained of " + count(e.shards(), "shard") + ".";
 }
-std::string say(const event::DrainFinished& e) { return "Node " + e.node() + " holds no shard any more."; }
+std::string say(const event::DrainFinished& e) { return "Node " + e.node() + " holds no shard that the others lack."; }
 std::string say(const event::MesosOperationChanged& e) {
-  return "Mesos reports that " + e.mesos_operation() + " is " +
+  return (model::is_scheduled(e.agent_id()) ? "Kubernetes reports that " : "Mesos reports that ") +
+         e.mesos_operation() + " is " +
          lower_name(model::MesosOperationState_Name(e.state()), "MESOS_OPERATION_STATE_") + because(e.message());
 }
 std::string say(const event::OrphanReleaseIntended& e) {
@@ -527,6 +531,7 @@ std::string say(const event::NodeResized& e) {
   return "Node " + e.node() + " is to have " + size_of(e.resources()) + ".";
 }
 std::string say(const event::KeptBegan& e) {
+  if (e.kept().until_at_us() == 0) return "Index " + e.kept().name() + " is kept" + because(e.kept().why());
   return (e.kept().has_volume() ? "Volume " : "Index ") + e.kept().name() + " is kept until " +
          to_rfc3339(from_us(e.kept().until_at_us())) + because(e.kept().why());
 }

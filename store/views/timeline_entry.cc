@@ -63,15 +63,20 @@ Entry of_status(const event::TaskStatusChanged& status) {
   const auto crash = [&](std::string_view severity, const std::string& what) {
     return TimelineEntry{"crash", severity, "Node " + status.node() + what, status.node(), status.task_id()};
   };
+  const bool is_pod = model::is_scheduled(status.agent_id());
   if (status.reason() == "REASON_CONTAINER_PREEMPTED")
     return crash(kWarning, " was stopped: Mesos took back the resources that it had lent.");
   switch (status.state()) {
     case model::TASK_STATE_FAILED:
     case model::TASK_STATE_FINISHED: return crash(kCritical, " crashed: " + exit_reason(status) + ".");
-    case model::TASK_STATE_KILLED: return crash(kWarning, " was stopped through Mesos, not by the controller.");
+    case model::TASK_STATE_KILLED:
+      return crash(kWarning, is_pod ? " was stopped through Kubernetes, not by the controller."
+                                    : " was stopped through Mesos, not by the controller.");
     case model::TASK_STATE_ERROR:
     case model::TASK_STATE_DROPPED: return crash(kWarning, " could not be started: " + exit_reason(status) + ".");
-    case model::TASK_STATE_UNREACHABLE: return crash(kCritical, " is unreachable: Mesos lost contact with its agent.");
+    case model::TASK_STATE_UNREACHABLE:
+      return crash(kCritical, is_pod ? " is unreachable: its kubelet does not report."
+                                     : " is unreachable: Mesos lost contact with its agent.");
     case model::TASK_STATE_LOST:
     case model::TASK_STATE_GONE:
     case model::TASK_STATE_GONE_BY_OPERATOR:
@@ -139,7 +144,7 @@ Entry in_own_words(const Event& event) {
     }
     case Event::kTaskKillIntended: {
       const event::TaskKillIntended& kill = event.task_kill_intended();
-      if (kill.why() != state::kNodeHangs) return std::nullopt;
+      if (!kill.hangs()) return std::nullopt;
       return {{"restart", kWarning, "Node " + kill.node() + " hangs and is restarted: " + kill.why(), kill.node()}};
     }
     case Event::kPlaceIntended: {

@@ -1,8 +1,8 @@
 #pragma once
 // Patient: a healthy, busy cluster of three nodes with a week of samples and two inspections, for tests to spoil.
 
-#include "reconcilers/advice/amounts.h"
-#include "reconcilers/advice/examine.h"
+#include "reconcilers/fleet/advice/amounts.h"
+#include "reconcilers/fleet/advice/examine.h"
 #include "tests/core/story.h"
 
 namespace esaas::advice {

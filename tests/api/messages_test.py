@@ -14,7 +14,7 @@ SPEAKING = ["api/auth", "api/routes", "api/serve/setup_findings.cc", "core", "re
             "reconcilers/runtime/ha/findings.h", "reconcilers/runtime/jobs/backup_service.h", "reconcilers/runtime/monitor/advice_history.cc"]
 # Of those folders; a file that SPEAKING names is read all the same.
 SILENT = ["api/routes/controllers/forwarding", "api/routes/controllers/peer_service",
-          *(f"reconcilers/{name}" for name in ("companions", "confinement", "engines/launch", "engines/rest")),
+          *(f"reconcilers/{name}" for name in ("companions", "nodes/placement/confinement", "engines/launch", "engines/rest")),
           *(f"reconcilers/mesos/{name}" for name in ("client", "embedded", "endpoint", "master_address", "protocol")),
           *(f"reconcilers/runtime/{name}" for name in ("clients", "ha", "host/life_clock", "http", "indexer", "jobs", "kafka", "logging", "monitor",
                                                        "tls"))]

@@ -3,6 +3,7 @@
 
 #include "core/commands/decide.h"
 #include "core/commands/operation_queue.h"
+#include "core/model/rule_ids.h"
 #include "core/state/close_blocks.h"
 #include "core/state/launch_inputs.h"
 #include "tests/core/requests.h"
@@ -174,7 +175,7 @@ void answer(Story& story, std::uint64_t request, bool accepted) {
 void hold(Story& story, const std::string& operation) {
   event::Event event;
   event.set_cluster("search");
-  event.mutable_hold_began()->set_rule("elasticsearch_does_not_answer");
+  event.mutable_hold_began()->set_rule(rule::kElasticsearchDoesNotAnswer);
   event.mutable_hold_began()->set_why("because");
   model::Figure& figure = *event.mutable_hold_began()->add_basis();
   figure.set_name("operation");

@@ -1,4 +1,5 @@
 // Cancel, pause, continue, override and force; tenants, their policies, and tokens.
+#include "core/model/rule_ids.h"
 #include "tests/core/requests.h"
 #include "tests/core/story.h"
 
@@ -60,28 +61,28 @@ command::ControlOperation force_of(const Story& story, const std::string& node =
 
 TEST(Override, PutsARuleThatHoldsOutOfForceForTheOperation) {
   Story story = story_with_running_and_queued();
-  hold(story, "keeps_last_started_copy", "data-1");
-  hold(story, "keeps_quorum_of_masters", "");
-  EXPECT_EQ(story.accept(override_of(story, "keeps_last_started_copy", "data-1")), (Kinds{"rule_overridden"}));
+  hold(story, rule::kKeepsLastStartedCopy, "data-1");
+  hold(story, rule::kKeepsQuorumOfMasters, "");
+  EXPECT_EQ(story.accept(override_of(story, rule::kKeepsLastStartedCopy, "data-1")), (Kinds{"rule_overridden"}));
   // By what blocks, as people read it.
   EXPECT_EQ(story.accept(override_of(story, "quorum_needs_this_master")), (Kinds{"rule_overridden"}));
   const auto operation = story.operation(story.cluster().active_operation());
   ASSERT_EQ(operation.overrides_size(), 2);
-  EXPECT_EQ(operation.overrides(0).rule(), "keeps_last_started_copy");
+  EXPECT_EQ(operation.overrides(0).rule(), rule::kKeepsLastStartedCopy);
   EXPECT_EQ(operation.overrides(0).node(), "data-1");
   EXPECT_EQ(operation.overrides(0).by(), "tok-root");
-  EXPECT_EQ(operation.overrides(1).rule(), "keeps_quorum_of_masters");
-  EXPECT_EQ(story.refusal(override_of(story, "keeps_last_started_copy", "data-1")).rule, "changes_something");
+  EXPECT_EQ(operation.overrides(1).rule(), rule::kKeepsQuorumOfMasters);
+  EXPECT_EQ(story.refusal(override_of(story, rule::kKeepsLastStartedCopy, "data-1")).rule, "changes_something");
 }
 
 TEST(Override, IsForAdministratorsAndSaysWhy) {
   Story story = story_with_running_and_queued();
-  hold(story, "keeps_last_started_copy", "data-1");
-  auto command = override_of(story, "keeps_last_started_copy");
+  hold(story, rule::kKeepsLastStartedCopy, "data-1");
+  auto command = override_of(story, rule::kKeepsLastStartedCopy);
   command.why.clear();
   EXPECT_EQ(story.refusal(command).field, "why");
   story.caller.role = model::TOKEN_ROLE_OPERATOR;
-  const Error error = story.refusal(override_of(story, "keeps_last_started_copy"));
+  const Error error = story.refusal(override_of(story, rule::kKeepsLastStartedCopy));
   EXPECT_EQ(error.code, ErrorCode::kPermissionDenied);
   EXPECT_EQ(error.rule, "administrator_overrides");
   EXPECT_EQ(story.refusal(force_of(story)).code, ErrorCode::kPermissionDenied);
@@ -89,17 +90,17 @@ TEST(Override, IsForAdministratorsAndSaysWhy) {
 
 TEST(Override, WhatDoesNotHoldIsRefusedAndWhatHoldsIsNamed) {
   Story story = story_with_running_and_queued();
-  hold(story, "keeps_last_started_copy", "data-1");
+  hold(story, rule::kKeepsLastStartedCopy, "data-1");
   Error error = story.refusal(override_of(story, "keeps_last_copy"));
   EXPECT_EQ(error.rule, "rule_holds_now");
   EXPECT_NE(error.detail.find("last_started_copy_is_here on data-1"), std::string::npos) << error.detail;
-  EXPECT_EQ(story.refusal(override_of(story, "keeps_last_started_copy", "data-0")).rule, "rule_holds_now");
+  EXPECT_EQ(story.refusal(override_of(story, rule::kKeepsLastStartedCopy, "data-0")).rule, "rule_holds_now");
 }
 
 TEST(Override, WhatOnlyMesosGivesOrWouldCorruptBindsEverybody) {
   Story story = story_with_running_and_queued();
   for (const char* rule :
-       {"operation_paused", "versions_work_together", "waits_for_offer", "minimum_master_nodes_first"}) {
+       {rule::kOperationPaused, rule::kVersionsWorkTogether, rule::kWaitsForOffer, rule::kMinimumMasterNodesFirst}) {
     hold(story, rule, "");
     const Error error = story.refusal(override_of(story, rule));
     EXPECT_EQ(error.rule, "rule_can_be_overridden") << rule;
@@ -110,8 +111,8 @@ TEST(Override, WhatOnlyMesosGivesOrWouldCorruptBindsEverybody) {
 
 TEST(Override, AQueuedOperationIsHeldByNoRule) {
   Story story = story_with_running_and_queued();
-  hold(story, "keeps_last_started_copy", "data-1");
-  auto command = override_of(story, "keeps_last_started_copy");
+  hold(story, rule::kKeepsLastStartedCopy, "data-1");
+  auto command = override_of(story, rule::kKeepsLastStartedCopy);
   command.operation_id = story.cluster().queued_operations(0);
   EXPECT_EQ(story.refusal(command).rule, "operation_running");
 }
@@ -120,15 +121,15 @@ TEST(Override, OfAnOperationBesideIsOfWhatHoldsItself) {
   Story story = story_with_running_and_queued();
   story.accept(test::submit_json(R"({"settings":{"transient":[{"key":"a.b","value":"1"}]}})"));
   const std::string side = story.cluster().side_operations(0);
-  hold(story, "keeps_last_started_copy", "data-1");
-  hold(story, "side_operation_waits_for_health", "", side);
+  hold(story, rule::kKeepsLastStartedCopy, "data-1");
+  hold(story, rule::kSideOperationWaitsForHealth, "", side);
   const auto of_side = [&](const char* rule) {
     return command::ControlOperation{side, OperationVerb::kOverride, rule, "", "the data is in a snapshot"};
   };
-  const Error another = story.refusal(of_side("keeps_last_started_copy"));
+  const Error another = story.refusal(of_side(rule::kKeepsLastStartedCopy));
   EXPECT_EQ(another.rule, "rule_holds_now");
-  EXPECT_NE(another.detail.find("side_operation_waits_for_health"), std::string::npos) << another.detail;
-  const Error own = story.refusal(of_side("side_operation_waits_for_health"));
+  EXPECT_NE(another.detail.find(rule::kSideOperationWaitsForHealth), std::string::npos) << another.detail;
+  const Error own = story.refusal(of_side(rule::kSideOperationWaitsForHealth));
   EXPECT_EQ(own.rule, "rule_can_be_overridden");
   EXPECT_NE(own.detail.find("cancel the operation"), std::string::npos) << own.detail;
   EXPECT_EQ(story.refusal(command::ControlOperation{side, OperationVerb::kForce, "", "", "because"}).rule,
@@ -137,8 +138,8 @@ TEST(Override, OfAnOperationBesideIsOfWhatHoldsItself) {
 
 TEST(Override, ASettingThatElasticsearchRefusesBindsEverybody) {
   Story story = story_with_running_and_queued();
-  hold(story, "elasticsearch_refuses_setting", "");
-  const Error error = story.refusal(override_of(story, "elasticsearch_refuses_setting"));
+  hold(story, rule::kElasticsearchRefusesSetting, "");
+  const Error error = story.refusal(override_of(story, rule::kElasticsearchRefusesSetting));
   EXPECT_EQ(error.rule, "rule_can_be_overridden");
   EXPECT_NE(error.detail.find("fix the cause in its error message"), std::string::npos) << error.detail;
 }
@@ -153,17 +154,17 @@ TEST(Force, OverridesEachRuleThatHoldsTheNodeOrTheCluster) {
     story.fold(added);
   }
   EXPECT_EQ(story.refusal(force_of(story)).rule, "something_is_held");
-  hold(story, "cluster_is_not_red", "");
-  hold(story, "keeps_last_started_copy", "data-1");
-  hold(story, "one_node_at_a_time", "data-0");
-  hold(story, "waits_for_offer", "data-1");
+  hold(story, rule::kClusterIsNotRed, "");
+  hold(story, rule::kKeepsLastStartedCopy, "data-1");
+  hold(story, rule::kOneNodeAtATime, "data-0");
+  hold(story, rule::kWaitsForOffer, "data-1");
   EXPECT_EQ(story.refusal(force_of(story, "data-7")).rule, "known_node");
   const auto events = story.when(force_of(story, "data-1"));
   ASSERT_TRUE(events) << events.error().detail;
   ASSERT_EQ(events->size(), 2U);
-  EXPECT_EQ(events->at(0).rule_overridden().rule(), "cluster_is_not_red");
+  EXPECT_EQ(events->at(0).rule_overridden().rule(), rule::kClusterIsNotRed);
   EXPECT_EQ(events->at(0).rule_overridden().node(), "");
-  EXPECT_EQ(events->at(1).rule_overridden().rule(), "keeps_last_started_copy");
+  EXPECT_EQ(events->at(1).rule_overridden().rule(), rule::kKeepsLastStartedCopy);
   EXPECT_EQ(events->at(1).rule_overridden().node(), "data-1");
   for (const auto& event : *events) {
     EXPECT_EQ(event.operation_id(), story.cluster().active_operation());
@@ -209,7 +210,7 @@ TEST(ControlOperation, PausesOnceAndContinuesOnce) {
   Story story = story_with_running_and_queued();
   const std::string active = story.cluster().active_operation();
   EXPECT_EQ(story.refusal(command::ControlOperation{active, OperationVerb::kContinue}).rule, "changes_something");
-  EXPECT_EQ(story.accept(command::ControlOperation{active, OperationVerb::kPause}), (Kinds{"operation_paused"}));
+  EXPECT_EQ(story.accept(command::ControlOperation{active, OperationVerb::kPause}), (Kinds{rule::kOperationPaused}));
   EXPECT_TRUE(story.operation(active).paused());
   EXPECT_EQ(story.refusal(command::ControlOperation{active, OperationVerb::kPause}).rule, "changes_something");
   EXPECT_EQ(story.accept(command::ControlOperation{active, OperationVerb::kContinue}), (Kinds{"operation_continued"}));

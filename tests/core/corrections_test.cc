@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "core/model/request.h"
+#include "core/model/rule_ids.h"
 #include "tests/core/requests.h"
 #include "tests/core/story.h"
 
@@ -167,7 +168,7 @@ TEST(Correction, OfTheNumberOfMastersWaitsForTheOneThatJoins) {
   EXPECT_TRUE(failing.when(cancel).has_value());
   Story apart = story;
   event::Event held = of_search();
-  held.mutable_hold_began()->set_rule("waits_for_other_network");
+  held.mutable_hold_began()->set_rule(rule::kWaitsForOtherNetwork);
   held.mutable_hold_began()->set_node("data-3");
   apart.fold(held);
   EXPECT_TRUE(apart.when(cancel).has_value()) << "the hold advises it";
@@ -244,7 +245,7 @@ TEST(Stuck, IsWhatARuleHoldsForLongerThanAnOrdinaryWait) {
   story.given_search();
   story.accept(test::submit_scale("data", 4));
   story.accept(submit_json(R"({"restart":{}})"));
-  hold(story, "waits_for_offer");
+  hold(story, rule::kWaitsForOffer);
   story.now += minutes{9};
   EXPECT_THAT(start_next(story), IsEmpty());
   story.now += minutes{1};
@@ -269,7 +270,7 @@ TEST(Stuck, GivesWayAtOnceToTheRestartOfAProxyThatDoesNotAnswer) {
   story.accept(submit_json(R"({"restart":{"group":"data"}})"));
   story.accept(submit_json(R"({"restart":{"group":"proxy"}})"));
   EXPECT_THAT(start_next(story), IsEmpty());
-  hold(story, "companion_does_not_answer", "proxy-0");
+  hold(story, rule::kCompanionDoesNotAnswer, "proxy-0");
   const auto events = start_next(story);
   ASSERT_THAT(test::kinds_of(events), ElementsAre("operation_finished", "operation_started", "restart_requested"));
   EXPECT_THAT(events[0].operation_finished().detail(), HasSubstr("because proxy-0 does not answer"));
@@ -283,7 +284,7 @@ TEST(Stuck, IsNotADrainOfMuchData) {
   join(story);
   story.accept(test::submit_scale("data", 2));
   story.accept(submit_json(R"({"restart":{}})"));
-  hold(story, "drain_waits_for_shards");
+  hold(story, rule::kDrainWaitsForShards);
   story.now += hours{10};
   EXPECT_THAT(start_next(story), IsEmpty());
   story.now += hours{10};
@@ -296,7 +297,7 @@ TEST(Stuck, IsNotWhatSomebodyHasPaused) {
   story.accept(test::submit_scale("data", 4));
   story.accept(submit_json(R"({"restart":{}})"));
   story.accept(command::ControlOperation{story.cluster().active_operation(), command::OperationVerb::kPause});
-  hold(story, "operation_paused");
+  hold(story, rule::kOperationPaused);
   story.now += hours{24};
   EXPECT_THAT(start_next(story), IsEmpty());
 }
@@ -338,7 +339,7 @@ TEST(Stuck, LetsWhatNoLongerFitsTheQuotaFail) {
   const std::string active = story.cluster().active_operation();
   story.accept(test::submit_scale("data", 4));
   story.state.head.mutable_tenants(0)->mutable_quota()->mutable_limit()->set_cpus_milli(3000);
-  hold(story, "waits_for_offer");
+  hold(story, rule::kWaitsForOffer);
   story.now += minutes{9};
   EXPECT_THAT(start_next(story), IsEmpty());
   story.now += minutes{2};
@@ -355,7 +356,7 @@ TEST(Stuck, UpgradeThatHasNotChangedTheVersionSaysSo) {
   story.given_search();
   story.accept(submit_json(R"({"upgrade":{"version":"2.4.6"}})"));
   story.accept(test::submit_scale("data", 4));
-  hold(story, "cluster_is_not_red");
+  hold(story, rule::kClusterIsNotRed);
   story.now += hours{1};
   const auto events = start_next(story);
   ASSERT_EQ(events.size(), 3U);

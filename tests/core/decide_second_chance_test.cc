@@ -3,6 +3,7 @@
 
 #include "core/commands/admission.h"
 #include "core/commands/second_chance.h"
+#include "core/model/rule_ids.h"
 #include "tests/core/requests.h"
 #include "tests/core/story.h"
 
@@ -150,7 +151,7 @@ TEST_F(DecideSecondChanceTest, ARestoreDoesNotQueueBehindWhatWaitsForItsData) {
   EXPECT_THAT(starts_next(model::HEALTH_STATUS_RED), testing::IsEmpty()) << "nothing holds the operation";
   event::Event held;
   held.set_cluster("search");
-  held.mutable_hold_began()->set_rule("cluster_is_not_red");
+  held.mutable_hold_began()->set_rule(rule::kClusterIsNotRed);
   story_.fold(held);
   EXPECT_THAT(starts_next(model::HEALTH_STATUS_YELLOW), testing::IsEmpty());
   const auto events = starts_next(model::HEALTH_STATUS_RED);

@@ -1,3 +1,4 @@
+#include "core/model/rule_ids.h"
 #include "tests/core/story.h"
 
 namespace esaas::state {
@@ -93,7 +94,7 @@ TEST(EvolveHolds, HoldSinceTheyBeganWhileOnlyTheShardThatTheyNameChanges) {
   const auto begin = [&story](const std::string& shard, const std::string& what) {
     event::Event event;
     event.set_cluster("search");
-    event.mutable_hold_began()->set_rule("keeps_last_started_copy");
+    event.mutable_hold_began()->set_rule(rule::kKeepsLastStartedCopy);
     event.mutable_hold_began()->set_node("data-1");
     event.mutable_hold_began()->set_why("The node holds shard " + shard + what);
     model::Figure& figure = *event.mutable_hold_began()->add_basis();

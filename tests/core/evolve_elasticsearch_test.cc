@@ -1,5 +1,6 @@
 #include "core/state/evolve_elasticsearch.h"
 
+#include "core/model/rule_ids.h"
 #include "tests/core/story.h"
 
 namespace esaas::state {
@@ -181,11 +182,11 @@ TEST(EvolveElasticsearch, ARuleIsOutOfForceForOneOperation) {
   event::Event event = about_search(active);
   event.mutable_actor()->set_name("tok-root");
   event.mutable_rule_overridden()->set_id(active);
-  event.mutable_rule_overridden()->set_rule("one_node_at_a_time");
+  event.mutable_rule_overridden()->set_rule(rule::kOneNodeAtATime);
   story.fold(event);
   const Operation operation = story.operation(active);
   ASSERT_EQ(operation.overrides_size(), 1);
-  EXPECT_EQ(operation.overrides(0).rule(), "one_node_at_a_time");
+  EXPECT_EQ(operation.overrides(0).rule(), rule::kOneNodeAtATime);
   EXPECT_EQ(operation.overrides(0).by(), "tok-root");
 }
 

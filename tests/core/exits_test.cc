@@ -13,9 +13,8 @@
 #include "core/model/request.h"
 #include "core/model/rule_names.h"
 #include "core/state/launch_inputs.h"
-#include "reconcilers/rules/launch_rules.h"
-#include "reconcilers/rules/rollout_rules.h"
-#include "reconcilers/rules/stop_rules.h"
+#include "reconcilers/nodes/rules/launch_rules.h"
+#include "reconcilers/nodes/rules/node_rules.h"
 #include "tests/core/requests.h"
 #include "tests/core/story.h"
 #include "tests/reconcilers/world.h"
@@ -139,50 +138,47 @@ void add_names(const Rules& rules, std::set<std::string>& names) {
 std::set<std::string> all_rules() {
   std::set<std::string> names;
   for (const std::string_view name : command::rules_with_an_answer()) names.emplace(name);
+  const auto node_rules = reconcile::all_node_rules();
   add_names(reconcile::kLaunchRules, names);
-  for (const auto rules :
-       {reconcile::kRolloutRules, reconcile::kRolloutStopRules, reconcile::kStrangerRules, reconcile::kCompanionRules,
-        reconcile::kCompanionStopRules, reconcile::kFullRestartRules, reconcile::kRemovalRules,
-        reconcile::kReleaseRules, reconcile::kDrainRules, reconcile::kExclusionRules, reconcile::kStopRules,
-        reconcile::kLateStopRules, reconcile::kRestartRules, reconcile::kAbsenceRules}) {
+  for (const auto rules : {std::span<const reconcile::NodeRule>(node_rules)}) {
     add_names(rules, names);
   }
-  for (const char* name : {"address_is_reachable",
-                           "answer_is_too_large",
-                           "companion_can_be_launched",
-                           "companion_does_not_answer",
-                           "companion_waits_for_cluster",
-                           "copy_is_stalled",
+  for (const char* name : {rule::kAddressIsReachable,
+                           rule::kAnswerIsTooLarge,
+                           rule::kCompanionCanBeLaunched,
+                           rule::kCompanionDoesNotAnswer,
+                           rule::kCompanionWaitsForCluster,
+                           rule::kCopyIsStalled,
                            "frozen",
-                           "source_is_down",
-                           "standby_is_behind",
-                           "writers_are_not_stopped",
-                           "writes_are_blocked",
-                           "writes_lack_copies",
-                           "certificates_have_expired",
-                           "planning_failed",
-                           "planning_hung",
-                           "growing_node_must_have_joined",
-                           "index_versions_are_known",
-                           "leaving_node_must_join_to_be_drained",
-                           "ledger_differs",
-                           "newest_copy_is_missing",
-                           "recovery_guard_is_refused",
-                           "requests_end_first",
-                           "waits_for_all_nodes",
-                           "waits_for_another_agent",
-                           "waits_for_health",
-                           "waits_for_join",
-                           "waits_for_master",
-                           "waits_for_newest_copy",
-                           "waits_for_proxies",
-                           "waits_for_recovery_guard",
-                           "waits_for_rescue",
-                           "waits_for_restarted_node",
-                           "waits_for_snapshot",
-                           "waits_for_window",
-                           "waits_for_writes_to_end",
-                           "write_stop_is_refused"}) {
+                           rule::kSourceIsDown,
+                           rule::kStandbyIsBehind,
+                           rule::kWritersAreNotStopped,
+                           rule::kWritesAreBlocked,
+                           rule::kWritesLackCopies,
+                           rule::kCertificatesHaveExpired,
+                           rule::kPlanningFailed,
+                           rule::kPlanningHung,
+                           rule::kGrowingNodeMustHaveJoined,
+                           rule::kIndexVersionsAreKnown,
+                           rule::kLeavingNodeMustJoinToBeDrained,
+                           rule::kLedgerDiffers,
+                           rule::kNewestCopyIsMissing,
+                           rule::kRecoveryGuardIsRefused,
+                           rule::kRequestsEndFirst,
+                           rule::kWaitsForAllNodes,
+                           rule::kWaitsForAnotherAgent,
+                           rule::kWaitsForHealth,
+                           rule::kWaitsForJoin,
+                           rule::kWaitsForMaster,
+                           rule::kWaitsForNewestCopy,
+                           rule::kWaitsForProxies,
+                           rule::kWaitsForRecoveryGuard,
+                           rule::kWaitsForRescue,
+                           rule::kWaitsForRestartedNode,
+                           rule::kWaitsForSnapshot,
+                           rule::kWaitsForWindow,
+                           rule::kWaitsForWritesToEnd,
+                           rule::kWriteStopIsRefused}) {
     names.emplace(name);
   }
   return names;

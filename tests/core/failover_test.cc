@@ -2,7 +2,8 @@
 #include <gmock/gmock.h>
 
 #include "core/gate/gate.h"
-#include "reconcilers/following/following.h"
+#include "reconcilers/clusters/following/following.h"
+#include "reconcilers/loop/holds.h"
 #include "tests/core/requests.h"
 #include "tests/core/story.h"
 
@@ -78,12 +79,10 @@ class FailoverLagTest : public testing::Test {
 
   /// The holds go into the log, as the controller would put them, and so much time passes.
   void wait(Duration time = std::chrono::seconds{10}) {
-    for (const Hold& hold : settle().holds) {
-      event::Event event;
-      event.set_cluster("next");
-      event.mutable_hold_began()->set_rule(hold.rule);
-      event.mutable_hold_began()->set_why(hold.why);
-      story_.fold(event);
+    const auto plan = settle();
+    if (auto event = loop::timer_changes(story_.state.clusters.at("next"), plan)) {
+      event->set_cluster("next");
+      story_.fold(*event);
     }
     story_.now += time;
     settle();
@@ -98,7 +97,7 @@ class FailoverLagTest : public testing::Test {
   /// Empty: there is no such hold.
   std::string why_behind() {
     const Plan plan = settle();
-    const auto hold = std::ranges::find(plan.holds, "standby_is_behind", &Hold::rule);
+    const auto hold = std::ranges::find(plan.holds, rule::kStandbyIsBehind, &Hold::rule);
     return hold == plan.holds.end() ? "" : hold->why;
   }
 

@@ -1,11 +1,11 @@
 // A follower from stage to stage, with commands and the reconciler; the test answers for the copier.
 
-#include "reconcilers/following/following.h"
+#include "reconcilers/clusters/following/following.h"
 #include "core/commands/operation_queue.h"
 #include "core/gate/gate.h"
 #include "core/state/following.h"
+#include "reconcilers/clusters/following/stale_receipts.h"
 #include "reconcilers/engines/copy/index_names.h"
-#include "reconcilers/following/stale_receipts.h"
 #include "tests/core/requests.h"
 #include "tests/core/story.h"
 
@@ -373,7 +373,7 @@ TEST_F(FollowingTest, ADeleteWaitsForAStalledRescueUntilAPersonDetaches) {
   story_.accept(test::submit_delete("search"));
   event::Event stalled;
   stalled.set_cluster("search");
-  stalled.mutable_hold_began()->set_rule("copy_is_stalled");
+  stalled.mutable_hold_began()->set_rule(rule::kCopyIsStalled);
   story_.fold(stalled);
   story_.now += std::chrono::hours{100};
   start_queued();

@@ -6,7 +6,7 @@
 #include <optional>
 
 #include "bench/converged_cluster.h"
-#include "reconcilers/advice/inspection.h"
+#include "reconcilers/fleet/advice/inspection.h"
 #include "tests/reconcilers/elasticsearch/fake_node.h"
 
 namespace esaas::monitor {

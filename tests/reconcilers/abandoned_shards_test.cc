@@ -1,6 +1,6 @@
 // When a shard that Elasticsearch 2 has given up on is started empty.
 
-#include "reconcilers/nodes/abandoned_shards.h"
+#include "reconcilers/before7/abandoned_shards.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -8,7 +8,7 @@
 #include "core/state/evolve_cluster.h"
 #include "core/state/evolve_elasticsearch.h"
 #include "core/state/outage.h"
-#include "reconcilers/facts/shard_limits.h"
+#include "reconcilers/plan/facts/shard_limits.h"
 #include "reconcilers/reconcile.h"
 #include "tests/reconcilers/scene.h"
 
@@ -43,7 +43,7 @@ struct Abandoned : Scene {
   std::vector<int> tries_in(int count, bool are_answered = true) {
     std::vector<int> tries;
     for (int minute = 0; minute <= count; ++minute, now += minutes{1}) {
-      observation.observed_at = observation.arrived_at = now;
+      observation.observed_at = now;
       const reconcile::Input given = input();
       reconcile::Draft draft(given);
       reconcile::reconcile_abandoned_shards(reconcile::View(given), draft);

@@ -1,4 +1,4 @@
-#include "reconcilers/reservations/adoption.h"
+#include "reconcilers/nodes/volumes/adoption.h"
 
 #include <gtest/gtest.h>
 

@@ -1,20 +1,21 @@
 // Proxies and Kibana beside a cluster at rest: where they go, what they follow, and how nodes leave behind them.
 
-#include "reconcilers/proxies/companions.h"
+#include "reconcilers/nodes/proxies/companions.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <functional>
 
+#include "reconcilers/clusters/operations/goal.h"
+#include "reconcilers/clusters/operations/progress.h"
 #include "reconcilers/nodes/leaving.h"
 #include "reconcilers/nodes/node_set.h"
-#include "reconcilers/operations/goal.h"
-#include "reconcilers/operations/progress.h"
-#include "reconcilers/proxies/servers.h"
-#include "reconcilers/proxies/shielding.h"
-#include "reconcilers/proxies/upstream.h"
+#include "reconcilers/nodes/proxies/servers.h"
+#include "reconcilers/nodes/proxies/shielding.h"
+#include "reconcilers/nodes/proxies/upstream.h"
 #include "tests/reconcilers/scene.h"
+#include "tests/reconcilers/timers.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -190,7 +191,7 @@ TEST(Servers, AreIntendedOnceAndThenWaitedFor) {
   beside.scene.node("data-0").set_shielded_at_us(1);
   auto plan = beside.plan(reconcile_servers);
   ASSERT_EQ(plan.actions.size(), 1U);
-  EXPECT_EQ(plan.actions[0].name, "set_servers");
+  EXPECT_EQ(plan.actions[0].name, action::kSetServers);
   *beside.scene.cluster.mutable_servers() = plan.actions[0].events[0].servers_intended().servers();
   beside.scene.cluster.set_servers_seq(950);
   plan = beside.plan(reconcile_servers);
@@ -245,7 +246,7 @@ TEST(Servers, AnOperationOnTheProxiesTellsThemOnce) {
 
 TEST(Servers, WithoutProxiesNobodyIsToldAnything) {
   const Scene scene = Scene::at_rest(3);
-  EXPECT_FALSE(scene.plans("set_servers"));
+  EXPECT_FALSE(scene.plans(action::kSetServers));
 }
 
 // ---- Before a node stops ----
@@ -294,7 +295,7 @@ TEST(Shielding, EndsAfterHalfAMinute) {
   const auto waits = beside.plan(
       [&](const View& view, Draft& draft) { EXPECT_FALSE(shield(view, draft, beside.scene.node("data-0"))); });
   ASSERT_EQ(waits.holds.size(), 1U);
-  EXPECT_EQ(waits.holds[0].rule, "requests_end_first");
+  EXPECT_EQ(waits.holds[0].rule, rule::kRequestsEndFirst);
   beside.scene.now += 1s;
   EXPECT_TRUE(beside.is_drained("data-0"));
 }
@@ -353,10 +354,10 @@ TEST(Companions, OneThatCannotStartHasTheSameHoldWithAndWithoutOffers) {
   kibana.set_name("kibana-0");
   kibana.set_group("kibana");
   *kibana.mutable_resources() = scene.cluster.nodes(0).resources();
-  EXPECT_TRUE(scene.holds("companion_can_be_launched", "kibana-0"));
+  EXPECT_TRUE(scene.holds(rule::kCompanionCanBeLaunched, "kibana-0"));
   scene.offers.clear();
-  EXPECT_TRUE(scene.holds("companion_can_be_launched", "kibana-0"));
-  EXPECT_FALSE(scene.holds("waits_for_offer", "kibana-0"));
+  EXPECT_TRUE(scene.holds(rule::kCompanionCanBeLaunched, "kibana-0"));
+  EXPECT_FALSE(scene.holds(rule::kWaitsForOffer, "kibana-0"));
 }
 
 TEST(Companions, AKibanaThatDoesNotServeForLongIsStartedAnew) {
@@ -365,11 +366,8 @@ TEST(Companions, AKibanaThatDoesNotServeForLongIsStartedAnew) {
   add_node(beside.scene, "kibana", "kibana-0", 1002).mutable_task()->set_joined(false);
   auto plan = beside.plan(reconcile_companions);
   ASSERT_EQ(plan.holds.size(), 1U);
-  EXPECT_EQ(plan.holds[0].rule, "companion_does_not_answer");
-  state::Hold& hold = *beside.scene.cluster.add_holds();
-  hold.set_rule("companion_does_not_answer");
-  hold.set_node("kibana-0");
-  hold.set_since_at_us(to_us(beside.scene.now));
+  EXPECT_EQ(plan.holds[0].rule, rule::kCompanionDoesNotAnswer);
+  test::start_timer(beside.scene.cluster, event::Timer::JOIN, "kibana-0", beside.scene.now);
   beside.scene.now += 10min;
   plan = beside.plan(reconcile_companions);
   ASSERT_EQ(plan.actions.size(), 1U);
@@ -444,7 +442,7 @@ TEST(Companions, KibanaIsInstalledOnceEveryProxyFoundItWell) {
   EXPECT_FALSE(beside.is_over());
   const auto waits = beside.plan(reconcile_companions);
   ASSERT_EQ(waits.holds.size(), 1U);
-  EXPECT_EQ(waits.holds[0].rule, "waits_for_proxies");
+  EXPECT_EQ(waits.holds[0].rule, rule::kWaitsForProxies);
   EXPECT_EQ(waits.repeats.size(), 1U) << "they are asked at once";
   beside.seen["proxy-0"].up = {"kibana-0"};
   EXPECT_FALSE(beside.is_over()) << "the other does not send it anything";
@@ -499,7 +497,7 @@ TEST(Companions, AProxyThatServesStaysUntilAnotherDoes) {
   auto plan = beside.plan(reconcile_leaving);
   EXPECT_THAT(plan.actions, IsEmpty());
   ASSERT_EQ(plan.holds.size(), 1U);
-  EXPECT_EQ(plan.holds[0].rule, "another_proxy_serves");
+  EXPECT_EQ(plan.holds[0].rule, rule::kAnotherProxyServes);
   EXPECT_EQ(plan.holds[0].node, "proxy-1");
   beside.scene.node("proxy-0").mutable_task()->set_joined(true);
   beside.scene.node("proxy-0").set_servers_applied_seq(899);

@@ -3,9 +3,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/confinement/confinement.h"
 #include "reconcilers/engines/launch/launch.h"
-#include "reconcilers/placement/own_offers.h"
+#include "reconcilers/nodes/placement/confinement.h"
+#include "reconcilers/nodes/placement/own_offers.h"
 #include "tests/reconcilers/scene.h"
 
 namespace esaas::test {

@@ -1,4 +1,4 @@
-#include "reconcilers/placement/constraint_rules.h"
+#include "reconcilers/nodes/placement/constraint_rules.h"
 
 #include <gtest/gtest.h>
 

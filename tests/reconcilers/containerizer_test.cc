@@ -1,4 +1,4 @@
-#include "reconcilers/placement/containerizer.h"
+#include "reconcilers/nodes/placement/containerizer.h"
 
 #include <gtest/gtest.h>
 

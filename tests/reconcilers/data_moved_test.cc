@@ -1,6 +1,6 @@
 // How much data a change moves: the figures, and what is said when they are not known.
 
-#include "reconcilers/preview/data_moved.h"
+#include "reconcilers/fleet/preview/data_moved.h"
 
 #include <gmock/gmock.h>
 

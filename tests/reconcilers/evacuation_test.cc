@@ -1,6 +1,6 @@
 // Nodes whose agent is to be left: replaced on another one, drained, and gone.
 
-#include "reconcilers/reservations/evacuation.h"
+#include "reconcilers/nodes/volumes/evacuation.h"
 
 #include <gtest/gtest.h>
 
@@ -67,7 +67,7 @@ TEST_F(EvacuationTest, WithoutASpareAgentItStaysAndSaysSo) {
   leave(agent_of("data-1"), model::EVACUATION_CAUSE_REQUESTED).set_reason("a new disk");
   world_->settle();
   EXPECT_TRUE(world_->has_node("data-1"));
-  ASSERT_TRUE(world_->has_hold("waits_for_another_agent")) << world_->show();
+  ASSERT_TRUE(world_->has_hold(rule::kWaitsForAnotherAgent)) << world_->show();
   EXPECT_TRUE(reconcile::wants_offers(world_->cluster(), world_->now)) << "else it would never be told of one";
 }
 
@@ -116,7 +116,7 @@ TEST_F(EvacuationTest, AClusterThatHasNotFormedGetsNoReplacement) {
   leave(agent, model::EVACUATION_CAUSE_REQUESTED);
   for (int i = 0; i < 10; ++i) world_->round();
   EXPECT_EQ(world_->cluster().nodes_size(), 3);
-  EXPECT_TRUE(world_->has_hold("health_unknown")) << world_->show();
+  EXPECT_TRUE(world_->has_hold(rule::kHealthUnknown)) << world_->show();
   world_->elasticsearch_is_silent = false;
   ASSERT_TRUE(world_->settle()) << world_->show();
   EXPECT_FALSE(is_used(agent));
@@ -217,7 +217,7 @@ class DrainOfAnUnseenCluster : public EvacuationTest {
     world_->scale("data", 3);
     world_->elasticsearch_is_silent = false;
     let_pass(60);
-    ASSERT_TRUE(world_->has_hold("waits_for_newest_copy")) << world_->show();
+    ASSERT_TRUE(world_->has_hold(rule::kWaitsForNewestCopy)) << world_->show();
     ASSERT_TRUE(world_->joined().empty()) << world_->show();
   }
 };
@@ -251,7 +251,7 @@ TEST_F(TwoDrainsInTurn, TheNodeThatStoppedLastStartsFirst) {
   reactivate(agent_of("data-0"));
   let_pass(300);
   EXPECT_TRUE(state::is_stopped(world_->node("data-0")));
-  EXPECT_TRUE(world_->has_hold("waits_for_newest_copy")) << world_->show();
+  EXPECT_TRUE(world_->has_hold(rule::kWaitsForNewestCopy)) << world_->show();
   reactivate(agent_of("data-1"));
   ASSERT_TRUE(world_->settle()) << world_->show();
   EXPECT_EQ(world_->joined().size(), 3U);
@@ -287,7 +287,7 @@ TEST_F(TwoDrainsInTurn, TheOtherStartsWhenTheLastIsDeclaredLost) {
 TEST_F(TwoDrainsInTurn, TheHoldSaysThatTheAgentWasDrained) {
   const auto& holds = world_->cluster().holds();
   const auto hold = std::ranges::find_if(
-      holds, [](const state::Hold& one) { return one.rule() == "waits_for_own_agent" && one.node() == "data-1"; });
+      holds, [](const state::Hold& one) { return one.rule() == rule::kWaitsForOwnAgent && one.node() == "data-1"; });
   ASSERT_NE(hold, holds.end()) << world_->show();
   EXPECT_TRUE(hold->why().contains("offers nothing until it is reactivated")) << hold->why();
 }
@@ -313,7 +313,7 @@ class DrainBeforeTheNextPoll : public EvacuationTest {
   }
   [[nodiscard]] bool gives_up_a_volume() const {
     const auto plan = world_->plan();
-    return std::ranges::find(plan.actions, "give_up_lost_place", &reconcile::Action::name) != plan.actions.end();
+    return std::ranges::find(plan.actions, action::kGiveUpLostPlace, &reconcile::Action::name) != plan.actions.end();
   }
   void expect_it_waits_for_its_agent(const std::string& node) {
     const std::string volume = world_->node(node).place().volume_id();

@@ -5,12 +5,12 @@
 
 #include "core/commands/overridable.h"
 #include "core/events/event.pb.h"
+#include "core/model/rule_ids.h"
+#include "reconcilers/fleet/preview/consequences.h"
+#include "reconcilers/fleet/preview/explain.h"
+#include "reconcilers/nodes/rules/launch_rules.h"
+#include "reconcilers/nodes/rules/node_rules.h"
 #include "reconcilers/plan/mesos_answer.h"
-#include "reconcilers/preview/consequences.h"
-#include "reconcilers/preview/explain.h"
-#include "reconcilers/rules/launch_rules.h"
-#include "reconcilers/rules/rollout_rules.h"
-#include "reconcilers/rules/stop_rules.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -152,11 +152,7 @@ TEST(Consequences, ProxiesSayWhoGetsIn) {
 
 std::set<std::string_view> names_of_all_rules() {
   std::set<std::string_view> names;
-  for (const auto& rules :
-       {kRolloutRules, kRolloutStopRules, kStrangerRules, kCompanionRules, kFullRestartRules, kRemovalRules,
-        kReleaseRules, kDrainRules, kExclusionRules, kStopRules, kRestartRules, kAbsenceRules}) {
-    for (const NodeRule& rule : rules) names.insert(rule.name);
-  }
+  for (const NodeRule& rule : all_node_rules()) names.insert(rule.name);
   for (const LaunchRule& rule : kLaunchRules) names.insert(rule.name);
   return names;
 }
@@ -171,10 +167,10 @@ TEST(Rules, EachIsOverridableOrSaysWhyItBindsEverybody) {
 }
 
 TEST(Rules, WhatAnAdministratorMayAcceptIsOverridable) {
-  EXPECT_TRUE(command::why_never_overridden("health_unknown").empty());
-  EXPECT_FALSE(command::why_never_overridden("operation_paused").empty());
-  EXPECT_TRUE(command::why_never_overridden("keeps_quorum_of_masters").empty());
-  EXPECT_TRUE(command::why_never_overridden("keeps_last_started_copy").empty());
+  EXPECT_TRUE(command::why_never_overridden(rule::kHealthUnknown).empty());
+  EXPECT_FALSE(command::why_never_overridden(rule::kOperationPaused).empty());
+  EXPECT_TRUE(command::why_never_overridden(rule::kKeepsQuorumOfMasters).empty());
+  EXPECT_TRUE(command::why_never_overridden(rule::kKeepsLastStartedCopy).empty());
 }
 
 TEST(Explain, HoldsOfAnOperationBesideAreItsOwn) {
@@ -186,7 +182,7 @@ TEST(Explain, HoldsOfAnOperationBesideAreItsOwn) {
   state::Operation beside;
   beside.set_id("op-2");
   state::Hold hold;
-  hold.set_rule("elasticsearch_does_not_answer");
+  hold.set_rule(rule::kElasticsearchDoesNotAnswer);
   model::Figure& figure = *hold.add_basis();
   figure.set_name("operation");
   figure.set_value("op-2");
@@ -201,7 +197,7 @@ TEST(Explain, ASilentClusterIsToldWhatCanBeDone) {
   const auto told = [](std::uint32_t masters, const std::string& version) {
     state::Cluster cluster = cluster_of(masters);
     cluster.mutable_spec()->set_version(version);
-    cluster.add_holds()->set_rule("health_unknown");
+    cluster.add_holds()->set_rule(rule::kHealthUnknown);
     return to_text(explain_cluster({.cluster = cluster, .open = {}, .reasons = {}, .now = from_us(10'000'000)}));
   };
   EXPECT_THAT(told(3, "2.4.6"), HasSubstr("what can be done: If the cluster does not recover by itself, restart"));
@@ -226,8 +222,8 @@ Explanation explained(const state::Cluster& cluster, std::int64_t now_s) {
 TEST(Explain, AFailedNodesOwnWordsComeFirst) {
   state::Cluster cluster = cluster_of(3);
   add_hold(cluster, "policy_replicas_min", 1);
-  add_hold(cluster, "health_unknown", 2);
-  add_hold(cluster, "waits_after_failure", 3).set_node("data-0");
+  add_hold(cluster, rule::kHealthUnknown, 2);
+  add_hold(cluster, rule::kWaitsAfterFailure, 3).set_node("data-0");
   EXPECT_THAT(explained(cluster, 60).answer, HasSubstr("why of waits_after_failure"));
   state::Node& node = *cluster.add_nodes();
   node.set_name("data-0");
@@ -238,8 +234,8 @@ TEST(Explain, AFailedNodesOwnWordsComeFirst) {
   EXPECT_THAT(why.answer,
               testing::StartsWith("Node data-0 failed 3 times: unknown setting [thread_pool.bulk.queue_size]"));
   ASSERT_EQ(why.held.size(), 3U);
-  EXPECT_EQ(why.held[0].hold->rule(), "waits_after_failure");
-  EXPECT_EQ(why.held[1].hold->rule(), "health_unknown");
+  EXPECT_EQ(why.held[0].hold->rule(), rule::kWaitsAfterFailure);
+  EXPECT_EQ(why.held[1].hold->rule(), rule::kHealthUnknown);
   EXPECT_EQ(why.held[1].remedy, "") << "a restart does not help a node that does not start";
   EXPECT_EQ(why.held[2].hold->rule(), "policy_replicas_min");
   EXPECT_THAT(to_text(why), HasSubstr("    | java.lang.IllegalArgumentException: unknown setting\n"));
@@ -276,7 +272,7 @@ TEST(Explain, APolicyThatIsNotKeptHoldsNothingUp) {
 
 TEST(Explain, AWaitOfAMomentIsNoHoldAndNothingIsTriedInThePast) {
   state::Cluster cluster = cluster_of(3);
-  add_hold(cluster, "waits_for_offer", 100).set_next_check_at_us(110'000'000);
+  add_hold(cluster, rule::kWaitsForOffer, 100).set_next_check_at_us(110'000'000);
   EXPECT_TRUE(explained(cluster, 101).held.empty());
   const Explanation soon = explained(cluster, 105);
   ASSERT_EQ(soon.held.size(), 1U);
@@ -287,9 +283,9 @@ TEST(Explain, AWaitOfAMomentIsNoHoldAndNothingIsTriedInThePast) {
 TEST(Explain, AFailureIsToldAtOnceForEachTryBeginsItAnew) {
   state::Hold hold;
   hold.set_since_at_us(1'000'000);
-  hold.set_rule("waits_for_offer");
+  hold.set_rule(rule::kWaitsForOffer);
   EXPECT_FALSE(is_shown(hold, from_us(1'000'000)));
-  for (const std::string_view rule : {kWaitsAfterFailure, kWaitsForMesosAnswer}) {
+  for (const std::string_view rule : {rule::kWaitsAfterFailure, rule::kWaitsForMesosAnswer}) {
     hold.set_rule(std::string(rule));
     EXPECT_TRUE(is_shown(hold, from_us(1'000'000))) << rule;
   }

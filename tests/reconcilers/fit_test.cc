@@ -1,11 +1,11 @@
 // What a preview says about room, held against what the reconcilers then do; and the capacity of a fleet.
 
-#include "reconcilers/preview/fit.h"
+#include "reconcilers/fleet/preview/fit.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/preview/capacity.h"
+#include "reconcilers/fleet/preview/capacity.h"
 #include "tests/reconcilers/world.h"
 #include "tests/support/prng.h"
 

@@ -9,6 +9,7 @@
 #include <functional>
 
 #include "tests/reconcilers/scene.h"
+#include "tests/reconcilers/timers.h"
 
 namespace esaas::test {
 namespace {
@@ -42,30 +43,27 @@ Scene red_and_full(std::int64_t available_mib) {
 }
 
 TEST(Growth, IsTheWayOutOfAFullVolume) {
-  EXPECT_THAT(actions_of(red_and_full(0)), testing::Contains("grow_place"));
-  EXPECT_THAT(actions_of(red_and_full(100)), testing::Not(testing::Contains("grow_place")))
+  EXPECT_THAT(actions_of(red_and_full(0)), testing::Contains(action::kGrowPlace));
+  EXPECT_THAT(actions_of(red_and_full(100)), testing::Not(testing::Contains(action::kGrowPlace)))
       << "it is red for another reason";
 }
 
 TEST(Growth, IsTheWayOutOfTooLittleMemory) {
   Scene scene = to_grow(1);
   scene.node("data-0").mutable_task()->set_joined(false);
-  EXPECT_THAT(actions_of(scene), testing::Not(testing::Contains("grow_place")));
+  EXPECT_THAT(actions_of(scene), testing::Not(testing::Contains(action::kGrowPlace)));
   scene.node("data-0").set_failures(2);
-  EXPECT_THAT(actions_of(scene), testing::Contains("grow_place"));
+  EXPECT_THAT(actions_of(scene), testing::Contains(action::kGrowPlace));
   scene.node("data-0").mutable_restart();
-  EXPECT_THAT(actions_of(scene), testing::Contains("grow_place")) << "also when its restart made it crash";
+  EXPECT_THAT(actions_of(scene), testing::Contains(action::kGrowPlace)) << "also when its restart made it crash";
 }
 
 TEST(Growth, BeginsAfterAllWhenTheVolumeFillsDuringItsReplacement) {
   Scene scene = red_and_full(0);
   *scene.node("data-0").mutable_growth_refused() = scene.cluster.spec().node_groups(0).resources();
-  EXPECT_THAT(actions_of(scene), testing::Not(testing::Contains("grow_place")));
-  state::Hold& hold = *scene.cluster.add_holds();
-  hold.set_rule(std::string(reconcile::kWaitsForRoom));
-  hold.set_node("data-0");
-  hold.set_since_at_us(to_us(scene.now - std::chrono::minutes{2}));
-  EXPECT_THAT(actions_of(scene), testing::Contains("grow_place"));
+  EXPECT_THAT(actions_of(scene), testing::Not(testing::Contains(action::kGrowPlace)));
+  test::start_timer(scene.cluster, event::Timer::ROOM_TO_GROW, "data-0", scene.now - std::chrono::minutes{2});
+  EXPECT_THAT(actions_of(scene), testing::Contains(action::kGrowPlace));
 }
 
 reconcile::Offer& offer_of(Scene& scene, std::string_view node) {
@@ -106,11 +104,8 @@ void stop(Scene& scene, std::string_view node) {
   std::erase(scene.observation.nodes, node);
 }
 
-void held_since(Scene& scene, std::string_view rule, std::string_view node, Duration ago) {
-  state::Hold& hold = *scene.cluster.add_holds();
-  hold.set_rule(std::string(rule));
-  hold.set_node(std::string(node));
-  hold.set_since_at_us(to_us(scene.now - ago));
+void waited(Scene& scene, event::Timer::Kind kind, Duration ago) {
+  test::start_timer(scene.cluster, kind, "data-0", scene.now - ago);
 }
 
 void add_copy(Scene& scene, ShardState state, std::string_view node) {
@@ -119,7 +114,7 @@ void add_copy(Scene& scene, ShardState state, std::string_view node) {
 
 std::string refusal_of(const Scene& scene) {
   for (const auto& action : scene.plan().actions) {
-    if (action.name == "refuse_growth") return action.events.front().place_growth_failed().why();
+    if (action.name == action::kRefuseGrowth) return action.events.front().place_growth_failed().why();
   }
   return {};
 }
@@ -129,7 +124,7 @@ std::string refusal_of(const Scene& scene) {
 TEST(Growth, BeginsWithAReservationOfWhatIsLackingOnTheNodesOwnAgent) {
   Scene scene = to_grow();
   const auto plan = scene.plan();
-  ASSERT_THAT(actions_of(scene), ElementsAre("grow_place"));
+  ASSERT_THAT(actions_of(scene), ElementsAre(action::kGrowPlace));
   const auto& intent = plan.actions.front().events.front().place_growth_intended();
   EXPECT_EQ(intent.node(), "data-0");
   EXPECT_EQ(intent.volume_id(), scene.node("data-0").place().volume_id());
@@ -154,8 +149,8 @@ TEST_P(GrowthObstacles, AreWaitedForOrEndInAReplacement) {
   const Obstacle& tested = GetParam();
   Scene scene = to_grow();
   tested.change(scene);
-  EXPECT_FALSE(scene.plans("grow_place"));
-  EXPECT_EQ(scene.plans("add_replacement"), tested.replaces);
+  EXPECT_FALSE(scene.plans(action::kGrowPlace));
+  EXPECT_EQ(scene.plans(action::kAddReplacement), tested.replaces);
   if (std::string_view(tested.holds).empty()) {
     EXPECT_THAT(scene.plan().holds, IsEmpty());
   } else {
@@ -186,18 +181,18 @@ INSTANTIATE_TEST_SUITE_P(
                  "", "uses a whole disk", false},
         Obstacle{"health_is_unknown",
                  [](Scene& scene) { scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN); },
-                 "health_unknown", "", false},
+                 rule::kHealthUnknown, "", false},
         Obstacle{"red", [](Scene& scene) { scene.observation.health.set_status(model::HEALTH_STATUS_RED); },
-                 "cluster_is_not_red", "", false},
+                 rule::kClusterIsNotRed, "", false},
         Obstacle{"no_room", [](Scene& scene) { offer_of(scene, "data-0").unreserved.mem_mib = 1023; },
-                 "waits_for_room_to_grow", "", false},
+                 rule::kWaitsForRoomToGrow, "", false},
         Obstacle{"no_disk", [](Scene& scene) { offer_of(scene, "data-0").unreserved.disk_mib = 2047; },
-                 "waits_for_room_to_grow", "", false},
-        Obstacle{"no_offer", [](Scene& scene) { scene.offers.clear(); }, "waits_for_room_to_grow", "", false},
+                 rule::kWaitsForRoomToGrow, "", false},
+        Obstacle{"no_offer", [](Scene& scene) { scene.offers.clear(); }, rule::kWaitsForRoomToGrow, "", false},
         Obstacle{"no_room_for_a_minute",
                  [](Scene& scene) {
                    scene.offers.clear();
-                   held_since(scene, "waits_for_room_to_grow", "data-0", std::chrono::minutes{1});
+                   waited(scene, event::Timer::ROOM_TO_GROW, std::chrono::minutes{1});
                  },
                  "", "does not offer", false},
         Obstacle{"no_replica_at_all", [](Scene& scene) { add_copy(scene, ShardState::kStarted, "data-0"); }, "",
@@ -206,40 +201,40 @@ INSTANTIATE_TEST_SUITE_P(
                  [](Scene& scene) {
                    add_copy(scene, ShardState::kStarted, "data-0");
                    add_copy(scene, ShardState::kInitializing, "data-1");
-                   held_since(scene, "keeps_last_started_copy", "data-0", std::chrono::hours{1});
+                   waited(scene, event::Timer::STOP, std::chrono::hours{1});
                  },
-                 "keeps_last_started_copy", "", false},
+                 rule::kKeepsLastStartedCopy, "", false},
         Obstacle{"a_replica_that_is_not_assigned",
                  [](Scene& scene) {
                    add_copy(scene, ShardState::kStarted, "data-0");
                    add_copy(scene, ShardState::kUnassigned, "");
                  },
-                 "keeps_last_started_copy", "", false},
+                 rule::kKeepsLastStartedCopy, "", false},
         Obstacle{"a_replica_that_is_not_assigned_for_a_minute",
                  [](Scene& scene) {
                    add_copy(scene, ShardState::kStarted, "data-0");
                    add_copy(scene, ShardState::kUnassigned, "");
-                   held_since(scene, "keeps_last_started_copy", "data-0", std::chrono::minutes{1});
+                   waited(scene, event::Timer::STOP, std::chrono::minutes{1});
                  },
                  "", "last started copy", false},
         Obstacle{"another_has_not_come_back",
-                 [](Scene& scene) { scene.node("data-2").mutable_task()->set_joined(false); }, "one_node_at_a_time", "",
-                 false},
+                 [](Scene& scene) { scene.node("data-2").mutable_task()->set_joined(false); }, rule::kOneNodeAtATime,
+                 "", false},
         Obstacle{"too_few_masters_now",
                  [](Scene& scene) {
                    scene.observation.minimum_master_nodes = 3;
                    scene.cluster.set_minimum_master_nodes_applied(3);
                  },
-                 "keeps_quorum_of_masters", "", false},
+                 rule::kKeepsQuorumOfMasters, "", false},
         Obstacle{"not_a_member", [](Scene& scene) { scene.node("data-0").mutable_task()->set_joined(false); },
-                 "growing_node_must_have_joined", "", false}),
+                 rule::kGrowingNodeMustHaveJoined, "", false}),
     [](const auto& tested) { return std::string(tested.param.name); });
 
 TEST(Growth, WithOneReplicaElsewhereNothingStandsInTheWay) {
   Scene scene = to_grow();
   add_copy(scene, ShardState::kStarted, "data-0");
   add_copy(scene, ShardState::kStarted, "data-1");
-  EXPECT_TRUE(scene.plans("grow_place"));
+  EXPECT_TRUE(scene.plans(action::kGrowPlace));
 }
 
 TEST(Growth, OfOneOrTwoMastersNoneCanBeMissed) {
@@ -250,8 +245,8 @@ TEST(Growth, OfOneOrTwoMastersNoneCanBeMissed) {
 TEST(Growth, OnlyOneNodeOfTheClusterGrowsOrIsReplaced) {
   Scene scene = to_grow();
   begin(scene, "data-1", state::GROWTH_STATUS_INTENDED);
-  EXPECT_FALSE(scene.plans("grow_place"));
-  EXPECT_FALSE(scene.plans("add_replacement"));
+  EXPECT_FALSE(scene.plans(action::kGrowPlace));
+  EXPECT_FALSE(scene.plans(action::kAddReplacement));
   EXPECT_FALSE(reconcile::wants_offers(scene.cluster, scene.now));
 }
 
@@ -260,9 +255,9 @@ TEST(Growth, NoNodeIsStoppedOnAnAnswerFromBeforeTheRequest) {
   scene.operation.set_id("op-1");
   begin(scene, "data-0", state::GROWTH_STATUS_RESERVED);
   scene.operation.set_started_at_us(to_us(scene.observation.observed_at) + 1);
-  EXPECT_FALSE(scene.plans("stop_node"));
+  EXPECT_FALSE(scene.plans(action::kStopNode));
   scene.operation.set_started_at_us(to_us(scene.observation.observed_at));
-  EXPECT_TRUE(scene.plans("stop_node"));
+  EXPECT_TRUE(scene.plans(action::kStopNode));
 }
 
 TEST(Growth, APauseHoldsTheBeginningAndTheStop) {
@@ -270,13 +265,13 @@ TEST(Growth, APauseHoldsTheBeginningAndTheStop) {
   scene.operation.set_id("op-1");
   scene.operation.set_paused(true);
   EXPECT_THAT(actions_of(scene), IsEmpty());
-  EXPECT_TRUE(scene.holds("operation_paused", ""));
+  EXPECT_TRUE(scene.holds(rule::kOperationPaused, ""));
   begin(scene, "data-0", state::GROWTH_STATUS_RESERVED);
   EXPECT_THAT(actions_of(scene), IsEmpty());
-  EXPECT_TRUE(scene.holds("operation_paused", ""));
+  EXPECT_TRUE(scene.holds(rule::kOperationPaused, ""));
   stop(scene, "data-0");
   show(scene, "data-0");
-  EXPECT_THAT(actions_of(scene), ElementsAre("grow_volume"));
+  EXPECT_THAT(actions_of(scene), ElementsAre(action::kGrowVolume));
 }
 
 TEST(Growth, ADiskThatWasTakenWholeIsLargeEnoughAlready) {
@@ -286,7 +281,7 @@ TEST(Growth, ADiskThatWasTakenWholeIsLargeEnoughAlready) {
   place.mutable_resources()->set_disk_mib(9000);
   scene.cluster.mutable_spec()->mutable_node_groups(0)->mutable_resources()->set_mem_mib(1024);
   const auto plan = scene.plan();
-  ASSERT_THAT(actions_of(scene), ElementsAre("note_growth"));
+  ASSERT_THAT(actions_of(scene), ElementsAre(action::kNoteGrowth));
   EXPECT_EQ(plan.actions.front().events.front().place_grown().resources().disk_mib(), 4096U);
 }
 
@@ -296,9 +291,9 @@ TEST(Growth, APathDiskMustHaveTheRoomItself) {
   path.set_type("path");
   path.set_root("/mnt/a");
   *scene.node("data-0").mutable_place()->mutable_disk_source() = path;
-  EXPECT_TRUE(scene.holds("waits_for_room_to_grow", "data-0"));
+  EXPECT_TRUE(scene.holds(rule::kWaitsForRoomToGrow, "data-0"));
   offer_of(scene, "data-0").disks.push_back({path, 2048});
-  EXPECT_THAT(actions_of(scene), ElementsAre("grow_place"));
+  EXPECT_THAT(actions_of(scene), ElementsAre(action::kGrowPlace));
 }
 
 // ---- Step by step ----
@@ -307,7 +302,7 @@ TEST(Growth, OnceReservedTheTaskIsStopped) {
   Scene scene = to_grow();
   begin(scene, "data-0", state::GROWTH_STATUS_RESERVED);
   const auto plan = scene.plan();
-  ASSERT_THAT(actions_of(scene), ElementsAre("stop_node"));
+  ASSERT_THAT(actions_of(scene), ElementsAre(action::kStopNode));
   const auto& kill = plan.actions.front().events.front().task_kill_intended();
   EXPECT_EQ(kill.task_id(), scene.node("data-0").task().task_id());
   EXPECT_THAT(kill.why(), HasSubstr("1024 MiB memory, 2048 MiB disk to 1000m CPU, 2048 MiB memory"));
@@ -319,7 +314,7 @@ TEST(Growth, TheStopWaitsForTheRulesOfARestart) {
   add_copy(scene, ShardState::kStarted, "data-0");
   add_copy(scene, ShardState::kInitializing, "data-1");
   EXPECT_THAT(actions_of(scene), IsEmpty());
-  EXPECT_TRUE(scene.holds("keeps_last_started_copy", "data-0"));
+  EXPECT_TRUE(scene.holds(rule::kKeepsLastStartedCopy, "data-0"));
 }
 
 TEST(Growth, TheStopWaitsForAnAnswerThatKnowsOfTheLastCrash) {
@@ -329,44 +324,45 @@ TEST(Growth, TheStopWaitsForAnAnswerThatKnowsOfTheLastCrash) {
   crashed.set_state(model::TASK_STATE_FAILED);
   crashed.set_joined(false);
   crashed.set_state_since_at_us(to_us(scene.observation.observed_at));
-  EXPECT_FALSE(scene.plans("stop_node"));
+  EXPECT_FALSE(scene.plans(action::kStopNode));
   std::erase(scene.observation.nodes, "data-3");
   scene.observation.observed_at += std::chrono::microseconds{1};
-  EXPECT_TRUE(scene.plans("stop_node"));
+  EXPECT_TRUE(scene.plans(action::kStopNode));
 }
 
 TEST(Growth, IsGivenBackWhenTheNodeCanNotBeMissedAnyMore) {
   Scene scene = to_grow();
   begin(scene, "data-0", state::GROWTH_STATUS_RESERVED);
   add_copy(scene, ShardState::kStarted, "data-0");
-  EXPECT_TRUE(scene.holds("growth_is_not_on_offer", "data-0"));
-  held_since(scene, "growth_is_not_on_offer", "data-0", Duration::zero());
+  EXPECT_TRUE(scene.holds(rule::kGrowthIsNotOnOffer, "data-0"));
+  waited(scene, event::Timer::ADDITION, Duration::zero());
   EXPECT_TRUE(reconcile::wants_offers(scene.cluster, scene.now));
   show(scene, "data-0");
-  EXPECT_THAT(actions_of(scene), ElementsAre("give_growth_back"));
+  EXPECT_THAT(actions_of(scene), ElementsAre(action::kGiveGrowthBack));
 }
 
-TEST(Growth, WhyItIsGivenBackIsHeldOnWhileWhatWasAddedIsNotOnOffer) {
+TEST(Growth, ItsTimerRunsOnWhileWhatWasAddedIsNotOnOffer) {
   Scene scene = to_grow();
   begin(scene, "data-0", state::GROWTH_STATUS_RESERVED);
   add_copy(scene, ShardState::kStarted, "data-0");
   add_copy(scene, ShardState::kUnassigned, "");
-  held_since(scene, "keeps_last_started_copy", "data-0", std::chrono::minutes{1});
-  EXPECT_TRUE(scene.holds("growth_is_not_on_offer", "data-0"));
-  EXPECT_TRUE(scene.holds("keeps_last_started_copy", "data-0")) << "else its patience begins anew each time it is over";
+  waited(scene, event::Timer::STOP, std::chrono::minutes{1});
+  EXPECT_TRUE(scene.holds(rule::kGrowthIsNotOnOffer, "data-0"));
+  EXPECT_TRUE(scene.plan().timers.contains({event::Timer::STOP, "data-0"}))
+      << "else its patience begins anew each time it is over";
 }
 
 TEST(Growth, TheVolumeGrowsWhenTheOfferShowsItAndTheAddition) {
   Scene scene = to_grow();
   begin(scene, "data-0", state::GROWTH_STATUS_RESERVED);
   stop(scene, "data-0");
-  EXPECT_TRUE(scene.holds("growth_is_not_on_offer", "data-0"));
+  EXPECT_TRUE(scene.holds(rule::kGrowthIsNotOnOffer, "data-0"));
   show(scene, "data-0", false);
   EXPECT_THAT(actions_of(scene), IsEmpty());
   offer_of(scene, "data-0").reserved.clear();
   show(scene, "data-0");
   const auto plan = scene.plan();
-  ASSERT_THAT(actions_of(scene), ElementsAre("grow_volume"));
+  ASSERT_THAT(actions_of(scene), ElementsAre(action::kGrowVolume));
   const auto& intent = plan.actions.front().events.front().volume_growth_intended();
   EXPECT_EQ(intent.offer_id(), offer_of(scene, "data-0").id);
   EXPECT_EQ(intent.grow_operation(), "search.data-0.grow-1000");
@@ -377,7 +373,7 @@ TEST(Growth, WithoutMoreDiskTheStopIsEnough) {
   scene.cluster.mutable_spec()->mutable_node_groups(0)->mutable_resources()->set_disk_mib(2048);
   begin(scene, "data-0", state::GROWTH_STATUS_RESERVED);
   stop(scene, "data-0");
-  EXPECT_THAT(actions_of(scene), ElementsAre("note_growth"));
+  EXPECT_THAT(actions_of(scene), ElementsAre(action::kNoteGrowth));
 }
 
 TEST(Growth, AVolumeThatGrewThoughNobodySaidSoIsNotGrownTwice) {
@@ -387,7 +383,7 @@ TEST(Growth, AVolumeThatGrewThoughNobodySaidSoIsNotGrownTwice) {
     stop(scene, "data-0");
     show(scene, "data-0");
     offer_of(scene, "data-0").reserved.back().volume_mib = 4096;
-    EXPECT_THAT(actions_of(scene), ElementsAre("note_growth"));
+    EXPECT_THAT(actions_of(scene), ElementsAre(action::kNoteGrowth));
   }
 }
 
@@ -398,8 +394,8 @@ TEST(Growth, NoTaskIsLaunchedBetweenTwoSizes) {
     begin(scene, "data-0", status);
     stop(scene, "data-0");
     show(scene, "data-0");
-    EXPECT_FALSE(scene.plans("launch_node")) << state::GrowthStatus_Name(status);
-    EXPECT_EQ(scene.plans("give_growth_back"), status == state::GROWTH_STATUS_REFUSED);
+    EXPECT_FALSE(scene.plans(action::kLaunchNode)) << state::GrowthStatus_Name(status);
+    EXPECT_EQ(scene.plans(action::kGiveGrowthBack), status == state::GROWTH_STATUS_REFUSED);
     EXPECT_TRUE(scene.plan().next_check.has_value());
   }
 }
@@ -408,10 +404,10 @@ TEST(Growth, ALaunchTakesNoOfferThatShowsHalfOfThePlace) {
   Scene scene = Scene::at_rest(3);
   stop(scene, "data-0");
   show(scene, "data-0", false);
-  EXPECT_TRUE(scene.plans("launch_node"));
+  EXPECT_TRUE(scene.plans(action::kLaunchNode));
   offer_of(scene, "data-0").reserved.back().quantities.mem_mib = 1023;
-  EXPECT_FALSE(scene.plans("launch_node"));
-  EXPECT_TRUE(scene.holds("waits_for_own_agent", "data-0"));
+  EXPECT_FALSE(scene.plans(action::kLaunchNode));
+  EXPECT_TRUE(scene.holds(rule::kWaitsForOwnAgent, "data-0"));
 }
 
 struct Unanswered {
@@ -439,7 +435,7 @@ class GrowthAnswers : public testing::TestWithParam<Unanswered> {
 TEST_P(GrowthAnswers, ThatAreLateHoldAStoppedNode) {
   stop_before(std::chrono::seconds{10});
   const auto plan = scene_.plan();
-  const auto hold = std::ranges::find(plan.holds, "waits_for_mesos_answer", &reconcile::Hold::rule);
+  const auto hold = std::ranges::find(plan.holds, rule::kWaitsForMesosAnswer, &reconcile::Hold::rule);
   ASSERT_NE(hold, plan.holds.end());
   EXPECT_EQ(hold->node, "data-0");
   EXPECT_EQ(hold->next_check, scene_.now + std::chrono::seconds{30});
@@ -448,7 +444,7 @@ TEST_P(GrowthAnswers, ThatAreLateHoldAStoppedNode) {
 
 TEST_P(GrowthAnswers, HoldNothingInTheirUsualTime) {
   stop_before(std::chrono::seconds{9});
-  EXPECT_FALSE(scene_.holds("waits_for_mesos_answer", "data-0"));
+  EXPECT_FALSE(scene_.holds(rule::kWaitsForMesosAnswer, "data-0"));
   EXPECT_TRUE(scene_.plan().next_check.has_value());
 }
 
@@ -456,22 +452,22 @@ TEST_P(GrowthAnswers, HoldNothingWhileTheOperationGetsOn) {
   stop_before(std::chrono::minutes{9});
   scene_.operation.set_id("op-1");
   scene_.operation.set_started_at_us(to_us(scene_.now - std::chrono::seconds{10}));
-  EXPECT_TRUE(scene_.holds("waits_for_mesos_answer", "data-0"));
+  EXPECT_TRUE(scene_.holds(rule::kWaitsForMesosAnswer, "data-0"));
   scene_.operation.add_steps()->set_since_at_us(to_us(scene_.now - std::chrono::seconds{9}));
-  EXPECT_FALSE(scene_.holds("waits_for_mesos_answer", "data-0"));
+  EXPECT_FALSE(scene_.holds(rule::kWaitsForMesosAnswer, "data-0"));
 }
 
 TEST_P(GrowthAnswers, AreNotWaitedForByANodeThatRuns) {
   scene_.node("data-0").mutable_task()->set_state_since_at_us(1);
-  EXPECT_FALSE(scene_.holds("waits_for_mesos_answer", "data-0"));
+  EXPECT_FALSE(scene_.holds(rule::kWaitsForMesosAnswer, "data-0"));
 }
 
 TEST_P(GrowthAnswers, HoldAPlaceThatIsToBeGivenBackToo) {
   stop_before(std::chrono::seconds{10});
   scene_.cluster.set_phase(state::CLUSTER_PHASE_DELETING);
   show(scene_, "data-0");
-  EXPECT_TRUE(scene_.holds("waits_for_mesos_answer", "data-0"));
-  EXPECT_FALSE(scene_.plans("release_place"));
+  EXPECT_TRUE(scene_.holds(rule::kWaitsForMesosAnswer, "data-0"));
+  EXPECT_FALSE(scene_.plans(action::kReleasePlace));
 }
 
 INSTANTIATE_TEST_SUITE_P(All, GrowthAnswers,
@@ -493,30 +489,30 @@ Scene release_refused() {
 TEST(Growth, ANodeGoesOnInItsOldSizeWhenMesosRefusesToTakeTheAdditionBack) {
   Scene scene = release_refused();
   stop(scene, "data-0");
-  EXPECT_FALSE(scene.plans("launch_node")) << "its place is not on offer";
+  EXPECT_FALSE(scene.plans(action::kLaunchNode)) << "its place is not on offer";
   show(scene, "data-0");
-  EXPECT_TRUE(scene.holds("release_is_refused", "data-0"));
+  EXPECT_TRUE(scene.holds(rule::kReleaseIsRefused, "data-0"));
   const auto plan = scene.plan();
-  ASSERT_THAT(actions_of(scene), ElementsAre("launch_node"));
+  ASSERT_THAT(actions_of(scene), ElementsAre(action::kLaunchNode));
   EXPECT_EQ(plan.actions.front().events.front().task_launch_intended().offer_id(), offer_of(scene, "data-0").id);
 }
 
 TEST(Growth, ARefusedReleaseIsTriedAgainNowAndThenWhileTheTaskRuns) {
   Scene scene = release_refused();
   show(scene, "data-0");
-  held_since(scene, "release_is_refused", "data-0", std::chrono::seconds{59});
+  waited(scene, event::Timer::RELEASE, std::chrono::seconds{59});
   EXPECT_THAT(actions_of(scene), IsEmpty());
   EXPECT_EQ(scene.plan().next_check, scene.now + std::chrono::seconds{1});
   scene.now += std::chrono::seconds{1};
-  EXPECT_THAT(actions_of(scene), ElementsAre("give_growth_back"));
+  EXPECT_THAT(actions_of(scene), ElementsAre(action::kGiveGrowthBack));
 }
 
 TEST(Growth, ARefusedReleaseOfWhatVanishedIsNotTriedForEver) {
   Scene scene = release_refused();
-  held_since(scene, "release_is_refused", "data-0", std::chrono::minutes{2});
-  EXPECT_TRUE(scene.holds("growth_is_not_on_offer", "data-0"));
-  EXPECT_TRUE(scene.holds("release_is_refused", "data-0")) << "both waits go on";
-  held_since(scene, "growth_is_not_on_offer", "data-0", std::chrono::minutes{1});
+  waited(scene, event::Timer::RELEASE, std::chrono::minutes{2});
+  EXPECT_TRUE(scene.holds(rule::kGrowthIsNotOnOffer, "data-0"));
+  EXPECT_TRUE(scene.holds(rule::kReleaseIsRefused, "data-0")) << "both waits go on";
+  waited(scene, event::Timer::ADDITION, std::chrono::minutes{1});
   EXPECT_EQ(refusal_of(scene), "the agent said no The added resources are no longer offered.");
 }
 
@@ -525,7 +521,7 @@ TEST(Growth, AVolumeThatGrewIsNotLaunchedOnInTheOldSizeAfterARefusedRelease) {
   stop(scene, "data-0");
   show(scene, "data-0");
   offer_of(scene, "data-0").reserved.back().volume_mib = 4096;
-  EXPECT_THAT(actions_of(scene), ElementsAre("note_growth"));
+  EXPECT_THAT(actions_of(scene), ElementsAre(action::kNoteGrowth));
 }
 
 TEST(Growth, WhatWasRefusedIsGivenBackFirst) {
@@ -534,7 +530,7 @@ TEST(Growth, WhatWasRefusedIsGivenBackFirst) {
   stop(scene, "data-0");
   show(scene, "data-0");
   const auto plan = scene.plan();
-  ASSERT_THAT(actions_of(scene), ElementsAre("give_growth_back"));
+  ASSERT_THAT(actions_of(scene), ElementsAre(action::kGiveGrowthBack));
   EXPECT_EQ(plan.actions.front().events.front().place_growth_release_intended().why(), "the agent said no");
 }
 
@@ -544,7 +540,7 @@ TEST(Growth, WhatIsNoLongerWantedIsGivenBackWhileTheTaskRuns) {
   scene.cluster.mutable_spec()->mutable_node_groups(0)->mutable_resources()->set_mem_mib(3000);
   EXPECT_TRUE(reconcile::wants_offers(scene.cluster, scene.now));
   show(scene, "data-0");
-  EXPECT_THAT(actions_of(scene), ElementsAre("give_growth_back"));
+  EXPECT_THAT(actions_of(scene), ElementsAre(action::kGiveGrowthBack));
 }
 
 TEST(Growth, WhatSomebodyElseTookAwayIsNotWaitedForForEver) {
@@ -552,8 +548,8 @@ TEST(Growth, WhatSomebodyElseTookAwayIsNotWaitedForForEver) {
   begin(scene, "data-0", state::GROWTH_STATUS_RESERVED);
   stop(scene, "data-0");
   show(scene, "data-0", false);
-  EXPECT_TRUE(scene.holds("growth_is_not_on_offer", "data-0"));
-  held_since(scene, "growth_is_not_on_offer", "data-0", std::chrono::minutes{1});
+  EXPECT_TRUE(scene.holds(rule::kGrowthIsNotOnOffer, "data-0"));
+  waited(scene, event::Timer::ADDITION, std::chrono::minutes{1});
   EXPECT_THAT(refusal_of(scene), HasSubstr("no longer offered"));
   scene.offers.clear();  // its agent is away: nothing is known
   EXPECT_EQ(refusal_of(scene), "");
@@ -565,12 +561,12 @@ TEST(Growth, APlaceIsGivenBackTogetherWithWhatWasAdded) {
   scene.cluster.set_phase(state::CLUSTER_PHASE_DELETING);
   stop(scene, "data-0");
   show(scene, "data-0", false);
-  EXPECT_FALSE(scene.plans("release_place"));
+  EXPECT_FALSE(scene.plans(action::kReleasePlace));
   offer_of(scene, "data-0").reserved.clear();
   show(scene, "data-0");
-  EXPECT_TRUE(scene.plans("release_place"));
+  EXPECT_TRUE(scene.plans(action::kReleasePlace));
   begin(scene, "data-0", state::GROWTH_STATUS_GROWING);
-  EXPECT_FALSE(scene.plans("release_place"));
+  EXPECT_FALSE(scene.plans(action::kReleasePlace));
 }
 
 // ---- Whole lives ----

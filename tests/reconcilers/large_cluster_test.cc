@@ -5,11 +5,11 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/placement/group_constraints.h"
-#include "reconcilers/preview/data_moved.h"
-#include "reconcilers/requests/owners_settings.h"
-#include "reconcilers/rollout/upgrade_obstacles.h"
-#include "reconcilers/rules/stop_rules.h"
+#include "reconcilers/fleet/preview/data_moved.h"
+#include "reconcilers/nodes/placement/group_constraints.h"
+#include "reconcilers/nodes/restarts/upgrade_obstacles.h"
+#include "reconcilers/nodes/rules/node_rules.h"
+#include "reconcilers/plan/requests/owners_settings.h"
 #include "tests/reconcilers/scene.h"
 
 namespace esaas::test {
@@ -40,8 +40,9 @@ TEST(LargeCluster, TheOneLastCopyIsFoundAndEndsAGrowthInPlace) {
   scene.observation.shards.pop_back();
   const reconcile::Input input = scene.input();
   const reconcile::View view(input);
-  EXPECT_FALSE(reconcile::refuse_last_copy(view, scene.node("data-1")));
-  EXPECT_THAT(reconcile::refuse_last_copy(view, scene.node("data-0")).value().why, HasSubstr("0 of logs-039999"));
+  EXPECT_FALSE(reconcile::checks::not_the_last_copy(view, scene.node("data-1")));
+  EXPECT_THAT(reconcile::checks::not_the_last_copy(view, scene.node("data-0")).value().why,
+              HasSubstr("0 of logs-039999"));
   scene.cluster.mutable_spec()->mutable_node_groups(0)->mutable_resources()->set_mem_mib(2048);
   std::string why;
   for (const auto& action : scene.plan().actions) why += action.events.front().place_growth_failed().why();
@@ -77,7 +78,8 @@ TEST(LargeCluster, AllNodesThatLeaveShareOneLookAtTheShards) {
   for (const char* name : {"data-2", "data-3"}) scene.node(name).set_removing(true);
   const reconcile::Input input = scene.input();
   const auto ask = [&](const reconcile::View& view, const char* name) {
-    const auto refusal = reconcile::first_refusal(reconcile::kDrainRules, view, scene.node(name));
+    const auto refusal =
+        reconcile::first_refusal(reconcile::rules_for(reconcile::Before::kDrain), view, scene.node(name));
     return std::pair(refusal.has_value(), reconcile::copies_to_move(view, scene.node(name)));
   };
   const reconcile::View view(input);

@@ -2,7 +2,7 @@
 // is a cluster of three to which data-3 was added: placed, and waiting for its first launch, with
 // the quorum raised for it.
 
-#include "reconcilers/rules/launch_rules.h"
+#include "reconcilers/nodes/rules/launch_rules.h"
 
 #include <gtest/gtest.h>
 
@@ -73,7 +73,7 @@ INSTANTIATE_TEST_SUITE_P(
     testing::Values(
         Case{"all_is_well", [](Scene&) {}, ""},
         Case{"version_left_the_catalogue", [](Scene& scene) { scene.settings.catalogue.artifacts.clear(); },
-             "version_in_the_catalogue"},
+             rule::kVersionInTheCatalogue},
         Case{"an_agent_that_a_data_node_may_need",
              [](Scene& scene) {
                *scene.cluster.mutable_spec()->add_node_groups() =
@@ -82,7 +82,7 @@ INSTANTIATE_TEST_SUITE_P(
                scene.node("data-2").set_place_status(state::PLACE_STATUS_NONE);
                scene.cluster.set_bootstrapped(false);
              },
-             "nodes_that_keep_data_first"},
+             rule::kNodesThatKeepDataFirst},
         Case{"no_data_node_waits_in_a_complete_cluster",
              [](Scene& scene) {
                *scene.cluster.mutable_spec()->add_node_groups() =
@@ -93,7 +93,7 @@ INSTANTIATE_TEST_SUITE_P(
              ""},
         Case{"failed_a_moment_ago",
              [](Scene& scene) { scene.node("data-3").set_not_before_at_us(to_us(scene.now) + 1); },
-             "waits_after_failure"},
+             rule::kWaitsAfterFailure},
         Case{"back_off_is_over", [](Scene& scene) { scene.node("data-3").set_not_before_at_us(to_us(scene.now)); }, ""},
         Case{"first_start_with_all_placed", never_formed, ""},
         Case{"first_start_with_one_not_placed",
@@ -101,22 +101,22 @@ INSTANTIATE_TEST_SUITE_P(
                never_formed(scene);
                scene.node("data-1").set_place_status(state::PLACE_STATUS_NONE);
              },
-             "all_masters_placed_first"},
+             rule::kAllMastersPlacedFirst},
         Case{"undelete_with_one_of_four_placed", [](Scene& scene) { undelete_without(scene, 3); },
-             "all_masters_placed_first"},
+             rule::kAllMastersPlacedFirst},
         Case{"undelete_with_two_of_four_placed", [](Scene& scene) { undelete_without(scene, 2); }, ""},
         Case{"quorum_not_raised", [](Scene& scene) { scene.cluster.set_minimum_master_nodes_applied(2); },
-             "minimum_master_nodes_first"},
+             rule::kMinimumMasterNodesFirst},
         Case{"quorum_confirmed_and_not_seen", [](Scene& scene) { scene.observation.minimum_master_nodes = 2; },
-             "minimum_master_nodes_first"},
+             rule::kMinimumMasterNodesFirst},
         Case{"another_master_is_away", [](Scene& scene) { scene.node("data-0").mutable_task()->set_joined(false); },
-             "minimum_master_nodes_first"},
+             rule::kMinimumMasterNodesFirst},
         Case{"no_answer", [](Scene& scene) { scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN); },
-             "minimum_master_nodes_first"},
+             rule::kMinimumMasterNodesFirst},
         Case{"another_new_one_is_coming", [](Scene& scene) { scene.node("data-2").set_ever_joined(false); },
-             "one_new_master_at_a_time"},
+             rule::kOneNewMasterAtATime},
         Case{"another_new_one_is_first", [](Scene& scene) { scene.node("data-2").set_attempt(0); },
-             "one_new_master_at_a_time"},
+             rule::kOneNewMasterAtATime},
         Case{"it_has_run_before",
              [](Scene& scene) {
                scene.node("data-3").set_attempt(1);

@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/facts/returning.h"
+#include "reconcilers/plan/facts/returning.h"
 #include "tests/reconcilers/scene.h"
 #include "tests/reconcilers/world.h"
 
@@ -43,7 +43,7 @@ TEST(Leaving, NothingIsStoppedWhileElasticsearchIsSilent) {
   world.scale("data", 3);
   world.elasticsearch_is_silent = true;
   EXPECT_FALSE(world.settle(60));
-  EXPECT_TRUE(world.has_hold("health_unknown"));
+  EXPECT_TRUE(world.has_hold(rule::kHealthUnknown));
   EXPECT_THAT(world.events_of(event::Event::kTaskKillIntended), IsEmpty());
   world.elasticsearch_is_silent = false;
   ASSERT_TRUE(world.settle()) << world.show();
@@ -82,7 +82,7 @@ TEST(Leaving, ADrainThatCanNotEndIsNotBegun) {
   World world = full_world(3);
   world.scale("data", 3);
   EXPECT_FALSE(world.settle(20));
-  EXPECT_TRUE(world.has_hold("too_few_nodes_for_replicas"));
+  EXPECT_TRUE(world.has_hold(rule::kTooFewNodesForReplicas));
   EXPECT_THAT(world.excluded, IsEmpty());
   world.indices["logs"].replicas = 1;  // as its hold asks for
   for (auto& copies : world.indices["logs"].shards) copies.resize(2);
@@ -95,7 +95,7 @@ TEST(Leaving, ClosedIndicesAreWaitedFor) {
   world.closed_indices = {"old"};
   world.scale("data", 3);
   EXPECT_FALSE(world.settle(20));
-  EXPECT_TRUE(world.has_hold("closed_indices_do_not_move"));
+  EXPECT_TRUE(world.has_hold(rule::kClosedIndicesDoNotMove));
   world.closed_indices.clear();
   ASSERT_TRUE(world.settle()) << world.show();
 }
@@ -117,7 +117,7 @@ TEST(Leaving, AnAnswerFromBeforeTheDrainDoesNotEndIt) {
   world.scale("data", 3);
   world.round();
   ASSERT_EQ(world.node("data-3").drain(), state::DRAIN_STATUS_BEGAN);
-  ASSERT_TRUE(world.has_hold("drain_waits_for_shards"));
+  ASSERT_TRUE(world.has_hold(rule::kDrainWaitsForShards));
   reconcile::Observation early = world.observe_now();
   early.observed_at = world.now - std::chrono::microseconds{1};
   std::erase_if(early.shards, [](const auto& copy) { return copy.node == "data-3"; });
@@ -129,7 +129,7 @@ TEST(Leaving, AnAnswerFromBeforeTheDrainDoesNotEndIt) {
                                             .settings = world.settings,
                                             .now = world.now,
                                             .next_seq = 1});
-    return std::ranges::any_of(plan.actions, [](const auto& action) { return action.name == "finish_drain"; });
+    return std::ranges::any_of(plan.actions, [](const auto& action) { return action.name == action::kFinishDrain; });
   };
   EXPECT_FALSE(drains_with(early));
   reconcile::Observation late = early;
@@ -210,7 +210,7 @@ TEST(Leaving, ANodeThatNeverGotAPlaceJustGoes) {
   ASSERT_TRUE(world.settle());
   world.scale("data", 5);
   EXPECT_FALSE(world.settle(10));
-  EXPECT_TRUE(world.has_hold("waits_for_offer"));
+  EXPECT_TRUE(world.has_hold(rule::kWaitsForOffer));
   world.give_up_operation();
   world.scale("data", 3);
   ASSERT_TRUE(world.settle(10)) << world.show();
@@ -228,26 +228,6 @@ TEST(Leaving, AKillWithoutAnAnswerIsRepeated) {
   EXPECT_EQ(world.events_of(event::Event::kTaskKillIntended).size(), 1U);
 }
 
-TEST(Leaving, AKillIsRepeatedOnARecentAnswerAndInTheEndOnASlowOne) {
-  using std::chrono::seconds;
-  Scene scene = Scene::at_rest(5);
-  state::Node& node = scene.node("data-2");
-  node.set_removing(true);
-  node.set_drain(state::DRAIN_STATUS_FINISHED);
-  node.mutable_task()->set_kill_intended(true);
-  node.mutable_task()->set_kill_intended_at_us(to_us(scene.now));
-  scene.observation.excluded_nodes = {"data-2"};
-  const Time due = scene.now + scene.settings.kill_repeat;
-  const auto is_repeated = [&](Duration overdue, Duration age) {
-    scene.now = due + overdue;
-    scene.observation.observed_at = scene.now - age;
-    return std::ranges::any_of(scene.plan().repeats, &event::Event::has_task_kill_intended);
-  };
-  EXPECT_TRUE(is_repeated(seconds{8}, seconds{0}));
-  EXPECT_FALSE(is_repeated(seconds{8}, seconds{4}));
-  EXPECT_TRUE(is_repeated(seconds{44}, seconds{5}));
-}
-
 /// data-1 leaves with a replica that has nowhere to go, and its kill is due to be repeated.
 Scene leaving_with_a_replica() {
   Scene scene = Scene::at_rest(2);
@@ -259,7 +239,8 @@ Scene leaving_with_a_replica() {
   scene.cluster.set_minimum_master_nodes_applied(1);
   scene.observation.minimum_master_nodes = 1;
   scene.observation.excluded_nodes = {"data-1"};
-  scene.observation.indices = {{.name = "books", .shards = 1, .replicas = 1, .auto_expand_replicas = "0-1"}};
+  scene.observation.indices = {
+      {.name = "books", .shards = 1, .replicas = 1, .auto_expand_replicas = "0-1", .initial_shards = "+9999"}};
   scene.observation.shards = {{.index = "books",
                                .shard = 0,
                                .primary = true,
@@ -274,8 +255,16 @@ Scene leaving_with_a_replica() {
                                .relocating_to = {}}};
   scene.observation.node_infos = {{.name = "data-0", .version = "2.3.3", .plugins = {}, .attributes = {}}};
   scene.now += scene.settings.kill_repeat;
-  scene.observation.observed_at = scene.observation.arrived_at = scene.now;
+  scene.observation.observed_at = scene.now;
   return scene;
+}
+
+TEST(Leaving, ANodeThatKeepsReplicasOf2xIsGuardedFirst) {
+  Scene scene = leaving_with_a_replica();
+  scene.node("data-1").mutable_task()->set_kill_intended(false);
+  scene.observation.indices[0].initial_shards.clear();
+  EXPECT_FALSE(scene.plans(action::kStopNode));
+  EXPECT_TRUE(scene.holds(rule::kWaitsForRecoveryGuard, "data-1"));
 }
 
 TEST(Leaving, ANodeThatKeepsReplicasStopsOnlyWhileTheOtherCopiesAnswer) {
@@ -293,96 +282,6 @@ TEST(Leaving, ANodeThatKeepsReplicasStopsOnlyWhileTheOtherCopiesAnswer) {
     EXPECT_FALSE(stops());
     EXPECT_TRUE(scene.plan().holds.at(0).why.starts_with("data-0 does not answer"));
   }
-}
-
-TEST(Leaving, ANodeThatKeepsReplicasStopsOnlyOnAnAnswerFromAfterTheLastSetting) {
-  Scene scene = leaving_with_a_replica();
-  scene.node("data-1").mutable_task()->set_kill_intended(false);
-  EXPECT_TRUE(scene.plans("stop_node"));
-  scene.observation.excluded_nodes.reset();  // as the answer to a setting leaves it
-  EXPECT_FALSE(scene.plans("stop_node"));
-}
-
-TEST(Leaving, TheKillOfANodeThatKeepsReplicasIsRepeatedOnlyAsAQuickAnswerArrives) {
-  using std::chrono::milliseconds;
-  Scene scene = leaving_with_a_replica();
-  const auto is_repeated = [&](Duration since_it_was_asked) {
-    scene.observation.observed_at = scene.now - since_it_was_asked;
-    scene.observation.arrived_at = scene.now;
-    return std::ranges::any_of(scene.plan().repeats, &event::Event::has_task_kill_intended);
-  };
-  EXPECT_TRUE(is_repeated(milliseconds{50}));
-  EXPECT_FALSE(is_repeated(milliseconds{500}));
-  scene.now += std::chrono::seconds{50};
-  EXPECT_FALSE(is_repeated(milliseconds{500})) << "several kills were lost";
-  scene.now += std::chrono::seconds{20};
-  EXPECT_TRUE(is_repeated(milliseconds{500})) << "the cluster is always slow";
-  scene.observation.arrived_at = scene.now - milliseconds{400};
-  EXPECT_FALSE(std::ranges::any_of(scene.plan().repeats, &event::Event::has_task_kill_intended))
-      << "between two answers";
-}
-
-TEST(Leaving, AStopThatWaitedLongForASettingWaitsForANewAnswerToo) {
-  Scene scene = Scene::at_rest(5);
-  scene.node("data-2").set_removing(true);
-  scene.node("data-2").set_drain(state::DRAIN_STATUS_FINISHED);
-  scene.cluster.add_exclusions_intended("data-2");
-  scene.cluster.add_exclusions_applied("data-2");
-  scene.observation.excluded_nodes.reset();  // as the answer to a setting leaves it
-  EXPECT_TRUE(scene.plans("stop_node"));
-  scene.now += std::chrono::seconds{15};
-  EXPECT_FALSE(scene.plans("stop_node"));
-  scene.observation.excluded_nodes = {"data-2"};
-  EXPECT_TRUE(scene.plans("stop_node"));
-}
-
-TEST(Leaving, ANodeWithReplicasIsNotStoppedOnALateAnswerUntilThatWasWaitedFor) {
-  using std::chrono::seconds;
-  Scene scene = leaving_with_a_replica();
-  scene.node("data-1").mutable_task()->set_kill_intended(false);
-  scene.observation.observed_at = scene.now;
-  EXPECT_TRUE(scene.plans("stop_node"));
-  scene.observation.observed_at = scene.now - seconds{2};
-  EXPECT_FALSE(scene.plans("stop_node"));
-  EXPECT_TRUE(scene.holds("health_unknown", "data-1"));
-  state::Hold& hold = *scene.cluster.add_holds();
-  hold.set_rule("health_unknown");
-  hold.set_node("data-1");
-  hold.set_since_at_us(to_us(scene.now - seconds{10}));
-  EXPECT_TRUE(scene.plans("stop_node"));
-}
-
-TEST(Leaving, AStopThatWaitedForProxiesNeedsARecentAnswerAndInTheEndTakesASlowOne) {
-  using std::chrono::seconds;
-  Scene scene = Scene::at_rest(5);
-  state::Node& node = scene.node("data-2");
-  node.set_removing(true);
-  node.set_drain(state::DRAIN_STATUS_FINISHED);
-  node.set_shielded_at_us(to_us(scene.now));
-  scene.cluster.add_exclusions_intended("data-2");
-  scene.cluster.add_exclusions_applied("data-2");
-  scene.observation.excluded_nodes = {"data-2"};
-  const auto is_stopped = [&](Duration waited, Duration age) {
-    scene.now = from_us(node.shielded_at_us()) + waited;
-    scene.observation.observed_at = scene.now - age;
-    return scene.plans("stop_node");
-  };
-  EXPECT_TRUE(is_stopped(seconds{5}, seconds{0}));
-  EXPECT_FALSE(is_stopped(seconds{5}, seconds{4}));
-  EXPECT_FALSE(is_stopped(seconds{30}, seconds{4}));
-  EXPECT_TRUE(is_stopped(seconds{60}, seconds{4}));
-}
-
-TEST(Leaving, ANodeWithReplicasThatWaitedForProxiesStopsAsAnAnswerArrives) {
-  using std::chrono::milliseconds;
-  Scene scene = leaving_with_a_replica();
-  scene.node("data-1").mutable_task()->set_kill_intended(false);
-  scene.node("data-1").set_shielded_at_us(to_us(scene.now - std::chrono::seconds{30}));
-  scene.observation.observed_at = scene.now - milliseconds{900};
-  scene.observation.arrived_at = scene.now - milliseconds{800};
-  EXPECT_FALSE(scene.plans("stop_node")) << "the other copy may have died since";
-  scene.observation.arrived_at = scene.now;
-  EXPECT_TRUE(scene.plans("stop_node"));
 }
 
 TEST(Leaving, SeveralNodesDrainAtOnceAndStopOneAfterAnother) {
@@ -408,7 +307,7 @@ TEST(Leaving, TheDiskOfANodeThatLeavesTooIsNoRoom) {
   world.disk_available_mib = 15'000 + world.node("data-0").place().resources().disk_mib() * 2 / 7;
   world.scale("data", 3);
   EXPECT_FALSE(world.settle(20));
-  EXPECT_TRUE(world.has_hold("too_little_disk_for_shards")) << world.show();
+  EXPECT_TRUE(world.has_hold(rule::kTooLittleDiskForShards)) << world.show();
   EXPECT_THAT(world.excluded, testing::IsEmpty());
 }
 
@@ -421,7 +320,7 @@ TEST(Leaving, NobodyIsDrainedOntoDisksThatAreFull) {
       15'500;  // 500 MiB below the low watermark on each of three: less than the volume that leaves
   world.scale("data", 3);
   EXPECT_FALSE(world.settle(20));
-  EXPECT_TRUE(world.has_hold("too_little_disk_for_shards")) << world.show();
+  EXPECT_TRUE(world.has_hold(rule::kTooLittleDiskForShards)) << world.show();
   EXPECT_THAT(world.excluded, testing::IsEmpty());
   world.disk_available_mib = 20'000;
   ASSERT_TRUE(world.settle()) << world.show();

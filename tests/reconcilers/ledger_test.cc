@@ -1,4 +1,4 @@
-#include "reconcilers/reservations/ledger.h"
+#include "reconcilers/nodes/volumes/ledger.h"
 
 #include <gtest/gtest.h>
 
@@ -235,26 +235,26 @@ class LedgerImbalance : public ::testing::TestWithParam<LedgerStatus> {
 };
 
 TEST_P(LedgerImbalance, IsHeldWhileTheNodeRuns) {
-  EXPECT_TRUE(scene_.holds("ledger_differs", "data-0"));
+  EXPECT_TRUE(scene_.holds(rule::kLedgerDiffers, "data-0"));
   EXPECT_TRUE(scene_.plan().actions.empty());
 }
 
 TEST_P(LedgerImbalance, EndsThePlaceOfAStoppedNodeOnlyWhenItIsLost) {
   stop();
-  EXPECT_EQ(scene_.plans("give_up_lost_place"), is_lost());
+  EXPECT_EQ(scene_.plans(action::kGiveUpLostPlace), is_lost());
 }
 
 TEST_P(LedgerImbalance, EndsNothingWhileTheClusterIsRed) {
   stop();
   scene_.observation.health.set_status(model::HEALTH_STATUS_RED);
-  EXPECT_FALSE(scene_.plans("give_up_lost_place"));
+  EXPECT_FALSE(scene_.plans(action::kGiveUpLostPlace));
 }
 
 TEST_P(LedgerImbalance, EndsNothingOnAHealthFromBeforeTheNodeStopped) {
   stop();
   scene_.observation.observed_at -= std::chrono::milliseconds{200};
-  EXPECT_FALSE(scene_.plans("give_up_lost_place"));
-  EXPECT_EQ(scene_.holds("health_unknown", "data-0"), is_lost());
+  EXPECT_FALSE(scene_.plans(action::kGiveUpLostPlace));
+  EXPECT_EQ(scene_.holds(rule::kHealthUnknown, "data-0"), is_lost());
 }
 
 TEST_P(LedgerImbalance, EndsNothingWhileTheClusterListsAStoppedNode) {
@@ -262,15 +262,15 @@ TEST_P(LedgerImbalance, EndsNothingWhileTheClusterListsAStoppedNode) {
     stop("data-0");
     stop("data-1");
     scene_.observation.nodes.emplace_back(listed);
-    EXPECT_FALSE(scene_.plans("give_up_lost_place")) << listed;
+    EXPECT_FALSE(scene_.plans(action::kGiveUpLostPlace)) << listed;
   }
 }
 
 TEST_P(LedgerImbalance, OfAnotherPlaceMeansNothing) {
   scene_.ledger.front().place = "another";
-  EXPECT_FALSE(scene_.holds("ledger_differs", "data-0"));
+  EXPECT_FALSE(scene_.holds(rule::kLedgerDiffers, "data-0"));
   stop();
-  EXPECT_FALSE(scene_.plans("give_up_lost_place"));
+  EXPECT_FALSE(scene_.plans(action::kGiveUpLostPlace));
 }
 
 INSTANTIATE_TEST_SUITE_P(Ledger, LedgerImbalance,

@@ -105,9 +105,9 @@ TEST(ClusterLife, AResizeThatFitsNowhereCanBeTakenBack) {
   ASSERT_TRUE(world.settle());
   world.resize("data", 1024 * 1024);
   EXPECT_FALSE(world.settle(20));
-  EXPECT_TRUE(world.has_hold("waits_for_room_to_grow")) << world.show();
+  EXPECT_TRUE(world.has_hold(rule::kWaitsForRoomToGrow)) << world.show();
   EXPECT_FALSE(world.settle(60));
-  EXPECT_TRUE(world.has_hold("waits_for_offer")) << world.show();
+  EXPECT_TRUE(world.has_hold(rule::kWaitsForOffer)) << world.show();
   world.give_up_operation();
   world.resize("data", 1024);
   ASSERT_TRUE(world.settle()) << world.show();
@@ -153,7 +153,7 @@ TEST(ClusterLife, ANodeOutOfSightIsNeverDoubled) {
   ASSERT_TRUE(world.settle());
   world.lose_agent_of("data-1");
   EXPECT_FALSE(world.settle(50));
-  EXPECT_TRUE(world.has_hold("waits_for_unreachable_task"));
+  EXPECT_TRUE(world.has_hold(rule::kWaitsForUnreachableTask));
   EXPECT_EQ(world.events_of(event::Event::kTaskLaunchIntended).size(), 3U);
   world.see_agents_again();
   ASSERT_TRUE(world.settle()) << world.show();
@@ -186,7 +186,7 @@ TEST(ClusterLife, ANodeThatWasNeverSeenIsNotGivenUpWhileAnIndexIsClosed) {
   world.declare_gone("data-1");
   for (int i = 0; i < 120; ++i) world.round();
   EXPECT_EQ(world.node("data-1").place().volume_id(), volume) << world.show();
-  EXPECT_TRUE(world.has_hold("closed_indices_do_not_move")) << world.show();
+  EXPECT_TRUE(world.has_hold(rule::kClosedIndicesDoNotMove)) << world.show();
   world.closed_indices.clear();
   ASSERT_TRUE(world.settle()) << world.show();
   EXPECT_NE(world.node("data-1").place().volume_id(), volume);
@@ -212,7 +212,7 @@ TEST(ClusterLife, AgentsGoneWithTheLastCopyAreHeld) {
   world.index("lone", 3, 0);
   world.declare_gone("data-1");
   EXPECT_FALSE(world.settle(20));
-  EXPECT_TRUE(world.has_hold("cluster_is_not_red")) << world.show();
+  EXPECT_TRUE(world.has_hold(rule::kClusterIsNotRed)) << world.show();
   EXPECT_THAT(world.events_of(event::Event::kPlaceFailed), IsEmpty());
 }
 

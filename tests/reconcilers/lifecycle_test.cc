@@ -3,9 +3,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/policies/index_series.h"
-#include "reconcilers/policies/lifecycle_stages.h"
-#include "reconcilers/policies/policy_lifecycle.h"
+#include "reconcilers/clusters/policies/index_series.h"
+#include "reconcilers/clusters/policies/lifecycle_stages.h"
+#include "reconcilers/clusters/policies/policy_lifecycle.h"
 #include "tests/reconcilers/side_scene.h"
 
 namespace esaas::test {

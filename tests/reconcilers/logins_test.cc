@@ -5,7 +5,7 @@
 
 #include <chrono>
 
-#include "reconcilers/requests/questions.h"
+#include "reconcilers/plan/requests/questions.h"
 #include "tests/reconcilers/scene.h"
 
 namespace esaas::test {
@@ -64,10 +64,10 @@ TEST(Logins, AreAwaitedByOperationsThatStartNodes) {
     Scene scene = Scene::at_rest(3);
     scene.operation.set_id("op-9");
     *scene.operation.mutable_request() = request;
-    EXPECT_TRUE(scene.plans("finish_operation"));
+    EXPECT_TRUE(scene.plans(action::kFinishOperation));
 
     scene.observation.without_logins = {"data-1"};
-    EXPECT_FALSE(scene.plans("finish_operation"));
+    EXPECT_FALSE(scene.plans(action::kFinishOperation));
     const reconcile::Plan plan = scene.plan();
     EXPECT_THAT(plan.holds,
                 Contains(testing::Field(&reconcile::Hold::why, testing::EndsWith("has loaded its users."))));

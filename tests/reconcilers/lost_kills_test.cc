@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/requests/questions.h"
+#include "reconcilers/plan/requests/questions.h"
 #include "tests/reconcilers/scene.h"
 
 namespace esaas::test {
@@ -41,7 +41,7 @@ TEST(LostKill, ThatWaitsForAReplicaDoesNotKeepTheSecondMasterEmpty) {
     scene.cluster.set_minimum_master_nodes_applied(1);
     scene.observation.minimum_master_nodes = 1;
     lose_kill(scene, 0, ago);
-    return std::ranges::count(scene.plan().actions, "set_minimum_master_nodes", &reconcile::Action::name) == 1;
+    return std::ranges::count(scene.plan().actions, action::kSetMinimumMasterNodes, &reconcile::Action::name) == 1;
   };
   EXPECT_FALSE(raises_quorum(std::chrono::seconds{1}));
   EXPECT_TRUE(raises_quorum(std::chrono::minutes{1}));

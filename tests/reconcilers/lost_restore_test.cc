@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/requests/requests.h"
+#include "reconcilers/plan/requests/requests.h"
 #include "tests/reconcilers/side_scene.h"
 
 namespace esaas::test {
@@ -39,7 +39,7 @@ class LostRestore : public testing::Test {
 TEST_F(LostRestore, IsSentAgainOnlyWhenTheMasterHasDroppedIt) {
   look_after(std::chrono::seconds{30});
   EXPECT_THAT(side.plan.repeats, testing::IsEmpty());
-  EXPECT_TRUE(side.holds(reconcile::kElasticsearchDoesNotAnswer));
+  EXPECT_TRUE(side.holds(rule::kElasticsearchDoesNotAnswer));
   side.scene.observation.asked.restores = false;
   look_after(reconcile::kRequestLasts);
   EXPECT_THAT(side.plan.repeats, testing::IsEmpty()) << "nobody has looked";

@@ -1,4 +1,4 @@
-#include "reconcilers/reservations/maintenance.h"
+#include "reconcilers/nodes/volumes/maintenance.h"
 
 #include <gtest/gtest.h>
 
@@ -57,15 +57,15 @@ TEST_F(MaintenanceTest, IsDeclinedWhileTheNodeMovesToAnotherAgent) {
 
 TEST_F(MaintenanceTest, OfALastCopyIsDeclinedWhenItHasNowhereToGo) {
   for (const char* name : {"data-1", "data-2"}) scene_.node(name).set_removing(true);
-  EXPECT_EQ(judge(hours{1000}).rule, "too_few_nodes_for_replicas");
+  EXPECT_EQ(judge(hours{1000}).rule, rule::kTooFewNodesForReplicas);
 }
 
 TEST_F(MaintenanceTest, IsDeclinedWhileTheHealthIsUnknownOrRed) {
   copy("data-1");
   scene_.observation.health.set_status(model::HEALTH_STATUS_RED);
-  EXPECT_EQ(judge(hours{1000}).rule, "cluster_is_not_red");
+  EXPECT_EQ(judge(hours{1000}).rule, rule::kClusterIsNotRed);
   scene_.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
-  EXPECT_EQ(judge(hours{1000}).rule, "health_unknown");
+  EXPECT_EQ(judge(hours{1000}).rule, rule::kHealthUnknown);
 }
 
 TEST_F(MaintenanceTest, IsDeclinedWhenTooFewMastersWouldBeLeft) {
@@ -73,7 +73,7 @@ TEST_F(MaintenanceTest, IsDeclinedWhenTooFewMastersWouldBeLeft) {
   scene_.node("data-2").mutable_task()->set_state(model::TASK_STATE_FAILED);
   scene_.node("data-2").mutable_task()->set_joined(false);
   std::erase(scene_.observation.nodes, "data-2");
-  EXPECT_EQ(judge(hours{1000}).rule, "keeps_quorum_of_masters");
+  EXPECT_EQ(judge(hours{1000}).rule, rule::kKeepsQuorumOfMasters);
   EXPECT_NE(judge(hours{1000}).why.find("node data-0"), std::string::npos);
 }
 

@@ -5,7 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/requests/index_patterns.h"
+#include "reconcilers/plan/requests/index_patterns.h"
 #include "tests/reconcilers/side_scene.h"
 
 namespace esaas::test {

@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "reconcilers/nodes/rules/launch_rules.h"
 #include "reconcilers/plan/mesos_answer.h"
-#include "reconcilers/rules/launch_rules.h"
 #include "tests/reconcilers/scene.h"
 
 namespace esaas {
@@ -27,11 +27,11 @@ TEST(MesosRefusals, AreToldUntilThePlaceIsGivenBack) {
   node.set_release_failures(2);
   node.set_release_refusal("not authorized");
   const auto is_told = [&] {
-    return told(scene, reconcile::kWaitsForMesosAnswer, "data-0").find("not authorized") != std::string::npos;
+    return told(scene, rule::kWaitsForMesosAnswer, "data-0").find("not authorized") != std::string::npos;
   };
 
   node.set_release_not_before_at_us(to_us(scene.now + 5s));
-  EXPECT_FALSE(scene.plans("release_place"));
+  EXPECT_FALSE(scene.plans(action::kReleasePlace));
   EXPECT_TRUE(is_told()) << "it pauses";
 
   node.set_release_not_before_at_us(to_us(scene.now - 2s));
@@ -43,7 +43,7 @@ TEST(MesosRefusals, AreToldUntilThePlaceIsGivenBack) {
 
   scene.now += 2min;
   EXPECT_FALSE(is_told()) << "what keeps it waiting now is that nobody answers";
-  EXPECT_NE(told(scene, reconcile::kWaitsForMesosAnswer, "data-0").find("agent lost"), std::string::npos);
+  EXPECT_NE(told(scene, rule::kWaitsForMesosAnswer, "data-0").find("agent lost"), std::string::npos);
 }
 
 TEST(MesosRefusals, AreToldUntilThereIsAPlace) {
@@ -56,7 +56,7 @@ TEST(MesosRefusals, AreToldUntilThereIsAPlace) {
   node.set_failures(2);
   node.set_place_refusal("not authorized");
   const auto is_told = [&] {
-    return told(scene, reconcile::kWaitsAfterFailure, "data-2").find("not authorized") != std::string::npos;
+    return told(scene, rule::kWaitsAfterFailure, "data-2").find("not authorized") != std::string::npos;
   };
 
   node.set_not_before_at_us(to_us(scene.now + 5s));

@@ -1,6 +1,6 @@
 // In which order the quorum follows the masters, and what a node is told at its launch.
 
-#include "reconcilers/masters/minimum_master_nodes.h"
+#include "reconcilers/before7/minimum_master_nodes.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -134,13 +134,13 @@ TEST(MinimumMasterNodes, OfTwoIsNotLoweredWhileTheOtherMayNotGoYet) {
   scene.node("data-1").set_removing(true);
   scene.node("data-1").set_drain(state::DRAIN_STATUS_FINISHED);
   scene.observation.excluded_nodes = {{"data-1"}};
-  EXPECT_TRUE(scene.plans("set_minimum_master_nodes"));
+  EXPECT_TRUE(scene.plans(action::kSetMinimumMasterNodes));
   scene.operation.set_id("op-1");
   scene.operation.set_paused(true);
-  EXPECT_FALSE(scene.plans("set_minimum_master_nodes")) << "nobody is stopped while it is paused";
+  EXPECT_FALSE(scene.plans(action::kSetMinimumMasterNodes)) << "nobody is stopped while it is paused";
   scene.operation.set_paused(false);
   scene.observation.health.set_status(model::HEALTH_STATUS_RED);
-  EXPECT_FALSE(scene.plans("set_minimum_master_nodes"));
+  EXPECT_FALSE(scene.plans(action::kSetMinimumMasterNodes));
 }
 
 TEST(MinimumMasterNodes, OfTwoIsNotLoweredWhileTheProxiesAreWaitedFor) {
@@ -158,12 +158,12 @@ TEST(MinimumMasterNodes, OfTwoIsNotLoweredWhileTheProxiesAreWaitedFor) {
   leaving.set_removing(true);
   leaving.set_drain(state::DRAIN_STATUS_FINISHED);
   scene.observation.excluded_nodes = {{"data-1"}};
-  EXPECT_TRUE(scene.plans("shield_node"));
-  EXPECT_FALSE(scene.plans("set_minimum_master_nodes"));
+  EXPECT_TRUE(scene.plans(action::kShieldNode));
+  EXPECT_FALSE(scene.plans(action::kSetMinimumMasterNodes));
   leaving.set_shielded_at_us(to_us(scene.now - std::chrono::seconds{1}));
-  EXPECT_FALSE(scene.plans("set_minimum_master_nodes"));
+  EXPECT_FALSE(scene.plans(action::kSetMinimumMasterNodes));
   leaving.set_shielded_at_us(to_us(scene.now - std::chrono::seconds{30}));
-  EXPECT_TRUE(scene.plans("set_minimum_master_nodes"));
+  EXPECT_TRUE(scene.plans(action::kSetMinimumMasterNodes));
 }
 
 TEST(MinimumMasterNodes, IsNotRaisedOnTheVoteOfANodeThatIsBeingStopped) {
@@ -174,11 +174,11 @@ TEST(MinimumMasterNodes, IsNotRaisedOnTheVoteOfANodeThatIsBeingStopped) {
   waiting.set_attempt(0);
   waiting.set_ever_joined(false);
   scene.cluster.mutable_spec()->mutable_node_groups(0)->set_count(4);
-  ASSERT_TRUE(scene.plans("set_minimum_master_nodes"));
+  ASSERT_TRUE(scene.plans(action::kSetMinimumMasterNodes));
   scene.cluster.mutable_spec()->mutable_node_groups(0)->set_count(3);
   scene.node("data-2").set_removing(true);
   scene.node("data-2").mutable_task()->set_kill_intended(true);
-  EXPECT_FALSE(scene.plans("set_minimum_master_nodes"));
+  EXPECT_FALSE(scene.plans(action::kSetMinimumMasterNodes));
 }
 
 TEST(MinimumMasterNodes, IsNeverSetAboveWhatHasJoined) {
@@ -188,7 +188,7 @@ TEST(MinimumMasterNodes, IsNeverSetAboveWhatHasJoined) {
     scene.node(name).mutable_task()->set_joined(false);
     std::erase(scene.observation.nodes, name);
   }
-  EXPECT_FALSE(scene.plans("set_minimum_master_nodes"));
+  EXPECT_FALSE(scene.plans(action::kSetMinimumMasterNodes));
 }
 
 TEST(MinimumMasterNodes, ThatElasticsearchForgotIsPutAgain) {
@@ -242,13 +242,13 @@ std::uint32_t at_launch(const Scene& scene, const state::Node& node) {
 
 TEST(MinimumMasterNodes, ThePlaceOfAMasterStaysWhileAnotherStartsThatMayNeedItsVote) {
   Scene scene = one_of_two_has_left();
-  EXPECT_TRUE(scene.plans("release_place"));
+  EXPECT_TRUE(scene.plans(action::kReleasePlace));
   state::Task& starting = *scene.node("data-0").mutable_task();
   starting.set_joined(false);
-  EXPECT_FALSE(scene.plans("release_place"));
-  EXPECT_TRUE(scene.holds("masters_have_joined_first", "data-1"));
+  EXPECT_FALSE(scene.plans(action::kReleasePlace));
+  EXPECT_TRUE(scene.holds(rule::kMastersHaveJoinedFirst, "data-1"));
   starting.set_state(model::TASK_STATE_UNREACHABLE);  // it was there before, and comes back as it was
-  EXPECT_TRUE(scene.plans("release_place"));
+  EXPECT_TRUE(scene.plans(action::kReleasePlace));
 }
 
 TEST(MinimumMasterNodes, AtLaunchDoesNotCountAMasterThatIsGivenUp) {
@@ -273,12 +273,12 @@ TEST(MinimumMasterNodes, AMasterThatIsGivenUpIsNotStartedAgainForItsVote) {
   scene.cluster.mutable_health()->set_status(model::HEALTH_STATUS_UNKNOWN);
   scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
   scene.cluster.set_health_since_at_us(to_us(scene.now - std::chrono::minutes{2}));
-  EXPECT_FALSE(scene.plans("launch_node")) << "the other master has only just started";
+  EXPECT_FALSE(scene.plans(action::kLaunchNode)) << "the other master has only just started";
   scene.now += std::chrono::minutes{1};
-  EXPECT_TRUE(scene.plans("launch_node"));
+  EXPECT_TRUE(scene.plans(action::kLaunchNode));
   scene.node("data-1").set_release_seq(900);  // a release that failed: the place is still reserved
-  EXPECT_FALSE(scene.plans("launch_node"));
-  EXPECT_TRUE(scene.plans("release_place"));
+  EXPECT_FALSE(scene.plans(action::kLaunchNode));
+  EXPECT_TRUE(scene.plans(action::kReleasePlace));
 }
 
 /// It may have stored a two, and then is silent until there is a second vote; the new one can not be elected without
@@ -329,14 +329,14 @@ TEST(MinimumMasterNodes, ANewMasterBringsTheVoteThatItsOwnQuorumTook) {
   scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
   scene.cluster.mutable_health()->set_status(model::HEALTH_STATUS_UNKNOWN);
   scene.cluster.set_health_since_at_us(to_us(scene.now - std::chrono::seconds{50}));
-  EXPECT_TRUE(scene.holds("minimum_master_nodes_first", "data-3")) << "an election takes its time";
+  EXPECT_TRUE(scene.holds(rule::kMinimumMasterNodesFirst, "data-3")) << "an election takes its time";
   scene.cluster.set_health_since_at_us(to_us(scene.now - std::chrono::minutes{2}));
-  EXPECT_TRUE(scene.plans("launch_node"));
+  EXPECT_TRUE(scene.plans(action::kLaunchNode));
   scene.observation.has_no_master = false;
-  EXPECT_FALSE(scene.plans("launch_node")) << "they may have one that only the controller cannot reach";
+  EXPECT_FALSE(scene.plans(action::kLaunchNode)) << "they may have one that only the controller cannot reach";
   scene.observation.has_no_master = true;
   scene.cluster.set_minimum_master_nodes_intended(2);
-  EXPECT_FALSE(scene.plans("launch_node")) << "two suffice to elect one, if they see each other";
+  EXPECT_FALSE(scene.plans(action::kLaunchNode)) << "two suffice to elect one, if they see each other";
 }
 
 TEST(MinimumMasterNodes, AThirdMasterWaitsForAnAnswer) {

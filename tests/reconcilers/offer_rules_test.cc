@@ -1,4 +1,4 @@
-#include "reconcilers/offers/offer_rules.h"
+#include "reconcilers/plan/offers/offer_rules.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -6,7 +6,7 @@
 #include <functional>
 #include <set>
 
-#include "reconcilers/placement/placement.h"
+#include "reconcilers/nodes/placement/placement.h"
 #include "tests/reconcilers/scene.h"
 
 namespace esaas::test {

@@ -1,6 +1,6 @@
 // What is worked out once for all plans of a pass is what each of them would work out by itself.
 
-#include "reconcilers/offers/offer_set.h"
+#include "reconcilers/plan/offers/offer_set.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

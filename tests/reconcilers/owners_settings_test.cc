@@ -1,6 +1,6 @@
 // What the cluster's owner set of allocation stays in force beside ours, and is there again afterwards.
 
-#include "reconcilers/requests/owners_settings.h"
+#include "reconcilers/plan/requests/owners_settings.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -9,7 +9,7 @@
 
 #include "core/state/evolve_elasticsearch.h"
 #include "reconcilers/engines/rest/requests.h"
-#include "reconcilers/requests/requests.h"
+#include "reconcilers/plan/requests/requests.h"
 #include "tests/reconcilers/scene.h"
 
 namespace esaas::test {
@@ -208,7 +208,7 @@ TEST(OwnersSettings, IsGivenBackAsTheClusterShowsItWithoutTheNodeThatLeft) {
   owner.leave("data-3");
   owner.settle();
   owner.scene.node("data-3").mutable_task()->set_state(model::TASK_STATE_KILLED);
-  EXPECT_FALSE(owner.scene.plans("set_exclusions"));
+  EXPECT_FALSE(owner.scene.plans(action::kSetExclusions));
   owner.transient[kNames] = "data-0";
   std::erase(owner.scene.observation.nodes, "data-3");
   owner.settle();
@@ -316,7 +316,7 @@ TEST(OwnersSettings, AnOldAnswerThatComesLastIsFollowedByANewIntent) {
   owner.settle();
   owner.scene.cluster.add_exclusions_applied("data-3");
   owner.look();
-  EXPECT_TRUE(owner.scene.plans("set_exclusions")) << "what is repeated has to be in the log";
+  EXPECT_TRUE(owner.scene.plans(action::kSetExclusions)) << "what is repeated has to be in the log";
   owner.settle();
   EXPECT_THAT(owner.scene.cluster.exclusions_applied(), IsEmpty());
 }
@@ -342,7 +342,7 @@ TEST(OwnersSettings, WhatIsAllocatedIsGivenBackOnlyWhenItIsKnownWhatTheOwnerHasT
   owner.scene.node("data-1").clear_restart();
   owner.look();
   owner.scene.observation.allocation_enable.reset();  // an answer has come since then
-  EXPECT_FALSE(owner.scene.plans("hold_allocation"));
+  EXPECT_FALSE(owner.scene.plans(action::kHoldAllocation));
   EXPECT_TRUE(owner.scene.plan().repeats.empty());
   owner.settle();
   EXPECT_THAT(owner.transient, IsEmpty());

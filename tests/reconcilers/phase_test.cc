@@ -26,7 +26,7 @@ TEST(Suspension, WaitsUntilTheHealthIsKnownAndThenStopsAllInOneAction) {
   world.round();
   world.suspend();
   EXPECT_FALSE(world.settle(40));
-  EXPECT_TRUE(world.has_hold("health_unknown"));
+  EXPECT_TRUE(world.has_hold(rule::kHealthUnknown));
   EXPECT_THAT(world.events_of(event::Event::kTaskKillIntended), IsEmpty());
   world.elasticsearch_is_silent = false;
   ASSERT_TRUE(world.settle()) << world.show();
@@ -42,7 +42,7 @@ TEST(Suspension, WaitsWhileASnapshotIsBeingRestored) {
                                            .node = "data-0",
                                            .relocating_to = {}});
   const auto stops = [&] {
-    return std::ranges::count(reconcile::reconcile(side.input()).actions, "suspend_cluster",
+    return std::ranges::count(reconcile::reconcile(side.input()).actions, action::kSuspendCluster,
                               &reconcile::Action::name) != 0;
   };
   EXPECT_TRUE(stops());
@@ -81,7 +81,7 @@ TEST(Deletion, WaitsForATaskOutOfSight) {
   world.lose_agent_of("data-1");
   world.remove();
   EXPECT_FALSE(world.settle(30));
-  EXPECT_TRUE(world.has_hold("waits_for_unreachable_task"));
+  EXPECT_TRUE(world.has_hold(rule::kWaitsForUnreachableTask));
   EXPECT_EQ(world.cluster().nodes_size(), 1);
   world.see_agents_again();
   ASSERT_TRUE(world.settle(60)) << world.show();
@@ -121,7 +121,7 @@ TEST(Pause, HoldsNewNodesAndRecoversOldOnes) {
   world.control(command::OperationVerb::kPause);
   world.end_task("data-0", model::TASK_STATE_FAILED);
   EXPECT_FALSE(world.settle(10));
-  EXPECT_TRUE(world.has_hold("operation_paused"));
+  EXPECT_TRUE(world.has_hold(rule::kOperationPaused));
   EXPECT_EQ(world.cluster().nodes_size(), 3);
   EXPECT_THAT(world.joined(), Contains("data-0"));
   world.control(command::OperationVerb::kContinue);
@@ -136,7 +136,7 @@ TEST(Pause, HoldsADrainWhereItIs) {
   world.round();
   world.control(command::OperationVerb::kPause);
   EXPECT_FALSE(world.settle(10));
-  EXPECT_TRUE(world.has_hold("operation_paused"));
+  EXPECT_TRUE(world.has_hold(rule::kOperationPaused));
   EXPECT_THAT(world.events_of(event::Event::kTaskKillIntended), IsEmpty());
   world.control(command::OperationVerb::kContinue);
   ASSERT_TRUE(world.settle()) << world.show();

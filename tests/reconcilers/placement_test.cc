@@ -1,11 +1,11 @@
 // Where nodes go: constraints against places and offers, zones, regions, kinds of disk, and what is said meanwhile.
-#include "reconcilers/placement/placement.h"
+#include "reconcilers/nodes/placement/placement.h"
 
 #include <gtest/gtest.h>
 
 #include <map>
 
-#include "reconcilers/placement/zone_spread.h"
+#include "reconcilers/nodes/placement/zone_spread.h"
 #include "tests/reconcilers/constraints.h"
 #include "tests/reconcilers/scene.h"
 
@@ -35,7 +35,7 @@ using Zones = std::map<std::string, int>;
 std::map<std::string, std::string> figures_of(const World& world, std::string_view node) {
   std::map<std::string, std::string> figures;
   for (const auto& hold : world.plan().holds) {
-    if (hold.rule != "waits_for_offer" || hold.node != node) continue;
+    if (hold.rule != rule::kWaitsForOffer || hold.node != node) continue;
     for (const auto& figure : hold.basis) figures[figure.name()] = figure.value();
   }
   return figures;
@@ -81,10 +81,10 @@ TEST(Placement, CountsWhyOffersWereRefused) {
   world.create({World::group("data", 4)});
   EXPECT_FALSE(world.settle(10));
   for (const auto& hold : world.cluster().holds()) {
-    EXPECT_TRUE(hold.rule() != "waits_for_offer" || hold.node() == "data-3");
+    EXPECT_TRUE(hold.rule() != rule::kWaitsForOffer || hold.node() == "data-3");
   }
   const auto plan = world.plan();
-  const auto hold = std::ranges::find(plan.holds, "waits_for_offer", &reconcile::Hold::rule);
+  const auto hold = std::ranges::find(plan.holds, rule::kWaitsForOffer, &reconcile::Hold::rule);
   ASSERT_NE(hold, plan.holds.end());
   std::map<std::string, std::string> basis;
   for (const auto& figure : hold->basis) basis[figure.name()] = figure.value();
@@ -103,11 +103,11 @@ TEST(Placement, WaitsForTheBackOff) {
   node.set_group("data");
   *node.mutable_resources() = scene.cluster.nodes(0).resources();
   node.set_not_before_at_us(to_us(scene.now) + 1);
-  EXPECT_FALSE(scene.plans("place_node"));
-  EXPECT_TRUE(scene.holds("waits_after_failure", "data-3"));
+  EXPECT_FALSE(scene.plans(action::kPlaceNode));
+  EXPECT_TRUE(scene.holds(rule::kWaitsAfterFailure, "data-3"));
   EXPECT_FALSE(reconcile::wants_offers(scene.cluster, scene.now));
   scene.now += std::chrono::microseconds{1};
-  EXPECT_TRUE(scene.plans("place_node"));
+  EXPECT_TRUE(scene.plans(action::kPlaceNode));
   EXPECT_TRUE(reconcile::wants_offers(scene.cluster, scene.now));
 }
 
@@ -227,9 +227,9 @@ TEST(PlacementConstraints, GroupByKnowsTheZonesOfTheClustersOtherGroups) {
     *node.mutable_resources() = group.resources();
   }
   for (auto& offer : scene.offers) offer.zone = "a";
-  EXPECT_TRUE(scene.plans("place_node"));
-  EXPECT_FALSE(scene.holds("waits_for_offer", "more-0"));
-  EXPECT_TRUE(scene.holds("waits_for_offer", "more-1"));  // zone b has none yet, and is not on offer
+  EXPECT_TRUE(scene.plans(action::kPlaceNode));
+  EXPECT_FALSE(scene.holds(rule::kWaitsForOffer, "more-0"));
+  EXPECT_TRUE(scene.holds(rule::kWaitsForOffer, "more-1"));  // zone b has none yet, and is not on offer
 }
 
 TEST(PlacementConstraints, ClusterFollowsTheFirstNode) {
@@ -249,7 +249,7 @@ TEST(PlacementConstraints, MaxPerLimitsAnAttribute) {
   world.create({World::group("master", 1, {kMaster}), group});
   rounds(world, 30);
   EXPECT_EQ(figures_of(world, "data-2")["constraint_rack"], "3");
-  EXPECT_TRUE(world.has_hold("waits_for_offer"));
+  EXPECT_TRUE(world.has_hold(rule::kWaitsForOffer));
 }
 
 TEST(PlacementConstraints, AReplacedNodeDoesNotCountAgainstItsSuccessor) {

@@ -1,6 +1,6 @@
 // A new program restarts nothing: the logs of older ones, under the eyes of this one.
 
-#include "reconcilers/preview/plan_since.h"
+#include "reconcilers/fleet/preview/plan_since.h"
 
 #include <gtest/gtest.h>
 
@@ -10,7 +10,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/state/launch_inputs.h"
-#include "reconcilers/preview/standing_plan.h"
+#include "reconcilers/fleet/preview/standing_plan.h"
 #include "store/log/record_codec.h"
 #include "store/views/sentence.h"
 #include "tests/store/log_fixture.h"

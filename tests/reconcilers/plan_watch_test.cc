@@ -1,6 +1,6 @@
 // What a standby reports of a cluster at rest whose nodes are to be restarted.
 
-#include "reconcilers/preview/plan_watch.h"
+#include "reconcilers/fleet/preview/plan_watch.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -29,9 +29,9 @@ TEST(StandbysPlan, DiffersOnlyWhileTheLeaderGivesNoReasonToWait) {
   setting.set_value("10%");
   const auto reported = reported_of(world);
   ASSERT_EQ(reported.size(), 1U);
-  EXPECT_THAT(reported.front().what, testing::HasSubstr("begin_restart"));
+  EXPECT_THAT(reported.front().what, testing::HasSubstr(action::kBeginRestart));
   state::Hold& hold = *cluster.add_holds();
-  hold.set_rule("shards_are_assigned_again");
+  hold.set_rule(rule::kShardsAreAssignedAgain);
   hold.set_node("data-2");
   EXPECT_THAT(reported_of(world), testing::IsEmpty());
 }
@@ -47,8 +47,8 @@ TEST(StandbysPlan, DoesNotFinishAnOperationThatWaitsForASettingOfIndices) {
   world.state.operations.at(cluster.active_operation()).mutable_request()->mutable_proxies()->set_count(0);
   const auto reported = reported_of(world);
   ASSERT_EQ(reported.size(), 1U);
-  EXPECT_THAT(reported.front().what, testing::HasSubstr("finish_operation"));
-  cluster.add_holds()->set_rule("waits_for_recovery_guard");
+  EXPECT_THAT(reported.front().what, testing::HasSubstr(action::kFinishOperation));
+  cluster.add_holds()->set_rule(rule::kWaitsForRecoveryGuard);
   EXPECT_THAT(reported_of(world), testing::IsEmpty());
 }
 

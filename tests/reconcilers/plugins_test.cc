@@ -1,6 +1,6 @@
 // What plugins come back when one could not be installed.
 
-#include "reconcilers/rollout/plugins.h"
+#include "reconcilers/nodes/restarts/plugins.h"
 
 #include <gtest/gtest.h>
 
@@ -33,7 +33,7 @@ TEST(PluginsTakenBack, AreThoseOfTheLogAlsoWhenEveryNodeWasRestarted) {
   *scene.operation.mutable_spec_before() = scene.cluster.spec();
   *scene.operation.mutable_spec_before()->mutable_plugins(0) = plugin("http://old");
   const reconcile::Plan plan = reconcile::reconcile(scene.input());
-  const auto action = std::ranges::find(plan.actions, "take_back", &reconcile::Action::name);
+  const auto action = std::ranges::find(plan.actions, action::kTakeBack, &reconcile::Action::name);
   ASSERT_NE(action, plan.actions.end());
   ASSERT_EQ(action->events.front().plugins_changed().after_size(), 1);
   EXPECT_EQ(action->events.front().plugins_changed().after(0).uri(), "http://old");

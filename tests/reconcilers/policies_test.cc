@@ -1,14 +1,14 @@
 // Policies: what is a breach, what puts it right, and which snapshots a schedule takes and deletes.
 
-#include "reconcilers/policies/policies.h"
+#include "reconcilers/clusters/policies/policies.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <tuple>
 
-#include "reconcilers/policies/policy_snapshots.h"
-#include "reconcilers/requests/questions.h"
+#include "reconcilers/clusters/policies/policy_snapshots.h"
+#include "reconcilers/plan/requests/questions.h"
 #include "tests/reconcilers/side_scene.h"
 
 namespace esaas::test {
@@ -400,7 +400,7 @@ TEST(Questions, AreAboutNodesThatAreToHaveAnotherSize) {
 
 TEST(Questions, AreAboutWhatANodeIsHeldFor) {
   Scene scene = Scene::at_rest(3);
-  scene.cluster.add_holds()->set_rule("no_snapshot_in_progress");
+  scene.cluster.add_holds()->set_rule(rule::kNoSnapshotInProgress);
   const std::vector<std::string> repositories = {"nas"};
   EXPECT_THAT(reconcile::questions_for(scene.cluster, {}, scene.now, repositories).snapshots,
               ElementsAre(Pair("nas", "_current")));

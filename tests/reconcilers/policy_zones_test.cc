@@ -1,4 +1,4 @@
-#include "reconcilers/policies/policy_zones.h"
+#include "reconcilers/clusters/policies/policy_zones.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -71,9 +71,9 @@ Scene with_create() {
 
 TEST(Outcome, ACreateSucceedsWhenGreenAndNotBefore) {
   Scene scene = with_create();
-  EXPECT_TRUE(scene.plans("finish_operation"));
+  EXPECT_TRUE(scene.plans(action::kFinishOperation));
   scene.observation.health.set_status(model::HEALTH_STATUS_YELLOW);
-  EXPECT_FALSE(scene.plans("finish_operation"));
+  EXPECT_FALSE(scene.plans(action::kFinishOperation));
 }
 
 TEST(Outcome, AScaleIsContentWithYellowAndNotWithRedOrSilence) {
@@ -81,23 +81,23 @@ TEST(Outcome, AScaleIsContentWithYellowAndNotWithRedOrSilence) {
   request.mutable_scale()->set_group("data");
   Scene scene = with_operation(request);
   scene.observation.health.set_status(model::HEALTH_STATUS_YELLOW);
-  EXPECT_TRUE(scene.plans("finish_operation"));
+  EXPECT_TRUE(scene.plans(action::kFinishOperation));
   scene.observation.health.set_status(model::HEALTH_STATUS_RED);
-  EXPECT_FALSE(scene.plans("finish_operation"));
+  EXPECT_FALSE(scene.plans(action::kFinishOperation));
   scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
-  EXPECT_FALSE(scene.plans("finish_operation"));
+  EXPECT_FALSE(scene.plans(action::kFinishOperation));
 }
 
 TEST(Outcome, WaitsForTheSettingsThatFollowFromTheNodes) {
   Scene scene = with_create();
   scene.cluster.set_minimum_master_nodes_applied(0);
-  EXPECT_FALSE(scene.plans("finish_operation"));
+  EXPECT_FALSE(scene.plans(action::kFinishOperation));
 }
 
 TEST(Outcome, APausedOperationDoesNotFinish) {
   Scene scene = with_create();
   scene.operation.set_paused(true);
-  EXPECT_FALSE(scene.plans("finish_operation"));
+  EXPECT_FALSE(scene.plans(action::kFinishOperation));
 }
 
 TEST(Outcome, FailsWhenMesosRefusesATaskAgainAndAgain) {
@@ -107,10 +107,10 @@ TEST(Outcome, FailsWhenMesosRefusesATaskAgainAndAgain) {
   node.mutable_task()->set_joined(false);
   node.mutable_task()->set_message("no such user");
   node.set_failures(4);
-  EXPECT_FALSE(scene.plans("finish_operation"));
+  EXPECT_FALSE(scene.plans(action::kFinishOperation));
   node.set_failures(5);
   const auto plan = scene.plan();
-  const auto finish = std::ranges::find(plan.actions, "finish_operation", &reconcile::Action::name);
+  const auto finish = std::ranges::find(plan.actions, action::kFinishOperation, &reconcile::Action::name);
   ASSERT_NE(finish, plan.actions.end());
   const auto& finished = finish->events.front().operation_finished();
   EXPECT_EQ(finished.status(), model::OPERATION_STATUS_FAILED);
@@ -168,13 +168,13 @@ TEST(Release, WaitsForTheFinishedDrainToBeInTheLog) {
                             .quantities = {},
                             .ports = {},
                             .has_volume = true});
-  EXPECT_TRUE(scene.plans("finish_drain"));
-  EXPECT_FALSE(scene.plans("release_place"));
+  EXPECT_TRUE(scene.plans(action::kFinishDrain));
+  EXPECT_FALSE(scene.plans(action::kReleasePlace));
   node.set_drain(state::DRAIN_STATUS_FINISHED);
-  EXPECT_TRUE(scene.plans("release_place"));
+  EXPECT_TRUE(scene.plans(action::kReleasePlace));
   scene.observation.health.set_status(model::HEALTH_STATUS_RED);
-  EXPECT_FALSE(scene.plans("release_place"));
-  EXPECT_TRUE(scene.holds("cluster_is_not_red", "data-3"));
+  EXPECT_FALSE(scene.plans(action::kReleasePlace));
+  EXPECT_TRUE(scene.holds(rule::kClusterIsNotRed, "data-3"));
 }
 
 TEST(Release, ThatMesosRefusedIsAskedForAgainAfterAPause) {
@@ -189,13 +189,13 @@ TEST(Release, ThatMesosRefusedIsAskedForAgainAfterAPause) {
                             .quantities = {},
                             .ports = {},
                             .has_volume = true});
-  EXPECT_TRUE(scene.plans("release_place"));
+  EXPECT_TRUE(scene.plans(action::kReleasePlace));
   node.set_release_not_before_at_us(to_us(scene.now) + 1);
   node.set_release_refusal("Not authorized");
-  EXPECT_FALSE(scene.plans("release_place"));
-  EXPECT_TRUE(scene.holds("waits_for_mesos_answer", "data-0"));
+  EXPECT_FALSE(scene.plans(action::kReleasePlace));
+  EXPECT_TRUE(scene.holds(rule::kWaitsForMesosAnswer, "data-0"));
   scene.now += std::chrono::seconds{1};
-  EXPECT_TRUE(scene.plans("release_place"));
+  EXPECT_TRUE(scene.plans(action::kReleasePlace));
 }
 
 TEST(Release, OfADeletedClusterWaitsForItsTasks) {
@@ -209,11 +209,11 @@ TEST(Release, OfADeletedClusterWaitsForItsTasks) {
                             .quantities = {},
                             .ports = {},
                             .has_volume = false});
-  EXPECT_TRUE(scene.plans("stop_cluster"));
-  EXPECT_FALSE(scene.plans("release_place"));
+  EXPECT_TRUE(scene.plans(action::kStopCluster));
+  EXPECT_FALSE(scene.plans(action::kReleasePlace));
   node.mutable_task()->set_state(model::TASK_STATE_KILLED);
   const auto plan = scene.plan();
-  const auto release = std::ranges::find(plan.actions, "release_place", &reconcile::Action::name);
+  const auto release = std::ranges::find(plan.actions, action::kReleasePlace, &reconcile::Action::name);
   ASSERT_NE(release, plan.actions.end());
   // The volume is gone already: only the reservation is left to give back.
   EXPECT_TRUE(release->events.front().place_release_intended().destroy_operation().empty());
@@ -226,11 +226,11 @@ TEST(Outcome, AnOperationThatWaitsForHealthSaysSo) {
   request.mutable_scale()->set_count(3);
   Scene scene = with_operation(request);
   scene.observation.health.set_status(model::HEALTH_STATUS_RED);
-  EXPECT_FALSE(scene.plans("finish_operation"));
-  EXPECT_TRUE(scene.holds("waits_for_health", ""));
+  EXPECT_FALSE(scene.plans(action::kFinishOperation));
+  EXPECT_TRUE(scene.holds(rule::kWaitsForHealth, ""));
   scene.observation.health.set_status(model::HEALTH_STATUS_GREEN);
-  EXPECT_TRUE(scene.plans("finish_operation"));
-  EXPECT_FALSE(scene.holds("waits_for_health", ""));
+  EXPECT_TRUE(scene.plans(action::kFinishOperation));
+  EXPECT_FALSE(scene.holds(rule::kWaitsForHealth, ""));
 }
 
 TEST(Outcome, AnOperationOfAClusterThatIsSilentForLongSaysSo) {
@@ -242,10 +242,10 @@ TEST(Outcome, AnOperationOfAClusterThatIsSilentForLongSaysSo) {
   scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
   scene.cluster.mutable_health()->set_status(model::HEALTH_STATUS_UNKNOWN);
   scene.cluster.set_health_since_at_us(to_us(scene.now));
-  EXPECT_FALSE(scene.holds("health_unknown", "")) << "an answer may be on its way";
+  EXPECT_FALSE(scene.holds(rule::kHealthUnknown, "")) << "an answer may be on its way";
   scene.now += scene.settings.unanswered_max;
-  EXPECT_TRUE(scene.holds("health_unknown", ""));
-  EXPECT_FALSE(scene.plans("finish_operation"));
+  EXPECT_TRUE(scene.holds(rule::kHealthUnknown, ""));
+  EXPECT_FALSE(scene.plans(action::kFinishOperation));
 }
 
 TEST(Outcome, APausedOperationThatHasNothingLeftToDoSaysWhyItDoesNotEnd) {
@@ -254,8 +254,8 @@ TEST(Outcome, APausedOperationThatHasNothingLeftToDoSaysWhyItDoesNotEnd) {
   request.mutable_scale()->set_count(3);
   Scene scene = with_operation(request);
   scene.operation.set_paused(true);
-  EXPECT_FALSE(scene.plans("finish_operation"));
-  EXPECT_TRUE(scene.holds("operation_paused", ""));
+  EXPECT_FALSE(scene.plans(action::kFinishOperation));
+  EXPECT_TRUE(scene.holds(rule::kOperationPaused, ""));
 }
 
 TEST(Outcome, ASuspensionEndsThoughAnAgentIsGoneForGood) {
@@ -264,9 +264,9 @@ TEST(Outcome, ASuspensionEndsThoughAnAgentIsGoneForGood) {
   Scene scene = with_operation(request);
   scene.cluster.set_phase(state::CLUSTER_PHASE_SUSPENDED);
   for (const char* name : {"data-0", "data-1"}) scene.node(name).mutable_task()->set_state(model::TASK_STATE_KILLED);
-  EXPECT_FALSE(scene.plans("finish_operation"));
+  EXPECT_FALSE(scene.plans(action::kFinishOperation));
   scene.node("data-2").mutable_task()->set_state(model::TASK_STATE_GONE_BY_OPERATOR);
-  EXPECT_TRUE(scene.plans("finish_operation"));
+  EXPECT_TRUE(scene.plans(action::kFinishOperation));
 }
 
 }  // namespace

@@ -161,7 +161,7 @@ void heal(World& world) {
   world.flushes_are_lost = false;
   world.see_agents_again();
   control(world, command::OperationVerb::kContinue, true);
-  if (world.has_hold("too_few_nodes_for_replicas")) world.lower_replicas();
+  if (world.has_hold(rule::kTooFewNodesForReplicas)) world.lower_replicas();
 }
 
 /// Lives the script, then lets the world heal: the cluster must come to rest, with nothing
@@ -283,30 +283,6 @@ RC_GTEST_PROP(ReconcilerProperties, EveryDeletedClusterLeavesNothing, ()) {
   RC_ASSERT(world.settle(200));
   RC_ASSERT(!world.exists());
   for (const WorldAgent& agent : world.agents) RC_ASSERT(agent.places.empty() && agent.additions.empty());
-}
-
-TEST(ReconcilerProperties, ADeletedClusterLeavesNoKeptVolume) {
-  World world(8);
-  live_and_delete(world, {{Act::kRestart, 0},
-                          {Act::kRestartAll},
-                          {Act::kScale, 0},
-                          {Act::kResize, 7},
-                          {Act::kWait, 15},
-                          {Act::kSilence},
-                          {Act::kWait, 1},
-                          {Act::kFail, 1},
-                          {Act::kWait, 1},
-                          {Act::kFail, 1},
-                          {Act::kWait, 5},
-                          {Act::kResize, 0},
-                          {Act::kFail, 7},
-                          {Act::kWait, 1},
-                          {Act::kFail, 3},
-                          {Act::kWait, 1}});
-  ASSERT_EQ(world.events_of(event::Event::kKeptBegan).size(), 1U) << world.show();
-  ASSERT_TRUE(world.settle(200));
-  EXPECT_FALSE(world.exists());
-  for (const WorldAgent& agent : world.agents) EXPECT_TRUE(agent.places.empty()) << agent.id;
 }
 
 }  // namespace

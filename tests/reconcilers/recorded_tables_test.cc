@@ -8,8 +8,7 @@
 
 #include "reconcilers/engines/rest/json_reading.h"
 #include "reconcilers/engines/rest/observation_parser.h"
-#include "reconcilers/rules/rollout_rules.h"
-#include "reconcilers/rules/stop_rules.h"
+#include "reconcilers/nodes/rules/node_rules.h"
 #include "tests/reconcilers/scene.h"
 #include "tests/support/source_dir.h"
 
@@ -64,13 +63,13 @@ std::string refusals(std::span<const reconcile::NodeRule> rules, const Scene& sc
 struct Row {
   const char* table;
   const char* node;
-  const char* begin;    ///< of its restart (kRolloutRules)
-  const char* kill;     ///< for its restart (kRolloutStopRules)
-  const char* grow;     ///< it is killed to come back larger (kRestartRules)
-  const char* drain;    ///< it is to leave (kDrainRules)
-  const char* leave;    ///< and is told to stop (kStopRules)
-  const char* release;  ///< and its place is given back (kReleaseRules)
-  const char* absence;  ///< its agent goes down for maintenance (kAbsenceRules)
+  const char* begin;    ///< of its restart (Before::kPreparing)
+  const char* kill;     ///< for its restart (Before::kRestart)
+  const char* grow;     ///< it is killed to come back larger (Before::kGrowth)
+  const char* drain;    ///< it is to leave (Before::kDrain)
+  const char* leave;    ///< and is told to stop (Before::kLeave)
+  const char* release;  ///< and its place is given back (Before::kRelease)
+  const char* absence;  ///< its agent goes down for maintenance (Before::kMaintenance)
 };
 void PrintTo(const Row& row, std::ostream* out) { *out << row.table << ' ' << row.node; }
 
@@ -79,14 +78,14 @@ class RecordedTables : public testing::TestWithParam<Row> {};
 TEST_P(RecordedTables, AreJudgedRuleByRule) {
   const Row& row = GetParam();
   Scene scene = recorded_scene(row.table);
-  EXPECT_EQ(refusals(reconcile::kRolloutRules, scene, row.node), row.begin);
-  EXPECT_EQ(refusals(reconcile::kRolloutStopRules, scene, row.node), row.kill);
-  EXPECT_EQ(refusals(reconcile::kRestartRules, scene, row.node), row.grow);
-  EXPECT_EQ(refusals(reconcile::kAbsenceRules, scene, row.node), row.absence);
+  EXPECT_EQ(refusals(reconcile::rules_for(reconcile::Before::kPreparing), scene, row.node), row.begin);
+  EXPECT_EQ(refusals(reconcile::rules_for(reconcile::Before::kRestart), scene, row.node), row.kill);
+  EXPECT_EQ(refusals(reconcile::rules_for(reconcile::Before::kGrowth), scene, row.node), row.grow);
+  EXPECT_EQ(refusals(reconcile::rules_for(reconcile::Before::kMaintenance), scene, row.node), row.absence);
   scene.node(row.node).set_removing(true);
-  EXPECT_EQ(refusals(reconcile::kDrainRules, scene, row.node), row.drain);
-  EXPECT_EQ(refusals(reconcile::kStopRules, scene, row.node), row.leave);
-  EXPECT_EQ(refusals(reconcile::kReleaseRules, scene, row.node), row.release);
+  EXPECT_EQ(refusals(reconcile::rules_for(reconcile::Before::kDrain), scene, row.node), row.drain);
+  EXPECT_EQ(refusals(reconcile::rules_for(reconcile::Before::kLeave), scene, row.node), row.leave);
+  EXPECT_EQ(refusals(reconcile::rules_for(reconcile::Before::kRelease), scene, row.node), row.release);
 }
 
 // Of a cluster of four masters one may always be missed while all are there. Index "none" is on data-0 alone: it may be
@@ -94,36 +93,37 @@ TEST_P(RecordedTables, AreJudgedRuleByRule) {
 INSTANTIATE_TEST_SUITE_P(
     Of2x, RecordedTables,
     testing::Values(
-        Row{"2.3.3_green", "data-0", "", "", "keeps_last_started_copy", "",
+        Row{"2.3.3_green", "data-0", "", "", rule::kKeepsLastStartedCopy, "",
             "keeps_last_started_copy drain_waits_for_shards", "", ""},
-        Row{"2.3.3_green", "data-3", "", "", "", "", "drain_waits_for_shards", "", ""},
+        Row{"2.3.3_green", "data-3", "", "", "", "", rule::kDrainWaitsForShards, "", ""},
         // Nobody sees or moves the shards of a closed index.
-        Row{"2.3.3_closed", "data-0", "", "", "keeps_last_started_copy", "closed_indices_do_not_move",
-            "closed_indices_do_not_move keeps_last_started_copy drain_waits_for_shards", "closed_indices_do_not_move",
+        Row{"2.3.3_closed", "data-0", "", "", rule::kKeepsLastStartedCopy, rule::kClosedIndicesDoNotMove,
+            "closed_indices_do_not_move keeps_last_started_copy drain_waits_for_shards", rule::kClosedIndicesDoNotMove,
             ""},
-        Row{"2.3.3_closed", "data-3", "", "", "", "closed_indices_do_not_move",
-            "closed_indices_do_not_move drain_waits_for_shards", "closed_indices_do_not_move", ""},
+        Row{"2.3.3_closed", "data-3", "", "", "", rule::kClosedIndicesDoNotMove,
+            "closed_indices_do_not_move drain_waits_for_shards", rule::kClosedIndicesDoNotMove, ""},
         // A copy that moves is in sync at its source until it has moved, and takes two nodes until then.
-        Row{"2.3.3_relocating", "data-1", "", "", "", "too_few_nodes_for_replicas", "drain_waits_for_shards", "", ""},
-        Row{"2.3.3_relocating", "data-3", "", "", "", "", "drain_waits_for_shards", "", ""},
-        Row{"2.3.3_initializing", "data-1", "shards_are_assigned_again", "", "shards_are_assigned_again", "",
-            "drain_waits_for_shards", "", ""},
-        Row{"2.3.3_initializing", "data-3", "shards_are_assigned_again", "", "shards_are_assigned_again", "",
-            "drain_waits_for_shards", "", ""},
+        Row{"2.3.3_relocating", "data-1", "", "", "", rule::kTooFewNodesForReplicas, rule::kDrainWaitsForShards, "",
+            ""},
+        Row{"2.3.3_relocating", "data-3", "", "", "", "", rule::kDrainWaitsForShards, "", ""},
+        Row{"2.3.3_initializing", "data-1", rule::kShardsAreAssignedAgain, "", rule::kShardsAreAssignedAgain, "",
+            rule::kDrainWaitsForShards, "", ""},
+        Row{"2.3.3_initializing", "data-3", rule::kShardsAreAssignedAgain, "", rule::kShardsAreAssignedAgain, "",
+            rule::kDrainWaitsForShards, "", ""},
         // data-2 is gone; data-3 has the last copy of one/1.
         Row{"2.3.3_yellow", "data-1",
             "restarted_nodes_have_joined shards_are_assigned_again one_master_at_a_time keeps_quorum_of_masters",
             "restarted_nodes_have_joined one_master_at_a_time keeps_quorum_of_masters",
             "one_node_at_a_time keeps_quorum_of_masters shards_are_assigned_again", "",
-            "drain_waits_for_shards one_node_at_a_time keeps_quorum_of_masters", "masters_have_joined_first",
-            "keeps_quorum_of_masters"},
+            "drain_waits_for_shards one_node_at_a_time keeps_quorum_of_masters", rule::kMastersHaveJoinedFirst,
+            rule::kKeepsQuorumOfMasters},
         Row{"2.3.3_yellow", "data-3",
             "restarted_nodes_have_joined shards_are_assigned_again one_master_at_a_time keeps_quorum_of_masters "
             "keeps_last_started_copy",
             "restarted_nodes_have_joined one_master_at_a_time keeps_quorum_of_masters keeps_last_started_copy",
             "one_node_at_a_time keeps_quorum_of_masters keeps_last_started_copy shards_are_assigned_again", "",
             "keeps_last_started_copy drain_waits_for_shards one_node_at_a_time keeps_quorum_of_masters",
-            "masters_have_joined_first", "keeps_quorum_of_masters"},
+            rule::kMastersHaveJoinedFirst, rule::kKeepsQuorumOfMasters},
         // data-0 is gone, and with it "none"; data-1 has the last copy of one/0. Two/1 is on all three that are left.
         Row{"2.3.3_red", "data-1",
             "cluster_is_not_red restarted_nodes_have_joined shards_are_assigned_again one_master_at_a_time "
@@ -149,20 +149,20 @@ INSTANTIATE_TEST_SUITE_P(
 INSTANTIATE_TEST_SUITE_P(
     Of7x, RecordedTables,
     testing::Values(
-        Row{"7.17.28_green", "data-0", "", "", "keeps_last_started_copy", "",
+        Row{"7.17.28_green", "data-0", "", "", rule::kKeepsLastStartedCopy, "",
             "keeps_last_started_copy drain_waits_for_shards vote_is_handed_over", "", ""},
         Row{"7.17.28_green", "data-3", "", "", "", "", "drain_waits_for_shards vote_is_handed_over", "", ""},
         // The shards of a closed index are shown, and move.
-        Row{"7.17.28_closed", "data-0", "", "", "keeps_last_started_copy", "",
+        Row{"7.17.28_closed", "data-0", "", "", rule::kKeepsLastStartedCopy, "",
             "keeps_last_started_copy drain_waits_for_shards vote_is_handed_over", "", ""},
         Row{"7.17.28_closed", "data-3", "", "", "", "", "drain_waits_for_shards vote_is_handed_over", "", ""},
-        Row{"7.17.28_relocating", "data-1", "", "", "", "too_few_nodes_for_replicas",
+        Row{"7.17.28_relocating", "data-1", "", "", "", rule::kTooFewNodesForReplicas,
             "drain_waits_for_shards vote_is_handed_over", "", ""},
         Row{"7.17.28_relocating", "data-3", "", "", "", "", "drain_waits_for_shards vote_is_handed_over", "", ""},
-        Row{"7.17.28_initializing", "data-0", "shards_are_assigned_again", "",
+        Row{"7.17.28_initializing", "data-0", rule::kShardsAreAssignedAgain, "",
             "keeps_last_started_copy shards_are_assigned_again", "",
             "keeps_last_started_copy drain_waits_for_shards vote_is_handed_over", "", ""},
-        Row{"7.17.28_initializing", "data-3", "shards_are_assigned_again", "", "shards_are_assigned_again", "",
+        Row{"7.17.28_initializing", "data-3", rule::kShardsAreAssignedAgain, "", rule::kShardsAreAssignedAgain, "",
             "drain_waits_for_shards vote_is_handed_over", "", ""},
         // data-2 is gone and its vote is counted; data-1 has the last copy of one/0.
         Row{"7.17.28_yellow", "data-1",
@@ -172,7 +172,7 @@ INSTANTIATE_TEST_SUITE_P(
             "one_node_at_a_time keeps_quorum_of_masters keeps_last_started_copy shards_are_assigned_again", "",
             "keeps_last_started_copy drain_waits_for_shards one_node_at_a_time vote_is_handed_over "
             "keeps_quorum_of_masters",
-            "masters_have_joined_first", "keeps_quorum_of_masters"},
+            rule::kMastersHaveJoinedFirst, rule::kKeepsQuorumOfMasters},
         // It has no vote, and nothing, though shards may come while it is not excluded; and another node is missed
         // already.
         Row{"7.17.28_yellow", "data-3",
@@ -180,13 +180,13 @@ INSTANTIATE_TEST_SUITE_P(
             "restarted_nodes_have_joined one_master_at_a_time keeps_quorum_of_masters",
             "one_node_at_a_time keeps_quorum_of_masters shards_are_assigned_again", "",
             "drain_waits_for_shards one_node_at_a_time vote_is_handed_over keeps_quorum_of_masters",
-            "masters_have_joined_first", "keeps_quorum_of_masters"},
+            rule::kMastersHaveJoinedFirst, rule::kKeepsQuorumOfMasters},
         Row{"7.17.28_red", "data-2",
             "cluster_is_not_red restarted_nodes_have_joined shards_are_assigned_again one_master_at_a_time",
             "cluster_is_not_red restarted_nodes_have_joined one_master_at_a_time",
-            "cluster_is_not_red one_node_at_a_time shards_are_assigned_again", "cluster_is_not_red",
+            "cluster_is_not_red one_node_at_a_time shards_are_assigned_again", rule::kClusterIsNotRed,
             "cluster_is_not_red drain_waits_for_shards one_node_at_a_time vote_is_handed_over",
-            "cluster_is_not_red masters_have_joined_first", "cluster_is_not_red"},
+            "cluster_is_not_red masters_have_joined_first", rule::kClusterIsNotRed},
         Row{"7.17.28_red", "data-3",
             "cluster_is_not_red restarted_nodes_have_joined shards_are_assigned_again one_master_at_a_time "
             "keeps_quorum_of_masters keeps_last_started_copy",
@@ -194,7 +194,7 @@ INSTANTIATE_TEST_SUITE_P(
             "keeps_last_started_copy",
             "cluster_is_not_red one_node_at_a_time keeps_quorum_of_masters keeps_last_started_copy "
             "shards_are_assigned_again",
-            "cluster_is_not_red",
+            rule::kClusterIsNotRed,
             "cluster_is_not_red keeps_last_started_copy drain_waits_for_shards one_node_at_a_time "
             "vote_is_handed_over keeps_quorum_of_masters",
             "cluster_is_not_red masters_have_joined_first", "cluster_is_not_red keeps_quorum_of_masters"}));

@@ -1,13 +1,14 @@
 // Copies that lack the newest writes and 2.x: when index.recovery.initial_shards is set, for how long, and when a node
 // is stopped without it.
 
-#include "reconcilers/rollout/recovery_guard.h"
+#include "reconcilers/before7/recovery_guard.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/rollout/write_stop.h"
+#include "reconcilers/before7/write_stop.h"
 #include "tests/reconcilers/scene.h"
+#include "tests/reconcilers/timers.h"
 
 namespace esaas::test {
 namespace {
@@ -129,9 +130,9 @@ TEST(RecoveryGuard, IsSetWhileANodeReturnsThatStoppedWithoutAWarning) {
   state::Task& task = *scene.node("data-1").mutable_task();
   task.set_joined(false);
   task.set_launched_at_us(to_us(scene.now));
-  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings +9999"));
+  EXPECT_THAT(asked(scene), ElementsAre("/books,many/_settings +9999"));
   task.set_state(model::TASK_STATE_FAILED);
-  EXPECT_THAT(asked(scene), IsEmpty()) << "its copy is out of reach";
+  EXPECT_THAT(asked(scene), ElementsAre("/books,many/_settings +9999")) << "the master may be gone when it returns";
 }
 
 TEST(RecoveryGuard, IsSetWhenACrashIsSeenOnlyAfterTheNodeIsBack) {
@@ -147,9 +148,9 @@ TEST(RecoveryGuard, IsSetWhenACrashIsSeenOnlyAfterTheNodeIsBack) {
 TEST(RecoveryGuard, AndTheHoldOnAllocationLastAsLongAsTheClustersNodesMayStart) {
   Scene scene = in_step("+9999");
   begin_restart(scene, "data-0", minutes{11});
-  EXPECT_FALSE(scene.plans("hold_allocation"));
+  EXPECT_FALSE(scene.plans(action::kHoldAllocation));
   scene.cluster.mutable_spec()->mutable_policies()->set_node_start_s(3'600);
-  EXPECT_TRUE(scene.plans("hold_allocation"));
+  EXPECT_TRUE(scene.plans(action::kHoldAllocation));
 }
 
 TEST(RecoveryGuard, CountsCopiesOnlyWhenEveryDataNodeIsAMember) {
@@ -178,7 +179,7 @@ TEST(RecoveryGuard, StopsCountingCopiesOnceThePrimaryIsBack) {
   recovering.observation.shards[1].state = ShardState::kInitializing;
   EXPECT_THAT(asked(recovering), ElementsAre("/books/_settings +9999"));
   EXPECT_THAT(asked(in_step("all")), ElementsAre("/books/_settings +9999"));
-  EXPECT_FALSE(in_step("all").plans("stop_node"));
+  EXPECT_FALSE(in_step("all").plans(action::kStopNode));
 }
 
 TEST(RecoveryGuard, IsNotSetAtRest) {
@@ -197,8 +198,8 @@ Scene suspended_without_a_replica(const std::string& value = {}) {
 
 /// The stop is planned at once, or as soon as the writes have ended if the plan waits for that.
 bool stops(Scene scene, std::string_view stop) {
-  if (!scene.holds(reconcile::kWaitsForWrites, "")) return scene.plans(stop);
-  hold(scene, reconcile::kWaitsForWrites, seconds{10});
+  if (!scene.holds(rule::kWaitsForWritesToEnd, "")) return scene.plans(stop);
+  test::start_timer(scene.cluster, event::Timer::END_OF_WRITES, "", scene.now - seconds{10});
   model::Setting& block = scene.observation.transient_settings.emplace().emplace_back();
   block.set_key(std::string(reconcile::kReadOnly));
   block.set_value(std::string(reconcile::kUntilTheStop));
@@ -213,7 +214,7 @@ bool stops(Scene scene, std::string_view stop) {
 
 TEST(RecoveryGuard, IsSeenBeforeAllNodesStopWhereACopyMayBeStale) {
   for (const bool is_deleted : {false, true}) {
-    const char* stop = is_deleted ? "stop_cluster" : "suspend_cluster";
+    const char* stop = is_deleted ? action::kStopCluster : action::kSuspendCluster;
     Scene scene = suspended_without_a_replica();
     add_index(scene, "whole", {"data-1", "data-2"});
     if (is_deleted) scene.cluster.mutable_deleted()->set_until_at_us(to_us(scene.now + minutes{60}));
@@ -232,7 +233,7 @@ TEST(RecoveryGuard, IsSeenBeforeAFullRestartAndStaysUntilAllHaveStopped) {
     scene.observation.observed_at = scene.now;
     scene.cluster.mutable_full_restart()->set_seq(900);
     scene.cluster.mutable_full_restart()->set_prepared(true);
-    EXPECT_EQ(stops(scene, "stop_all_nodes"), value == "+9999");
+    EXPECT_EQ(stops(scene, action::kStopAllNodes), value == "+9999");
     EXPECT_EQ(asked(scene),
               value == "+9999" ? std::vector<std::string>{} : std::vector<std::string>{"/books/_settings +9999"});
   }
@@ -242,13 +243,13 @@ TEST(RecoveryGuard, KeepsNoSuspensionWaitingInVain) {
   Scene everywhere = suspended_without_a_replica();
   for (const char* node : {"data-1", "data-2"})
     everywhere.observation.shards.push_back({"books", 0, false, ShardState::kStarted, node, ""});
-  EXPECT_TRUE(stops(everywhere, "suspend_cluster"));
+  EXPECT_TRUE(stops(everywhere, action::kSuspendCluster));
   Scene refused = suspended_without_a_replica();
   refuse(refused, reconcile::kSetGuard, "books");
-  EXPECT_TRUE(stops(refused, "suspend_cluster"));
+  EXPECT_TRUE(stops(refused, action::kSuspendCluster));
   Scene unanswered = suspended_without_a_replica();
-  hold(unanswered, reconcile::kWaitsForGuard, minutes{60});
-  EXPECT_FALSE(stops(unanswered, "suspend_cluster")) << "an answer may still come";
+  hold(unanswered, rule::kWaitsForRecoveryGuard, minutes{60});
+  EXPECT_FALSE(stops(unanswered, action::kSuspendCluster)) << "an answer may still come";
 }
 
 TEST(RecoveryGuard, IsSetOnTheIndicesOfTheNodeInStep) {
@@ -258,11 +259,11 @@ TEST(RecoveryGuard, IsSetOnTheIndicesOfTheNodeInStep) {
   EXPECT_THAT(asked(scene), ElementsAre("/books,logs/_settings +9999"));
 }
 
-TEST(RecoveryGuard, IsNotSetWhereACopyIsMissingOrThereIsButOne) {
+TEST(RecoveryGuard, IsSetWhereACopyIsMissingButNotWithoutReplicas) {
   Scene scene = in_step();
   add_index(scene, "alone", {"data-0"});
   scene.observation.shards[1].state = ShardState::kInitializing;
-  EXPECT_THAT(asked(scene), IsEmpty());
+  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings +9999"));
 }
 
 TEST(RecoveryGuard, LeavesAloneWhatIsSomebodyElses) {
@@ -288,12 +289,10 @@ TEST(RecoveryGuard, WaitsForAnObservationThatNoAnswerHasOvertaken) {
   Scene scene = in_step();
   scene.observation.persistent_settings.reset();
   EXPECT_THAT(asked(scene), IsEmpty());
-  EXPECT_FALSE(scene.plans("stop_node"));
+  EXPECT_FALSE(scene.plans(action::kStopNode));
   ASSERT_TRUE(scene.plan().next_check.has_value());
   EXPECT_LE(*scene.plan().next_check, scene.now + seconds{1});
-  EXPECT_FALSE(scene.holds(reconcile::kWaitsForGuard, "data-0"));
-  scene.node("data-0").mutable_restart()->set_since_at_us(to_us(scene.now - seconds{30}));
-  EXPECT_TRUE(scene.holds(reconcile::kWaitsForGuard, "data-0")) << "from now on that is counted";
+  EXPECT_TRUE(scene.holds(rule::kWaitsForRecoveryGuard, "data-0"));
 }
 
 TEST(RecoveryGuard, IsSetForAGrowthThatStopsTheNode) {
@@ -331,35 +330,35 @@ TEST(RecoveryGuard, FollowsWhatTheNodesAreStartedWith) {
 
 TEST(RecoveryGuard, IsSeenBeforeANodeStops) {
   Scene scene = in_step();
-  EXPECT_FALSE(scene.plans("stop_node"));
-  EXPECT_TRUE(scene.holds(reconcile::kWaitsForGuard, "data-0"));
+  EXPECT_FALSE(scene.plans(action::kStopNode));
+  EXPECT_TRUE(scene.holds(rule::kWaitsForRecoveryGuard, "data-0"));
   for (const char* value : {"+9999", "full", "one"}) {
     scene.observation.indices[0].initial_shards = value;
-    EXPECT_TRUE(scene.plans("stop_node")) << value;
-    EXPECT_FALSE(scene.holds(reconcile::kWaitsForGuard, "data-0")) << value;
+    EXPECT_TRUE(scene.plans(action::kStopNode)) << value;
+    EXPECT_FALSE(scene.holds(rule::kWaitsForRecoveryGuard, "data-0")) << value;
   }
 }
 
 TEST(RecoveryGuard, IsWaitedForUntilAPersonOverridesIt) {
   Scene scene = in_step();
   begin_restart(scene, "data-0", minutes{600});
-  hold(scene, reconcile::kWaitsForGuard, minutes{600}, "data-0");
-  EXPECT_FALSE(scene.plans("stop_node"));
+  hold(scene, rule::kWaitsForRecoveryGuard, minutes{600}, "data-0");
+  EXPECT_FALSE(scene.plans(action::kStopNode));
   EXPECT_THAT(asked(scene), ElementsAre("/books/_settings +9999"));
   scene.operation.set_id("op-1");
-  scene.operation.add_overrides()->set_rule(std::string(reconcile::kWaitsForGuard));
-  EXPECT_TRUE(scene.plans("stop_node"));
+  scene.operation.add_overrides()->set_rule(rule::kWaitsForRecoveryGuard);
+  EXPECT_TRUE(scene.plans(action::kStopNode));
 }
 
 TEST(RecoveryGuard, IsWaitedForIfARefusingIndexTakesWrites) {
   Scene restart = in_step();
   refuse(restart, reconcile::kSetGuard, "books", "9/index metadata");
-  EXPECT_FALSE(restart.plans("stop_node"));
-  EXPECT_TRUE(restart.holds(reconcile::kWaitsForGuard, "data-0"));
-  EXPECT_TRUE(restart.holds(reconcile::kGuardIsRefused, ""));
+  EXPECT_FALSE(restart.plans(action::kStopNode));
+  EXPECT_TRUE(restart.holds(rule::kWaitsForRecoveryGuard, "data-0"));
+  EXPECT_TRUE(restart.holds(rule::kRecoveryGuardIsRefused, ""));
   Scene suspension = suspended_without_a_replica();
   refuse(suspension, reconcile::kSetGuard, "books", "9/index metadata");
-  EXPECT_FALSE(stops(suspension, "suspend_cluster"));
+  EXPECT_FALSE(stops(suspension, action::kSuspendCluster));
 }
 
 TEST(RecoveryGuard, IsNotWaitedForOnAReadOnlyIndex) {
@@ -367,13 +366,13 @@ TEST(RecoveryGuard, IsNotWaitedForOnAReadOnlyIndex) {
   add_index(scene, "logs", {"data-0", "data-1"});
   refuse(scene, reconcile::kSetGuard, "books,logs");
   EXPECT_THAT(asked(scene), ElementsAre("/books/_settings +9999", "/logs/_settings +9999")) << "one by one now";
-  EXPECT_FALSE(scene.plans("stop_node"));
+  EXPECT_FALSE(scene.plans(action::kStopNode));
   refuse(scene, reconcile::kSetGuard, "books");
   scene.observation.indices[1].initial_shards = "+9999";
   EXPECT_THAT(asked(scene), IsEmpty());
-  EXPECT_TRUE(scene.plans("stop_node"));
+  EXPECT_TRUE(scene.plans(action::kStopNode));
   const auto plan = scene.plan();
-  const auto told = std::ranges::find(plan.holds, reconcile::kGuardIsRefused, &reconcile::Hold::rule);
+  const auto told = std::ranges::find(plan.holds, rule::kRecoveryGuardIsRefused, &reconcile::Hold::rule);
   ASSERT_NE(told, plan.holds.end());
   EXPECT_THAT(told->why, HasSubstr("FORBIDDEN/5"));
   EXPECT_EQ(told->basis.at(0).value(), "books");
@@ -384,7 +383,7 @@ TEST(RecoveryGuard, IsSetAtOnceWhenAnIndexTakesWritesAgain) {
   refuse(scene, reconcile::kSetGuard, "books");
   scene.observation.indices[0].is_read_only = false;
   EXPECT_THAT(asked(scene), ElementsAre("/books/_settings +9999"));
-  EXPECT_FALSE(scene.plans("stop_node"));
+  EXPECT_FALSE(scene.plans(action::kStopNode));
 
   Scene recovering = at_rest();
   recovering.observation.shards.back().state = ShardState::kInitializing;
@@ -494,15 +493,20 @@ TEST(RecoveryGuard, IsAskedForAgainUntilThereIsAnAnswer) {
 
 TEST(RecoveryGuard, KeepsTheIndexRedWhileANodeIsAway) {
   Scene scene = red();
+  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings +9999")) << "two stale copies would be enough for all";
+  scene.observation.indices[0].initial_shards = "+9999";
   EXPECT_THAT(asked(scene), IsEmpty());
-  EXPECT_TRUE(scene.holds(reconcile::kWaitsForNewestCopy, ""));
-  EXPECT_FALSE(scene.holds(reconcile::kNewestCopyIsMissing, ""));
-  hold(scene, reconcile::kWaitsForNewestCopy, minutes{10} - seconds{1});
+  EXPECT_TRUE(scene.holds(rule::kWaitsForNewestCopy, ""));
+  EXPECT_FALSE(scene.holds(rule::kNewestCopyIsMissing, ""));
+  hold(scene, rule::kWaitsForNewestCopy, minutes{10} - seconds{1});
   EXPECT_THAT(asked(scene), IsEmpty());
   scene.cluster.mutable_holds(0)->set_since_at_us(to_us(scene.now - minutes{600}));
   EXPECT_THAT(asked(scene), IsEmpty());
+  scene.node("data-0").mutable_task()->set_state(model::TASK_STATE_GONE_BY_OPERATOR);
+  EXPECT_THAT(asked(scene), IsEmpty()) << "nobody has confirmed the loss";
+  scene.observation.indices[0].initial_shards = "all";
   scene.node("data-0").set_declared_lost(true);
-  hold(scene, reconcile::kNewestCopyIsMissing, minutes{1});
+  test::start_timer(scene.cluster, event::Timer::NEWEST_COPY, "", scene.now - minutes{1});
   EXPECT_THAT(asked(scene), ElementsAre("/books/_settings quorum"));
 }
 
@@ -511,27 +515,27 @@ TEST(RecoveryGuard, KeepsTheIndexRedForAMinuteOnceAllNodesAreThere) {
   scene.observation.nodes = {"data-0", "data-1", "data-2"};
   scene.node("data-0").mutable_task()->set_joined(true);
   EXPECT_THAT(asked(scene), IsEmpty());
-  EXPECT_TRUE(scene.holds(reconcile::kNewestCopyIsMissing, ""));
-  hold(scene, reconcile::kNewestCopyIsMissing, seconds{59});
+  EXPECT_TRUE(scene.holds(rule::kNewestCopyIsMissing, ""));
+  test::start_timer(scene.cluster, event::Timer::NEWEST_COPY, "", scene.now - seconds{59});
   EXPECT_THAT(asked(scene), IsEmpty());
-  scene.cluster.mutable_holds(0)->set_since_at_us(to_us(scene.now - minutes{1}));
+  test::start_timer(scene.cluster, event::Timer::NEWEST_COPY, "", scene.now - minutes{1});
   EXPECT_THAT(asked(scene), ElementsAre("/books/_settings quorum"));
 }
 
 TEST(RecoveryGuard, CountsOnWhileTheClusterCanNotBeSeen) {
   Scene scene = red();
-  hold(scene, reconcile::kWaitsForNewestCopy, minutes{5});
+  hold(scene, rule::kWaitsForNewestCopy, minutes{5});
   scene.observation.persistent_settings.reset();
-  EXPECT_TRUE(scene.holds(reconcile::kWaitsForNewestCopy, ""));
+  EXPECT_TRUE(scene.holds(rule::kWaitsForNewestCopy, ""));
   scene.observation.observed_at = scene.now - minutes{5};
-  EXPECT_TRUE(scene.holds(reconcile::kWaitsForNewestCopy, ""));
+  EXPECT_TRUE(scene.holds(rule::kWaitsForNewestCopy, ""));
 }
 
 TEST(RecoveryGuard, OfOthersKeepsTheirIndicesRed) {
   Scene scene = red("full");
-  hold(scene, reconcile::kWaitsForNewestCopy, minutes{60});
+  hold(scene, rule::kWaitsForNewestCopy, minutes{60});
   EXPECT_THAT(asked(scene), IsEmpty());
-  EXPECT_FALSE(scene.holds(reconcile::kWaitsForNewestCopy, ""));
+  EXPECT_FALSE(scene.holds(rule::kWaitsForNewestCopy, ""));
 }
 
 // ---- Whole stories ----
@@ -649,7 +653,7 @@ TEST(RecoveryGuardStory, IsNotTakenAwayForEverWhereThatIsRefused) {
   world.unchangeable = {"logs"};
   for (int i = 0; i < 60; ++i) world.round();
   EXPECT_THAT(world.outcomes, ElementsAre("succeeded", "succeeded"));
-  EXPECT_TRUE(world.has_hold(std::string(reconcile::kGuardIsRefused)));
+  EXPECT_TRUE(world.has_hold(rule::kRecoveryGuardIsRefused));
   EXPECT_EQ(world.indices.at("logs").initial_shards, "+9999");
   world.unchangeable.clear();
   for (int i = 0; i < 10; ++i) world.round();

@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/reconcilers/scene.h"
+#include "tests/reconcilers/timers.h"
 
 namespace esaas::test {
 namespace {
@@ -20,10 +21,7 @@ Scene stranger() {
   task.set_joined(false);
   task.set_state_since_at_us(to_us(scene.now - minutes{4}));
   scene.node("data-1").set_place_seq(task.launch_seq() + 1);
-  state::Hold& hold = *scene.cluster.add_holds();
-  hold.set_rule("waits_for_join");
-  hold.set_node("data-2");
-  hold.set_since_at_us(to_us(scene.now - minutes{3}));
+  test::start_timer(scene.cluster, event::Timer::JOIN, "data-2", scene.now - minutes{3});
   std::erase(scene.observation.nodes, "data-2");
   std::erase_if(scene.observation.shards, [](const auto& copy) { return copy.node == "data-2"; });
   return scene;
@@ -32,7 +30,7 @@ Scene stranger() {
 TEST(Stranger, IsStartedAnew) {
   const Scene scene = stranger();
   const auto plan = scene.plan();
-  const auto action = std::ranges::find(plan.actions, "restart_stranger", &reconcile::Action::name);
+  const auto action = std::ranges::find(plan.actions, action::kRestartStranger, &reconcile::Action::name);
   ASSERT_NE(action, plan.actions.end());
   const auto& kill = action->events.at(0).task_kill_intended();
   EXPECT_EQ(kill.node(), "data-2");
@@ -42,28 +40,28 @@ TEST(Stranger, IsStartedAnew) {
 TEST(Stranger, IsGivenTimeToJoin) {
   Scene scene = stranger();
   scene.node("data-2").mutable_task()->set_state_since_at_us(to_us(scene.now - minutes{2}));
-  EXPECT_FALSE(scene.plans("restart_stranger"));
+  EXPECT_FALSE(scene.plans(action::kRestartStranger));
   ASSERT_TRUE(scene.plan().next_check.has_value());
   EXPECT_LE(*scene.plan().next_check, scene.now + minutes{1});
 }
 
 TEST(Stranger, IsWaitedForWhenItWasAMemberTillNow) {
   Scene scene = stranger();
-  scene.cluster.clear_holds();
-  EXPECT_FALSE(scene.plans("restart_stranger"));
-  EXPECT_TRUE(scene.holds("waits_for_join", "data-2"));
+  scene.cluster.clear_timers();
+  EXPECT_FALSE(scene.plans(action::kRestartStranger));
+  EXPECT_TRUE(scene.holds(rule::kWaitsForJoin, "data-2"));
 }
 
 TEST(Stranger, IsLeftAloneWhereItKnowsTheMasters) {
   Scene scene = stranger();
   scene.node("data-1").set_place_seq(1);
-  EXPECT_FALSE(scene.plans("restart_stranger")) << "another reason keeps it out, and a restart would not help";
+  EXPECT_FALSE(scene.plans(action::kRestartStranger)) << "another reason keeps it out, and a restart would not help";
 }
 
 TEST(Stranger, IsLeftAloneWhileTheClusterDoesNotAnswer) {
   Scene scene = stranger();
   scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
-  EXPECT_FALSE(scene.plans("restart_stranger")) << "it may be a member";
+  EXPECT_FALSE(scene.plans(action::kRestartStranger)) << "it may be a member";
 }
 
 TEST(Stranger, OfAClusterThatNeverAnsweredIsRestartedOnlyWhenTheNodesHaveNoMaster) {
@@ -76,22 +74,22 @@ TEST(Stranger, OfAClusterThatNeverAnsweredIsRestartedOnlyWhenTheNodesHaveNoMaste
   scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
   scene.cluster.mutable_health()->set_status(model::HEALTH_STATUS_UNKNOWN);
   scene.cluster.set_health_since_at_us(to_us(scene.now - minutes{4}));
-  EXPECT_FALSE(scene.plans("restart_stranger")) << "the nodes may have formed the cluster unseen";
+  EXPECT_FALSE(scene.plans(action::kRestartStranger)) << "the nodes may have formed the cluster unseen";
   scene.observation.has_no_master = true;
-  EXPECT_TRUE(scene.plans("restart_stranger"));
+  EXPECT_TRUE(scene.plans(action::kRestartStranger));
 }
 
 TEST(Stranger, IsNoneOnceItHasJoined) {
   Scene scene = stranger();
   scene.node("data-2").mutable_task()->set_joined(true);
-  EXPECT_FALSE(scene.plans("restart_stranger"));
+  EXPECT_FALSE(scene.plans(action::kRestartStranger));
 }
 
 TEST(Stranger, IsKilledOnce) {
   Scene scene = stranger();
   scene.node("data-2").mutable_task()->set_kill_intended(true);
   scene.node("data-2").mutable_task()->set_kill_intended_at_us(to_us(scene.now));
-  EXPECT_FALSE(scene.plans("restart_stranger"));
+  EXPECT_FALSE(scene.plans(action::kRestartStranger));
 }
 
 /// data-3 is a stranger as data-2 is.
@@ -107,10 +105,7 @@ Scene two_strangers() {
     task.set_joined(false);
     task.set_state_since_at_us(to_us(scene.now - minutes{4}));
     scene.node("data-1").set_place_seq(task.launch_seq() + 1);
-    state::Hold& hold = *scene.cluster.add_holds();
-    hold.set_rule("waits_for_join");
-    hold.set_node(name);
-    hold.set_since_at_us(to_us(scene.now - minutes{3}));
+    test::start_timer(scene.cluster, event::Timer::JOIN, name, scene.now - minutes{3});
     std::erase(scene.observation.nodes, name);
     std::erase_if(scene.observation.shards, [&](const auto& copy) { return copy.node == name; });
   }
@@ -120,7 +115,7 @@ Scene two_strangers() {
 std::vector<std::string> restarted(const Scene& scene) {
   std::vector<std::string> names;
   for (const auto& action : scene.plan().actions) {
-    if (action.name == "restart_stranger") names.push_back(action.events.at(0).task_kill_intended().node());
+    if (action.name == action::kRestartStranger) names.push_back(action.events.at(0).task_kill_intended().node());
   }
   return names;
 }
@@ -128,12 +123,12 @@ std::vector<std::string> restarted(const Scene& scene) {
 TEST(Stranger, IsStartedAnewAfterTheOther) {
   Scene scene = two_strangers();
   EXPECT_EQ(restarted(scene), std::vector<std::string>{"data-2"});
-  EXPECT_TRUE(scene.holds("waits_for_join", "data-3")) << "without an interruption";
+  EXPECT_TRUE(scene.plan().timers.contains({event::Timer::JOIN, "data-3"})) << "without an interruption";
   state::Task& task = *scene.node("data-2").mutable_task();
   task.set_kill_intended(true);
   task.set_kill_intended_at_us(to_us(scene.now));
   EXPECT_TRUE(restarted(scene).empty()) << "the other is being stopped";
-  EXPECT_TRUE(scene.holds("waits_for_join", "data-3"));
+  EXPECT_TRUE(scene.holds(rule::kOneNodeAtATime, "data-3"));
   task.set_state(model::TASK_STATE_UNREACHABLE);
   EXPECT_EQ(restarted(scene), std::vector<std::string>{"data-3"}) << "the other may never end";
   task.set_state(model::TASK_STATE_KILLED);
@@ -156,14 +151,14 @@ TEST_P(PlaceBeforeItsFirstTask, IsGivenUpWhenTheBooksLackIt) {
   node.clear_task();
   node.set_ever_joined(false);
   std::erase(scene.observation.nodes, "data-2");
-  EXPECT_FALSE(scene.plans("give_up_lost_place"));
+  EXPECT_FALSE(scene.plans(action::kGiveUpLostPlace));
   scene.ledger.push_back({.cluster = scene.cluster.name(),
                           .node = "data-2",
                           .place = node.place().volume_id(),
                           .status = GetParam().status,
                           .why = "So it is."});
-  EXPECT_EQ(scene.plans("give_up_lost_place"), GetParam().is_given_up);
-  EXPECT_EQ(scene.holds("ledger_differs", "data-2"), GetParam().is_held);
+  EXPECT_EQ(scene.plans(action::kGiveUpLostPlace), GetParam().is_given_up);
+  EXPECT_EQ(scene.holds(rule::kLedgerDiffers, "data-2"), GetParam().is_held);
 }
 
 INSTANTIATE_TEST_SUITE_P(All, PlaceBeforeItsFirstTask,
@@ -192,7 +187,7 @@ Scene renewed_machine() {
   return scene;
 }
 
-TEST(RenewedMachine, TellsThatTheTaskIsGone) { EXPECT_TRUE(renewed_machine().plans("note_lost_task")); }
+TEST(RenewedMachine, TellsThatTheTaskIsGone) { EXPECT_TRUE(renewed_machine().plans(action::kNoteLostTask)); }
 
 TEST(RenewedMachine, IsNoneWhileTheOldAgentMakesOffers) {
   Scene scene = renewed_machine();
@@ -200,8 +195,8 @@ TEST(RenewedMachine, IsNoneWhileTheOldAgentMakesOffers) {
   offer.id = "of the old one";
   offer.agent_id = scene.node("data-2").place().agent_id();
   scene.offers.push_back(offer);
-  EXPECT_FALSE(scene.plans("note_lost_task"));
-  EXPECT_TRUE(scene.holds("waits_for_unreachable_task", "data-2"));
+  EXPECT_FALSE(scene.plans(action::kNoteLostTask));
+  EXPECT_TRUE(scene.holds(rule::kWaitsForUnreachableTask, "data-2"));
 }
 
 TEST(RenewedMachine, IsNoneWhileTheMastersBooksListTheOldAgent) {
@@ -211,9 +206,9 @@ TEST(RenewedMachine, IsNoneWhileTheMastersBooksListTheOldAgent) {
                           .place = "another place",
                           .agent_id = scene.node("data-2").place().agent_id(),
                           .status = reconcile::LedgerStatus::kBalanced});
-  EXPECT_FALSE(scene.plans("note_lost_task"));
+  EXPECT_FALSE(scene.plans(action::kNoteLostTask));
   scene.ledger.front().status = reconcile::LedgerStatus::kAgentAway;
-  EXPECT_TRUE(scene.plans("note_lost_task"));
+  EXPECT_TRUE(scene.plans(action::kNoteLostTask));
 }
 
 TEST(RenewedMachine, EndsAPlaceWhoseReservationNobodyAnswered) {
@@ -223,7 +218,7 @@ TEST(RenewedMachine, EndsAPlaceWhoseReservationNobodyAnswered) {
   node.set_place_status(state::PLACE_STATUS_INTENDED);
   EXPECT_TRUE(reconcile::wants_offers(scene.cluster, scene.now)) << "only an offer shows it";
   const auto plan = scene.plan();
-  const auto action = std::ranges::find(plan.actions, "note_lost_task", &reconcile::Action::name);
+  const auto action = std::ranges::find(plan.actions, action::kNoteLostTask, &reconcile::Action::name);
   ASSERT_NE(action, plan.actions.end());
   ASSERT_EQ(action->events.size(), 2U);
   EXPECT_EQ(action->events[0].task_status_changed().state(), model::TASK_STATE_GONE);
@@ -259,14 +254,14 @@ TEST(LostKill, IsHeldWhileTheNodeHasTheLastCopyByNow) {
   scene.observation.shards.back().state = reconcile::ShardState::kUnassigned;
   scene.observation.shards.back().node.clear();
   EXPECT_FALSE(repeats_kill(scene));
-  EXPECT_TRUE(scene.holds("keeps_last_started_copy", "data-2"));
+  EXPECT_TRUE(scene.holds(rule::kKeepsLastStartedCopy, "data-2"));
 }
 
 TEST(LostKill, IsHeldWhileTheClusterDoesNotAnswer) {
   Scene scene = lost_kill();
   scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
   EXPECT_FALSE(repeats_kill(scene));
-  EXPECT_TRUE(scene.holds("health_unknown", "data-2"));
+  EXPECT_TRUE(scene.holds(rule::kHealthUnknown, "data-2"));
 }
 
 TEST(LostKill, IsNotLeftToTheMasterForATaskOutOfSight) {
@@ -302,7 +297,7 @@ TEST(LostKill, OfALeavingNodeIsSentAgainWhileItIsEmptyAndExcluded) {
   EXPECT_TRUE(repeats_kill(scene));
   scene.observation.excluded_nodes = {{"data-2"}};
   EXPECT_FALSE(repeats_kill(scene)) << "an old list came last";
-  EXPECT_TRUE(scene.holds("drain_waits_for_shards", "data-3"));
+  EXPECT_TRUE(scene.holds(rule::kDrainWaitsForShards, "data-3"));
 }
 
 TEST(LostKill, OfALeavingNodeIsHeldWhileShardsAreOnItAgain) {
@@ -310,7 +305,7 @@ TEST(LostKill, OfALeavingNodeIsHeldWhileShardsAreOnItAgain) {
   scene.observation.shards.push_back({"logs", 0, true, reconcile::ShardState::kStarted, "data-3", ""});
   scene.observation.shards.push_back({"logs", 0, false, reconcile::ShardState::kStarted, "data-1", ""});
   EXPECT_FALSE(repeats_kill(scene));
-  EXPECT_TRUE(scene.holds("drain_waits_for_shards", "data-3"));
+  EXPECT_TRUE(scene.holds(rule::kDrainWaitsForShards, "data-3"));
 }
 
 TEST(LostKill, OfALeavingNodeDoesNotWaitForItsTurnAgain) {
@@ -332,9 +327,9 @@ TEST(LostKill, WaitsUntilTheClusterWasAskedAgain) {
 TEST(LostKill, IsHeldWithoutAnInterruptionBetweenTwoAnswers) {
   Scene scene = lost_kill_of_a_leaving_node();
   scene.observation.excluded_nodes = {{"data-2"}};
-  EXPECT_TRUE(scene.holds("drain_waits_for_shards", "data-3"));
+  EXPECT_TRUE(scene.holds(rule::kDrainWaitsForShards, "data-3"));
   scene.observation.observed_at = scene.now - std::chrono::seconds{20};
-  EXPECT_TRUE(scene.holds("drain_waits_for_shards", "data-3")) << "else the log would tell of it every ten seconds";
+  EXPECT_TRUE(scene.holds(rule::kDrainWaitsForShards, "data-3")) << "else the log would tell of it every ten seconds";
 }
 
 TEST(LostKill, OfALeavingNodeIsHeldWhileTheClusterDoesNotAnswer) {
@@ -350,9 +345,9 @@ TEST(LostKill, LetsCopiesBeAllocatedMeanwhile) {
   scene.cluster.set_allocation_intended("primaries");
   scene.cluster.set_allocation_applied("primaries");
   scene.observation.allocation_enable = "primaries";
-  EXPECT_TRUE(scene.plans("hold_allocation")) << "it is given back";
+  EXPECT_TRUE(scene.plans(action::kHoldAllocation)) << "it is given back";
   scene.node("data-2").mutable_task()->set_kill_intended_at_us(to_us(scene.now - std::chrono::seconds{20}));
-  EXPECT_FALSE(scene.plans("hold_allocation"));
+  EXPECT_FALSE(scene.plans(action::kHoldAllocation));
 }
 
 // ---- No answer of Mesos ----
@@ -379,10 +374,10 @@ TEST_P(PlaceWithoutAnAnswer, IsHeldOnceTheAnswerIsLate) {
   node.set_destroy_finished(GetParam().first_finished);
   node.mutable_task()->set_state(model::TASK_STATE_KILLED);
   node.mutable_task()->set_state_since_at_us(to_us(scene.now - std::chrono::seconds{9}));
-  EXPECT_FALSE(scene.holds("waits_for_mesos_answer", "data-2"));
+  EXPECT_FALSE(scene.holds(rule::kWaitsForMesosAnswer, "data-2"));
   scene.now += std::chrono::seconds{1};
   const auto plan = scene.plan();
-  const auto hold = std::ranges::find(plan.holds, "waits_for_mesos_answer", &reconcile::Hold::rule);
+  const auto hold = std::ranges::find(plan.holds, rule::kWaitsForMesosAnswer, &reconcile::Hold::rule);
   ASSERT_NE(hold, plan.holds.end());
   EXPECT_EQ(hold->node, "data-2");
   EXPECT_EQ(hold->basis.at(0).value(), GetParam().operation);
@@ -409,10 +404,10 @@ Scene on_a_removed_agent(Duration ago) {
 }
 
 TEST(RemovedAgent, TakesItsNodeAlongAfterAWhile) {
-  EXPECT_FALSE(on_a_removed_agent(std::chrono::seconds{30}).plans("note_lost_task"));
+  EXPECT_FALSE(on_a_removed_agent(std::chrono::seconds{30}).plans(action::kNoteLostTask));
   Scene scene = on_a_removed_agent(minutes{2});
   const auto plan = scene.plan();
-  const auto action = std::ranges::find(plan.actions, "note_lost_task", &reconcile::Action::name);
+  const auto action = std::ranges::find(plan.actions, action::kNoteLostTask, &reconcile::Action::name);
   ASSERT_NE(action, plan.actions.end());
   EXPECT_EQ(action->events.at(0).task_status_changed().state(), model::TASK_STATE_GONE_BY_OPERATOR);
 }
@@ -420,16 +415,16 @@ TEST(RemovedAgent, TakesItsNodeAlongAfterAWhile) {
 TEST(RemovedAgent, IsNotBelievedWhileTheClusterListsTheNode) {
   Scene scene = on_a_removed_agent(minutes{2});
   scene.observation.nodes.emplace_back("data-2");
-  EXPECT_FALSE(scene.plans("note_lost_task"));
-  EXPECT_TRUE(scene.holds("waits_for_unreachable_task", "data-2"));
+  EXPECT_FALSE(scene.plans(action::kNoteLostTask));
+  EXPECT_TRUE(scene.holds(rule::kWaitsForUnreachableTask, "data-2"));
 }
 
 TEST(RemovedAgent, OfARedClusterIsWaitedForAndTheWayOutIsTold) {
   Scene scene = on_a_removed_agent(minutes{2});
   scene.observation.health.set_status(model::HEALTH_STATUS_RED);
-  EXPECT_FALSE(scene.plans("note_lost_task"));
+  EXPECT_FALSE(scene.plans(action::kNoteLostTask));
   const auto holds = scene.plan().holds;
-  const auto hold = std::ranges::find(holds, "cluster_is_not_red", &reconcile::Hold::rule);
+  const auto hold = std::ranges::find(holds, rule::kClusterIsNotRed, &reconcile::Hold::rule);
   ASSERT_NE(hold, holds.end());
   EXPECT_NE(hold->why.find("esaas cluster node-lost search data-2 --confirm"), std::string::npos) << hold->why;
 }
@@ -438,8 +433,8 @@ TEST(RemovedAgent, OfARedClusterIsWaitedForAndTheWayOutIsTold) {
 TEST(RemovedAgent, MayHaveTheOnlyCopyOfAClosedIndex) {
   Scene scene = on_a_removed_agent(minutes{2});
   scene.observation.closed_indices = {"books"};
-  EXPECT_FALSE(scene.plans("note_lost_task"));
-  EXPECT_TRUE(scene.holds("closed_indices_do_not_move", "data-2"));
+  EXPECT_FALSE(scene.plans(action::kNoteLostTask));
+  EXPECT_TRUE(scene.holds(rule::kClosedIndicesDoNotMove, "data-2"));
 }
 
 /// It may have formed, and what the node has may be the only copy.
@@ -448,32 +443,32 @@ TEST(RemovedAgent, OfAClusterThatHasNeverAnsweredIsLeftToAPerson) {
   scene.cluster.set_bootstrapped(false);
   for (state::Node& node : *scene.cluster.mutable_nodes()) node.set_ever_joined(false);
   scene.observation.observed_at = scene.now - minutes{10};
-  EXPECT_FALSE(scene.plans("note_lost_task"));
-  EXPECT_TRUE(scene.holds("waits_for_unreachable_task", "data-2"));
+  EXPECT_FALSE(scene.plans(action::kNoteLostTask));
+  EXPECT_TRUE(scene.holds(rule::kWaitsForUnreachableTask, "data-2"));
 }
 
 TEST(RemovedAgent, ADrainedNodeMayHaveTakenShardsBack) {
   Scene scene = on_a_removed_agent(minutes{2});
   scene.node("data-2").set_removing(true);
   scene.node("data-2").set_drain(state::DRAIN_STATUS_FINISHED);
-  EXPECT_TRUE(scene.plans("note_lost_task"));
+  EXPECT_TRUE(scene.plans(action::kNoteLostTask));
   scene.observation.health.set_status(model::HEALTH_STATUS_RED);
-  EXPECT_FALSE(scene.plans("note_lost_task"));
+  EXPECT_FALSE(scene.plans(action::kNoteLostTask));
 }
 
 TEST(RemovedAgent, AHealthFromBeforeTheLossDoesNotOutweighTheShardsFromAfterIt) {
   Scene scene = on_a_removed_agent(minutes{2});
-  ASSERT_TRUE(scene.plans("note_lost_task"));
+  ASSERT_TRUE(scene.plans(action::kNoteLostTask));
   scene.observation.shards.push_back({.index = "books", .primary = true, .node = {}, .relocating_to = {}});
-  EXPECT_FALSE(scene.plans("note_lost_task"));
-  EXPECT_TRUE(scene.holds("cluster_is_not_red", "data-2"));
+  EXPECT_FALSE(scene.plans(action::kNoteLostTask));
+  EXPECT_TRUE(scene.holds(rule::kClusterIsNotRed, "data-2"));
 }
 
 TEST(DeclaredLost, IsGivenUpWhateverTheClusterSays) {
   Scene scene = on_a_removed_agent(minutes{2});
   scene.observation.health.set_status(model::HEALTH_STATUS_RED);
   scene.node("data-2").set_declared_lost(true);
-  EXPECT_TRUE(scene.plans("give_up_lost_place"));
+  EXPECT_TRUE(scene.plans(action::kGiveUpLostPlace));
 }
 
 TEST(NoMaster, IsToldOfANodeThatRunsForLong) {
@@ -482,10 +477,10 @@ TEST(NoMaster, IsToldOfANodeThatRunsForLong) {
   task.set_joined(false);
   std::erase(scene.observation.nodes, "data-2");
   task.set_state_since_at_us(to_us(scene.now - minutes{2}));
-  EXPECT_FALSE(scene.holds("waits_for_master", "data-2"));
+  EXPECT_FALSE(scene.holds(rule::kWaitsForMaster, "data-2"));
   task.set_state_since_at_us(to_us(scene.now - minutes{11}));
-  EXPECT_TRUE(scene.holds("waits_for_master", "data-2"));
-  EXPECT_FALSE(scene.plans("restart_stranger"));
+  EXPECT_TRUE(scene.holds(rule::kWaitsForMaster, "data-2"));
+  EXPECT_FALSE(scene.plans(action::kRestartStranger));
 }
 
 TEST(NoMaster, IsToldOfAClusterThatStaysSilentWhileItsMastersRun) {
@@ -494,9 +489,9 @@ TEST(NoMaster, IsToldOfAClusterThatStaysSilentWhileItsMastersRun) {
   scene.cluster.mutable_health()->set_status(model::HEALTH_STATUS_UNKNOWN);
   scene.cluster.set_health_since_at_us(to_us(scene.now));
   scene.now += minutes{9};
-  EXPECT_FALSE(scene.holds("waits_for_master", ""));
+  EXPECT_FALSE(scene.holds(rule::kWaitsForMaster, ""));
   scene.now += minutes{1};
-  EXPECT_TRUE(scene.holds("waits_for_master", ""));
+  EXPECT_TRUE(scene.holds(rule::kWaitsForMaster, ""));
 }
 
 TEST(ColdStart, WaitsForADataNodeUntilItIsGivenUp) {
@@ -511,12 +506,12 @@ TEST(ColdStart, WaitsForADataNodeUntilItIsGivenUp) {
   state::Node& away = scene.node("data-2");
   away.mutable_task()->set_state(model::TASK_STATE_UNREACHABLE);
   scene.now += std::chrono::hours{48};
-  EXPECT_TRUE(scene.holds("waits_for_master", ""));
-  EXPECT_FALSE(scene.plans("restart_stranger"));
+  EXPECT_TRUE(scene.holds(rule::kWaitsForMaster, ""));
+  EXPECT_FALSE(scene.plans(action::kRestartStranger));
   away.clear_task();
   away.clear_place();
   away.clear_place_status();
-  EXPECT_TRUE(scene.plans("restart_stranger"));
+  EXPECT_TRUE(scene.plans(action::kRestartStranger));
 }
 
 TEST(NoMaster, OneThatLeavesIsToldToWhoStarts) {
@@ -540,7 +535,7 @@ TEST(NoMaster, OneThatLeavesIsToldToWhoStarts) {
   part.quantities = reconcile::to_quantities(own.resources());
   part.has_volume = true;
   const auto plan = scene.plan();
-  const auto launch = std::ranges::find(plan.actions, "launch_node", &reconcile::Action::name);
+  const auto launch = std::ranges::find(plan.actions, action::kLaunchNode, &reconcile::Action::name);
   ASSERT_NE(launch, plan.actions.end());
   EXPECT_NE(launch->events.at(0).task_launch_intended().launch().command().find(address), std::string::npos)
       << "it may be the only master";
@@ -551,11 +546,11 @@ TEST(Addresses, OneThatOtherMachinesDoNotReachIsNamed) {
   for (const char* name : {"data-0", "data-1", "data-2"}) scene.node(name).mutable_place()->set_address("127.0.1.1");
   scene.node("data-2").mutable_task()->set_joined(false);
   std::erase(scene.observation.nodes, "data-2");
-  EXPECT_TRUE(scene.holds("address_is_reachable", "data-2"));
-  EXPECT_FALSE(scene.holds("address_is_reachable", "data-1")) << "it is a member";
+  EXPECT_TRUE(scene.holds(rule::kAddressIsReachable, "data-2"));
+  EXPECT_FALSE(scene.holds(rule::kAddressIsReachable, "data-1")) << "it is a member";
   scene.node("data-0").mutable_place()->set_address("127.0.1.2");
   scene.node("data-1").mutable_place()->set_address("127.0.1.3");
-  EXPECT_FALSE(scene.holds("address_is_reachable", "data-2")) << "agents of one machine have addresses of their own";
+  EXPECT_FALSE(scene.holds(rule::kAddressIsReachable, "data-2")) << "agents of one machine have addresses of their own";
 }
 
 }  // namespace

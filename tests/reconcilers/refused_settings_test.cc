@@ -1,6 +1,6 @@
 // Settings that Elasticsearch refuses: whoever waits for them reads which one, and its words.
 
-#include "reconcilers/requests/refused_settings.h"
+#include "reconcilers/plan/requests/refused_settings.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -27,7 +27,7 @@ std::string held(const Scene& scene, const std::vector<SettingAnswer>& answers) 
   input.setting_answers = answers;
   const reconcile::Plan plan = reconcile::reconcile(input);
   EXPECT_EQ(std::ranges::count_if(plan.repeats, [](const auto& one) { return one.has_allocation_intended(); }), 1);
-  const auto found = std::ranges::find(plan.holds, reconcile::kElasticsearchRefusesSetting, &reconcile::Hold::rule);
+  const auto found = std::ranges::find(plan.holds, rule::kElasticsearchRefusesSetting, &reconcile::Hold::rule);
   return found == plan.holds.end() ? "" : found->why;
 }
 
@@ -46,7 +46,7 @@ TEST(RefusedSettings, HoldWithTheSettingTheStatusAndElasticsearchsWordsUntilOneI
 TEST(RefusedSettings, AreToldStillByAControllerThatHasJustStarted) {
   Scene scene = with_allocation_left();
   state::Hold& hold = *scene.cluster.add_holds();
-  hold.set_rule(std::string(reconcile::kElasticsearchRefusesSetting));
+  hold.set_rule(rule::kElasticsearchRefusesSetting);
   hold.set_why("It was refused with 403.");
   model::Figure& figure = *hold.add_basis();
   figure.set_name("setting");

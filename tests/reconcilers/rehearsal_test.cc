@@ -1,6 +1,6 @@
 // A new configuration is tried by a throwaway node, or else by the first node, before all run with it.
 
-#include "reconcilers/rollout/rehearsal.h"
+#include "reconcilers/nodes/restarts/rehearsal.h"
 
 #include <gtest/gtest.h>
 

@@ -19,10 +19,10 @@ Scene secured_scene() {
 
 TEST(Renewal, ALongerLifetimeDoesNotPostponeIt) {
   Scene scene = secured_scene();
-  EXPECT_FALSE(scene.plans("renew_certificates"));
+  EXPECT_FALSE(scene.plans(action::kRenewCertificates));
   EXPECT_TRUE(scene.plan().next_check);
   scene.now += std::chrono::days{100};
-  EXPECT_TRUE(scene.plans("renew_certificates"));
+  EXPECT_TRUE(scene.plans(action::kRenewCertificates));
 }
 
 TEST(Renewal, WaitsForTheEndOfAFreezeUnlessTheCertificateIsAboutToExpire) {
@@ -33,7 +33,8 @@ TEST(Renewal, WaitsForTheEndOfAFreezeUnlessTheCertificateIsAboutToExpire) {
     reconcile::Input input = scene.input();
     input.fleet = &fleet;
     input.now += std::chrono::days{days};
-    return std::ranges::count(reconcile::reconcile(input).actions, "renew_certificates", &reconcile::Action::name) == 1;
+    return std::ranges::count(reconcile::reconcile(input).actions, action::kRenewCertificates,
+                              &reconcile::Action::name) == 1;
   };
   EXPECT_FALSE(renews_after(100));
   EXPECT_TRUE(renews_after(137)) << "it expires after 150 days";
@@ -43,9 +44,9 @@ TEST(Renewal, ASuspendDoesNotWaitForNodesWhoseCertificatesHaveExpired) {
   Scene scene = secured_scene();
   scene.cluster.set_phase(state::CLUSTER_PHASE_SUSPENDED);
   scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
-  EXPECT_FALSE(scene.plans("suspend_cluster"));
+  EXPECT_FALSE(scene.plans(action::kSuspendCluster));
   scene.now += std::chrono::days{200};
-  EXPECT_TRUE(scene.plans("suspend_cluster"));
+  EXPECT_TRUE(scene.plans(action::kSuspendCluster));
 }
 
 TEST(Renewal, AnAdoptedTaskIsTakenForSecuredAndRenewedEarly) {
@@ -53,7 +54,7 @@ TEST(Renewal, AnAdoptedTaskIsTakenForSecuredAndRenewedEarly) {
   scene.node("data-1").mutable_task()->clear_inputs();
   EXPECT_TRUE(scene.plan().actions.empty());
   scene.now += std::chrono::days{61};
-  EXPECT_TRUE(scene.plans("renew_certificates"));
+  EXPECT_TRUE(scene.plans(action::kRenewCertificates));
 }
 
 }  // namespace

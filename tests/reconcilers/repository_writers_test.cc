@@ -1,15 +1,16 @@
 // A repository has one writing cluster: how the others register it, what is held of their schedules, and how operations
 // end that wait for a repository which can not be read any more.
 
-#include "reconcilers/requests/repository_writers.h"
+#include "reconcilers/plan/requests/repository_writers.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "core/state/evolve_cluster.h"
-#include "reconcilers/operations/side_operation.h"
-#include "reconcilers/requests/questions.h"
+#include "reconcilers/plan/requests/questions.h"
+#include "reconcilers/plan/steps/side_operation.h"
 #include "tests/reconcilers/scene.h"
+#include "tests/reconcilers/timers.h"
 
 namespace esaas {
 namespace {
@@ -99,11 +100,8 @@ class RepositoryWritersTest : public ::testing::Test {
     request.set_intended_at_us(to_us(scene_.now));
     request.set_answered_at_us(to_us(scene_.now));
   }
-  /// The log has the hold from now on.
-  void is_held_for(std::string_view rule, Duration duration) {
-    state::Hold& hold = *cluster().add_holds();
-    hold.set_rule(std::string(rule));
-    hold.set_since_at_us(to_us(scene_.now));
+  void waits_for_repository(Duration duration) {
+    test::start_timer(cluster(), event::Timer::REPOSITORY, operation_.id(), scene_.now);
     scene_.now += duration;
     look();
   }
@@ -232,12 +230,12 @@ TEST_F(RepositoryWritersTest, ASnapshotOfWhichNothingIsToldAnyMoreEnds) {
   takes();
   answered("take_snapshot", "nightly/a");
   look();
-  EXPECT_NE(why_held(reconcile::kSideOperationWaitsForSnapshot), "") << "Elasticsearch may be taking it";
+  EXPECT_NE(why_held(rule::kSideOperationWaitsForSnapshot), "") << "Elasticsearch may be taking it";
   seen().asked.snapshots = {{"nightly", "_current"}};
-  EXPECT_EQ(why_held(reconcile::kSideOperationWaitsForRepository), "") << "the listing may only be slow";
+  EXPECT_EQ(why_held(rule::kSideOperationWaitsForRepository), "") << "the listing may only be slow";
   seen().unreadable_repositories = {"nightly"};
-  EXPECT_THAT(why_held(reconcile::kSideOperationWaitsForRepository), HasSubstr("cannot read repository nightly"));
-  is_held_for(reconcile::kSideOperationWaitsForRepository, minutes{2});
+  EXPECT_THAT(why_held(rule::kSideOperationWaitsForRepository), HasSubstr("cannot read repository nightly"));
+  waits_for_repository(minutes{2});
   EXPECT_EQ(outcome(),
             "failed: Snapshot nightly/a is no longer in progress. Elasticsearch cannot read repository nightly: "
             "register it again to fix this or see the cause.");
@@ -252,7 +250,7 @@ TEST_F(RepositoryWritersTest, ADeletionFromARepositoryThatCanNotBeReadEnds) {
   seen().asked.snapshots = {{"nightly", "_current"}};
   seen().unreadable_repositories = {"nightly"};
   EXPECT_EQ(outcome(), "");
-  is_held_for(reconcile::kSideOperationWaitsForRepository, minutes{2});
+  waits_for_repository(minutes{2});
   EXPECT_THAT(outcome(), StartsWith("failed: Elasticsearch cannot read repository nightly"));
 }
 

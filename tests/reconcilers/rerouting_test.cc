@@ -9,6 +9,7 @@
 #include "core/state/evolve_elasticsearch.h"
 #include "reconcilers/loop/attribution.h"
 #include "tests/reconcilers/scene.h"
+#include "tests/reconcilers/timers.h"
 
 namespace esaas::test {
 namespace {
@@ -25,7 +26,7 @@ Scene held_by(const std::string& rule, const std::string& node) {
   state::Hold& hold = *scene.cluster.add_holds();
   hold.set_rule(rule);
   hold.set_node(node);
-  hold.set_since_at_us(to_us(scene.now));
+  test::start_timer(scene.cluster, event::Timer::SHARD_COPIES, "", scene.now);
   return scene;
 }
 
@@ -33,7 +34,7 @@ Scene held_by(const std::string& rule, const std::string& node) {
 std::vector<int> tries_in(Scene& scene, int minutes) {
   std::vector<int> tries;
   for (int minute = 0; minute <= minutes; ++minute, scene.now += std::chrono::minutes{1}) {
-    scene.observation.observed_at = scene.observation.arrived_at = scene.now;
+    scene.observation.observed_at = scene.now;
     const reconcile::Input input = scene.input();
     reconcile::Draft draft(input);
     reconcile::reconcile_rerouting(reconcile::View(input), draft);
@@ -55,28 +56,28 @@ std::vector<int> tries_in(Scene& scene, int minutes) {
 }
 
 TEST(Rerouting, ADrainThatStandsStillIsTriedAgainAtDoublingIntervalsOfUpToAnHour) {
-  Scene scene = held_by("drain_waits_for_shards", "data-0");
+  Scene scene = held_by(rule::kDrainWaitsForShards, "data-0");
   EXPECT_THAT(tries_in(scene, 200), ElementsAre(1, 2, 3, 5, 9, 17, 33, 65, 125, 185));
   ASSERT_EQ(scene.cluster.requests_size(), 1);
 
   event::HoldEnded ended;
-  ended.set_rule("drain_waits_for_shards");
+  ended.set_rule(rule::kDrainWaitsForShards);
   ended.set_node("data-0");
   state::apply(scene.cluster, ended, {});
   EXPECT_EQ(scene.cluster.requests_size(), 0);
 }
 
 TEST(Rerouting, NothingIsAskedWhileAShardMovesOrForAnEmptyNode) {
-  Scene moving = held_by("drain_waits_for_shards", "data-0");
+  Scene moving = held_by(rule::kDrainWaitsForShards, "data-0");
   moving.observation.shards.back().state = ShardState::kRelocating;
   moving.observation.shards.back().relocating_to = "data-1";
   EXPECT_THAT(tries_in(moving, 5), IsEmpty());
-  Scene empty = held_by("drain_waits_for_shards", "data-1");
+  Scene empty = held_by(rule::kDrainWaitsForShards, "data-1");
   EXPECT_THAT(tries_in(empty, 5), IsEmpty());
 }
 
 TEST(Rerouting, UnassignedShardsAreTriedAgainOnlyWhileSomethingWaitsForThem) {
-  for (const std::string rule : {"cluster_is_not_red", "shards_are_assigned_again", "waits_for_health"}) {
+  for (const std::string rule : {rule::kClusterIsNotRed, rule::kShardsAreAssignedAgain, rule::kWaitsForHealth}) {
     Scene scene = held_by(rule, "");
     scene.observation.health.set_unassigned_shards(1);
     EXPECT_THAT(tries_in(scene, 2), ElementsAre(1, 2)) << rule;

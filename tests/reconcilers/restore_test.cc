@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/operations/side_operation.h"
+#include "reconcilers/plan/steps/side_operation.h"
 #include "tests/reconcilers/side_scene.h"
 
 namespace esaas::test {
@@ -27,7 +27,7 @@ TEST(Restore, WaitsUntilAllNodesOfANewClusterHaveJoined) {
   side.scene.cluster.set_active_operation("op-0");
   side.start(restore_from_shared());
   side.reconcile();
-  EXPECT_THAT(side.why(reconcile::kSideOperationWaitsForAnother), ::testing::HasSubstr("all nodes"));
+  EXPECT_THAT(side.why(rule::kSideOperationWaitsForAnother), ::testing::HasSubstr("all nodes"));
   EXPECT_FALSE(restores(side));
   side.scene.cluster.set_bootstrapped(true);
   side.scene.cluster.clear_active_operation();
@@ -46,7 +46,7 @@ TEST(Restore, WaitsOnlyForARegistrationThatWasAskedForEarlier) {
     paused.set_requested_seq(is_earlier ? 5 : 15);
     side.start(restore_from_shared()).set_requested_seq(10);
     side.reconcile();
-    EXPECT_EQ(side.holds(reconcile::kSideOperationWaitsForAnother), is_earlier);
+    EXPECT_EQ(side.holds(rule::kSideOperationWaitsForAnother), is_earlier);
     EXPECT_EQ(restores(side), !is_earlier);
   }
 }

@@ -2,7 +2,7 @@
 // cluster of four, green, with two indices of one replica, of which data-3 is to be restarted. The shard tables are
 // those of real moments: before a move is done, while a replica is copied, after a node has gone.
 
-#include "reconcilers/rules/rollout_rules.h"
+#include "reconcilers/nodes/rules/node_rules.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -63,8 +63,8 @@ std::string refused_by(std::span<const reconcile::NodeRule> rules, const Scene& 
 TEST_P(RolloutRules, RefuseByTheirNames) {
   Scene scene = base_scene();
   GetParam().change(scene);
-  EXPECT_EQ(refused_by(reconcile::kRolloutRules, scene), GetParam().begin);
-  EXPECT_EQ(refused_by(reconcile::kRolloutStopRules, scene), GetParam().stop);
+  EXPECT_EQ(refused_by(reconcile::rules_for(reconcile::Before::kPreparing), scene), GetParam().begin);
+  EXPECT_EQ(refused_by(reconcile::rules_for(reconcile::Before::kRestart), scene), GetParam().stop);
 }
 
 /// It runs, and the cluster has become red without it.
@@ -78,19 +78,21 @@ Scene scene_without_it(Duration since) {
 
 TEST(StrangerRules, ANodeThatTheRedClusterHasJustLostMayComeBack) {
   Scene scene = scene_without_it(std::chrono::seconds{1});
-  EXPECT_EQ(refused_by(reconcile::kStrangerRules, scene), "left_node_may_come_back");
+  EXPECT_EQ(refused_by(reconcile::rules_for(reconcile::Before::kOutsiderRestart), scene), rule::kLeftNodeMayComeBack);
   yellow(scene);
-  EXPECT_EQ(refused_by(reconcile::kStrangerRules, scene), "") << "nothing is missing";
+  EXPECT_EQ(refused_by(reconcile::rules_for(reconcile::Before::kOutsiderRestart), scene), "") << "nothing is missing";
 }
 
 TEST(StrangerRules, ANodeThatDoesNotComeBackIsRestarted) {
-  EXPECT_EQ(refused_by(reconcile::kStrangerRules, scene_without_it(std::chrono::minutes{2})), "");
+  EXPECT_EQ(
+      refused_by(reconcile::rules_for(reconcile::Before::kOutsiderRestart), scene_without_it(std::chrono::minutes{2})),
+      "");
 }
 
 TEST(StrangerRules, ANodeThatNeverJoinedHasNothingToBring) {
   Scene scene = scene_without_it(std::chrono::seconds{1});
   scene.node("data-3").set_ever_joined(false);
-  EXPECT_EQ(refused_by(reconcile::kStrangerRules, scene), "");
+  EXPECT_EQ(refused_by(reconcile::rules_for(reconcile::Before::kOutsiderRestart), scene), "");
 }
 
 /// All but the node are new already, and the primary of "logs" is on a new one.
@@ -113,11 +115,11 @@ INSTANTIATE_TEST_SUITE_P(
     testing::Values(
         Case{"all_is_well", [](Scene&) {}, "", ""},
         Case{"no_answer", [](Scene& scene) { scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN); },
-             "health_unknown", "health_unknown"},
-        Case{"old_answer", [](Scene& scene) { scene.now += std::chrono::seconds{31}; }, "health_unknown",
-             "health_unknown"},
+             rule::kHealthUnknown, rule::kHealthUnknown},
+        Case{"old_answer", [](Scene& scene) { scene.now += std::chrono::seconds{31}; }, rule::kHealthUnknown,
+             rule::kHealthUnknown},
         Case{"red", [](Scene& scene) { scene.observation.health.set_status(model::HEALTH_STATUS_RED); },
-             "cluster_is_not_red", "cluster_is_not_red"},
+             rule::kClusterIsNotRed, rule::kClusterIsNotRed},
         Case{"green_with_an_index_without_replicas",
              [](Scene& scene) { add_copy(scene, "lone", true, ShardState::kStarted, "data-3"); }, "", ""},
         Case{"green_and_moving_to_it",
@@ -133,25 +135,25 @@ INSTANTIATE_TEST_SUITE_P(
                scene.observation.shards[1].state = ShardState::kRelocating;
                scene.observation.shards[1].relocating_to = "data-1";
              },
-             "shards_are_assigned_again", ""},
+             rule::kShardsAreAssignedAgain, ""},
         Case{"last_started_copy_and_its_replica_is_not_assigned",
              [](Scene& scene) {
                yellow(scene);
                scene.observation.shards[1] = {"logs", 0, false, ShardState::kUnassigned, "", ""};
              },
-             "shards_are_assigned_again", "keeps_last_started_copy"},
+             rule::kShardsAreAssignedAgain, rule::kKeepsLastStartedCopy},
         Case{"last_started_copy_and_its_replica_is_copied",
              [](Scene& scene) {
                yellow(scene);
                scene.observation.shards[1].state = ShardState::kInitializing;
              },
-             "shards_are_assigned_again", "keeps_last_started_copy"},
+             rule::kShardsAreAssignedAgain, rule::kKeepsLastStartedCopy},
         Case{"a_replica_elsewhere_is_copied",
              [](Scene& scene) {
                yellow(scene);
                scene.observation.shards[3].state = ShardState::kInitializing;
              },
-             "shards_are_assigned_again", ""},
+             rule::kShardsAreAssignedAgain, ""},
         Case{"yellow_for_want_of_nodes",
              [](Scene& scene) {
                yellow(scene);
@@ -165,10 +167,8 @@ INSTANTIATE_TEST_SUITE_P(
              [](Scene& scene) {
                yellow(scene);
                add_copy(scene, "logs", false, ShardState::kUnassigned, "");
-               auto& hold = *scene.cluster.add_holds();
-               hold.set_rule("shards_are_assigned_again");
-               hold.set_node("data-3");
-               hold.set_since_at_us(to_us(scene.now) - 600 * 1'000'000LL);
+               for (auto& node : *scene.cluster.mutable_nodes())
+                 node.mutable_task()->set_state_since_at_us(to_us(scene.now - std::chrono::minutes{10}));
              },
              "", ""},
         Case{"unassigned_because_all_others_are_newer", upgraded_but_one, "", ""},
@@ -177,19 +177,19 @@ INSTANTIATE_TEST_SUITE_P(
                upgraded_but_one(scene);
                scene.observation.shards.erase(scene.observation.shards.begin() + 2);
              },
-             "shards_are_assigned_again", ""},
+             rule::kShardsAreAssignedAgain, ""},
         Case{"versions_that_do_not_work_together",
              [](Scene& scene) {
                scene.cluster.mutable_spec()->set_version("5.6.16");
                run(scene, "data-3", "2.4.6");
              },
-             "versions_work_together", "versions_work_together"},
+             rule::kVersionsWorkTogether, rule::kVersionsWorkTogether},
         Case{"a_snapshot_is_seen",
              [](Scene& scene) {
                scene.observation.snapshots.push_back(
                    {.repository = "nas", .name = "daily", .state = "IN_PROGRESS", .reason = {}});
              },
-             "no_snapshot_in_progress", "no_snapshot_in_progress"},
+             rule::kNoSnapshotInProgress, rule::kNoSnapshotInProgress},
         Case{"a_snapshot_was_asked_for",
              [](Scene& scene) {
                auto& request = *scene.cluster.add_requests();
@@ -197,14 +197,14 @@ INSTANTIATE_TEST_SUITE_P(
                request.set_operation("op-7");
                request.set_subject("nas/daily");
              },
-             "no_snapshot_in_progress", "no_snapshot_in_progress"},
+             rule::kNoSnapshotInProgress, rule::kNoSnapshotInProgress},
         Case{"a_policy_has_begun_one",
              [](Scene& scene) {
                auto& run = *scene.cluster.add_policy_runs();
                run.set_policy("policy_snapshots");
                run.set_subject("backup/nightly");
              },
-             "no_snapshot_in_progress", "no_snapshot_in_progress"},
+             rule::kNoSnapshotInProgress, rule::kNoSnapshotInProgress},
         Case{"a_policy_keeps_something_else",
              [](Scene& scene) { scene.cluster.add_policy_runs()->set_policy("policy_shards_per_node_max"); }, "", ""},
         Case{"nobody_has_asked_a_repository",
@@ -212,7 +212,7 @@ INSTANTIATE_TEST_SUITE_P(
                scene.observation.repositories = {"nas"};
                scene.observation.asked.snapshots = {{"other", "_current"}, {"nas", "daily"}};
              },
-             "no_snapshot_in_progress", "no_snapshot_in_progress"},
+             rule::kNoSnapshotInProgress, rule::kNoSnapshotInProgress},
         Case{"a_repository_takes_none_now",
              [](Scene& scene) {
                scene.observation.repositories = {"nas"};
@@ -227,16 +227,16 @@ INSTANTIATE_TEST_SUITE_P(
                    {.repository = "nas", .name = "daily", .state = "SUCCESS", .reason = {}});
              },
              "", ""},
-        Case{"another_restarts", [](Scene& scene) { restarting(scene, "data-1"); }, "one_node_at_a_time",
-             "one_node_at_a_time"},
+        Case{"another_restarts", [](Scene& scene) { restarting(scene, "data-1"); }, rule::kOneNodeAtATime,
+             rule::kOneNodeAtATime},
         Case{"it_restarts_itself", [](Scene& scene) { restarting(scene, "data-3"); }, "", ""},
         Case{"another_grows",
              [](Scene& scene) { scene.node("data-1").mutable_growth()->set_status(state::GROWTH_STATUS_INTENDED); },
-             "one_node_at_a_time", "one_node_at_a_time"},
-        Case{"another_leaves", [](Scene& scene) { scene.node("data-1").set_removing(true); }, "one_node_at_a_time",
-             "one_node_at_a_time"},
+             rule::kOneNodeAtATime, rule::kOneNodeAtATime},
+        Case{"another_leaves", [](Scene& scene) { scene.node("data-1").set_removing(true); }, rule::kOneNodeAtATime,
+             rule::kOneNodeAtATime},
         Case{"another_is_killed", [](Scene& scene) { scene.node("data-1").mutable_task()->set_kill_intended(true); },
-             "one_node_at_a_time", "one_node_at_a_time"},
+             rule::kOneNodeAtATime, rule::kOneNodeAtATime},
         // The word to stop was lost, and who is to go next waits for it.
         Case{"it_was_told_to_stop_and_another_leaves",
              [](Scene& scene) {
@@ -248,16 +248,16 @@ INSTANTIATE_TEST_SUITE_P(
              [](Scene& scene) {
                for (const char* node : {"data-1", "data-3"}) scene.node(node).mutable_task()->set_kill_intended(true);
              },
-             "one_node_at_a_time", "one_node_at_a_time"},
+             rule::kOneNodeAtATime, rule::kOneNodeAtATime},
         Case{"another_has_not_joined", [](Scene& scene) { scene.node("data-1").mutable_task()->set_joined(false); },
-             "restarted_nodes_have_joined", "restarted_nodes_have_joined"},
+             rule::kRestartedNodesHaveJoined, rule::kRestartedNodesHaveJoined},
         Case{"another_crashed",
              [](Scene& scene) { scene.node("data-1").mutable_task()->set_state(model::TASK_STATE_FAILED); },
-             "restarted_nodes_have_joined", "restarted_nodes_have_joined"},
+             rule::kRestartedNodesHaveJoined, rule::kRestartedNodesHaveJoined},
         Case{"another_is_not_listed", [](Scene& scene) { std::erase(scene.observation.nodes, "data-1"); },
-             "restarted_nodes_have_joined", "restarted_nodes_have_joined"},
+             rule::kRestartedNodesHaveJoined, rule::kRestartedNodesHaveJoined},
         Case{"another_takes_no_logins", [](Scene& scene) { scene.observation.without_logins = {"data-1"}; },
-             "restarted_nodes_have_joined", "restarted_nodes_have_joined"},
+             rule::kRestartedNodesHaveJoined, rule::kRestartedNodesHaveJoined},
         Case{"neither_takes_logins", [](Scene& scene) { scene.observation.without_logins = {"data-1", "data-3"}; }, "",
              ""},
         Case{"another_waits_for_its_first_place",
@@ -268,14 +268,14 @@ INSTANTIATE_TEST_SUITE_P(
              },
              "", ""},
         Case{"a_primary_starts", [](Scene& scene) { scene.observation.shards[2].state = ShardState::kInitializing; },
-             "no_primary_is_starting", "no_primary_is_starting"},
+             rule::kNoPrimaryIsStarting, rule::kNoPrimaryIsStarting},
         Case{"too_few_votes", [](Scene& scene) { scene.observation.minimum_master_nodes = 4; },
-             "keeps_quorum_of_masters", "keeps_quorum_of_masters"},
+             rule::kKeepsQuorumOfMasters, rule::kKeepsQuorumOfMasters},
         Case{"votes_are_counted_by_the_voting_configuration",
              [](Scene& scene) { scene.observation.voting_configuration = {{"data-0", "data-1", "data-3"}}; }, "", ""},
         Case{"too_few_voters",
              [](Scene& scene) { scene.observation.voting_configuration = {{"data-3", "gone-1", "data-0"}}; },
-             "keeps_quorum_of_masters", "keeps_quorum_of_masters"},
+             rule::kKeepsQuorumOfMasters, rule::kKeepsQuorumOfMasters},
         // What a node of 7.x tells while a master of 6.8 is elected still.
         Case{"minimum_master_nodes_count_while_there_are_no_voters",
              [](Scene& scene) { scene.observation.voting_configuration.emplace(); }, "", ""},
@@ -285,7 +285,7 @@ INSTANTIATE_TEST_SUITE_P(
                scene.observation.minimum_master_nodes = 0;
                scene.cluster.set_minimum_master_nodes_applied(0);
              },
-             "keeps_quorum_of_masters", "keeps_quorum_of_masters"}),
+             rule::kKeepsQuorumOfMasters, rule::kKeepsQuorumOfMasters}),
     [](const auto& row) { return std::string(row.param.name); });
 
 TEST(RolloutRulesOfSmallClusters, OneNodeMayBeRestartedAlthoughNothingStandsInForIt) {
@@ -294,14 +294,16 @@ TEST(RolloutRulesOfSmallClusters, OneNodeMayBeRestartedAlthoughNothingStandsInFo
   add_copy(scene, "logs", true, ShardState::kStarted, "data-0");
   add_copy(scene, "logs", false, ShardState::kUnassigned, "");
   const reconcile::Input input = scene.input();
-  const auto refusal = reconcile::first_refusal(reconcile::kRolloutRules, reconcile::View(input), scene.node("data-0"));
+  const auto refusal = reconcile::first_refusal(reconcile::rules_for(reconcile::Before::kPreparing),
+                                                reconcile::View(input), scene.node("data-0"));
   EXPECT_FALSE(refusal) << refusal->rule;
 }
 
 TEST(RolloutRulesOfSmallClusters, OfTwoMastersOneMayBeRestarted) {
   Scene scene = Scene::at_rest(2);
   const reconcile::Input input = scene.input();
-  EXPECT_FALSE(reconcile::first_refusal(reconcile::kRolloutRules, reconcile::View(input), scene.node("data-0")));
+  EXPECT_FALSE(reconcile::first_refusal(reconcile::rules_for(reconcile::Before::kPreparing), reconcile::View(input),
+                                        scene.node("data-0")));
 }
 
 TEST(RolloutRulesWithRoles, AMasterWaitsForOlderDataNodes) {
@@ -316,11 +318,11 @@ TEST(RolloutRulesWithRoles, AMasterWaitsForOlderDataNodes) {
   run(scene, "master-0", "2.3.3");
   const auto refused = [&] {
     const reconcile::Input input = scene.input();
-    const auto refusal =
-        reconcile::first_refusal(reconcile::kRolloutRules, reconcile::View(input), scene.node("master-0"));
+    const auto refusal = reconcile::first_refusal(reconcile::rules_for(reconcile::Before::kPreparing),
+                                                  reconcile::View(input), scene.node("master-0"));
     return refusal ? std::string(refusal->rule) : std::string();
   };
-  EXPECT_EQ(refused(), "data_nodes_before_masters");
+  EXPECT_EQ(refused(), rule::kDataNodesBeforeMasters);
   run(scene, "data-1", "2.4.6");
   EXPECT_EQ(refused(), "");
 }
@@ -336,9 +338,10 @@ TEST(RolloutRulesWithPlugins, TheNextNodeWaitsForThePluginsOfTheLastOne) {
   scene.node("data-3").mutable_task()->mutable_inputs()->clear_plugins();
   scene.observation.asked.nodes = true;
   scene.observation.node_infos = {{.name = "data-0", .version = "2.3.3", .plugins = {}, .attributes = {}}};
-  EXPECT_EQ(refused_by(reconcile::kRolloutRules, scene), "restarted_nodes_have_their_plugins");
+  EXPECT_EQ(refused_by(reconcile::rules_for(reconcile::Before::kPreparing), scene),
+            rule::kRestartedNodesHaveTheirPlugins);
   scene.observation.node_infos.front().plugins = {"kuromoji"};
-  EXPECT_EQ(refused_by(reconcile::kRolloutRules, scene), "");
+  EXPECT_EQ(refused_by(reconcile::rules_for(reconcile::Before::kPreparing), scene), "");
 }
 
 TEST(RolloutRulesOverridden, ARuleThatTheOperationOverridesIsPassedOverAndShown) {
@@ -347,18 +350,18 @@ TEST(RolloutRulesOverridden, ARuleThatTheOperationOverridesIsPassedOverAndShown)
   scene.observation.minimum_master_nodes = 4;
   scene.operation.set_id("op-9");
   auto& override = *scene.operation.add_overrides();
-  override.set_rule("cluster_is_not_red");
-  const auto refusal = refusal_of(reconcile::kRolloutRules, scene);
+  override.set_rule(rule::kClusterIsNotRed);
+  const auto refusal = refusal_of(reconcile::rules_for(reconcile::Before::kPreparing), scene);
   ASSERT_TRUE(refusal);
-  EXPECT_EQ(refusal->rule, "keeps_quorum_of_masters");
+  EXPECT_EQ(refusal->rule, rule::kKeepsQuorumOfMasters);
   const auto is_shown = [](const model::Figure& one) {
-    return one.name() == "overridden_rule" && one.value() == "cluster_is_not_red";
+    return one.name() == "overridden_rule" && one.value() == rule::kClusterIsNotRed;
   };
   EXPECT_TRUE(std::ranges::any_of(refusal->refusal.basis, is_shown));
   override.set_node("data-2");
-  EXPECT_EQ(refused_by(reconcile::kRolloutRules, scene), "cluster_is_not_red");
+  EXPECT_EQ(refused_by(reconcile::rules_for(reconcile::Before::kPreparing), scene), rule::kClusterIsNotRed);
   override.set_node("data-3");
-  EXPECT_EQ(refused_by(reconcile::kRolloutRules, scene), "keeps_quorum_of_masters");
+  EXPECT_EQ(refused_by(reconcile::rules_for(reconcile::Before::kPreparing), scene), rule::kKeepsQuorumOfMasters);
 }
 
 }  // namespace

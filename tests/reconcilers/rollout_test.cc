@@ -1,6 +1,6 @@
 // Whole stories of a rollout in the perfect world: restarts, settings, versions, plugins.
 
-#include "reconcilers/rollout/rollout.h"
+#include "reconcilers/nodes/restarts/rollout.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -124,7 +124,7 @@ TEST(Rollout, APauseHoldsTheNextNodeAndNotTheOneThatHasBegun) {
   EXPECT_EQ(world.events_of(event::Event::kNodeRestartEnded).size(), 1U);
   EXPECT_EQ(world.joined().size(), 3U);
   EXPECT_EQ(world.allocation_enable, "");
-  EXPECT_TRUE(world.has_hold("operation_paused"));
+  EXPECT_TRUE(world.has_hold(rule::kOperationPaused));
   world.control(command::OperationVerb::kContinue);
   ASSERT_TRUE(world.settle()) << world.show();
   EXPECT_EQ(restarted(world).size(), 3U);
@@ -195,7 +195,7 @@ TEST(Rollout, ACrashOfAnotherNodeEndsAPreparationThatKeepsReplicasUnassigned) {
   EXPECT_EQ(world.allocation_enable, "");
   EXPECT_EQ(world.events_of(event::Event::kNodeRestartEnded).size(), 1U);
   EXPECT_EQ(world.node("data-1").attempt(), 1U);
-  EXPECT_TRUE(world.has_hold("restarted_nodes_have_joined")) << world.show();
+  EXPECT_TRUE(world.has_hold(rule::kRestartedNodesHaveJoined)) << world.show();
   world.see_agents_again();
   world.flushes_are_lost = false;
   ASSERT_TRUE(world.settle()) << world.show();
@@ -209,7 +209,7 @@ TEST(Rollout, ASilentClusterIsNotTouched) {
   world.restart();
   EXPECT_FALSE(world.settle(60));
   EXPECT_THAT(restarted(world), IsEmpty());
-  EXPECT_TRUE(world.has_hold("health_unknown")) << world.show();
+  EXPECT_TRUE(world.has_hold(rule::kHealthUnknown)) << world.show();
   world.elasticsearch_is_silent = false;
   ASSERT_TRUE(world.settle()) << world.show();
   expect_nothing_left_behind(world);
@@ -225,8 +225,8 @@ TEST(Rollout, ASilentNodeIsRestartedWhenAnAdministratorLetsIt) {
   world.restart();
   for (int i = 0; i < 60; ++i) world.round();
   EXPECT_THAT(restarted(world), IsEmpty());
-  ASSERT_TRUE(world.has_hold("health_unknown")) << world.show();
-  world.override_rule("health_unknown");
+  ASSERT_TRUE(world.has_hold(rule::kHealthUnknown)) << world.show();
+  world.override_rule(rule::kHealthUnknown);
   for (int i = 0; i < 300 && world.node("data-0").attempt() == 1; ++i) world.round();
   EXPECT_EQ(world.node("data-0").attempt(), 2U) << world.show();
   world.elasticsearch_is_silent = false;
@@ -255,13 +255,13 @@ TEST(Rollout, ANodeIsNotStoppedByThePlanThatTellsItToLeave) {
   node.mutable_restart()->set_seq(901);
   node.mutable_restart()->set_since_at_us(to_us(scene.now));
   node.mutable_restart()->set_prepared(true);
-  ASSERT_TRUE(scene.plans("stop_node"));
+  ASSERT_TRUE(scene.plans(action::kStopNode));
   // Its replacement has just joined, and what is on it has to move there first.
   scene.cluster.mutable_spec()->mutable_node_groups(0)->set_count(3);
   node.mutable_resources()->set_mem_mib(node.resources().mem_mib() / 2);
   scene.node("data-2").set_replaces("data-3");
-  EXPECT_TRUE(scene.plans("remove_nodes"));
-  EXPECT_FALSE(scene.plans("stop_node"));
+  EXPECT_TRUE(scene.plans(action::kRemoveNodes));
+  EXPECT_FALSE(scene.plans(action::kStopNode));
 }
 
 /// Whatever the node in step has come to.
@@ -346,7 +346,7 @@ TEST(Rollout, ANodeThatHasLeftIsNotStoppedWhileAnotherIsAway) {
   for (int i = 0; i < 20; ++i) world.round();
   EXPECT_THAT(restarted(world), ElementsAre(first))
       << "the other may come back by itself, and has what the first lacks";
-  EXPECT_TRUE(world.has_hold("one_node_at_a_time")) << world.show();
+  EXPECT_TRUE(world.has_hold(rule::kOneNodeAtATime)) << world.show();
   world.strangers = {};
   ASSERT_TRUE(world.settle()) << world.show();
   EXPECT_EQ(restarted(world).size(), 7U);
@@ -460,9 +460,9 @@ TEST(Rollout, AFullRestartThatWaitsForItsNodesMakesWayForTheNextOne) {
   scene.cluster.mutable_full_restart()->set_stopped(true);
   scene.node("data-0").mutable_task()->set_joined(false);
   std::erase(scene.observation.nodes, "data-0");
-  EXPECT_FALSE(scene.plans("end_full_restart"));
+  EXPECT_FALSE(scene.plans(action::kEndFullRestart));
   scene.cluster.mutable_spec()->set_version("5.6.16");
-  EXPECT_TRUE(scene.plans("end_full_restart"));
+  EXPECT_TRUE(scene.plans(action::kEndFullRestart));
 }
 
 TEST(Rollout, ANodeThatCrashesInAFullRestartWaitsForTheOthersToStop) {
@@ -472,20 +472,24 @@ TEST(Rollout, ANodeThatCrashesInAFullRestartWaitsForTheOthersToStop) {
   while (world.cluster().requests_size() == 0) world.round();
   world.end_task("data-1", model::TASK_STATE_FAILED);
   world.round();
-  EXPECT_TRUE(world.has_hold("all_nodes_stop_first")) << world.show();
+  EXPECT_TRUE(world.has_hold(rule::kAllNodesStopFirst)) << world.show();
   world.flushes_are_lost = false;  // only a flush shows that the writes have ended
   ASSERT_TRUE(world.settle(300)) << world.show();
   EXPECT_EQ(world.joined().size(), 3U);
   expect_nothing_left_behind(world);
 }
 
-TEST(Rollout, AFullRestartGoesOnWhenTooManyCrashedInItForAnAnswer) {
+TEST(Rollout, AFullRestartOf2xFirstStartsTheNodesWhoseCrashTookItsMaster) {
   World world = three_nodes();
   world.flushes_are_lost = true;
   world.restart_all_at_once();
   while (world.cluster().requests_size() == 0) world.round();
   world.end_task("data-1", model::TASK_STATE_FAILED);
   world.end_task("data-2", model::TASK_STATE_FAILED);
+  EXPECT_FALSE(world.settle(60));
+  EXPECT_EQ(world.joined().size(), 3U);
+  EXPECT_TRUE(world.events_of(event::Event::kTaskKillIntended).empty());
+  world.flushes_are_lost = false;
   ASSERT_TRUE(world.settle(300)) << world.show();
   EXPECT_EQ(world.joined().size(), 3U);
   expect_nothing_left_behind(world);
@@ -497,7 +501,7 @@ TEST(Rollout, ANodeThatDoesNotJoinIsRestartedAnewWhenItShallRunOtherwise) {
   while (world.node("data-1").attempt() < 2) world.round();
   world.strangers = {"data-1"};
   for (int i = 0; i < 20; ++i) world.round();
-  EXPECT_TRUE(world.has_hold("waits_for_restarted_node")) << world.show();
+  EXPECT_TRUE(world.has_hold(rule::kWaitsForRestartedNode)) << world.show();
   EXPECT_EQ(restarted(world).size(), 1U);
   world.give_up_operation();
   world.configure("data", "transport.tcp.connect_timeout", "somewhere");

@@ -8,10 +8,11 @@
 #include "core/gate/gate.h"
 #include "core/model/ids.h"
 #include "core/state/kept.h"
-#include "reconcilers/preview/consequences.h"
-#include "reconcilers/reservations/kept.h"
-#include "reconcilers/reservations/orphans.h"
+#include "reconcilers/fleet/preview/consequences.h"
+#include "reconcilers/nodes/volumes/kept.h"
+#include "reconcilers/nodes/volumes/orphans.h"
 #include "tests/reconcilers/scene.h"
+#include "tests/reconcilers/timers.h"
 #include "tests/reconcilers/world.h"
 
 namespace esaas::test {
@@ -210,7 +211,7 @@ TEST_F(SecondChanceStory, AnUndeletedNodeWaitsForItsVolumeAndDoesNotStartEmptyEl
   undelete();
   run();
   run(std::chrono::hours{2});
-  EXPECT_TRUE(world_.has_hold("waits_for_kept_volume")) << world_.show();
+  EXPECT_TRUE(world_.has_hold(rule::kWaitsForKeptVolume)) << world_.show();
   EXPECT_FALSE(world_.node("data-1").has_place());
   agent.free.mem_mib = free_mib;
   run();
@@ -243,13 +244,10 @@ TEST(KeptVolume, OfANodeThatStoresNothingIsWaitedForOnlyAMinute) {
   model::Kept& kept = *scene.cluster.mutable_kept()->add_items();
   kept.set_name(node.kept_volume());
   kept.mutable_volume()->set_agent_id("away");
-  state::Hold& hold = *scene.cluster.add_holds();
-  hold.set_rule("waits_for_kept_volume");
-  hold.set_node("front-0");
-  hold.set_since_at_us(to_us(scene.now - std::chrono::seconds{59}));
-  EXPECT_FALSE(scene.plans("leave_kept_volume"));
+  test::start_timer(scene.cluster, event::Timer::KEPT_VOLUME, "front-0", scene.now - std::chrono::seconds{59});
+  EXPECT_FALSE(scene.plans(action::kLeaveKeptVolume));
   scene.now += std::chrono::seconds{1};
-  EXPECT_TRUE(scene.plans("leave_kept_volume"));
+  EXPECT_TRUE(scene.plans(action::kLeaveKeptVolume));
 }
 
 TEST_F(SecondChanceStory, ADeletedClusterIsDestroyedWhenItsTimeIsOver) {
@@ -387,7 +385,19 @@ class RedBehindALeaver : public SecondChanceStory, public testing::WithParamInte
   std::string left_;
 };
 
-TEST_P(RedBehindALeaver, ItLeavesTheQuorumAndItsVolumeIsKeptWhileTheClusterIsRed) {
+TEST_P(RedBehindALeaver, ItStartsAgainAndLeavesWhenTheClusterHasEveryShard) {
+  run();
+  run(std::chrono::days{4});
+  EXPECT_TRUE(state::is_joined(world_.node(leaver_))) << world_.show();
+  EXPECT_EQ(launches_of_leaver(), 2);
+  world_.indices.erase("orders");
+  run();
+  EXPECT_FALSE(world_.has_node(leaver_) || is_on_disk(left_)) << world_.show();
+}
+
+TEST_P(RedBehindALeaver, AfterAnOverrideItsVolumeIsKeptWhileTheClusterIsRed) {
+  run();
+  world_.override_rule(rule::kClusterIsNotRed);
   run();
   run(std::chrono::days{4});
   EXPECT_FALSE(world_.has_node(leaver_)) << world_.show();
@@ -409,20 +419,22 @@ TEST_P(RedBehindALeaver, ALostVolumeIsRestored) {
   restore(lost);
   run();
   EXPECT_THAT(volumes(), testing::Contains(testing::Pair(testing::_, lost))) << world_.show();
-  EXPECT_EQ(world_.joined().size(), GetParam() + 1);
-  EXPECT_EQ(launches_of_leaver(), 1);
+  EXPECT_EQ(world_.joined().size(), GetParam() + 2) << "with the leaver, as the cluster stays red";
 }
 
-TEST_P(RedBehindALeaver, AnUndeleteDoesNotStartItsStaleCopies) {
+TEST_P(RedBehindALeaver, AfterAnUndeleteItStartsLast) {
   delete_keeping(3600);
   run();
   run(std::chrono::minutes{10});
   ASSERT_TRUE(world_.has_node(leaver_));
   undelete();
   run();
-  EXPECT_EQ(world_.joined().size(), GetParam()) << world_.show();
-  EXPECT_EQ(launches_of_leaver(), 1);
-  EXPECT_TRUE(is_kept(left_) && !world_.has_node(leaver_));
+  EXPECT_EQ(world_.joined().size(), GetParam() + 1) << world_.show();
+  for (const event::Event& event : world_.log) {
+    if (event.has_node_joined() && event.node_joined().node() != leaver_) {
+      EXPECT_LT(event.seq(), world_.node(leaver_).task().launch_seq());
+    }
+  }
 }
 
 TEST_P(RedBehindALeaver, ItDoesNotStartWhileNewerCopiesAreAway) {
@@ -430,7 +442,7 @@ TEST_P(RedBehindALeaver, ItDoesNotStartWhileNewerCopiesAreAway) {
   world_.lose_agent_of("data-0");
   run();
   run(std::chrono::minutes{2});
-  EXPECT_TRUE(world_.has_hold("waits_for_newest_copy")) << world_.show();
+  EXPECT_TRUE(world_.has_hold(rule::kWaitsForNewestCopy)) << world_.show();
   EXPECT_EQ(launches_of_leaver(), 1);
 }
 

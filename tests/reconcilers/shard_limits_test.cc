@@ -1,11 +1,11 @@
 // What the data nodes that stay can not take is said before anything moves.
 
-#include "reconcilers/facts/shard_limits.h"
+#include "reconcilers/plan/facts/shard_limits.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/rules/stop_rules.h"
+#include "reconcilers/nodes/rules/node_rules.h"
 #include "tests/reconcilers/scene.h"
 
 namespace esaas::test {
@@ -64,7 +64,8 @@ struct Limits {
   std::string held() {
     scene.node("data-2").set_removing(true);
     const reconcile::Input input = scene.input();
-    const auto refusal = reconcile::first_refusal(reconcile::kDrainRules, reconcile::View(input), scene.node("data-2"));
+    const auto refusal = reconcile::first_refusal(reconcile::rules_for(reconcile::Before::kDrain),
+                                                  reconcile::View(input), scene.node("data-2"));
     return refusal ? std::string(refusal->rule) + ": " + refusal->refusal.why : std::string();
   }
 
@@ -171,7 +172,7 @@ TEST(ShardLimits, SaysHowManyCopiesAreLeftAnewWhenHalfOfThemAreGone) {
     const reconcile::Refusal refusal = reconcile::refuse_while_moving(reconcile::View(input), node);
     limits.scene.cluster.clear_holds();
     state::Hold& hold = *limits.scene.cluster.add_holds();
-    hold.set_rule(std::string(reconcile::kDrainWaits));
+    hold.set_rule(rule::kDrainWaitsForShards);
     hold.set_node("data-2");
     hold.set_why(refusal.why);
     hold.set_since_at_us(to_us(limits.scene.now));
@@ -225,8 +226,8 @@ TEST(ShardLimits, ShardsThatSettingsKeepUnassignedNameThem) {
   EXPECT_THAT(reconcile::why_unassigned(reconcile::View(input)),
               HasSubstr("cluster.routing.allocation.enable was set to none"));
   limits.scene.observation.health.set_status(model::HEALTH_STATUS_RED);
-  const auto refusal =
-      reconcile::first_refusal(reconcile::kDrainRules, reconcile::View(input), limits.scene.node("data-2"));
+  const auto refusal = reconcile::first_refusal(reconcile::rules_for(reconcile::Before::kDrain), reconcile::View(input),
+                                                limits.scene.node("data-2"));
   ASSERT_TRUE(refusal);
   EXPECT_THAT(refusal->refusal.why, AllOf(HasSubstr("red"), HasSubstr("stuck"), HasSubstr("none")));
 }

@@ -92,7 +92,7 @@ TEST_F(SickNodes, OneOfASilentClusterThatMayStillServeWaitsAndCanBeCancelled) {
   world_.elasticsearch_is_silent = true;
   restart_node("data-0");
   pass_minutes(20);
-  EXPECT_TRUE(world_.has_hold("health_unknown"));
+  EXPECT_TRUE(world_.has_hold(rule::kHealthUnknown));
   world_.control(command::OperationVerb::kCancel);
   world_.elasticsearch_is_silent = false;
   pass_minutes(2);

@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/operations/side_operation.h"
+#include "reconcilers/plan/steps/side_operation.h"
 #include "tests/reconcilers/side_scene.h"
 
 namespace esaas::test {

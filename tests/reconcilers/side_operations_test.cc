@@ -1,11 +1,11 @@
 // Operations that run beside the active one: what they ask of Elasticsearch, in which order, and how they end.
 
-#include "reconcilers/operations/side_operations.h"
+#include "reconcilers/clusters/operations/side_operations.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/operations/side_operation.h"
+#include "reconcilers/plan/steps/side_operation.h"
 #include "tests/reconcilers/side_scene.h"
 
 namespace esaas::test {
@@ -341,7 +341,7 @@ TEST(SnapshotOperation, IsDoneWhenTheSnapshotIs) {
   begin_taking(side);
   side.answer(true);
   show_snapshot(side, "IN_PROGRESS");
-  EXPECT_TRUE(side.holds(reconcile::kSideOperationWaitsForSnapshot));
+  EXPECT_TRUE(side.holds(rule::kSideOperationWaitsForSnapshot));
   EXPECT_EQ(side.outcome(), "");
   show_snapshot(side, "SUCCESS");
   EXPECT_EQ(side.outcome(), "succeeded: Snapshot backup/s1 is complete.");
@@ -401,7 +401,7 @@ TEST(SnapshotOperation, OfANameThatIsThereIsRefusedAndNothingIsSent) {
   side.start(take());
   side.reconcile();
   EXPECT_THAT(side.lines(), IsEmpty()) << "nobody has looked yet";
-  EXPECT_TRUE(side.holds(reconcile::kSideOperationWaitsForSnapshot));
+  EXPECT_TRUE(side.holds(rule::kSideOperationWaitsForSnapshot));
   show_snapshot(side, "SUCCESS");
   EXPECT_THAT(side.lines(), IsEmpty());
   EXPECT_EQ(side.outcome(), "failed: Snapshot backup/s1 already exists: SUCCESS.");
@@ -475,7 +475,7 @@ TEST(RestoreOperation, IsDoneWhenAllRestoredPrimariesAreStarted) {
   side.scene.observation.shards.push_back({"logs", 1, true, ShardState::kStarted, "data-1", ""});
   side.look();
   side.reconcile();
-  EXPECT_TRUE(side.holds(reconcile::kSideOperationWaitsForShards));
+  EXPECT_TRUE(side.holds(rule::kSideOperationWaitsForShards));
   side.scene.observation.shards[1].state = ShardState::kStarted;
   side.look();
   side.reconcile();
@@ -509,22 +509,22 @@ TEST(RestoreOperation, ThatNoNodeWorksOnNamesItsIndicesAndTheWayOut) {
                                    {"other", 0, true, ShardState::kUnassigned, "", ""}};
   side.look();
   side.reconcile();
-  EXPECT_TRUE(side.why(reconcile::kSideOperationWaitsForShards).ends_with("Not every primary shard is restored yet."));
+  EXPECT_TRUE(side.why(rule::kSideOperationWaitsForShards).ends_with("Not every primary shard is restored yet."));
   side.scene.observation.shards[1].state = ShardState::kStarted;
   side.scene.cluster.set_health_since_at_us(to_us(side.scene.now));
   side.look();
   side.reconcile();
-  EXPECT_TRUE(side.why(reconcile::kSideOperationWaitsForShards).ends_with("restored yet.")) << "it has just begun";
+  EXPECT_TRUE(side.why(rule::kSideOperationWaitsForShards).ends_with("restored yet.")) << "it has just begun";
   side.scene.now += std::chrono::seconds{20};
   side.look();
   side.reconcile();
-  const std::string why = side.why(reconcile::kSideOperationWaitsForShards);
+  const std::string why = side.why(rule::kSideOperationWaitsForShards);
   EXPECT_TRUE(why.contains("No node is restoring the missing primary shards of logs. ")) << why;
   EXPECT_TRUE(why.contains("esaas operation cancel op-")) << why;
   std::erase(side.scene.observation.nodes, "data-0");
   side.look();
   side.reconcile();
-  EXPECT_TRUE(side.why(reconcile::kSideOperationWaitsForShards).ends_with("Not every primary shard is restored yet."))
+  EXPECT_TRUE(side.why(rule::kSideOperationWaitsForShards).ends_with("Not every primary shard is restored yet."))
       << "the node that is away may have the shard";
 }
 
@@ -556,7 +556,7 @@ TEST(SideOperation, WaitsWhileTheClusterDoesNotAnswerAndNamesTheOperation) {
   side.scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
   side.reconcile();
   EXPECT_THAT(side.lines(), IsEmpty());
-  EXPECT_EQ(side.why(reconcile::kSideOperationWaitsForHealth),
+  EXPECT_EQ(side.why(rule::kSideOperationWaitsForHealth),
             "op-1 (take_snapshot): The cluster does not answer; this continues when it does.");
 }
 
@@ -566,8 +566,8 @@ TEST(SideOperation, TwoThatWaitForTheSameAreBothNamed) {
   side.start(restore());
   side.scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
   side.reconcile();
-  EXPECT_THAT(side.why(reconcile::kSideOperationWaitsForHealth), HasSubstr("op-1 (take_snapshot)"));
-  EXPECT_THAT(side.why(reconcile::kSideOperationWaitsForHealth), HasSubstr("op-2 (restore_snapshot)"));
+  EXPECT_THAT(side.why(rule::kSideOperationWaitsForHealth), HasSubstr("op-1 (take_snapshot)"));
+  EXPECT_THAT(side.why(rule::kSideOperationWaitsForHealth), HasSubstr("op-2 (restore_snapshot)"));
 }
 
 TEST(SideOperation, WaitsWhileTheClusterIsSuspended) {
@@ -576,7 +576,7 @@ TEST(SideOperation, WaitsWhileTheClusterIsSuspended) {
   side.scene.cluster.set_phase(state::CLUSTER_PHASE_SUSPENDED);
   for (auto& node : *side.scene.cluster.mutable_nodes()) node.mutable_task()->set_state(model::TASK_STATE_KILLED);
   side.plan = reconcile::reconcile(side.input());
-  EXPECT_TRUE(side.holds(reconcile::kSideOperationWaitsForResume));
+  EXPECT_TRUE(side.holds(rule::kSideOperationWaitsForResume));
 }
 
 TEST(SideOperation, GoesOnWhileTheActiveOperationIsPaused) {
@@ -595,7 +595,7 @@ TEST(SideOperation, ThatIsPausedItselfWaits) {
   side.start(take()).set_paused(true);
   side.reconcile();
   EXPECT_THAT(side.lines(), IsEmpty());
-  EXPECT_TRUE(side.holds(reconcile::kSideOperationPaused));
+  EXPECT_TRUE(side.holds(rule::kSideOperationPaused));
 }
 
 TEST(SideOperation, RepeatsWhatIsNotAnsweredAndSaysSoAfterAWhile) {
@@ -605,11 +605,11 @@ TEST(SideOperation, RepeatsWhatIsNotAnsweredAndSaysSoAfterAWhile) {
   EXPECT_EQ(side.plan.repeats.front().seq(), side.intended().front().seq());
   EXPECT_EQ(side.plan.repeats.front().elasticsearch_request_intended().path(),
             side.intended().front().elasticsearch_request_intended().path());
-  EXPECT_FALSE(side.holds(reconcile::kElasticsearchDoesNotAnswer));
+  EXPECT_FALSE(side.holds(rule::kElasticsearchDoesNotAnswer));
   side.wait(seconds{20});
   side.look();
   side.reconcile();
-  EXPECT_THAT(side.why(reconcile::kElasticsearchDoesNotAnswer), StartsWith("op-1 waits for an answer to PUT"));
+  EXPECT_THAT(side.why(rule::kElasticsearchDoesNotAnswer), StartsWith("op-1 waits for an answer to PUT"));
   EXPECT_THAT(side.intended(), SizeIs(1));
 }
 

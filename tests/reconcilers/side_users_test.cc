@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/operations/side_operation.h"
+#include "reconcilers/plan/steps/side_operation.h"
 #include "tests/reconcilers/side_scene.h"
 
 namespace esaas::test {
@@ -60,7 +60,7 @@ TEST_F(UserOperationTest, WithoutAnAnswerWaitsUntilSecurityIsOnAgain) {
   side_.wait(seconds{30});
   side_.look();
   side_.reconcile();
-  EXPECT_TRUE(side_.holds(reconcile::kSideOperationWaitsForSecurity));
+  EXPECT_TRUE(side_.holds(rule::kSideOperationWaitsForSecurity));
   EXPECT_EQ(side_.outcome(), "");
   run_nodes(true);
   side_.answer(true);

@@ -2,7 +2,7 @@
 // The base of all rows is a cluster of four of which data-3 leaves: excluded, drained, and nothing
 // on it.
 
-#include "reconcilers/rules/stop_rules.h"
+#include "reconcilers/nodes/rules/node_rules.h"
 
 #include <gtest/gtest.h>
 
@@ -51,8 +51,8 @@ std::string refused_by(std::span<const reconcile::NodeRule> rules, const Scene& 
 TEST_P(StopRules, RefuseByTheirNames) {
   Scene scene = base_scene();
   GetParam().change(scene);
-  EXPECT_EQ(refused_by(reconcile::kDrainRules, scene), GetParam().drain);
-  EXPECT_EQ(refused_by(reconcile::kStopRules, scene), GetParam().stop);
+  EXPECT_EQ(refused_by(reconcile::rules_for(reconcile::Before::kDrain), scene), GetParam().drain);
+  EXPECT_EQ(refused_by(reconcile::rules_for(reconcile::Before::kLeave), scene), GetParam().stop);
 }
 
 void add_copy(Scene& scene, const char* index, bool primary, ShardState state, const char* node, const char* to = "") {
@@ -71,47 +71,47 @@ INSTANTIATE_TEST_SUITE_P(
              },
              "", ""},
         Case{"shards_may_be_moving_back", [](Scene& scene) { scene.observation.excluded_nodes = {{"data-2"}}; }, "",
-             "drain_waits_for_shards"},
+             rule::kDrainWaitsForShards},
         Case{"no_answer", [](Scene& scene) { scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN); },
-             "health_unknown", "health_unknown"},
-        Case{"old_answer", [](Scene& scene) { scene.now += std::chrono::seconds{31}; }, "health_unknown",
-             "health_unknown"},
+             rule::kHealthUnknown, rule::kHealthUnknown},
+        Case{"old_answer", [](Scene& scene) { scene.now += std::chrono::seconds{31}; }, rule::kHealthUnknown,
+             rule::kHealthUnknown},
         Case{"answer_just_in_time", [](Scene& scene) { scene.now += std::chrono::seconds{30}; }, "", ""},
         Case{"red", [](Scene& scene) { scene.observation.health.set_status(model::HEALTH_STATUS_RED); },
-             "cluster_is_not_red", "cluster_is_not_red"},
+             rule::kClusterIsNotRed, rule::kClusterIsNotRed},
         Case{"closed_index", [](Scene& scene) { scene.observation.closed_indices = {"old"}; },
-             "closed_indices_do_not_move", "closed_indices_do_not_move"},
+             rule::kClosedIndicesDoNotMove, rule::kClosedIndicesDoNotMove},
         Case{"last_copy_on_it",
              [](Scene& scene) {
                add_copy(scene, "lone", true, ShardState::kStarted, "data-3");
                add_copy(scene, "lone", false, ShardState::kInitializing, "data-1");
              },
-             "", "keeps_last_started_copy"},
+             "", rule::kKeepsLastStartedCopy},
         Case{"source_of_a_move_is_the_last_copy",
              [](Scene& scene) { add_copy(scene, "lone", true, ShardState::kRelocating, "data-3", "data-1"); }, "",
-             "keeps_last_started_copy"},
+             rule::kKeepsLastStartedCopy},
         Case{"a_copy_left_on_it",
              [](Scene& scene) {
                add_copy(scene, "more", true, ShardState::kStarted, "data-0");
                add_copy(scene, "more", false, ShardState::kStarted, "data-3");
              },
-             "", "drain_waits_for_shards"},
+             "", rule::kDrainWaitsForShards},
         Case{"a_copy_on_its_way_to_it",
              [](Scene& scene) { add_copy(scene, "more", true, ShardState::kRelocating, "data-0", "data-3"); }, "",
-             "drain_waits_for_shards"},
+             rule::kDrainWaitsForShards},
         Case{"relocating_source_elsewhere_is_in_sync",
              [](Scene& scene) {
                add_copy(scene, "more", true, ShardState::kRelocating, "data-0", "data-1");
                add_copy(scene, "more", false, ShardState::kStarted, "data-3");
              },
-             "", "drain_waits_for_shards"},
+             "", rule::kDrainWaitsForShards},
         Case{"more_replicas_than_nodes_that_stay",
              [](Scene& scene) {
                for (const char* node : {"data-0", "data-1", "data-2", "data-3"}) {
                  add_copy(scene, "wide", node == std::string_view("data-0"), ShardState::kStarted, node);
                }
              },
-             "too_few_nodes_for_replicas", "drain_waits_for_shards"},
+             rule::kTooFewNodesForReplicas, rule::kDrainWaitsForShards},
         Case{"a_node_that_would_have_room_is_away",
              [](Scene& scene) {
                std::erase(scene.observation.nodes, "data-2");
@@ -119,32 +119,36 @@ INSTANTIATE_TEST_SUITE_P(
                  add_copy(scene, "wide", node == std::string_view("data-0"), ShardState::kStarted, node);
                }
              },
-             "too_few_nodes_for_replicas", "drain_waits_for_shards"},
+             rule::kTooFewNodesForReplicas, rule::kDrainWaitsForShards},
         Case{"another_is_being_stopped",
              [](Scene& scene) { scene.node("data-2").mutable_task()->set_kill_intended(true); }, "",
-             "one_node_at_a_time"},
+             rule::kOneNodeAtATime},
         Case{"another_has_not_come_back", [](Scene& scene) { scene.node("data-2").mutable_task()->set_joined(false); },
-             "", "one_node_at_a_time"},
+             "", rule::kOneNodeAtATime},
         Case{"another_takes_no_logins", [](Scene& scene) { scene.observation.without_logins = {"data-2"}; }, "",
-             "one_node_at_a_time"},
+             rule::kOneNodeAtATime},
         Case{"too_few_other_masters",
              [](Scene& scene) {
                scene.observation.minimum_master_nodes = 4;
                scene.cluster.set_minimum_master_nodes_applied(4);
              },
-             "", "keeps_quorum_of_masters"},
+             "", rule::kKeepsQuorumOfMasters},
         Case{"quorum_in_force_is_not_known",
              [](Scene& scene) {
                scene.observation.minimum_master_nodes.reset();
                scene.cluster.set_minimum_master_nodes_applied(0);
              },
-             "", "keeps_quorum_of_masters"}),
+             "", rule::kKeepsQuorumOfMasters}),
     [](const testing::TestParamInfo<Case>& tested) { return std::string(tested.param.name); });
 
-TEST(StopRules, QuorumIsTheLastOneAsked) { EXPECT_EQ(reconcile::kStopRules.back().name, reconcile::kKeepsQuorum); }
+TEST(StopRules, QuorumIsTheLastOneAsked) {
+  EXPECT_EQ(reconcile::rules_for(reconcile::Before::kLeave).back().name, rule::kKeepsQuorumOfMasters);
+}
 
 TEST(StopRules, EveryRuleSaysWhyItExists) {
-  for (const auto rules : {reconcile::kDrainRules, reconcile::kStopRules, reconcile::kRemovalRules}) {
+  for (const auto rules :
+       {reconcile::rules_for(reconcile::Before::kDrain), reconcile::rules_for(reconcile::Before::kLeave),
+        reconcile::rules_for(reconcile::Before::kReplacement)}) {
     for (const auto& rule : rules) EXPECT_TRUE(std::string_view(rule.why).ends_with('.')) << rule.name;
   }
 }

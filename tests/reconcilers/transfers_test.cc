@@ -1,15 +1,15 @@
 // Progress of long work, from the engine's answers to the sentences that people read.
 
-#include "reconcilers/facts/transfers.h"
+#include "reconcilers/plan/facts/transfers.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "core/state/transfers.h"
-#include "reconcilers/campaigns/sizes.h"
 #include "reconcilers/engines/rest/progress_parser.h"
 #include "reconcilers/engines/rest/watermark.h"
-#include "reconcilers/facts/disk_room.h"
+#include "reconcilers/fleet/campaigns/sizes.h"
+#include "reconcilers/plan/facts/disk_room.h"
 #include "tests/reconcilers/scene.h"
 
 namespace esaas::test {

@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/reservations/maintenance.h"
+#include "reconcilers/nodes/volumes/maintenance.h"
 #include "tests/reconcilers/constraints.h"
 #include "tests/reconcilers/scene.h"
 
@@ -65,7 +65,7 @@ TEST(TransientPlaces, AreOnAnAgentOfTheirOwn) {
   world.create({coordinating(1), World::group("data", 1)});
   EXPECT_FALSE(world.settle(20));
   EXPECT_EQ(world.node("front-0").place_status(), PLACE_STATUS_NONE);
-  EXPECT_TRUE(world.has_hold("waits_for_offer"));
+  EXPECT_TRUE(world.has_hold(rule::kWaitsForOffer));
 }
 
 TEST(TransientPlaces, WaitUntilAllThatKeepsSomethingHasAPlace) {
@@ -74,7 +74,7 @@ TEST(TransientPlaces, WaitUntilAllThatKeepsSomethingHasAPlace) {
   world.create({coordinating(1), World::group("master", 1, {kMaster}), World::group("data", 2, {kData})});
   for (int i = 0; i < 5; ++i) world.round();
   EXPECT_EQ(world.node("front-0").place_status(), PLACE_STATUS_NONE);
-  EXPECT_TRUE(world.has_hold("nodes_that_keep_data_first"));
+  EXPECT_TRUE(world.has_hold(rule::kNodesThatKeepDataFirst));
   world.agents[2].is_up = true;
   WorldAgent& more = world.agents.emplace_back();
   more.id = "agent-9";
@@ -106,7 +106,7 @@ TEST(TransientPlaces, ANodeThatFailsAgainAndAgainWaitsLonger) {
   world.end_task("front-0", model::TASK_STATE_FAILED);
   world.round();
   EXPECT_EQ(world.node("front-0").place_status(), PLACE_STATUS_NONE);
-  EXPECT_TRUE(world.has_hold("waits_after_failure"));
+  EXPECT_TRUE(world.has_hold(rule::kWaitsAfterFailure));
   ASSERT_TRUE(world.settle()) << world.show();
 }
 
@@ -128,7 +128,7 @@ TEST(TransientPlaces, ATaskOutOfSightIsNotDoubled) {
   world.lose_agent_of("front-0");
   for (int i = 0; i < 30; ++i) world.round();
   EXPECT_EQ(world.node("front-0").task().task_id(), task);
-  EXPECT_TRUE(world.has_hold("waits_for_unreachable_task"));
+  EXPECT_TRUE(world.has_hold(rule::kWaitsForUnreachableTask));
   world.see_agents_again();
   ASSERT_TRUE(world.settle()) << world.show();
   EXPECT_EQ(world.node("front-0").task().task_id(), task);

@@ -1,12 +1,12 @@
 // What keeps a cluster from a later version, and that all of it is told at once, before the start and by the dry run.
 
-#include "reconcilers/rollout/upgrade_obstacles.h"
+#include "reconcilers/nodes/restarts/upgrade_obstacles.h"
 #include "core/model/upgrade_path.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/preview/consequences.h"
+#include "reconcilers/fleet/preview/consequences.h"
 
 namespace esaas::reconcile {
 namespace {

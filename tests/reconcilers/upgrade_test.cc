@@ -1,6 +1,6 @@
 // What an upgrade looks at before the first node is touched, and what plugins that do not install come to.
 
-#include "reconcilers/rollout/upgrade.h"
+#include "reconcilers/nodes/restarts/upgrade.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -83,7 +83,7 @@ TEST(Upgrade, WaitsWhileNobodySaysWhichVersionMadeAnIndex) {
   world.created_version = 0;
   world.upgrade("2.4.6");
   EXPECT_FALSE(world.settle(20));
-  EXPECT_TRUE(world.has_hold("index_versions_are_known")) << world.show();
+  EXPECT_TRUE(world.has_hold(rule::kIndexVersionsAreKnown)) << world.show();
   EXPECT_EQ(world.cluster().spec().version(), "2.3.3");
 }
 
@@ -234,7 +234,7 @@ TEST(Upgrade, TakesASnapshotFirst) {
   world.snapshot_state = "IN_PROGRESS";
   world.upgrade("2.4.6", "nas");
   EXPECT_FALSE(world.settle(20));
-  EXPECT_TRUE(world.has_hold("waits_for_snapshot")) << world.show();
+  EXPECT_TRUE(world.has_hold(rule::kWaitsForSnapshot)) << world.show();
   EXPECT_EQ(world.cluster().spec().version(), "2.3.3");
   world.snapshot_state = "SUCCESS";
   ASSERT_TRUE(world.settle()) << world.show();
@@ -283,12 +283,11 @@ TEST(Upgrade, NoNodeOfTheNewVersionMeetsTheOldOneWhereTheFullRestartWasLost) {
   world.state.clusters.find(World::kName)->second.clear_full_restart();
   world.elasticsearch_is_silent = true;
   world.end_task("data-1", model::TASK_STATE_FAILED);
-  for (int i = 0; i < 120 && world.events_of(event::Event::kFullRestartStopped).empty(); ++i) {
-    world.round();
-    if (world.events_of(event::Event::kFullRestartStopped).empty()) {
-      EXPECT_EQ(world.events_of(event::Event::kTaskLaunchIntended).size(), 3U) << world.show();
-    }
-  }
+  EXPECT_FALSE(world.settle(120));
+  EXPECT_EQ(world.node("data-1").attempt(), 2U);
+  EXPECT_EQ(world.node("data-1").task().inputs().version(), "2.3.3");
+  world.elasticsearch_is_silent = world.flushes_are_lost = false;
+  EXPECT_TRUE(world.settle(300)) << world.show();
   EXPECT_EQ(world.events_of(event::Event::kFullRestartStopped).size(), 1U) << world.show();
 }
 

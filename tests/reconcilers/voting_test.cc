@@ -1,12 +1,12 @@
 // Who votes from Elasticsearch 7 on: a master that leaves gives its vote away before it is stopped.
 
-#include "reconcilers/masters/voting.h"
-#include "reconcilers/facts/votes.h"
+#include "reconcilers/nodes/voting.h"
+#include "reconcilers/plan/facts/votes.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/rules/stop_rules.h"
+#include "reconcilers/nodes/rules/node_rules.h"
 #include "tests/reconcilers/scene.h"
 
 namespace esaas::test {
@@ -69,17 +69,17 @@ TEST(Voting, IsKeptByTheClusterItselfFromSevenOn) {
 TEST(Voting, AMasterThatLeavesIsExcludedBeforeItIsStopped) {
   const Scene scene = leaving_master();
   EXPECT_THAT(excluded_by(scene), ElementsAre("data-3"));
-  EXPECT_TRUE(scene.holds("vote_is_handed_over", "data-3"));
-  EXPECT_FALSE(scene.plans("stop_node"));
+  EXPECT_TRUE(scene.holds(rule::kVoteIsHandedOver, "data-3"));
+  EXPECT_FALSE(scene.plans(action::kStopNode));
 }
 
 TEST(Voting, ItIsStoppedOnceItsVoteIsWithOthers) {
   Scene scene = leaving_master();
   scene.cluster.add_voting_exclusions_intended("data-3");
   scene.cluster.add_voting_exclusions_applied("data-3");
-  EXPECT_FALSE(scene.plans("stop_node"));
+  EXPECT_FALSE(scene.plans(action::kStopNode));
   scene.observation.voting_configuration = {{"data-0", "data-1", "data-2"}};
-  EXPECT_TRUE(scene.plans("stop_node"));
+  EXPECT_TRUE(scene.plans(action::kStopNode));
   EXPECT_THAT(excluded_by(scene), ElementsAre("no change"));
 }
 
@@ -87,17 +87,17 @@ TEST(Voting, OneWithoutAVoteIsExcludedTooBeforeItIsStopped) {
   Scene scene = leaving_master();
   scene.observation.voting_configuration = {{"data-0", "data-1", "data-2"}};
   EXPECT_THAT(excluded_by(scene), ElementsAre("data-3"));
-  EXPECT_FALSE(scene.plans("stop_node")) << "it is given the vote of the next that goes";
+  EXPECT_FALSE(scene.plans(action::kStopNode)) << "it is given the vote of the next that goes";
   scene.cluster.add_voting_exclusions_intended("data-3");
   scene.cluster.add_voting_exclusions_applied("data-3");
-  EXPECT_TRUE(scene.plans("stop_node"));
+  EXPECT_TRUE(scene.plans(action::kStopNode));
 }
 
 TEST(Voting, AnExclusionThatIsBeingClearedIsSetAgainBeforeTheStop) {
   Scene scene = leaving_master();
   scene.observation.voting_configuration = {{"data-0", "data-1", "data-2"}};
   scene.cluster.add_voting_exclusions_applied("data-3");
-  EXPECT_FALSE(scene.plans("stop_node"));
+  EXPECT_FALSE(scene.plans(action::kStopNode));
   EXPECT_THAT(excluded_by(scene), ElementsAre("no change"));
   scene.cluster.clear_voting_exclusions_applied();
   EXPECT_THAT(excluded_by(scene), ElementsAre("data-3"));
@@ -108,9 +108,9 @@ TEST(Voting, ANewMasterThatMayHaveGotAVoteUnseenIsNotStoppedInSilence) {
   scene.cluster.mutable_spec()->mutable_node_groups(0)->clear_roles();
   scene.cluster.mutable_spec()->mutable_node_groups(0)->add_roles(model::NODE_ROLE_MASTER);
   make_a_stranger(scene, scene.node("data-3"));
-  EXPECT_TRUE(scene.plans("stop_node"));
+  EXPECT_TRUE(scene.plans(action::kStopNode));
   scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
-  EXPECT_FALSE(scene.plans("stop_node"));
+  EXPECT_FALSE(scene.plans(action::kStopNode));
 }
 
 TEST(Voting, ANewMasterThatIsAboutToJoinIsGivenTimeToHandItsVoteOver) {
@@ -122,11 +122,11 @@ TEST(Voting, ANewMasterThatIsAboutToJoinIsGivenTimeToHandItsVoteOver) {
     node.mutable_task()->set_kill_intended(is_repeated);
     const auto stops_after = [&](Duration running) {
       scene.observation.observed_at = scene.now = from_us(node.task().state_since_at_us()) + running;
-      return scene.plans("stop_node") ||
+      return scene.plans(action::kStopNode) ||
              std::ranges::any_of(scene.plan().repeats, &event::Event::has_task_kill_intended);
     };
     EXPECT_FALSE(stops_after(std::chrono::seconds{20}));
-    EXPECT_TRUE(scene.holds("vote_is_handed_over", "data-3"));
+    EXPECT_TRUE(scene.holds(rule::kVoteIsHandedOver, "data-3"));
     EXPECT_TRUE(stops_after(scene.settings.join_patience)) << "one that never joins leaves all the same";
     node.mutable_task()->set_state(model::TASK_STATE_STAGING);
     EXPECT_TRUE(stops_after(std::chrono::seconds{20})) << "it has no process yet";
@@ -140,9 +140,9 @@ TEST(Voting, ANewDataNodeThatMayHaveJoinedARestartedMasterIsNotStopped) {
   scene.cluster.add_exclusions_intended("data-3");
   *scene.cluster.mutable_exclusions_applied() = scene.cluster.exclusions_intended();
   scene.observation.excluded_nodes = std::vector<std::string>{"data-3"};
-  EXPECT_TRUE(scene.plans("stop_node"));
+  EXPECT_TRUE(scene.plans(action::kStopNode));
   scene.node("data-0").mutable_task()->set_state_since_at_us(to_us(scene.observation.observed_at) + 1);
-  EXPECT_FALSE(scene.plans("stop_node"));
+  EXPECT_FALSE(scene.plans(action::kStopNode));
 }
 
 TEST(Voting, AMasterOfAClusterThatMayHaveFormedUnseenIsWaitedFor) {
@@ -156,9 +156,9 @@ TEST(Voting, AMasterOfAClusterThatMayHaveFormedUnseenIsWaitedFor) {
     node.mutable_task()->set_joined(false);
     node.mutable_task()->set_launched_at_us(to_us(scene.now));
   }
-  EXPECT_FALSE(scene.plans("stop_node"));
+  EXPECT_FALSE(scene.plans(action::kStopNode));
   scene.now += std::chrono::minutes{10};
-  EXPECT_TRUE(scene.plans("stop_node")) << "by now it would have answered";
+  EXPECT_TRUE(scene.plans(action::kStopNode)) << "by now it would have answered";
 }
 
 TEST(Voting, AMasterThatStartsAgainIsGivenTimeToJoinAndHandItsVoteOver) {
@@ -169,9 +169,9 @@ TEST(Voting, AMasterThatStartsAgainIsGivenTimeToJoinAndHandItsVoteOver) {
   scene.node("data-3").mutable_task()->set_launched_at_us(to_us(scene.now));
   std::erase(scene.observation.nodes, "data-3");
   scene.observation.voting_configuration = {"#absent", "data-0", "data-1"};
-  EXPECT_FALSE(scene.plans("stop_node"));
+  EXPECT_FALSE(scene.plans(action::kStopNode));
   scene.observation.observed_at = scene.now += scene.settings.join_patience;
-  EXPECT_TRUE(scene.plans("stop_node")) << "one that never joins leaves all the same";
+  EXPECT_TRUE(scene.plans(action::kStopNode)) << "one that never joins leaves all the same";
 }
 
 TEST(Voting, AnIntentThatIsNotConfirmedIsRepeated) {
@@ -229,7 +229,7 @@ TEST(Voting, WhoWaitsForALostVoteIsToldHowToReplaceIt) {
   scene.observation.voting_configuration = {{"#nIqwjjrnTJudv6VN_0jGbQ", "data-0", "data-3"}};
   const auto why = [&] {
     const auto plan = scene.plan();
-    const auto hold = std::ranges::find(plan.holds, "vote_is_handed_over", [](const auto& one) { return one.rule; });
+    const auto hold = std::ranges::find(plan.holds, rule::kVoteIsHandedOver, [](const auto& one) { return one.rule; });
     return hold == plan.holds.end() ? std::string() : hold->why;
   };
   EXPECT_THAT(why(), Not(HasSubstr("scale")));
@@ -289,12 +289,12 @@ TEST(Voting, IdsAndNamesAreNeverOnTheListTogether) {
 TEST(Voting, AMasterOfSixHandsNoVoteOver) {
   Scene scene = leaving_master();
   scene.observation.voting_configuration.reset();
-  EXPECT_TRUE(scene.holds("vote_is_handed_over", "data-3")) << "nobody knows who votes";
+  EXPECT_TRUE(scene.holds(rule::kVoteIsHandedOver, "data-3")) << "nobody knows who votes";
   scene.node("data-3").mutable_task()->mutable_inputs()->set_version("6.8.23");
   EXPECT_THAT(excluded_by(scene), ElementsAre("no change")) << "it knows no exclusions";
-  EXPECT_FALSE(scene.holds("vote_is_handed_over", "data-3"));
+  EXPECT_FALSE(scene.holds(rule::kVoteIsHandedOver, "data-3"));
   scene.observation.minimum_master_nodes = 4;
-  EXPECT_TRUE(scene.plans("set_minimum_master_nodes")) << "or nobody could be missed for good";
+  EXPECT_TRUE(scene.plans(action::kSetMinimumMasterNodes)) << "or nobody could be missed for good";
 }
 
 TEST(Voting, ALostVoteIsTakenAwayWhereNobodyCanTakeOverAnother) {
@@ -321,7 +321,7 @@ TEST(Voting, AnExclusionThatNobodyWantsIsTakenAwayUntilItIsGone) {
 TEST(Voting, WhatIsNotKnownOfTheVotesRefuses) {
   Scene scene = leaving_master();
   scene.observation.voting_configuration.reset();
-  EXPECT_TRUE(scene.holds("vote_is_handed_over", "data-3"));
+  EXPECT_TRUE(scene.holds(rule::kVoteIsHandedOver, "data-3"));
 }
 
 TEST(Voting, APauseExcludesNobody) {
@@ -334,7 +334,7 @@ TEST(Voting, APauseExcludesNobody) {
 TEST(Voting, MinimumMasterNodesIsNeverPut) {
   const Scene scene = leaving_master();
   const auto plan = scene.plan();
-  for (const auto& action : plan.actions) EXPECT_NE(action.name, "set_minimum_master_nodes");
+  for (const auto& action : plan.actions) EXPECT_NE(action.name, action::kSetMinimumMasterNodes);
   for (const auto& repeat : plan.repeats) EXPECT_FALSE(repeat.has_minimum_master_nodes_intended());
 }
 

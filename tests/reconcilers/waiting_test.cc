@@ -1,11 +1,13 @@
 // Who has waited longest has the first claim: also when he needs more than what becomes free at a time.
 
-#include "reconcilers/placement/waiting.h"
+#include "reconcilers/nodes/placement/waiting.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <chrono>
+#include "core/model/rule_ids.h"
+#include "tests/reconcilers/timers.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -24,9 +26,7 @@ class WaitingTest : public ::testing::Test {
     node.set_name("data-0");
     node.set_group("data");
     node.mutable_resources()->set_mem_mib(mem_mib);
-    state::Hold& hold = *cluster.add_holds();
-    hold.set_rule("waits_for_offer");
-    hold.set_since_at_us(to_us(now_ - since));
+    test::start_timer(cluster, event::Timer::OFFER, "", now_ - since);
     state_.clusters.insert_or_assign(name, std::move(cluster));
   }
   static AgentRoom agent(const std::string& id, std::int64_t free, std::int64_t whole) {
@@ -70,7 +70,7 @@ TEST_F(WaitingTest, AClaimEndsWithTheWait) {
   waits("large", 1500, minutes{3});
   settle();
   ASSERT_EQ(claimed_by("large"), "B");
-  state_.clusters.at("large").clear_holds();
+  state_.clusters.at("large").clear_timers();
   settle();
   EXPECT_TRUE(claims_.empty());
 }

@@ -1,6 +1,6 @@
 // Stored logs under this program's reconcilers, and under other policies.
 
-#include "reconcilers/preview/what_if.h"
+#include "reconcilers/fleet/preview/what_if.h"
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "core/events/event.pb.h"
-#include "reconcilers/preview/what_if_policies.h"
+#include "reconcilers/fleet/preview/what_if_policies.h"
 #include "store/log/record_codec.h"
 #include "store/views/sentence.h"
 #include "tests/store/log_fixture.h"

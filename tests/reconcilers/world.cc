@@ -9,9 +9,10 @@
 #include "core/model/ids.h"
 #include "core/model/task_state.h"
 #include "core/state/kept.h"
-#include "reconcilers/reservations/kept.h"
-#include "reconcilers/reservations/orphans.h"
-#include "reconcilers/rollout/write_stop.h"
+#include "reconcilers/before7/write_stop.h"
+#include "reconcilers/loop/holds.h"
+#include "reconcilers/nodes/volumes/kept.h"
+#include "reconcilers/nodes/volumes/orphans.h"
 
 namespace esaas::test {
 namespace {
@@ -588,6 +589,7 @@ void World::note_holds(const reconcile::Plan& made) {
     began.set_node(hold.node);
     began.set_why(hold.why);
   }
+  if (auto timers = loop::timer_changes(cluster(), made)) changes.push_back(std::move(*timers));
   append_all(std::move(changes));
 }
 

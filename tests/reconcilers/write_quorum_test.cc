@@ -10,7 +10,7 @@ bool is_told(std::uint32_t nodes, std::uint32_t replicas, const std::string& ver
   scene.cluster.mutable_spec()->set_version(version);
   scene.observation.health.set_unassigned_shards(1);
   scene.observation.indices = {{.name = "logs", .shards = 1, .replicas = replicas, .auto_expand_replicas = {}}};
-  return scene.holds("writes_lack_copies", "");
+  return scene.holds(rule::kWritesLackCopies, "");
 }
 
 TEST(WriteQuorum, AnIndexThatCanNeverTakeAWriteIsNamed) {

@@ -1,12 +1,13 @@
 // Writes end before all nodes of 2.x stop, and are taken again when the stop is called off.
 
-#include "reconcilers/rollout/write_stop.h"
+#include "reconcilers/before7/write_stop.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "reconcilers/engines/rest/request_answer.h"
 #include "tests/reconcilers/scene.h"
+#include "tests/reconcilers/timers.h"
 
 namespace esaas::test {
 namespace {
@@ -33,9 +34,7 @@ Scene about_to_be_suspended() {
 
 Scene waiting_for(Duration time) {
   Scene scene = about_to_be_suspended();
-  state::Hold& hold = *scene.cluster.add_holds();
-  hold.set_rule(std::string(reconcile::kWaitsForWrites));
-  hold.set_since_at_us(to_us(scene.now - time));
+  test::start_timer(scene.cluster, event::Timer::END_OF_WRITES, "", scene.now - time);
   return scene;
 }
 
@@ -95,14 +94,14 @@ TEST(WriteStop, AsksForOneFlushAtATime) {
 TEST(WriteStop, RepeatsAFlushUntilItIsAnswered) {
   Scene scene = flushed(seconds{3'599}, false);
   scene.cluster.mutable_requests(0)->set_answered(false);
-  scene.cluster.mutable_holds(0)->set_since_at_us(to_us(scene.now - seconds{3'600}));
+  scene.cluster.mutable_timers()->mutable_items(0)->set_since_at_us(to_us(scene.now - seconds{3'600}));
   EXPECT_THAT(steps_of(scene), IsEmpty());
   EXPECT_EQ(scene.plan().repeats.size(), 1U);
 }
 
 TEST(WriteStop, LastsWhileFlushesMeetRunningWrites) {
   Scene scene = flushed(seconds{200}, false);
-  scene.cluster.mutable_holds(0)->set_since_at_us(to_us(scene.now - seconds{3'600}));
+  scene.cluster.mutable_timers()->mutable_items(0)->set_since_at_us(to_us(scene.now - seconds{3'600}));
   const auto verdict = es::judge({409, R"({"books":{"failures":[{"reason":"[1] ongoing operations on primary"}]}})"},
                                  scene.cluster.requests(0));
   scene.cluster.mutable_requests(0)->set_why(verdict.value().why);
@@ -114,7 +113,7 @@ TEST(WriteStop, IsWaitedForUntilAPersonOverridesIt) {
   EXPECT_THAT(steps_of(scene), ElementsAre(puts_read_only("until_all_nodes_stop")));
   scene.operation.set_id("op-9");
   scene.operation.mutable_request()->mutable_suspend();
-  scene.operation.add_overrides()->set_rule(std::string(reconcile::kWaitsForWrites));
+  scene.operation.add_overrides()->set_rule(rule::kWaitsForWritesToEnd);
   EXPECT_THAT(steps_of(scene), ElementsAre("stop", "stop"));
 }
 
@@ -125,19 +124,19 @@ TEST(WriteStop, TellsARefusalWithoutBeginningItsWaitAgain) {
     return found == holds.end() ? "" : found->why;
   };
   Scene scene = waiting_for(seconds{5});
-  const std::string before = sentence(scene, reconcile::kWaitsForWrites);
+  const std::string before = sentence(scene, rule::kWaitsForWritesToEnd);
   state::ElasticsearchRequest& request = *scene.cluster.add_requests();
   request.set_purpose(std::string(reconcile::kStopWrites));
   request.set_answered(true);
   request.set_answered_at_us(to_us(scene.now - seconds{2}));
   request.set_why("not today");
-  EXPECT_EQ(sentence(scene, reconcile::kWaitsForWrites), before);
-  EXPECT_THAT(sentence(scene, reconcile::kWriteStopRefused), testing::EndsWith("not today"));
+  EXPECT_EQ(sentence(scene, rule::kWaitsForWritesToEnd), before);
+  EXPECT_THAT(sentence(scene, rule::kWriteStopIsRefused), testing::EndsWith("not today"));
 }
 
 TEST(WriteStop, EndsWithALateFlushThatFailsUnderTheBlock) {
   Scene scene = flushed(seconds{9}, false);
-  scene.cluster.mutable_holds(0)->set_since_at_us(to_us(scene.now - seconds{60}));
+  scene.cluster.mutable_timers()->mutable_items(0)->set_since_at_us(to_us(scene.now - seconds{60}));
   EXPECT_THAT(steps_of(scene), IsEmpty()) << "the block may have come only just before it";
   scene.now += seconds{1};
   EXPECT_THAT(steps_of(scene), ElementsAre("stop", "stop"));
@@ -171,7 +170,7 @@ TEST(WriteStop, ComesBeforeTheOnlyCopyOfAnAsyncShardStops) {
   const auto may_stop = [&](std::string_view node) {
     const reconcile::Input input = scene.input();
     reconcile::Draft draft(input);
-    return reconcile::wait_for_writes_to_end(reconcile::View(input), draft, scene.node(node));
+    return reconcile::wait_for_writes_to_end(reconcile::View(input), draft, &scene.node(node), false);
   };
   EXPECT_FALSE(may_stop("data-0"));
   EXPECT_TRUE(may_stop("data-1"));
@@ -230,7 +229,7 @@ TEST(WriteStop, ComesAgainBeforeALostKillIsRepeated) {
   const Scene blocked = with_lost_kills(flushed(seconds{5}, true));
   EXPECT_THAT(steps_of(blocked), IsEmpty()) << "the block is not lifted";
   EXPECT_EQ(blocked.plan().repeats.size(), 2U);
-  EXPECT_EQ(std::ranges::count(blocked.plan().holds, reconcile::kWaitsForWrites, &reconcile::Hold::rule), 1);
+  EXPECT_TRUE(blocked.plan().timers.contains({event::Timer::END_OF_WRITES, ""}));
 }
 
 TEST(WriteStop, StaysWhileTheNodesStop) {

@@ -10,7 +10,7 @@
 #include <numeric>
 
 #include "core/events/event.pb.h"
-#include "reconcilers/scaling/replay.h"
+#include "reconcilers/fleet/scaling/replay.h"
 #include "tests/scaling/scaled_group.h"
 #include "tests/support/source_dir.h"
 

@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "reconcilers/scaling/autoscaler.h"
+#include "reconcilers/fleet/scaling/autoscaler.h"
 
 namespace esaas::test {
 

@@ -14,6 +14,7 @@ bool has_copy(const std::vector<RoutedCopy>& copies, const std::string& node) {
 }  // namespace
 
 void ElectedCluster::reroute() {
+  ++state_version_;
   if (!can_publish() || !recovered_) return;
   for (auto& [key, copies] : routing_) {
     allocate_primary(key, copies);
@@ -21,6 +22,7 @@ void ElectedCluster::reroute() {
   }
   move_from_excluded();
   rebalance();
+  publish_routing();
   remove_unused_copies();
 }
 
@@ -57,16 +59,10 @@ void ElectedCluster::allocate_primary(const ShardKey& key, std::vector<RoutedCop
     // 2.x looks for this copy from now on, even if it never starts.
     if (oldest_version().major < 5) set_in_sync(key, {primary->allocation_id});
   } else {
-    // Also on an excluded node: what exists is better than nothing (a forced allocation).
-    for (const auto& [id, member] : members_) {
-      const auto stored = member.directory->copies.find(key);
-      if (!member.holds_data || stored == member.directory->copies.end()) continue;
-      if (!wanted.contains(stored->second.allocation_id)) continue;
-      primary->node = id;
-      primary->allocation_id = stored->second.allocation_id;
-      break;
-    }
-    if (primary->node.empty()) return;
+    const Member* node = copy_to_promote(key);
+    if (node == nullptr) return;
+    primary->node = node->id;
+    primary->allocation_id = stored(key, node->id).allocation_id;
   }
   primary->state = CopyState::kInitializing;
   begin_recovery(key, primary->allocation_id, prng_.between(timings_.store_min, timings_.store_max));
@@ -148,8 +144,10 @@ void ElectedCluster::rebalance() {
 /// A copy on disk that the routing does not name goes when the shard is whole without it.
 void ElectedCluster::remove_unused_copies() {
   for (const auto& [key, copies] : routing_) {
-    if (!std::ranges::all_of(copies, [](const RoutedCopy& copy) { return copy.state == CopyState::kStarted; }))
-      continue;
+    const auto confirms = [&](const RoutedCopy& copy) {
+      return copy.state == CopyState::kStarted && responsive(copy.node);
+    };
+    if (!std::ranges::all_of(copies, confirms)) continue;
     for (auto& [id, member] : members_) {
       if (!has_copy(copies, id) && responsive(id)) member.directory->copies.erase(key);
     }

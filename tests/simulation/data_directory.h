@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <tuple>
@@ -12,19 +13,23 @@
 
 #include "core/base/time.h"
 #include "core/model/version.h"
+#include "tests/simulation/documents.h"
 
 namespace esaas::simulation {
 
 struct ShardKey {
   std::string index;
   std::uint32_t shard = 0;
+  [[nodiscard]] std::string name() const { return index + "/" + std::to_string(shard); }
   friend auto operator<=>(const ShardKey&, const ShardKey&) = default;
 };
 
-/// One copy of a shard on disk. Documents of a shard are numbered 1, 2, 3, ...; a copy holds a prefix of them.
+/// One copy of a shard on disk.
 struct StoredCopy {
   std::uint64_t allocation_id = 0;
-  std::uint64_t documents = 0;
+  Documents documents = {};
+  std::uint64_t routing_version = 0;  ///< 2.x: of the last routing in which the copy was active
+  std::optional<Time> left_at = {};   ///< when its node stopped responding; absent once it has started again
 };
 
 struct IndexMetadata {
@@ -38,6 +43,8 @@ struct IndexMetadata {
   Duration delayed_timeout = std::chrono::minutes{1};
   /// Per shard: the allocation ids of the copies that hold every acknowledged document. Empty: never allocated.
   std::vector<std::set<std::uint64_t>> in_sync;
+  /// Shards that 2.x allocated last. It keeps no in-sync ids, so the first start of 5.x goes by routing versions too.
+  std::set<std::uint32_t> promoted_by_version = {};
 };
 
 /// Of snapshots, in a folder that all agents share.

@@ -65,7 +65,7 @@ bool ModelElasticsearch::reaches(const ElasticsearchProcess& from, const Elastic
 std::vector<Component> ModelElasticsearch::components_of(const std::string& cluster) {
   std::vector<ElasticsearchProcess*> left;
   for (auto& [id, process] : processes_) {
-    if (process.launch.cluster == cluster && process.state == ElasticsearchProcess::State::kUp)
+    if (process.launch.cluster == cluster && process.state == ElasticsearchProcess::State::kUp && !process.is_paused)
       left.push_back(&process);
   }
   const auto knows = [](const ElasticsearchProcess& from, const ElasticsearchProcess& to) {
@@ -260,16 +260,21 @@ void ModelElasticsearch::elect(const std::string& cluster, const Component& comp
   };
   const auto winner = std::ranges::max_element(component, {}, rank);
   if (led == nullptr) {
+    for (const ElasticsearchProcess* process : component) {
+      if (ElectedCluster* former = cluster_of(cluster, process->node_id)) former->remove(process->node_id);
+    }
     if (newest == nullptr) {
       auto fresh = std::make_shared<Metadata>();
       fresh->uuid = prng_.next();
       newest = std::move(fresh);
     }
     clusters_[cluster].push_back(
-        std::make_shared<ElectedCluster>(cluster, newest, clock_, prng_.fork(), timings_.recovery));
+        std::make_shared<ElectedCluster>(cluster, newest, clock_, prng_.fork(), timings_.recovery, writes_[cluster]));
     led = clusters_[cluster].back().get();
     recover_state_later(clusters_[cluster].back(), timings_.state_recovery);
   }
+  while (!led->members().empty() && (*winner)->launch.version.major < led->oldest_version().major)
+    led->remove(std::string(led->members().begin()->first));
   join(*led, **winner);  // who leads decides which versions may join
   join(*led, component);
   if (!led->members().contains((*winner)->node_id)) return;

@@ -18,11 +18,6 @@ using mesos::wire::Offer;
 using mesos::wire::scheduler::Call;
 using mesos::wire::scheduler::Event;
 
-/// No decision rests on what is older.
-constexpr Duration kOldestAnswer = std::chrono::seconds{35};
-/// Not even the quickest answer tells of a death that is so recent.
-constexpr Duration kQuickestAnswer = std::chrono::milliseconds{100};
-
 /// The roles that resources are allocated to or reserved for.
 void collect_roles(const google::protobuf::RepeatedPtrField<mesos::wire::Resource>& resources,
                    std::set<std::string>& roles) {
@@ -152,40 +147,38 @@ void EffectChecks::check_launch(const mesos::wire::TaskInfo& task) {
   }
 }
 
-void EffectChecks::watch(Time now) {
-  std::map<std::string, std::map<std::string, LastCopy>> last_copies;
-  for (const auto& [id, process] : elasticsearch_.processes()) {
-    if (process.state != ElasticsearchProcess::State::kUp) continue;
-    const auto before = last_copies_.find(id);
-    for (const std::string& shard : elasticsearch_.last_copies_on(process.launch.cluster, process.volume, true)) {
-      const bool known = before != last_copies_.end() && before->second.contains(shard);
-      LastCopy& copy = last_copies[id][shard] = known ? before->second.at(shard) : LastCopy{now, {}};
-      if (can_be_missed(process, shard)) {
-        copy.needed_since.reset();
-      } else if (!copy.needed_since) {
-        copy.needed_since = now;
-      }
+void EffectChecks::told(const std::string& cluster, const reconcile::Observation& seen) {
+  if (seen.nodes.empty()) return;
+  std::map<Report, Time> before = std::exchange(reports_[cluster], {});
+  const auto note = [&](const Report& report) {
+    reports_[cluster][report] = before.try_emplace(report, clock_.now()).first->second;
+  };
+  for (const reconcile::ShardCopy& copy : seen.shards) {
+    if (!copy.primary || copy.state < reconcile::ShardState::kStarted) continue;
+    int replicas = 0;
+    bool has_another = false;
+    for (const reconcile::ShardCopy& other : seen.shards) {
+      if (other.primary || other.shard != copy.shard || other.index != copy.index) continue;
+      ++replicas;
+      has_another = has_another || other.state >= reconcile::ShardState::kStarted;
     }
+    if (has_another) continue;
+    const std::string shard = ShardKey{copy.index, copy.shard}.name();
+    note({Fact::kLastCopy, copy.node, shard});
+    if (replicas > 0 && seen.health.data_nodes() > 1) note({Fact::kLastOfSeveralCopies, copy.node, shard});
   }
-  last_copies_ = std::move(last_copies);
-  watch_voters(now);
-  watched_at_ = now;
+  for (const std::string& voter : seen.voting_configuration.value_or(std::vector<std::string>{}))
+    note({contains(seen.nodes, voter) ? Fact::kVotes : Fact::kVoterIsAbsent, voter, {}});
 }
 
-void EffectChecks::watch_voters(Time now) {
-  for (const auto& [id, process] : elasticsearch_.processes()) {
-    if (process.state != ElasticsearchProcess::State::kUp || !process.launch.master_eligible) continue;
-    const ElectedCluster* led = elasticsearch_.led_cluster(process.launch.cluster);
-    if (led == nullptr || !led->members().contains(process.node_id)) continue;
-    voters_seen_[process.node_id] = now;
-    voters_since_.emplace(process.node_id, now);
-  }
+bool EffectChecks::was_told(const std::string& cluster, const Report& report, Time decided_at) const {
+  const auto reports = reports_.find(cluster);
+  return reports != reports_.end() && reports->second.contains(report) && reports->second.at(report) < decided_at;
 }
 
-/// Without the node there is still a majority of voters: of those that are there, or were when the newest answer of
-/// Elasticsearch may have been given. Whoever leaves for good has no vote any more. Of one or two masters none can be
-/// missed, and a restart takes their votes away for a while.
-void EffectChecks::check_vote(const ElasticsearchProcess& process, const state::Cluster& cluster) {
+/// A majority of voters is left without the node, and one that leaves for good has no vote. With one or two masters, a
+/// restart cannot keep the majority.
+void EffectChecks::check_vote(const ElasticsearchProcess& process, const state::Cluster& cluster, Time decided_at) {
   const ElectedCluster* led = elasticsearch_.led_cluster(cluster.name());
   if (led == nullptr || !led->members().contains(process.node_id)) return;
   const std::set<std::string>& voting = led->metadata().voting;
@@ -193,17 +186,12 @@ void EffectChecks::check_vote(const ElasticsearchProcess& process, const state::
   if (!ledger_.kill_is_a_restart(process.id)) {
     return journal_.violate("the node of task " + process.id + " leaves and its vote counts still");
   }
-  // No answer can have told yet that the cluster has formed.
-  const auto since = voters_since_.find(process.node_id);
-  if (!state::has_formed(cluster) && (since == voters_since_.end() || clock_.now() - since->second < kOldestAnswer))
-    return;
-  std::set<std::string> others;
-  for (const std::string& id : voting) {
-    const auto seen = voters_seen_.find(id);
-    const bool was_there = seen != voters_seen_.end() && clock_.now() - seen->second < kOldestAnswer;
-    const bool is_there = led->members().contains(id) || was_there;
-    if (id != process.node_id && is_there) others.insert(id);
-  }
+  if (!was_told(cluster.name(), {Fact::kVotes, process.launch.node, {}}, decided_at)) return;
+  std::set<std::string> others = voting;
+  std::erase_if(others, [&](const std::string& id) {
+    return id == process.node_id ||
+           was_told(cluster.name(), {Fact::kVoterIsAbsent, led->name_of_voter(id), {}}, decided_at);
+  });
   const auto masters = std::ranges::count_if(cluster.nodes(), [&](const state::Node& node) {
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
     return group != nullptr && state::is_master_eligible(*group) && !node.removing();
@@ -213,22 +201,6 @@ void EffectChecks::check_vote(const ElasticsearchProcess& process, const state::
   if (has_majority(voting, others) || (is_planned && masters <= 2)) return;
   journal_.violate(fmt::format("the node of task {} is stopped while {} of {} votes are left", process.id,
                                others.size(), voting.size()));
-}
-
-/// Those that an answer of Elasticsearch has told of for certain, and that are so still. A rollout may miss some: what
-/// made a copy one that can not be missed (more replicas, say) has been told for certain too.
-std::vector<std::string> EffectChecks::known_last_copies(const ElasticsearchProcess& process, bool rollout) const {
-  std::vector<std::string> shards;
-  const auto found = last_copies_.find(process.id);
-  if (found == last_copies_.end()) return shards;
-  const auto is_told = [&](const std::optional<Time>& since) { return since && watched_at_ - *since >= kOldestAnswer; };
-  for (std::string& shard : elasticsearch_.last_copies_on(process.launch.cluster, process.volume, true)) {
-    const auto copy = found->second.find(shard);
-    if (copy == found->second.end() || !is_told(copy->second.since)) continue;
-    if (rollout && (can_be_missed(process, shard) || !is_told(copy->second.needed_since))) continue;
-    shards.push_back(std::move(shard));
-  }
-  return shards;
 }
 
 /// Nothing goes to a member that is restarted through any proxy that answers, or it was given half a minute.
@@ -245,18 +217,7 @@ void EffectChecks::check_drained(const std::string& task_id, const state::Cluste
   }
 }
 
-/// The shard shall have no other copy, or there is no other node for one: it is away for as long as its node is.
-bool EffectChecks::can_be_missed(const ElasticsearchProcess& process, const std::string& shard) const {
-  const ElectedCluster* led = elasticsearch_.led_cluster(process.launch.cluster);
-  if (led == nullptr) return true;
-  const auto index = led->metadata().indices.find(shard.substr(0, shard.find('/')));
-  if (index == led->metadata().indices.end() || index->second.replicas == 0) return true;
-  return std::ranges::count_if(led->members(), [](const auto& member) { return member.second.holds_data; }) <= 1;
-}
-
-/// Suspending, deleting and a restart of all stop everything on purpose; nothing else may stop a node that holds a last
-/// copy. One that is restarted keeps its data, and nobody copied anything away before: a copy elsewhere may have been
-/// lost since Elasticsearch was last asked, or an index made, and what is closed is served by nobody.
+/// Unless all nodes stop, none stops with the last copy of a shard. A restart may, if the shard can have no other.
 void EffectChecks::check_kill(const std::string& task_id) {
   if (!ledger_.kill_intended(task_id)) journal_.violate("task " + task_id + " is killed before its intent is durable");
   const auto process = elasticsearch_.processes().find(task_id);
@@ -265,16 +226,16 @@ void EffectChecks::check_kill(const std::string& task_id) {
   const state::Cluster* cluster = ledger_.state().find_cluster(parsed->cluster);
   if (cluster == nullptr || cluster->phase() != state::CLUSTER_PHASE_RUNNING) return;
   if (cluster->has_full_restart()) return;
-  check_vote(process->second, *cluster);
+  const state::Node* node = state::find_node_by_task(*cluster, task_id);
+  // A repetition is decided after the kill before it was sent.
+  const Time decided_at = std::max(node == nullptr ? Time{} : from_us(node->task().kill_intended_at_us()),
+                                   std::exchange(kill_sent_at_[task_id], clock_.now()));
+  check_vote(process->second, *cluster, decided_at);
   const bool is_rollout = ledger_.kill_is_a_rollout(task_id);
   if (is_rollout) check_drained(task_id, *cluster);
-  const auto shards = ledger_.kill_is_a_restart(task_id)
-                          ? known_last_copies(process->second, is_rollout || ledger_.kill_is_a_suspension(task_id))
-                          : elasticsearch_.last_copies_on(parsed->cluster, process->second.volume);
-  const auto just_died = elasticsearch_.volumes_of_deaths_after(parsed->cluster, clock_.now() - kQuickestAnswer);
-  const auto last_before = elasticsearch_.missing_from(parsed->cluster, just_died);
-  for (const std::string& shard : shards) {
-    if (!contains(last_before, shard)) continue;
+  const Fact fact = is_rollout || ledger_.kill_is_a_suspension(task_id) ? Fact::kLastOfSeveralCopies : Fact::kLastCopy;
+  for (const std::string& shard : elasticsearch_.last_copies_on(parsed->cluster, process->second.volume)) {
+    if (!was_told(parsed->cluster, {fact, parsed->node, shard}, decided_at)) continue;
     journal_.violate("node of task " + task_id + " is stopped while it holds the last copy of " + shard);
   }
 }

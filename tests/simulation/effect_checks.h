@@ -26,8 +26,9 @@ class EffectChecks {
   void check(const mesos::wire::scheduler::Call& call);
   /// An event that is durable and changes what is done next.
   void check(const event::Event& event);
-  /// Every few seconds: notes which nodes hold a last copy, and since when, and which voters are there.
-  void watch(Time now);
+  /// No controller can know of a death at the moment when it decides. So a stop is judged by what is true and had also
+  /// been reported before the decision.
+  void told(const std::string& cluster, const reconcile::Observation& seen);
   void check_kill(const std::string& task_id);
 
  private:
@@ -35,16 +36,12 @@ class EffectChecks {
   void check_upgrade(const event::Event& event);
   void check_accept(const mesos::wire::scheduler::Call::Accept& accept);
   void check_launch(const mesos::wire::TaskInfo& task);
-  void check_vote(const ElasticsearchProcess& process, const state::Cluster& cluster);
-  void watch_voters(Time now);
+  void check_vote(const ElasticsearchProcess& process, const state::Cluster& cluster, Time decided_at);
   void check_drained(const std::string& task_id, const state::Cluster& cluster);
-  [[nodiscard]] bool can_be_missed(const ElasticsearchProcess& process, const std::string& shard) const;
-  [[nodiscard]] std::vector<std::string> known_last_copies(const ElasticsearchProcess& process, bool rollout) const;
 
-  struct LastCopy {
-    Time since;
-    std::optional<Time> needed_since;  ///< nothing while it can be missed
-  };
+  enum class Fact : std::uint8_t { kLastCopy, kLastOfSeveralCopies, kVoterIsAbsent, kVotes };
+  using Report = std::tuple<Fact, std::string, std::string>;  // with a node, and perhaps a shard
+  [[nodiscard]] bool was_told(const std::string& cluster, const Report& report, Time decided_at) const;
 
   const test::SimulationClock& clock_;
   const Ledger& ledger_;
@@ -53,10 +50,8 @@ class EffectChecks {
   Journal& journal_;
   std::map<std::string, std::pair<std::string, mesos::wire::TaskState>> updates_;          // by uuid
   std::map<std::string, std::pair<std::string, mesos::wire::OperationState>> operations_;  // by uuid
-  std::map<std::string, std::map<std::string, LastCopy>> last_copies_;                     // by task and shard
-  std::map<std::string, Time> voters_seen_;   // by node id: when each was a member last
-  std::map<std::string, Time> voters_since_;  // and first
-  Time watched_at_;
+  std::map<std::string, std::map<Report, Time>> reports_;  // by cluster: since when every answer has said so
+  std::map<std::string, Time> kill_sent_at_;               // by task
 };
 
 }  // namespace esaas::simulation

@@ -120,9 +120,12 @@ void ElasticsearchLink::ask(const loop::ClusterAddress& address, const reconcile
   observation.observed_at = asked_at;
   const bool unanswered = observation.health.status() == model::HEALTH_STATUS_UNKNOWN;
   const Duration delay = unanswered && prng_.chance(1, 2) ? kTimeout : latency();
-  answer([this, cluster = address.cluster, observation = std::move(observation)](
-             loop::ControllerOnMesos& controller) { controller.polls().answered(cluster, observation, clock_.now()); },
-         delay);
+  answer(
+      [this, cluster = address.cluster, observation = std::move(observation)](loop::ControllerOnMesos& controller) {
+        listener_(cluster, observation);
+        controller.polls().answered(cluster, observation, clock_.now());
+      },
+      delay);
 }
 
 Observation ElasticsearchLink::ask_nodes(const loop::ClusterAddress& address) {

@@ -31,6 +31,9 @@ class ElasticsearchLink {
 
   /// Answers that are under way are nobody's any more.
   void process_ended() { ++process_; }
+  using Listener = std::function<void(const std::string& cluster, const reconcile::Observation&)>;
+  /// Hears each observation as it reaches the controller.
+  void on_answer(Listener listener) { listener_ = std::move(listener); }
   void set_rough(bool rough) { rough_ = rough; }
   /// Many answers are late, and some are torn: the client asks for the health first, and for the rest a moment later.
   void set_slow(bool slow) { slow_ = slow; }
@@ -57,6 +60,7 @@ class ElasticsearchLink {
   ModelElasticsearch& elasticsearch_;
   Journal& journal_;
   std::function<void(Input)> to_controller_;
+  Listener listener_ = [](const auto&, const auto&) {};
   std::uint64_t process_ = 0;
   bool rough_ = false;
   bool slow_ = false;

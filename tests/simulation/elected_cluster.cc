@@ -13,8 +13,13 @@ const RoutedCopy* active_primary(const std::vector<RoutedCopy>& copies) {
 }
 
 ElectedCluster::ElectedCluster(std::string name, std::shared_ptr<const Metadata> metadata, test::SimulationClock& clock,
-                               test::Prng prng, RecoveryTimings timings)
-    : name_(std::move(name)), metadata_(std::move(metadata)), clock_(clock), prng_(prng), timings_(timings) {}
+                               test::Prng prng, RecoveryTimings timings, AcknowledgedWrites& writes)
+    : name_(std::move(name)),
+      metadata_(std::move(metadata)),
+      clock_(clock),
+      prng_(prng),
+      timings_(timings),
+      writes_(writes) {}
 
 void ElectedCluster::update_metadata(const std::function<void(Metadata&)>& change) {
   auto next = std::make_shared<Metadata>(*metadata_);
@@ -78,16 +83,24 @@ void ElectedCluster::recover_state() {
 void ElectedCluster::set_responsive(const std::string& id, bool responsive) {
   if (responsive) {
     unresponsive_.erase(id);
-    if (!keeps_votes()) return;
     reconfigure();  // what could not be agreed on meanwhile
     reroute();
-  } else {
-    unresponsive_.insert(id);
+  } else if (unresponsive_.insert(id).second) {
+    for (const auto& [key, copies] : routing_) {
+      const auto is_there = [&](const RoutedCopy& copy) { return copy.node == id && copy.active(); };
+      if (std::ranges::any_of(copies, is_there)) stored(key, id).left_at = clock_.now();
+    }
   }
+}
+
+void ElectedCluster::close_connections(const std::string& id) {
+  set_responsive(id, false);
+  closed_.insert(id);
 }
 
 void ElectedCluster::remove(const std::string& id) {
   members_.erase(id);
+  closed_.erase(id);
   unresponsive_.erase(id);
   if (master_ == id) master_.clear();
   for (auto& [key, copies] : routing_) lose_copies(id, key, copies);
@@ -218,28 +231,33 @@ bool ElectedCluster::set_replicas(const std::string& index, std::uint32_t replic
   return true;
 }
 
-std::optional<std::pair<ShardKey, std::uint64_t>> ElectedCluster::write_document(const std::string& index) {
+/// From 5.0 on, a primary has the master record a failed replica before it answers. 2.x answers at once.
+bool ElectedCluster::write_document(const std::string& index) {
   const auto found = metadata_->indices.find(index);
-  if (!can_publish() || !recovered_ || found == metadata_->indices.end() || found->second.closed) return std::nullopt;
-  if (is_read_only()) return std::nullopt;
+  if (master_.empty() || !recovered_ || found == metadata_->indices.end() || found->second.closed) return false;
+  const bool waits_for_master = oldest_version().major >= 5;
+  if (is_read_only() || (waits_for_master && !can_publish())) return false;
   const ShardKey key{index, next_shard_[index]++ % found->second.shards};
   const std::vector<RoutedCopy>& copies = routing_.at(key);
   const RoutedCopy* primary = active_primary(copies);
-  if (primary == nullptr) return std::nullopt;
+  if (primary == nullptr || !responsive(primary->node)) return false;
+  std::set<std::uint64_t> reached;
   for (const RoutedCopy& copy : copies) {
-    if (copy.active() && !responsive(copy.node)) return std::nullopt;
+    if (!copy.active()) continue;
+    if (responsive(copy.node)) {
+      reached.insert(copy.allocation_id);
+    } else if (waits_for_master || !closed_.contains(copy.node)) {
+      return false;
+    }
   }
   // Only now are copies that are away behind: a shard that lost all its copies at once may come back with any of them.
-  std::set<std::uint64_t> active;
+  set_in_sync(key, reached);
+  const std::uint64_t number =
+      writes_.acknowledge(key, std::ssize(reached) < std::ranges::count_if(copies, &RoutedCopy::active));
   for (const RoutedCopy& copy : copies) {
-    if (copy.active()) active.insert(copy.allocation_id);
+    if (copy.active() && responsive(copy.node)) stored(key, copy.node).documents.append(number);
   }
-  set_in_sync(key, std::move(active));
-  const std::uint64_t number = documents_of(key, primary->node) + 1;
-  for (const RoutedCopy& copy : copies) {
-    if (copy.active()) members_.at(copy.node).directory->copies.at(key).documents = number;
-  }
-  return std::pair{key, number};
+  return true;
 }
 
 bool ElectedCluster::is_read_only() const {
@@ -361,13 +379,13 @@ std::uint64_t ElectedCluster::document_count(const std::string& index) const {
   std::uint64_t documents = 0;
   for (const auto& [key, copies] : routing_) {
     const RoutedCopy* primary = active_primary(copies);
-    if (key.index == index && primary != nullptr) documents += documents_of(key, primary->node);
+    if (key.index == index && primary != nullptr) documents += stored(key, primary->node).documents.size();
   }
   return documents;
 }
 
-std::uint64_t ElectedCluster::documents_of(const ShardKey& key, const std::string& node) const {
-  return members_.at(node).directory->copies.at(key).documents;
+StoredCopy& ElectedCluster::stored(const ShardKey& key, const std::string& node) const {
+  return members_.at(node).directory->copies.at(key);
 }
 
 }  // namespace esaas::simulation

@@ -5,9 +5,7 @@
 // member.
 //
 // ## Where it is not Elasticsearch
-// - A primary is only ever given to a copy that holds every acknowledged write (as from 5.0 on). 2.3.3 would also take
-// a
-//   stale one, and so lose writes by itself; the simulation must see only what the controller loses.
+// - Of copies with the same routing version, 2.x may promote any. The model promotes the one with the fewest documents.
 // - Recoveries take a time that grows with the documents; there are no segments, no translog and no throttled bytes.
 // - What a master decides is known to all members at once, and from 7 on only when it reaches a majority of the voters.
 // - Balance counts copies per node and nothing else.
@@ -24,7 +22,7 @@
 #include <vector>
 
 #include "core/model/model.pb.h"
-#include "tests/simulation/data_directory.h"
+#include "tests/simulation/acknowledged_writes.h"
 #include "tests/support/prng.h"
 #include "tests/support/simulation_clock.h"
 
@@ -61,6 +59,7 @@ struct RoutedCopy {
   std::uint64_t target_allocation_id = 0;
   Time delayed_until;  ///< of an unassigned replica whose node may come back
 
+  friend bool operator==(const RoutedCopy&, const RoutedCopy&) = default;
   [[nodiscard]] bool active() const { return state == CopyState::kStarted || state == CopyState::kRelocating; }
   /// Nowhere, with its role kept.
   void unassign() {
@@ -80,7 +79,7 @@ class ElectedCluster : public std::enable_shared_from_this<ElectedCluster> {
   using Routing = std::map<ShardKey, std::vector<RoutedCopy>>;
 
   ElectedCluster(std::string name, std::shared_ptr<const Metadata> metadata, test::SimulationClock& clock,
-                 test::Prng prng, RecoveryTimings timings);
+                 test::Prng prng, RecoveryTimings timings, AcknowledgedWrites& writes);
 
   // ---- Members ----
   void set_master(const std::string& id);
@@ -91,6 +90,8 @@ class ElectedCluster : public std::enable_shared_from_this<ElectedCluster> {
   /// An unresponsive member is still listed, but neither writes nor recoveries get through to it.
   void set_responsive(const std::string& id, bool responsive);
   [[nodiscard]] bool responsive(const std::string& node) const { return !unresponsive_.contains(node); }
+  /// Unresponsive too, and requests to it fail at once.
+  void close_connections(const std::string& id);
   /// From here on it has voters (7.x).
   void begin_voting(const std::set<std::string>& voting);
   /// The gateway has read the state from disk; before that there are no shards.
@@ -106,8 +107,8 @@ class ElectedCluster : public std::enable_shared_from_this<ElectedCluster> {
   bool set_initial_shards(const std::set<std::string>& indices, const std::string& value);
   /// A primary that is unassigned begins without documents.
   bool start_empty(const ShardKey& key);
-  /// Writes one document to every active copy of a shard. The shard and the document's number in it.
-  std::optional<std::pair<ShardKey, std::uint64_t>> write_document(const std::string& index);
+  /// Writes one document to the active copies of the next shard.
+  bool write_document(const std::string& index);
   /// Whether the value is taken (Elasticsearch 2.x ignores what it does not take, and says so only in its log).
   bool put_setting(bool persistent, const std::string& key, const std::string& value);
   bool remove_setting(bool persistent, const std::string& key);
@@ -121,6 +122,7 @@ class ElectedCluster : public std::enable_shared_from_this<ElectedCluster> {
   // ---- To look at ----
   [[nodiscard]] const std::string& name() const { return name_; }
   [[nodiscard]] const std::string& master() const { return master_; }
+  [[nodiscard]] std::int64_t state_version() const { return state_version_; }
   [[nodiscard]] bool state_recovered() const { return recovered_; }
   [[nodiscard]] const std::map<std::string, Member>& members() const { return members_; }
   [[nodiscard]] const Routing& routing() const { return routing_; }
@@ -178,25 +180,34 @@ class ElectedCluster : public std::enable_shared_from_this<ElectedCluster> {
   [[nodiscard]] std::uint32_t load(const std::string& node) const;
   [[nodiscard]] std::uint32_t incoming(const std::string& node) const;
 
+  // promotion.cc
+  [[nodiscard]] const Member* copy_to_promote(const ShardKey& key) const;
+  [[nodiscard]] const Member* newest_copy(const ShardKey& key) const;
+  void publish_routing();
+
   // recovery.cc
   void begin_recovery(const ShardKey& key, std::uint64_t allocation_id, Duration duration);
   void finish_recovery(const ShardKey& key, std::uint64_t allocation_id);
   void finish_initialization(const ShardKey& key, std::vector<RoutedCopy>& copies, RoutedCopy& copy);
   void finish_relocation(const ShardKey& key, RoutedCopy& copy);
   [[nodiscard]] Duration peer_recovery_time(const RoutedCopy& primary, const ShardKey& key);
-  [[nodiscard]] std::uint64_t documents_of(const ShardKey& key, const std::string& node) const;
+  [[nodiscard]] StoredCopy& stored(const ShardKey& key, const std::string& node) const;
 
   std::string name_;
   std::shared_ptr<const Metadata> metadata_;
   test::SimulationClock& clock_;
   test::Prng prng_;
   RecoveryTimings timings_;
+  AcknowledgedWrites& writes_;
   std::string master_;
+  std::int64_t state_version_ = to_us(clock_.now());  // later than that of any cluster before it
   bool recovered_ = false;
   std::map<std::string, Member> members_;
   std::set<std::string> unresponsive_;
+  std::set<std::string> closed_;
   std::map<std::string, std::string> transient_;
   Routing routing_;
+  Routing published_;
   std::map<std::string, std::uint32_t> next_shard_;  // of an index: where the next document goes
   std::optional<Time> reroute_due_;
 };

@@ -142,14 +142,16 @@ void Faults::renew_agent() {
   });
 }
 
-/// Of some shard no other volume has a copy, be it empty.
+/// Of some shard no other running node has a copy, be it empty.
 bool Faults::holds_alone(const std::string& volume) const {
   const auto& directories = elasticsearch_.directories();
   const auto here = directories.find(volume);
   if (here == directories.end()) return false;
+  std::set<std::string> running;
+  for (const auto& [id, process] : elasticsearch_.processes()) running.insert(process.volume);
   return std::ranges::any_of(here->second.copies, [&](const auto& copy) {
     return std::ranges::none_of(directories, [&](const auto& other) {
-      return other.first != volume &&
+      return other.first != volume && running.contains(other.first) &&
              other.first.substr(0, other.first.find('.')) == volume.substr(0, volume.find('.')) &&
              other.second.copies.contains(copy.first);
     });

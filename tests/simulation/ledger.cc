@@ -8,6 +8,8 @@
 #include "core/model/platforms.h"
 #include "core/model/task_state.h"
 #include "core/model/version.h"
+#include "core/state/node_facts.h"
+#include "core/state/node_phase.h"
 #include "tests/reconcilers/placement_oracle.h"
 #include "tests/simulation/lacks.h"
 
@@ -50,10 +52,24 @@ void Ledger::take(const event::Event& event) {
   check_loop(event);
   if (event.has_place_intended()) check_place(event);
   if (event.has_cluster_version_changed()) check_version(event);
+  check_phase(event, &state::Transition::from);
   state::evolve(state_, event);
+  check_phase(event, &state::Transition::to);
   newest_at_ = from_us(event.time_at_us());
   remember(event);
   check_usage(event);
+}
+
+/// The gate sees the state before a whole plan. This sees it before and after each event.
+void Ledger::check_phase(const event::Event& event, std::vector<state::NodePhase> state::Transition::* side) {
+  const state::Cluster* cluster = state_.find_cluster(event.cluster());
+  const auto [transition, node] = cluster == nullptr ? state::NodeStep{} : state::step_of(*cluster, event);
+  if (node == nullptr || std::ranges::count(transition->*side, state::phase_of(*node)) != 0) return;
+  const bool kills_a_stray = event.has_task_kill_intended() &&
+                             (event.task_kill_intended().task_id() != node->task().task_id() || !state::may_run(*node));
+  if (!kills_a_stray)
+    journal_.violate(fmt::format("{} meets {} in phase {}", event::kind_of(event), node->name(),
+                                 static_cast<int>(state::phase_of(*node))));
 }
 
 /// A plan that its own event does not change would fill the log.

@@ -11,6 +11,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/state/fleet_state.h"
+#include "core/state/node_phase.h"
 #include "store/views/usage_fold.h"
 #include "tests/simulation/journal.h"
 
@@ -59,6 +60,7 @@ class Ledger {
  private:
   void remember(const event::Event& event);
   void remember_kill(const event::Event& event);
+  void check_phase(const event::Event& event, std::vector<state::NodePhase> state::Transition::* side);
   void check_loop(const event::Event& event);
   void check_version(const event::Event& event);
   void check_place(const event::Event& event);

@@ -44,7 +44,7 @@ class MesosSide {
   void renew_agent(const std::string& name);
   /// An operator declares it gone for good; its processes must have been stopped.
   void mark_gone(const std::string& name);
-  /// The same, and what was on it is no more.
+  /// The same, and it never comes back. The checks can still see what was on it.
   void lose_for_good(const std::string& name);
   /// Maintenance takes its machine down. It comes back with its volumes.
   void remove_agent(const std::string& name);

@@ -22,6 +22,12 @@ ModelElasticsearch::ModelElasticsearch(test::SimulationClock& clock, test::Prng 
     : clock_(clock), prng_(prng), timings_(timings) {}
 
 void ModelElasticsearch::start(const std::string& process, ElasticsearchLaunch launch, const std::string& volume) {
+  if (is_sealed_) return;
+  if (crashed_.erase(volume) != 0) {
+    record([=](ModelElasticsearch& model) {
+      if (model.running_on(volume) == nullptr) model.start(process, launch, volume);
+    });
+  }
   ESAAS_ASSERT(!processes_.contains(process), "a process is started once");
   ElasticsearchProcess& started = processes_[process];
   started.id = process;
@@ -60,31 +66,43 @@ void ModelElasticsearch::came_up(const std::string& process) {
   reconsider(started.launch.cluster);
 }
 
+ElasticsearchProcess* ModelElasticsearch::running_on(const std::string& volume) {
+  const auto found = std::ranges::find_if(processes_, [&](const auto& one) { return one.second.volume == volume; });
+  return found == processes_.end() ? nullptr : &found->second;
+}
+
+void ModelElasticsearch::leave_cluster(const ElasticsearchProcess& process) {
+  ElectedCluster* cluster = cluster_of(process.launch.cluster, process.node_id);
+  if (cluster == nullptr) return;
+  cluster->close_connections(process.node_id);
+  detect_later(process.launch.cluster, timings_.fault_detection);
+  member_ended_();
+}
+
 void ModelElasticsearch::stop(const std::string& process) {
   const auto found = processes_.find(process);
-  if (found == processes_.end() || found->second.state == State::kStopping) return;
-  const bool was_up = found->second.state == State::kUp;
+  if (is_sealed_ || found == processes_.end() || found->second.state == State::kStopping) return;
   found->second.state = State::kStopping;
-  if (was_up) {
-    if (ElectedCluster* cluster = cluster_of(found->second.launch.cluster, found->second.node_id)) {
-      cluster->set_responsive(found->second.node_id, false);
-    }
-    detect_later(found->second.launch.cluster, timings_.fault_detection);
-  }
+  leave_cluster(found->second);
   clock_.after(prng_.between(timings_.stop_min, timings_.stop_max), [this, process] { end(process, false, ""); });
 }
 
-void ModelElasticsearch::kill(const std::string& process) { end(process, false, "killed"); }
+void ModelElasticsearch::kill(const std::string& process) {
+  const auto found = processes_.find(process);
+  if (is_sealed_ || found == processes_.end()) return;
+  if (found->second.state != State::kStopping) {
+    crashed_.insert(found->second.volume);
+    record([volume = found->second.volume](ModelElasticsearch& model) {
+      if (const ElasticsearchProcess* running = model.running_on(volume)) model.kill(std::string(running->id));
+    });
+  }
+  end(process, false, "killed");
+}
 
 void ModelElasticsearch::end(const std::string& process, bool failed, const std::string& why) {
   const auto found = processes_.find(process);
   if (found == processes_.end()) return;
-  const std::string cluster = found->second.launch.cluster;
-  if (ElectedCluster* joined = cluster_of(cluster, found->second.node_id)) {
-    joined->set_responsive(found->second.node_id, false);
-    detect_later(cluster, timings_.fault_detection);
-  }
-  if (found->second.state == State::kUp) died_at_[{cluster, found->second.volume}] = clock_.now();
+  leave_cluster(found->second);
   processes_.erase(found);
   tell_exit({process, failed, why});
 }
@@ -96,7 +114,7 @@ void ModelElasticsearch::tell_exit(ProcessExit exit) {
 
 void ModelElasticsearch::destroy_volume(const std::string& volume) {
   const auto found = directories_.find(volume);
-  if (found == directories_.end()) return;
+  if (is_sealed_ || found == directories_.end()) return;
   for (auto& [name, clusters] : clusters_) {
     for (const auto& cluster : clusters) {
       const auto member = std::ranges::find_if(
@@ -111,7 +129,8 @@ void ModelElasticsearch::destroy_volume(const std::string& volume) {
 }
 
 void ModelElasticsearch::set_isolated(const std::string& host, bool isolated) {
-  if (isolated == isolated_.contains(host)) return;
+  if (is_sealed_ || isolated == isolated_.contains(host)) return;
+  record([=](ModelElasticsearch& model) { model.set_isolated(host, isolated); });
   if (isolated) {
     isolated_.insert(host);
   } else {
@@ -127,6 +146,37 @@ void ModelElasticsearch::set_isolated(const std::string& host, bool isolated) {
   }
 }
 
+void ModelElasticsearch::set_paused(const std::string& volume, bool paused) {
+  if (is_sealed_) return;
+  record([=](ModelElasticsearch& model) { model.set_paused(volume, paused); });
+  ElasticsearchProcess* process = running_on(volume);
+  if (process == nullptr || process->state == State::kStopping || std::exchange(process->is_paused, paused) == paused)
+    return;
+  if (ElectedCluster* cluster = cluster_of(process->launch.cluster, process->node_id))
+    cluster->set_responsive(process->node_id, !paused);
+  detect_later(process->launch.cluster, paused ? timings_.partition_detection : timings_.fault_detection);
+}
+
+void ModelElasticsearch::replay(const FaultTape& tape, test::Prng prng) {
+  prng_ = prng;
+  for (const auto& [name, all] : clusters_) {
+    for (const auto& cluster : all) {
+      std::set<std::string> indices;
+      for (const auto& [index, settings] : cluster->metadata().indices) indices.insert(index);
+      cluster->set_initial_shards(indices, {});
+    }
+  }
+  is_sealed_ = true;
+  for (const auto& entry : tape) {
+    if (entry.first <= clock_.now()) continue;
+    clock_.at(entry.first, [this, action = entry.second] {
+      is_sealed_ = false;
+      action(*this);
+      is_sealed_ = true;
+    });
+  }
+}
+
 void ModelElasticsearch::set_silent(const std::string& cluster, bool silent) {
   if (silent) {
     silent_.insert(cluster);
@@ -137,10 +187,9 @@ void ModelElasticsearch::set_silent(const std::string& cluster, bool silent) {
 
 bool ModelElasticsearch::write_document(const std::string& cluster, const std::string& index) {
   ElectedCluster* led = led_cluster(cluster);
-  const auto written = led == nullptr ? std::nullopt : led->write_document(index);
-  if (!written) return false;
-  acknowledged_[{cluster, written->first}] = written->second;
-  return true;
+  if (is_sealed_ || led == nullptr) return false;
+  record([=](ModelElasticsearch& model) { model.write_document(cluster, index); });
+  return led->write_document(index);
 }
 
 bool ModelElasticsearch::delete_index(ElectedCluster& cluster, const std::string& index) {
@@ -149,19 +198,13 @@ bool ModelElasticsearch::delete_index(ElectedCluster& cluster, const std::string
     if (!volume.starts_with(cluster.name() + ".")) continue;
     std::erase_if(directory.copies, [&](const auto& copy) { return copy.first.index == index; });
   }
-  std::erase_if(acknowledged_, [&](const auto& entry) {
-    return entry.first.first == cluster.name() && entry.first.second.index == index;
-  });
+  writes_[cluster.name()].forget(index);
   return true;
 }
 
 void ModelElasticsearch::forget(const std::string& cluster) {
   snapshots_.erase(cluster);
-  excuse(cluster);
-}
-
-void ModelElasticsearch::excuse(const std::string& cluster) {
-  std::erase_if(acknowledged_, [&](const auto& entry) { return entry.first.first == cluster; });
+  writes_[cluster].forget();
 }
 
 ElectedCluster* ModelElasticsearch::led_cluster(const std::string& name) const {
@@ -180,75 +223,42 @@ std::size_t ModelElasticsearch::masters_of(const std::string& name) const {
       std::ranges::count_if(found->second, [](const auto& cluster) { return !cluster->master().empty(); }));
 }
 
-std::vector<LostDocuments> ModelElasticsearch::lost_documents() const {
-  std::map<std::string, std::vector<const DataDirectory*>> by_cluster;
-  // A volume says by its metadata which cluster it belongs to; uuids differ where names are used again.
-  for (const auto& [volume, directory] : directories_) {
-    by_cluster[volume.substr(0, volume.find('.'))].push_back(&directory);
-  }
-  std::vector<LostDocuments> lost;
-  for (const auto& [key, acknowledged] : acknowledged_) {
-    std::uint64_t held = 0;
-    for (const DataDirectory* directory : by_cluster[key.first]) {
-      const auto copy = directory->copies.find(key.second);
-      if (copy != directory->copies.end()) held = std::max(held, copy->second.documents);
-    }
-    if (held < acknowledged) lost.push_back({key.first, key.second, acknowledged, held});
-  }
-  return lost;
-}
-
-std::vector<std::string> ModelElasticsearch::last_copies_on(const std::string& cluster, const std::string& volume,
-                                                            bool restarts) const {
+std::vector<std::string> ModelElasticsearch::last_copies_on(const std::string& cluster,
+                                                            const std::string& volume) const {
   std::vector<std::string> last;
   const auto here = directories_.find(volume);
-  if (here == directories_.end()) return last;
-  const ElectedCluster* led = restarts ? led_cluster(cluster) : nullptr;
+  if (here == directories_.end() || !writes_.contains(cluster)) return last;
+  const AcknowledgedWrites& writes = writes_.at(cluster);
   for (const auto& [key, copy] : here->second.copies) {
-    if (led != nullptr) {
-      const auto index = led->metadata().indices.find(key.index);
-      if (index != led->metadata().indices.end() && index->second.closed) continue;
-    }
-    const auto acknowledged = acknowledged_.find({cluster, key});
-    const std::uint64_t needed = acknowledged == acknowledged_.end() ? 0 : acknowledged->second;
-    if (copy.documents < needed || needed == 0) continue;
+    if (writes.missing_in(key, {}).empty() || !writes.missing_in(key, copy.documents).empty()) continue;
     const bool elsewhere = std::ranges::any_of(processes_, [&](const auto& entry) {
       const ElasticsearchProcess& process = entry.second;
       if (process.launch.cluster != cluster || process.volume == volume) return false;
-      if (process.state != State::kUp && !restarts) return false;
+      if (process.state != State::kUp) return false;
       const auto directory = directories_.find(process.volume);
       if (directory == directories_.end()) return false;
       const auto other = directory->second.copies.find(key);
-      return other != directory->second.copies.end() && other->second.documents >= needed;
+      return other != directory->second.copies.end() && writes.missing_in(key, other->second.documents).empty();
     });
-    if (!elsewhere) last.push_back(key.index + "/" + std::to_string(key.shard));
+    if (!elsewhere) last.push_back(key.name());
   }
   return last;
 }
 
-std::vector<std::string> ModelElasticsearch::missing_from(const std::string& cluster,
-                                                          const std::set<std::string>& volumes) const {
-  std::vector<std::string> missing;
-  for (const auto& entry : acknowledged_) {
-    const ShardKey& key = entry.first.second;
-    const auto holds_it = [&](const std::string& volume) {
+std::map<ShardKey, Documents> ModelElasticsearch::missing_from(const std::string& cluster,
+                                                               const std::set<std::string>& volumes) const {
+  std::map<ShardKey, Documents> missing;
+  if (!writes_.contains(cluster)) return missing;
+  for (const auto& [key, shard] : writes_.at(cluster).shards()) {
+    Documents rest = shard.documents;
+    for (const std::string& volume : volumes) {
       const auto directory = directories_.find(volume);
-      if (directory == directories_.end()) return false;
-      const auto copy = directory->second.copies.find(key);
-      return copy != directory->second.copies.end() && copy->second.documents >= entry.second;
-    };
-    if (entry.first.first == cluster && std::ranges::none_of(volumes, holds_it))
-      missing.push_back(key.index + "/" + std::to_string(key.shard));
+      if (directory != directories_.end() && directory->second.copies.contains(key))
+        rest = rest.without(directory->second.copies.at(key).documents);
+    }
+    if (!rest.empty()) missing.emplace(key, std::move(rest));
   }
   return missing;
-}
-
-std::set<std::string> ModelElasticsearch::volumes_of_deaths_after(const std::string& cluster, Time moment) const {
-  std::set<std::string> volumes;
-  for (const auto& [place, died_at] : died_at_) {
-    if (place.first == cluster && died_at > moment) volumes.insert(place.second);
-  }
-  return volumes;
 }
 
 }  // namespace esaas::simulation

@@ -68,18 +68,16 @@ struct ElasticsearchProcess {
   std::string volume;
   ElasticsearchLaunch launch;
   State state = State::kStarting;
+  bool is_paused = false;
   std::string node_id;                     ///< a new one with each start in 2.x; from 5 on its volume's
   std::uint32_t minimum_master_nodes = 0;  ///< in force
   std::set<std::string> last_masters;      ///< addresses of the master-eligible nodes that it was told of last
 };
 
-/// An acknowledged document that no copy holds any more.
-struct LostDocuments {
-  std::string cluster;
-  ShardKey shard;
-  std::uint64_t acknowledged = 0;
-  std::uint64_t held = 0;
-};
+class ModelElasticsearch;
+
+/// What happened to the engines that no controller decided: faults, writes, and the next start of a crashed process.
+using FaultTape = std::vector<std::pair<Time, std::function<void(ModelElasticsearch&)>>>;
 
 /// Nodes of both versions work together, or they are one version.
 bool work_together(const model::Version& one, const model::Version& other);
@@ -103,10 +101,17 @@ class ModelElasticsearch {
   // ---- Faults ----
   /// Cuts a host off from all other hosts' transport (HTTP still answers).
   void set_isolated(const std::string& host, bool isolated);
+  /// The process on the volume does nothing, as in a long garbage collection.
+  void set_paused(const std::string& volume, bool paused);
   /// A silent cluster answers no HTTP request.
   void set_silent(const std::string& cluster, bool silent);
   /// Precondition: below `start_min`, so that a node is seen gone before it is back.
   void set_fault_detection(Duration duration) { timings_.fault_detection = duration; }
+
+  // ---- The control run (control_run.h) ----
+  [[nodiscard]] const FaultTape& tape() const { return tape_; }
+  /// From now on only the rest of the tape happens, with other random delays.
+  void replay(const FaultTape& tape, test::Prng prng);
 
   // ---- HTTP ----
   /// Nothing: the connection is refused, or nobody answers.
@@ -132,12 +137,13 @@ class ModelElasticsearch {
                                                                const std::string& name) const;
 
   // ---- Users ----
-  /// Writes one document through whatever node takes it, and remembers it for lost_documents. False: nobody took it.
+  /// Writes one document through whatever node takes it. False: nobody took it.
   bool write_document(const std::string& cluster, const std::string& index);
   /// Also from the volumes of nodes that are away, as by the tombstones of 5.0 and later. False: it is refused.
   bool delete_index(ElectedCluster& cluster, const std::string& index);
-  /// A person has accepted the loss of the documents that it has acknowledged so far.
-  void excuse(const std::string& cluster);
+  /// Called when a member has ended, before any other node has noticed: the moment of a write that was under way.
+  void on_member_end(std::function<void()> callback) { member_ended_ = std::move(callback); }
+  AcknowledgedWrites& writes(const std::string& cluster) { return writes_[cluster]; }
   /// A cluster that was deleted owes nobody anything.
   void forget(const std::string& cluster);
 
@@ -147,17 +153,12 @@ class ModelElasticsearch {
   /// The cluster of this name that has a master, or null. More than one is a split brain: see masters_of.
   [[nodiscard]] ElectedCluster* led_cluster(const std::string& name) const;
   [[nodiscard]] std::size_t masters_of(const std::string& name) const;
-  [[nodiscard]] std::vector<LostDocuments> lost_documents() const;
-  /// Shards of which the only copy that holds all acknowledged documents is on this volume: "books/0". Of a
-  /// node that `restarts`, closed indices do not count, and copies on volumes of nodes that are down do count as
-  /// others.
-  [[nodiscard]] std::vector<std::string> last_copies_on(const std::string& cluster, const std::string& volume,
-                                                        bool restarts = false) const;
-  /// Shards with acknowledged documents that none of these volumes holds in full.
-  [[nodiscard]] std::vector<std::string> missing_from(const std::string& cluster,
-                                                      const std::set<std::string>& volumes) const;
-  /// Of the cluster's nodes that died after this moment. One that was told to stop is not among them.
-  [[nodiscard]] std::set<std::string> volumes_of_deaths_after(const std::string& cluster, Time moment) const;
+  /// Shards of which the only copy that holds all acknowledged documents is on this volume: "books/0". Only
+  /// nodes that are up count as others.
+  [[nodiscard]] std::vector<std::string> last_copies_on(const std::string& cluster, const std::string& volume) const;
+  /// The acknowledged documents that none of these volumes holds.
+  [[nodiscard]] std::map<ShardKey, Documents> missing_from(const std::string& cluster,
+                                                           const std::set<std::string>& volumes) const;
 
  private:
   using Component = std::vector<ElasticsearchProcess*>;
@@ -166,6 +167,9 @@ class ModelElasticsearch {
   void came_up(const std::string& process);
   void end(const std::string& process, bool failed, const std::string& why);
   void tell_exit(ProcessExit exit);
+  void leave_cluster(const ElasticsearchProcess& process);
+  ElasticsearchProcess* running_on(const std::string& volume);
+  void record(std::function<void(ModelElasticsearch&)> action) { tape_.emplace_back(clock_.now(), std::move(action)); }
 
   // discovery.cc
   void detect_later(const std::string& cluster, Duration delay);
@@ -204,12 +208,15 @@ class ModelElasticsearch {
   std::map<std::string, DataDirectory> directories_;  // by volume; references stay valid
   std::map<std::string, Clusters> clusters_;          // by name
   std::set<std::string> isolated_;
-  std::map<std::pair<std::string, std::string>, Time> died_at_;  // by cluster and volume
   std::set<std::string> silent_;
   std::set<std::string> forming_;
   std::vector<Routes> routes_;
   std::vector<Observer> observers_;
-  std::map<std::pair<std::string, ShardKey>, std::uint64_t> acknowledged_;
+  std::map<std::string, AcknowledgedWrites> writes_;  // by cluster; references stay valid
+  std::function<void()> member_ended_ = [] {};
+  FaultTape tape_;
+  std::set<std::string> crashed_;  // volumes
+  bool is_sealed_ = false;
   struct Snapshot {
     Time done_at;
     bool fails = false;

@@ -127,13 +127,14 @@ TEST_F(ModelElasticsearchTest, SplitsWhenTheQuorumIsTooSmall) {
   EXPECT_EQ(model.masters_of("c"), 2U);
 }
 
-TEST_F(ModelElasticsearchTest, TakesNoWriteWhileACopyIsGoneAndNobodyHasNoticed) {
+TEST_F(ModelElasticsearchTest, TakesNoWriteWhileACopyHangsButSkipsADeadOne) {
   form(3, 2);
   make_index(1, 2);
   ASSERT_TRUE(model.write_document("c", "books"));
-  model.kill(task_of[3]);
+  const std::string& replica = led()->members().at(led()->routing().at({"books", 0}).back().node).start_id;
+  model.set_paused(model.processes().at(replica).volume, true);
   EXPECT_FALSE(model.write_document("c", "books"));
-  pass(2s);
+  model.kill(replica);
   EXPECT_TRUE(model.write_document("c", "books"));
 }
 
@@ -159,7 +160,7 @@ TEST_F(ModelElasticsearchTest, IsRedUntilTheOnlyCopyIsBackOnItsVolume) {
   pass(20s);
   EXPECT_EQ(status(), model::HEALTH_STATUS_GREEN);
   EXPECT_EQ(led()->document_count("books"), 30U);
-  EXPECT_TRUE(model.lost_documents().empty());
+  EXPECT_TRUE(model.writes("c").take_stale_primaries().empty());
 }
 
 TEST_F(ModelElasticsearchTest, ShowsWhatIsLostWithAVolume) {
@@ -169,12 +170,11 @@ TEST_F(ModelElasticsearchTest, ShowsWhatIsLostWithAVolume) {
   EXPECT_FALSE(model.last_copies_on("c", volume(1)).empty());
   model.kill(task_of[1]);
   model.destroy_volume(volume(1));
-  const auto lost = model.lost_documents();
+  const auto lost = model.missing_from("c", {volume(1), volume(2), volume(3)});
   ASSERT_FALSE(lost.empty());
-  EXPECT_EQ(lost.front().acknowledged, 10U);
-  EXPECT_EQ(lost.front().held, 0U);
+  EXPECT_EQ(lost.begin()->second.size(), 10U);
   model.forget("c");
-  EXPECT_TRUE(model.lost_documents().empty());
+  EXPECT_TRUE(model.missing_from("c", {}).empty());
 }
 
 TEST_F(ModelElasticsearchTest, KeepsNoLastCopyWhereReplicasAre) {
@@ -188,7 +188,7 @@ TEST_F(ModelElasticsearchTest, KeepsNoLastCopyWhereReplicasAre) {
   EXPECT_EQ(model.last_copies_on("c", volume(1)), (std::vector<std::string>{"books/0", "books/1"}));
 }
 
-TEST_F(ModelElasticsearchTest, NeverPromotesACopyThatMissedAWrite) {
+TEST_F(ModelElasticsearchTest, ReportsAStalePrimaryAlsoAfterFurtherWrites) {
   form(3, 2);
   make_index(1, 1);
   ASSERT_TRUE(model.write_document("c", "books"));
@@ -204,11 +204,10 @@ TEST_F(ModelElasticsearchTest, NeverPromotesACopyThatMissedAWrite) {
   pass(1s);
   start(holders[0], 3, 2);
   pass(1min);
-  EXPECT_EQ(status(), model::HEALTH_STATUS_RED);
-  start(holders[1], 3, 2);
-  pass(30s);
-  EXPECT_EQ(status(), model::HEALTH_STATUS_GREEN);
+  ASSERT_TRUE(model.write_document("c", "books"));
   EXPECT_EQ(led()->document_count("books"), 2U);
+  EXPECT_EQ(model.writes("c").take_stale_primaries().at({"books", 0}).missing.size(), 1U);
+  EXPECT_EQ(model.missing_from("c", {volume(holders[0])}).at({"books", 0}).size(), 1U);
 }
 
 TEST_F(ModelElasticsearchTest, SpreadsCopiesOverANewNode) {

@@ -93,7 +93,7 @@ void observe_shards(const ElectedCluster& cluster, reconcile::Observation& obser
 
 ElasticsearchProcess* ModelElasticsearch::listening_on(const std::string& host, std::uint32_t port) {
   for (auto& [id, process] : processes_) {
-    if (process.state != ElasticsearchProcess::State::kUp) continue;
+    if (process.state != ElasticsearchProcess::State::kUp || process.is_paused || is_sealed_) continue;
     if (process.launch.host == host && process.launch.http_port == port) return &process;
   }
   return nullptr;
@@ -318,6 +318,7 @@ std::optional<reconcile::Observation> ModelElasticsearch::observe(const std::str
   reconcile::Observation observation;
   observation.observed_at = clock_.now();
   observation.health = cluster->health();
+  observation.state_version = cluster->state_version();
   observation.master = cluster->members().at(cluster->master()).name;
   for (const auto& [id, member] : cluster->members()) {
     observation.nodes.push_back(member.name);

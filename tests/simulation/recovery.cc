@@ -18,7 +18,7 @@ void ElectedCluster::begin_recovery(const ShardKey& key, std::uint64_t allocatio
 }
 
 Duration ElectedCluster::peer_recovery_time(const RoutedCopy& primary, const ShardKey& key) {
-  const auto documents = static_cast<std::int64_t>(documents_of(key, primary.node));
+  const auto documents = static_cast<std::int64_t>(stored(key, primary.node).documents.size());
   return prng_.between(timings_.peer_min, timings_.peer_max) + timings_.per_document * documents;
 }
 
@@ -45,9 +45,9 @@ void ElectedCluster::finish_recovery(const ShardKey& key, std::uint64_t allocati
 }
 
 void ElectedCluster::finish_initialization(const ShardKey& key, std::vector<RoutedCopy>& copies, RoutedCopy& copy) {
-  StoredCopy& stored = members_.at(copy.node).directory->copies[key];
+  std::map<ShardKey, StoredCopy>& disk = members_.at(copy.node).directory->copies;
   if (copy.primary) {
-    stored.allocation_id = copy.allocation_id;
+    disk[key].allocation_id = copy.allocation_id;
     copy.state = CopyState::kStarted;
     std::set<std::uint64_t> ids = in_sync(key);
     ids.insert(copy.allocation_id);
@@ -59,7 +59,8 @@ void ElectedCluster::finish_initialization(const ShardKey& key, std::vector<Rout
     copy.unassign();
     return;
   }
-  stored = {copy.allocation_id, documents_of(key, primary->node)};
+  disk[key] = stored(key, primary->node);
+  disk[key].allocation_id = copy.allocation_id;
   copy.state = CopyState::kStarted;
   std::set<std::uint64_t> ids = in_sync(key);
   ids.insert(copy.allocation_id);
@@ -67,9 +68,9 @@ void ElectedCluster::finish_initialization(const ShardKey& key, std::vector<Rout
 }
 
 void ElectedCluster::finish_relocation(const ShardKey& key, RoutedCopy& copy) {
-  const std::uint64_t documents = documents_of(key, copy.node);
-  members_.at(copy.target).directory->copies[key] = {copy.target_allocation_id, documents};
-  members_.at(copy.node).directory->copies.erase(key);
+  // The source's files stay until all copies are started (remove_unused_copies).
+  members_.at(copy.target).directory->copies[key] = stored(key, copy.node);
+  stored(key, copy.target).allocation_id = copy.target_allocation_id;
   std::set<std::uint64_t> ids = in_sync(key);
   ids.erase(copy.allocation_id);
   ids.insert(copy.target_allocation_id);

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/model/rule_ids.h"
 #include "core/model/task_state.h"
 #include "tests/simulation/simulation.h"
 
@@ -163,7 +164,7 @@ TEST_F(Scenario, UnreachableAndBackIsNeverDoubled) {
   make_cluster(3);
   const std::string agent = agent_of(cluster().nodes(0));
   simulation.mesos().lose_agent(agent);
-  ASSERT_TRUE(simulation.until([&] { return holds("waits_for_unreachable_task"); }, 10min));
+  ASSERT_TRUE(simulation.until([&] { return holds(rule::kWaitsForUnreachableTask); }, 10min));
   simulation.pass(10min);
   EXPECT_EQ(count_of("task_launch_intended"), 3U);
   simulation.mesos().return_agent(agent);
@@ -216,7 +217,7 @@ TEST_F(Scenario, AMachineRenewedWhileUnreachableFreesItsTransientNode) {
   const std::string agent = agent_of(last_node());
   simulation.mesos().lose_agent(agent);
   simulation.mesos().stop_agent(agent);
-  ASSERT_TRUE(simulation.until([&] { return holds("waits_for_unreachable_task"); }, 10min));
+  ASSERT_TRUE(simulation.until([&] { return holds(rule::kWaitsForUnreachableTask); }, 10min));
   EXPECT_EQ(last_node().task().task_id(), task);
   simulation.mesos().renew_agent(agent);
   ASSERT_TRUE(simulation.until([&] { return last_node().task().task_id() != task; }, 1min));
@@ -240,7 +241,7 @@ TEST_F(Scenario, ScaleInWithoutRoomForReplicasHoldsByName) {
   make_cluster(2);
   ASSERT_NO_FATAL_FAILURE(fill_index(1, 1));
   simulation.workload().ask("c", scale(1));
-  ASSERT_TRUE(simulation.until([&] { return holds("too_few_nodes_for_replicas"); }, 5min));
+  ASSERT_TRUE(simulation.until([&] { return holds(rule::kTooFewNodesForReplicas); }, 5min));
   simulation.pass(10min);
   EXPECT_EQ(count_of("task_kill_intended"), 0U);
   EXPECT_EQ(processes(), 2U);
@@ -252,7 +253,7 @@ TEST_F(Scenario, SilentElasticsearchStopsNothing) {
   simulation.elasticsearch().set_silent("c", true);
   simulation.workload().ask("c", scale(3));
   simulation.pass(10min);
-  EXPECT_TRUE(holds("health_unknown"));
+  EXPECT_TRUE(holds(rule::kHealthUnknown));
   EXPECT_EQ(count_of("task_kill_intended"), 0U);
   EXPECT_EQ(processes(), 4U);
   simulation.elasticsearch().set_silent("c", false);
@@ -278,7 +279,7 @@ TEST_F(Scenario, CrashOfALeavingMasterWhoseVoteIsNeededBringsItBack) {
   make_cluster(2);
   ASSERT_NO_FATAL_FAILURE(fill_index(1, 1));
   simulation.workload().ask("c", scale(1));
-  ASSERT_TRUE(simulation.until([&] { return holds("too_few_nodes_for_replicas"); }, 5min));
+  ASSERT_TRUE(simulation.until([&] { return holds(rule::kTooFewNodesForReplicas); }, 5min));
   const auto leaving = std::ranges::find_if(cluster().nodes(), &state::Node::removing);
   simulation.mesos().runner().crash_process(leaving->task().task_id());
   simulation.pass(10min);

@@ -8,6 +8,7 @@
 #include <mutex>
 #include <thread>
 
+#include "tests/simulation/control_run.h"
 #include "tests/simulation/features/features.h"
 #include "tests/support/source_dir.h"
 
@@ -58,6 +59,7 @@ struct Totals {
   std::map<std::uint64_t, std::string> failed;             // the first violation, by seed
   std::map<std::string, std::vector<std::uint64_t>> held;  // some seeds, by rule
   SimulationReport sums;
+  std::set<std::uint64_t> engines_losses;
 
   void take(std::uint64_t seed, const SimulationReport& report, const SimulationOptions& options) {
     const std::lock_guard lock(mutex);
@@ -65,10 +67,12 @@ struct Totals {
       if (failed.size() < kFailuresShown) summary.text += describe_failure(seed, report, options);
       failed[seed] = report.violations.front();
     }
+    if (report.is_engines_loss) engines_losses.insert(seed);
     for (const auto& [rule, count] : report.holds_at_the_end) {
       if (held.try_emplace(rule).first->second.size() < kFailuresShown) held[rule].push_back(seed);
     }
     sums.events += report.events;
+    sums.ties += report.ties;
     sums.documents += report.documents;
     sums.operations += report.operations;
     sums.steps += report.steps;
@@ -84,8 +88,8 @@ void work(const SeedRange& range, std::atomic<std::uint64_t>& next, Totals& tota
   for (std::uint64_t index = next++; index < range.count; index = next++) {
     SimulationOptions options = range.options;
     options.seed = range.first + index;
-    Simulation simulation(options);
-    totals.take(options.seed, simulation.run(), options);
+    const auto run = [](const SimulationOptions& given) { return Simulation(given).run(); };
+    totals.take(options.seed, run_with_control(options, run), options);
   }
 }
 
@@ -106,6 +110,10 @@ SeedSummary run_seeds(const SeedRange& range) {
       fmt::format("{} seeds from {}, {} failed: {} of virtual time, {} steps, {} events, {} operations, {} documents\n",
                   range.count, range.first, totals.summary.failed, to_text(totals.sums.virtual_time), totals.sums.steps,
                   totals.sums.events, totals.sums.operations, totals.sums.documents);
+  if (totals.sums.ties > 0) totals.summary.text += fmt::format("ties of 2.x: {}\n", totals.sums.ties);
+  if (!totals.engines_losses.empty())
+    totals.summary.text +=
+        fmt::format("faults alone defeat the engine in seeds {}\n", fmt::join(totals.engines_losses, ", "));
   totals.summary.text += in_line("faults:", totals.sums.faults);
   if (range.options.is_replicated) totals.summary.text += in_line("replication:", totals.sums.replication);
   totals.summary.text += in_line("held at the end:", totals.sums.holds_at_the_end);

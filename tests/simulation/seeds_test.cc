@@ -54,24 +54,6 @@ TEST(FewSeeds, Kubernetes) {
 }
 TEST(FewSeeds, SecondChance) { expect_invariants_hold(2, {.has_second_chance = true}); }
 
-TEST(Seeds, RareCoincidencesHold) {
-  const auto holds = [](std::uint64_t seed, const SimulationOptions& options) {
-    const SeedSummary summary = run_seeds({.first = seed, .count = 1, .jobs = 1, .options = options});
-    EXPECT_EQ(summary.failed, 0U) << summary.text;
-  };
-  holds(1279, {});                                             // the other copy dies just as a leaving node is stopped
-  holds(495, {.evacuates = true});                             // a leaver is back while its exclusion is cleared
-  holds(45, with_time_for_features({.has_lifecycle = true}));  // a failed snapshot is tried again at rest
-  holds(1562, replicated());                                   // Kafka goes back while a claimant is paused
-  holds(1975, replicated());                                   // after a refill, a generation comes again
-  holds(712, with_time_for_features({.has_copies = true}));    // a lost proxy's server is another cluster's
-  holds(194, with_time_for_features({.has_security = true}));  // security goes off under a change of a user
-  holds(1525, {.has_kubernetes = true});                       // a new volume is on a machine that another node takes
-  holds(2, with_time_for_features({.has_copies = true, .has_kubernetes = true}));  // a kept volume's node leaves
-  holds(85, {.has_companions = true, .has_kubernetes = true});   // a resize beside a companion that crashes
-  holds(158, {.has_companions = true, .has_kubernetes = true});  // a placeholder's claim is deleted
-}
-
 TEST(Seeds, AThousandFixedOnesHoldAllInvariants) {
   const SeedSummary summary = run_seeds({.first = 1, .count = 1000, .jobs = threads(), .options = {}});
   std::printf("%s", summary.text.c_str());

@@ -7,14 +7,15 @@
 #include <array>
 
 #include "core/model/address.h"
+#include "core/model/rule_ids.h"
 #include "core/model/task_state.h"
 #include "core/state/following.h"
 #include "core/state/kept.h"
 #include "core/state/node_facts.h"
+#include "reconcilers/clusters/policies/policy_lifecycle.h"
 #include "reconcilers/mesos/protocol/resources.h"
 #include "reconcilers/mesos/scheduler/quota_work.h"
-#include "reconcilers/policies/policy_lifecycle.h"
-#include "reconcilers/proxies/shielding.h"
+#include "reconcilers/nodes/proxies/shielding.h"
 #include "tests/reconcilers/loop/on_mesos.h"
 #include "tests/simulation/controller_process.h"
 #include "tests/simulation/features/companions.h"
@@ -117,17 +118,20 @@ std::size_t masters_on_their_way_out(const state::Cluster& cluster) {
 
 /// Before 7 a majority of two can only be asked for once there are two masters: cut off between its first join and the
 /// moment when it has heard that, the second elects itself. Nothing is on it yet.
-std::size_t masters_on_their_way_in(const state::Cluster& cluster, Time now) {
-  constexpr Duration kHears = minutes{1};
-  const auto needed = cluster.minimum_master_nodes_applied();
-  return static_cast<std::size_t>(std::ranges::count_if(cluster.nodes(), [&](const state::Node& node) {
-    const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
-    if (node.removing() || !state::may_run(node) || group == nullptr || !state::is_master_eligible(*group)) {
-      return false;
-    }
-    const bool has_just_come = node.attempt() == 1 && now < from_us(node.task().state_since_at_us()) + kHears;
-    return needed == 1 ? !node.ever_joined() || has_just_come : needed == 2 && has_just_come;
-  }));
+std::size_t masters_on_their_way_in(const state::Cluster& cluster, const ModelElasticsearch& engines) {
+  if (cluster.minimum_master_nodes_applied() == 0) return 0;
+  return std::ranges::any_of(cluster.nodes(),
+                             [&](const state::Node& node) {
+                               const auto process = engines.processes().find(node.task().task_id());
+                               if (process == engines.processes().end() || !process->second.launch.master_eligible)
+                                 return false;
+                               const ElasticsearchProcess& second = process->second;
+                               return second.launch.minimum_master_nodes == 2 && second.minimum_master_nodes == 1 &&
+                                      &node != &cluster.nodes(0) &&
+                                      engines.directories().at(second.volume).copies.empty();
+                             })
+             ? 1
+             : 0;
 }
 
 }  // namespace
@@ -181,6 +185,7 @@ Simulation::Simulation(SimulationOptions options)
       began_(clock_.now()) {
   journal_.set_verbose(options.verbose);
   elasticsearch_link_.set_answer_delay(answer_delay(options));
+  elasticsearch_link_.on_answer([this](const std::string& cluster, const auto& seen) { effects_.told(cluster, seen); });
   around_.check_kill = [this](const std::string& task) { check_kill(task); };
   if (pair_ != nullptr) replica_faults_ = std::make_unique<ReplicaFaults>(*pair_, prng_.fork());
   features_ = make_features(options_, {around_, *process_, workload_, mesos_, elasticsearch_, proxies_});
@@ -205,7 +210,7 @@ void Simulation::check_kill(const std::string& task) {
 
 void Simulation::check_event(const event::Event& event) {
   effects_.check(event);
-  if (event.has_cluster_deleted()) elasticsearch_.forget(event.cluster());  // its name may be taken within a second
+  losses_.check(event);
   for (const auto& feature : features_) feature->check(event);
 }
 
@@ -226,7 +231,14 @@ std::unique_ptr<Controllers> Simulation::make_controllers() {
   return pair;
 }
 
+void Simulation::run_control(const Control& control) {
+  elasticsearch_.replay(*control.tape, test::Prng(control.variation));
+  clock_.run_until(control.tape->back().first + minutes{1});
+  journal_.violate("the control run is over");
+}
+
 void Simulation::boot() {
+  if (options_.control) clock_.at(options_.control->from, [this] { run_control(*options_.control); });
   process_->start();
   watch();
 }
@@ -307,21 +319,12 @@ void Simulation::watch() {
   clock_.after(seconds{1}, [this] {
     for (const auto& [name, cluster] : ledger_.state().clusters) {
       if (elasticsearch_.masters_of(name) >
-          1 + masters_on_their_way_out(cluster) + masters_on_their_way_in(cluster, clock_.now())) {
+          1 + masters_on_their_way_out(cluster) + masters_on_their_way_in(cluster, elasticsearch_)) {
         journal_.violate("cluster " + name + " has two masters");
       }
-      known_clusters_.insert(name);
     }
-    for (auto name = known_clusters_.begin(); name != known_clusters_.end();) {
-      const state::Cluster* cluster = ledger_.state().find_cluster(*name);
-      const bool owes =
-          cluster != nullptr && cluster->phase() != state::CLUSTER_PHASE_DELETING && !state::is_released(*cluster);
-      if (!owes) elasticsearch_.forget(*name);
-      name = cluster == nullptr ? known_clusters_.erase(name) : std::next(name);
-    }
-    check_documents();
+    losses_.watch();
     check_restarts();
-    if (++watched_ % 5 == 0) effects_.watch(clock_.now());
     watch();
   });
 }
@@ -361,13 +364,6 @@ void Simulation::check_votes(const state::Cluster& cluster) {
     // Of one that was named for the first election and never came Elasticsearch keeps the place until a third joins.
     if (led->members().contains(id) || id.starts_with("{bootstrap-placeholder}")) continue;
     journal_.violate("cluster " + cluster.name() + " is at rest and counts the vote of " + id + ", which is not there");
-  }
-}
-
-void Simulation::check_documents() {
-  for (const LostDocuments& lost : elasticsearch_.lost_documents()) {
-    journal_.violate(fmt::format("cluster {} has lost documents of {}/{}: {} acknowledged, {} held", lost.cluster,
-                                 lost.shard.index, lost.shard.shard, lost.acknowledged, lost.held));
   }
 }
 
@@ -433,8 +429,8 @@ bool Simulation::keeps_data(const state::Cluster& cluster) {
 void Simulation::check_exits() {
   for (const auto& [name, cluster] : ledger_.state().clusters) {
     const std::string lack = lack_of(cluster);
-    const bool needs_machine =
-        std::ranges::any_of(cluster.holds(), [](const state::Hold& hold) { return hold.rule() == "waits_for_offer"; });
+    const bool needs_machine = std::ranges::any_of(
+        cluster.holds(), [](const state::Hold& hold) { return hold.rule() == rule::kWaitsForOffer; });
     if (lack.empty() || needs_machine || !keeps_data(cluster)) continue;
     std::string rules;
     for (const auto& hold : cluster.holds()) rules += " " + hold.rule();
@@ -444,6 +440,7 @@ void Simulation::check_exits() {
 
 /// Clusters that are as they are wanted have nothing left of the way there.
 void Simulation::check_settled() {
+  losses_.check_at_rest();
   for (const auto& [name, cluster] : ledger_.state().clusters) {
     if (cluster.phase() != state::CLUSTER_PHASE_RUNNING || !lack_of(cluster).empty()) continue;
     check_allocation(cluster);
@@ -528,7 +525,7 @@ void Simulation::check_quiet() {
   for (std::uint64_t seq = before + 1; seq <= log_.last_seq(); ++seq) {
     const auto event = log_.read_one(seq);
     // By chance more offers are on hand at once than ever before: that is told once for each agent at the most.
-    if (event && event->hold_began().rule() == "waits_for_offer") continue;
+    if (event && event->hold_began().rule() == rule::kWaitsForOffer) continue;
     if (event && retrying.contains(event->cluster()) && event->DebugString().contains("policy_lifecycle")) continue;
     journal_.violate(fmt::format("the log grew from {} to {} while nothing happened", before, log_.last_seq()));
     return;
@@ -618,7 +615,7 @@ void Simulation::check_empty() {
   if (!ledger_.state().operations.empty()) journal_.violate("an operation is open though there is no cluster");
   for (const auto& task : mesos_.runner().live_tasks()) journal_.violate("task " + task + " is left over");
   for (const auto& [volume, directory] : elasticsearch_.directories()) {
-    journal_.violate("the data of " + volume + " is left over");
+    if (!mesos_.volumes_lost_for_good().contains(volume)) journal_.violate("the data of " + volume + " is left over");
   }
   check_places();
   check_same_state();
@@ -639,6 +636,9 @@ SimulationReport Simulation::report() const {
   report.event_counts = ledger_.counts();
   report.holds_at_the_end = holds_at_the_end_;
   report.notes.assign(journal_.notes().begin(), journal_.notes().end());
+  report.ties = losses_.ties();
+  report.stale_primary = losses_.stale_primary();
+  if (report.stale_primary) report.tape = elasticsearch_.tape();
   return report;
 }
 

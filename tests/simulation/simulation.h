@@ -14,8 +14,8 @@
 //
 // ## What is checked
 // At each effect: effect_checks.h. At each durable event: ledger.h. At each start of a process: task_runner.h. At each
-// recovery: controller_process.h. At each answer: workload.h. Every second: this file (no split brain, no document
-// lost). Scripted scenarios use the same parts step by step.
+// recovery: controller_process.h. At each answer: workload.h. Every second: this file (no split brain).
+// For writes: loss_checks.h. Scripted scenarios use the same parts step by step.
 
 #include <map>
 #include <memory>
@@ -29,6 +29,7 @@
 #include "tests/simulation/hosted_controller.h"
 #include "tests/simulation/journal.h"
 #include "tests/simulation/ledger.h"
+#include "tests/simulation/loss_checks.h"
 #include "tests/simulation/mesos_link.h"
 #include "tests/simulation/mesos_side.h"
 #include "tests/simulation/model_elasticsearch.h"
@@ -47,6 +48,13 @@ namespace esaas::simulation {
 class Feature;
 class ReplicaFaults;
 class ReplicaPair;
+
+/// See control_run.h.
+struct Control {
+  Time from;
+  const FaultTape* tape = nullptr;
+  std::uint64_t variation = 0;
+};
 
 struct SimulationOptions {
   std::uint64_t seed = 1;
@@ -76,6 +84,7 @@ struct SimulationOptions {
   bool verbose = false;
   bool is_replicated = false;  ///< two controllers on a model of Kafka
   Flaw flaw = Flaw::kNone;     ///< of those
+  std::optional<Control> control = {};
 };
 
 /// With two controllers, and smaller, shorter lives: heartbeats make every second of virtual time cost something.
@@ -95,6 +104,10 @@ struct SimulationReport {
   std::map<std::string, std::uint64_t> event_counts;
   std::map<std::string, std::uint64_t> holds_at_the_end;  ///< of clusters that did not converge by themselves, by rule
   std::vector<std::string> notes;                         ///< the last ones
+  std::optional<StalePrimary> stale_primary;
+  FaultTape tape;  ///< only with a stale primary
+  bool is_engines_loss = false;
+  std::uint64_t ties = 0;  ///< see loss_checks.h
 };
 
 class Simulation {
@@ -111,6 +124,7 @@ class Simulation {
   bool until(const std::function<bool()>& is_so, Duration limit);
   [[nodiscard]] const state::FleetState& state() const { return ledger_.state(); }
   [[nodiscard]] bool settled() const;
+  void check_settled();
   SimulationReport report() const;
 
   test::SimulationClock& clock() { return clock_; }
@@ -125,6 +139,7 @@ class Simulation {
   /// Precondition: it is replicated.
   ReplicaPair& pair() { return *pair_; }
   Workload& workload() { return workload_; }
+  Surroundings& around() { return around_; }
   /// Decides each append of the log's writer from now on.
   void set_append_fault(std::function<AppendFault(const store::Batch&)> fault) { append_fault_ = std::move(fault); }
 
@@ -138,7 +153,7 @@ class Simulation {
   void check_event(const event::Event& event);
   void delete_until_empty();
   void watch();
-  void check_documents();
+  void run_control(const Control& control);
   void check_restarts();
   void check_allocation(const state::Cluster& cluster);
   void check_votes(const state::Cluster& cluster);
@@ -147,7 +162,6 @@ class Simulation {
   bool correct_settings();
   void lead_out();
   void check_exits();
-  void check_settled();
   void check_same_state();
   void check_failovers();
   void check_quiet();
@@ -168,6 +182,7 @@ class Simulation {
   ModelProxies proxies_;
   MesosSide mesos_;
   EffectChecks effects_{clock_, ledger_, elasticsearch_, proxies_, journal_};
+  LossChecks losses_{ledger_, elasticsearch_, journal_};
   std::function<AppendFault(const store::Batch&)> append_fault_;
   Surroundings around_;
   ReplicaPair* pair_ = nullptr;  // the process, if it is replicated
@@ -186,8 +201,6 @@ class Simulation {
   Time began_;
   Time settling_since_;
   std::uint64_t steps_ = 0;
-  std::uint64_t watched_ = 0;
-  std::set<std::string> known_clusters_;
   std::map<std::string, std::uint64_t> holds_at_the_end_;
 };
 

@@ -199,6 +199,7 @@ void Workload::roll_out(const state::Cluster& cluster) {
     case 3:
     case 4: {
       request.mutable_upgrade()->set_version(next_version(cluster.spec().version()));
+      request.mutable_upgrade()->set_confirm(cluster.name());
       ElectedCluster* led = elasticsearch_.led_cluster(cluster.name());
       const bool saves =
           led != nullptr && prng_.chance(1, 3) &&

@@ -89,6 +89,7 @@ void Workload::take_answer(const std::string& key, const Result<loop::Accepted>&
       journal_.violate(key + " was accepted and is refused now: " + answer.error().detail);
     }
     request.answered = true;
+    journal_.note(key + " is refused: " + answer.error().detail);
     request.refusal = std::string(name_of(answer.error().code));
     return;
   }

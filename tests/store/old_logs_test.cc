@@ -147,6 +147,7 @@ TEST(OldLogs, KeepEveryKindOfEventOfTheFirstFormat) {
                                             "drill_changed",
                                             "keystore_changed",
                                             "transfers_measured",
+                                            "timers_changed",
                                             "node_removal_cancelled",
                                             "indices_spared",
                                             "lifecycle_changed",
@@ -279,6 +280,8 @@ TEST(OldLogs, KeepTheEventsOfLongWork) {
   const std::set<std::string> kinds = kinds_below("format-1-real-size/");
   for (const char* kind : {"transfers_measured", "node_removal_cancelled"}) EXPECT_TRUE(kinds.contains(kind)) << kind;
 }
+
+TEST(OldLogs, KeepTheTimers) { EXPECT_TRUE(kinds_below("format-1-timers/").contains("timers_changed")); }
 
 TEST(OldLogs, KeepTheEventsOfCampaigns) {
   const std::set<std::string> kinds = kinds_below("format-1-campaigns/");

@@ -38,6 +38,22 @@ TEST(RecordCodec, MatchesTheWorkedExampleOfFormatMd) {
                 std::string(64, '0') + "a201021001");
 }
 
+TEST(RecordCodec, StoresTimersSoThatVersionsWithoutThemReadOn) {
+  event::Event event;
+  event.set_seq(1);
+  event.mutable_timers_changed()->add_started()->set_kind(event::Timer::OFFER);
+  std::string record;
+  ASSERT_TRUE(encode_record(event, record));
+  EXPECT_EQ(to_hex(record),
+            "e501005f"
+            "0801"
+            "fa0500"  // hold_ended
+            "920f040a020801");
+  event::Event decoded;
+  ASSERT_TRUE(decode_record(record, 1, decoded));
+  EXPECT_EQ(decoded.SerializeAsString(), event.SerializeAsString());
+}
+
 TEST(RecordCodec, RefusesAHeaderThatNamesAnotherPayload) {
   std::string record;
   ASSERT_TRUE(encode_record(plain_event(1), record));

@@ -26,6 +26,13 @@ class Effect(NamedTuple):
 
 
 EFFECTS = [
+    Effect("intends a kill", r"\bkill_intent\(|\bmutable_task_kill_intended\b", {
+        "reconcilers/plan/kill_intent.h": (2, "the definition"),
+        "reconcilers/nodes/stopping/stop.cc": (2, "stop_nodes, for every node"),
+        "reconcilers/nodes/restarts/rehearsal.cc": (1, "a temporary node, which joins no cluster"),
+        "reconcilers/mesos/scheduler/task_reports.cc": (1, "a task that its node has given up"),
+        KUBERNETES + "platform/tasks.cc": (1, "a Pod that its node has given up"),
+    }),
     Effect("builds Mesos's DESTROY, SHRINK_VOLUME or TEARDOWN", r"::(DESTROY|DESTROY_DISK|SHRINK_VOLUME|TEARDOWN)\b|\bmutable_(destroy|shrink_volume)", {
         "reconcilers/mesos/protocol/calls.cc": (2, "calls::destroy itself"),
     }),
@@ -68,13 +75,13 @@ EFFECTS = [
         "reconcilers/engines/rest/requests.cc": (1, "voting exclusions"),
         "reconcilers/engines/rest/security.cc": (1, "a user"),
         KUBERNETES + "watch/writes.cc": (1, "an object of Kubernetes; a volume outlives its claim until destroy_site"),
-        "reconcilers/following/following.cc": (1, "an ElasticsearchRequestIntended"),
-        "reconcilers/following/stale_receipts.cc": (1, "an ElasticsearchRequestIntended"),
+        "reconcilers/clusters/following/following.cc": (1, "an ElasticsearchRequestIntended"),
+        "reconcilers/clusters/following/stale_receipts.cc": (1, "an ElasticsearchRequestIntended"),
         HOST + "copy_work.cc": (1, "only compares a method"),
-        "reconcilers/operations/side_snapshots.cc": (1, "an ElasticsearchRequestIntended"),
-        "reconcilers/policies/lifecycle_deletions.cc": (1, "an ElasticsearchRequestIntended"),
-        "reconcilers/policies/policy_snapshots.cc": (1, "an ElasticsearchRequestIntended"),
-        "reconcilers/proxies/grants.cc": (1, "an ElasticsearchRequestIntended"),
+        "reconcilers/clusters/operations/side_snapshots.cc": (1, "an ElasticsearchRequestIntended"),
+        "reconcilers/clusters/policies/lifecycle_deletions.cc": (1, "an ElasticsearchRequestIntended"),
+        "reconcilers/clusters/policies/policy_snapshots.cc": (1, "an ElasticsearchRequestIntended"),
+        "reconcilers/nodes/proxies/grants.cc": (1, "an ElasticsearchRequestIntended"),
     }),
     Effect("deletes an index without the method DELETE", r"_delete_by_query|\bremove_index\b", {}),
     Effect("starts a shard empty or from a stale copy", r"\ballow_primary\b|\ballocate_(empty|stale)_primary\b", {

@@ -39,14 +39,17 @@ BANNED_CALLS = [
 
 # Every folder of the product, from the bottom up: a file includes only its own layer and those before it. A name that ends
 # in / stands for the folder with all below it.
-QUESTIONS = ["requests", "facts", "rules", "confinement", "placement", "proxies", "masters", "rollout", "reservations", "nodes",
-             "policies", "operations", "following"]
-DECIDING = [f"reconcilers/{name}" for name in ("scaling", "engines/launch", "companions/", "offers", "plan", "engines/rest",
-                                               "engines/copy", *QUESTIONS)] + ["reconcilers", "reconcilers/advice", "reconcilers/preview",
-                                                                                   "reconcilers/campaigns"]
+DECIDING = [
+    *(f"reconcilers/{name}" for name in ("fleet/scaling", "engines/launch", "companions/", "plan/offers", "plan", "engines/rest", "engines/copy")),
+    *(f"reconcilers/plan/{name}" for name in ("requests", "facts", "steps")),
+    "reconcilers/nodes/rules", "reconcilers/before7",
+    *(f"reconcilers/nodes/{name}" for name in ("stopping", "placement", "proxies", "restarts", "volumes")), "reconcilers/nodes",
+    *(f"reconcilers/clusters/{name}" for name in ("policies", "operations", "following")), "reconcilers",
+    *(f"reconcilers/fleet/{name}" for name in ("advice", "preview", "campaigns")),
+]
 KUBERNETES = ["reconcilers/kubernetes", *(f"reconcilers/kubernetes/{name}" for name in ("objects", "watch", "manifests", "platform"))]
 LAYERS = [
-    "core/", *DECIDING, "store/os", "store/", "reconcilers/loop/", "reconcilers/reports",
+    "core/", *DECIDING, "store/os", "store/", "reconcilers/loop/", "reconcilers/fleet/reports",
     "reconcilers/mesos", *(f"reconcilers/mesos/{name}" for name in ("wire", "protocol", "scheduler", "embedded/model")),
     *KUBERNETES,
     *(f"reconcilers/runtime/{name}" for name in ("logging", "http", "kafka", "tls")),
@@ -59,7 +62,7 @@ LAYERS = [
 STORE_MAY_INCLUDE = ["core/", "store/"]
 
 # The layers without a thread, a socket, a clock or a file. They include no other layer, but for the interfaces below.
-PURE = ["core/", *DECIDING, "reconcilers/loop/", "reconcilers/reports", "reconcilers/mesos", "reconcilers/mesos/wire",
+PURE = ["core/", *DECIDING, "reconcilers/loop/", "reconcilers/fleet/reports", "reconcilers/mesos", "reconcilers/mesos/wire",
         "reconcilers/mesos/protocol", "reconcilers/mesos/scheduler", "reconcilers/mesos/embedded/model", *KUBERNETES,
         "reconcilers/runtime/ha/topic", "reconcilers/runtime/ha/rules"]
 STORE_INTERFACES = ["store/backup/restore.h", "store/digests/signer.h", "store/log/clock_corrections.h", "store/log/event_log.h",
@@ -86,11 +89,11 @@ MESOS_INTERFACES = [MESOS + name for name in ("config.h", "master_address.h", "c
 
 # Routes read requests and write answers. Of what decides they include only previews, and these headers for what they show.
 ROUTES = "api/routes/"
-ROUTES_MAY_INCLUDE = ["reconcilers/preview/", "reconcilers/campaigns/forecast.h",
+ROUTES_MAY_INCLUDE = ["reconcilers/fleet/preview/", "reconcilers/fleet/campaigns/forecast.h",
                       "reconcilers/companions/haproxy/launch.h", "reconcilers/companions/haproxy/runtime.h",
                       "reconcilers/companions/values.h", "reconcilers/engines/launch/shell_text.h",
                       "reconcilers/engines/rest/error_lines.h", "reconcilers/engines/rest/security.h",
-                      "reconcilers/placement/waiting.h", "reconcilers/plan/observation.h", "reconcilers/policies/policies.h"]
+                      "reconcilers/nodes/placement/waiting.h", "reconcilers/plan/observation.h", "reconcilers/clusters/policies/policies.h"]
 
 LEFTOVERS = r"\b(TODO|FIXME|XXX|HACK)\b"
 # Paths of one machine, and names that only mean something where the code was written.

@@ -141,7 +141,7 @@ class HouseRules(unittest.TestCase):
                 elif name.startswith("store/") and not is_below(included, rules.STORE_MAY_INCLUDE):
                     problems.append(f"{name}: {included}: the store knows only core")
                 elif name.startswith(rules.ROUTES) and layer in rules.DECIDING and not is_below(included, rules.ROUTES_MAY_INCLUDE):
-                    problems.append(f"{name}: {included}: routes decide nothing; ask reconcilers/preview or reconcilers/reports")
+                    problems.append(f"{name}: {included}: routes decide nothing; ask reconcilers/fleet/preview or reconcilers/fleet/reports")
         self.refuse(problems)
 
     def test_pure_folders_are_pure(self):

@@ -169,7 +169,7 @@ Result<json::array> planned(const Session& session, const json::object& wanted,
     }
     step["consequences"] = preview->contains("consequences") ? preview->at("consequences") : json::value(json::array());
     if (const std::string fit = cell(*preview, "fit.text");
-        fit.starts_with("It fits") || cell(*preview, "fit.fits") == "false")
+        cell(*preview, "fit.takes_room") == "true" || cell(*preview, "fit.fits") == "false")
       step["consequences"].as_array().emplace_back(fit);
     steps.push_back(std::move(step));
   }

@@ -10,7 +10,7 @@
 
 #include "api/cli/commands.h"
 #include "core/events/event.pb.h"
-#include "reconcilers/preview/plan_since.h"
+#include "reconcilers/fleet/preview/plan_since.h"
 #include "store/layout.h"
 #include "store/log/rocksdb_event_log.h"
 #include "store/views/sentence.h"

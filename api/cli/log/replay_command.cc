@@ -12,7 +12,7 @@
 #include "api/cli/log/offline_log.h"
 #include "api/cli/log/replay.h"
 #include "core/base/proto_json.h"
-#include "reconcilers/preview/standing_plan.h"
+#include "reconcilers/fleet/preview/standing_plan.h"
 #include "store/views/sentence.h"
 
 namespace esaas::api::cli {

@@ -12,9 +12,9 @@
 #include "core/base/units.h"
 #include "core/commands/autoscaling.h"
 #include "core/commands/checks.h"
-#include "reconcilers/policies/policies.h"
+#include "reconcilers/clusters/policies/policies.h"
+#include "reconcilers/fleet/scaling/replay.h"
 #include "reconcilers/runtime/monitor/history/history.h"
-#include "reconcilers/scaling/replay.h"
 #include "store/billing/quote.h"
 
 namespace esaas::api::cli {

@@ -17,8 +17,8 @@
 #include "core/billing/money.h"
 #include "core/billing/month.h"
 #include "core/billing/written.h"
-#include "reconcilers/preview/what_if.h"
-#include "reconcilers/preview/what_if_policies.h"
+#include "reconcilers/fleet/preview/what_if.h"
+#include "reconcilers/fleet/preview/what_if_policies.h"
 #include "store/billing/invoice.h"
 #include "store/views/sentence.h"
 

@@ -15,8 +15,8 @@
 #include "core/commands/campaigns.h"
 #include "core/events/event.pb.h"
 #include "core/state/campaigns.h"
-#include "reconcilers/campaigns/forecast.h"
-#include "reconcilers/preview/consequences.h"
+#include "reconcilers/fleet/campaigns/forecast.h"
+#include "reconcilers/fleet/preview/consequences.h"
 #include "store/billing/quote.h"
 #include "store/views/campaign_sentences.h"
 

@@ -4,7 +4,7 @@
 
 #include "api/routes/clusters/look.h"
 #include "core/state/policies.h"
-#include "reconcilers/preview/before_after.h"
+#include "reconcilers/fleet/preview/before_after.h"
 
 namespace esaas::api {
 

@@ -1,5 +1,5 @@
 // Restores a snapshot into a new cluster like the one that took it: three operations, of which the last waits for the
-// others (reconcilers/operations/side_snapshots.cc).
+// others (reconcilers/clusters/operations/side_snapshots.cc).
 
 #include <boost/json/array.hpp>
 

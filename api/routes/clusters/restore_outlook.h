@@ -5,7 +5,7 @@
 #include <string>
 
 #include "api/routes/call.h"
-#include "reconcilers/preview/outlook.h"
+#include "reconcilers/fleet/preview/outlook.h"
 
 namespace esaas::api {
 

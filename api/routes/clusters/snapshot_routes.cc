@@ -18,7 +18,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/commands/repositories.h"
-#include "reconcilers/policies/policies.h"
+#include "reconcilers/clusters/policies/policies.h"
 #include "store/views/snapshot_origins.h"
 
 namespace esaas::api {

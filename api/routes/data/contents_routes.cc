@@ -10,7 +10,7 @@
 #include "api/routes/submit.h"
 #include "core/base/proto_json.h"
 #include "core/state/node_files.h"
-#include "reconcilers/preview/contents_outlook.h"
+#include "reconcilers/fleet/preview/contents_outlook.h"
 
 namespace esaas::api {
 namespace {

@@ -14,7 +14,7 @@
 #include "api/routes/submit.h"
 #include "core/base/text.h"
 #include "reconcilers/companions/haproxy/launch.h"
-#include "reconcilers/reports/query_shapes.h"
+#include "reconcilers/fleet/reports/query_shapes.h"
 
 namespace esaas::api {
 namespace {

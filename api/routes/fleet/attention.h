@@ -5,7 +5,7 @@
 
 #include <cstdint>
 
-#include "reconcilers/reports/attention.h"
+#include "reconcilers/fleet/reports/attention.h"
 
 namespace esaas::api {
 

@@ -4,7 +4,7 @@
 #include "api/routes/operations/fit_preview.h"
 #include "api/routes/page.h"
 #include "core/base/proto_json.h"
-#include "reconcilers/preview/capacity.h"
+#include "reconcilers/fleet/preview/capacity.h"
 #include "store/snapshots/past_states.h"
 #include "store/views/moment.h"
 #include "store/views/time_search.h"

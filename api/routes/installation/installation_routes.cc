@@ -10,7 +10,7 @@
 #include "api/routes/query.h"
 #include "api/routes/submit.h"
 #include "core/base/hash.h"
-#include "reconcilers/reports/service_findings.h"
+#include "reconcilers/fleet/reports/service_findings.h"
 #include "reconcilers/runtime/ha/findings.h"
 #include "reconcilers/runtime/jobs/backup_service.h"
 

@@ -11,7 +11,7 @@
 #include "api/routes/submit.h"
 #include "core/base/proto_json.h"
 #include "core/base/units.h"
-#include "reconcilers/reports/attention.h"
+#include "reconcilers/fleet/reports/attention.h"
 #include "reconcilers/runtime/monitor/alertmanager.h"
 #include "reconcilers/runtime/monitor/monitor.h"
 

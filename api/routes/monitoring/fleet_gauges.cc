@@ -1,6 +1,6 @@
 #include "api/routes/monitoring/fleet_gauges.h"
 
-#include "reconcilers/reports/tenant_use.h"
+#include "reconcilers/fleet/reports/tenant_use.h"
 
 namespace esaas::api {
 namespace {

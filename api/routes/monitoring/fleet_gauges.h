@@ -3,8 +3,8 @@
 // what the controller publishes, at each scrape; nothing is counted in between.
 
 #include "api/routes/monitoring/metrics.h"
+#include "reconcilers/fleet/reports/gaps.h"
 #include "reconcilers/loop/front.h"
-#include "reconcilers/reports/gaps.h"
 
 namespace esaas::api {
 

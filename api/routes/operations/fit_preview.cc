@@ -3,7 +3,7 @@
 #include <boost/json/array.hpp>
 
 #include "core/base/proto_json.h"
-#include "reconcilers/preview/fit.h"
+#include "reconcilers/fleet/preview/fit.h"
 
 namespace esaas::api {
 namespace {
@@ -20,6 +20,7 @@ constexpr std::chrono::milliseconds kStockTimeout{5'000};
 
 json::object fit_json(const reconcile::Fit& fit) {
   json::object object{{"fits", fit.fits}, {"text", fit.text}};
+  if (fit.takes_room) object["takes_room"] = true;
   if (!fit.group.empty()) object["group"] = fit.group;
   if (fit.count) object["count"] = *fit.count;
   if (fit.resources) object["resources"] = esaas::to_json(*fit.resources);

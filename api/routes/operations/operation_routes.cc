@@ -15,7 +15,7 @@
 #include "core/commands/operation_queue.h"
 #include "core/model/request.h"
 #include "core/state/transfers.h"
-#include "reconcilers/preview/explain.h"
+#include "reconcilers/fleet/preview/explain.h"
 #include "store/views/operation_view.h"
 
 namespace esaas::api {

@@ -9,8 +9,8 @@
 #include "core/commands/admission.h"
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
-#include "reconcilers/preview/before_after.h"
-#include "reconcilers/reports/tenant_use.h"
+#include "reconcilers/fleet/preview/before_after.h"
+#include "reconcilers/fleet/reports/tenant_use.h"
 
 namespace esaas::api {
 namespace {

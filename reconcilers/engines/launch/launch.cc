@@ -186,8 +186,8 @@ std::uint32_t heap_mib(const model::Resources& resources) {
 }
 
 std::uint32_t awaited_data_nodes(const LaunchInput& input) {
-  const bool waits =
-      input.master_eligible && input.nodes_with_shards > 1 && can::kPromoteStaleCopies.contains(input.version);
+  const auto& engines = input.is_full_restart ? can::kPromoteByVersion : can::kPromoteStaleCopies;
+  const bool waits = input.master_eligible && input.nodes_with_shards > 1 && engines.contains(input.version);
   return waits ? input.nodes_with_shards : 0;
 }
 

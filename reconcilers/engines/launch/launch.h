@@ -49,6 +49,7 @@ struct LaunchInput {
   std::string tier = {};                ///< "hot", "warm", "cold", or none
   bool secure = false;                  ///< the task gets the variables of security.h when it is sent to Mesos
   std::uint32_t nodes_with_shards = 0;  ///< data nodes that have been members, and still have their volumes
+  bool is_full_restart = false;
   /// Then the agent, which can read and reach more than the task, fetches nothing that a tenant names.
   bool is_confined = false;
   /// It gets the declared files as of this event, and fetches later ones (node_files.h).

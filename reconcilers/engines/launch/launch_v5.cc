@@ -62,6 +62,8 @@ NodeSettings LaunchDialectV5::settings(const LaunchInput& input, const Artifact&
   const NodeSettings discovery = discovery_settings(input, artifact);
   settings.insert(settings.end(), discovery.begin(), discovery.end());
   settings.emplace_back(transport_port_key(), std::to_string(input.place.transport_port()));
+  if (const std::uint32_t awaited = awaited_data_nodes(input); awaited != 0)
+    settings.emplace_back("gateway.recover_after_data_nodes", std::to_string(awaited));
   const NodeSettings secured = input.secure ? security_settings() : NodeSettings();
   settings.insert(settings.end(), secured.begin(), secured.end());
   return settings;

@@ -1,6 +1,6 @@
 #pragma once
-// The commands of the two probes of a network trial (reconcilers/rollout/network_trial.h). They need bash and openssl,
-// and end by themselves. Pure.
+// The commands of the two probes of a network trial (reconcilers/nodes/restarts/network_trial.h). They need bash and
+// openssl, and end by themselves. Pure.
 
 #include <cstdint>
 #include <string_view>

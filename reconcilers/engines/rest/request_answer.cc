@@ -11,6 +11,7 @@
 #include "core/state/contents.h"
 #include "core/state/evolve_elasticsearch.h"
 #include "core/state/node_files.h"
+#include "reconcilers/engines/rest/errors.h"
 #include "reconcilers/engines/rest/observation_parser.h"
 #include "reconcilers/engines/rest/parcels.h"
 #include "reconcilers/engines/rest/security.h"
@@ -132,8 +133,9 @@ std::optional<Verdict> judge(const RequestAnswer& answer, const state::Elasticse
                        request.purpose() == state::kRevokeCompanion || request.purpose() == state::kLifecycleDelete ||
                        request.purpose() == state::kRemoveContent;
   if (answer.status == 404 && removes) return Verdict{true, {}};
-  if (request.purpose() == state::kFlush && answer.status == 409 && answer.body.contains("ongoing operations"))
-    return Verdict{false, std::string(kWritesAreRunning)};
+  // The answer has a reason for each shard, and the one that matters could be cut off.
+  if (answer.status == 409 && kind_of_error(answer.body) == ErrorKind::kWritesAreRunning)
+    return Verdict{false, "ongoing operations on a shard"};
   if (is_refused(answer)) return Verdict{false, shortened(words_of(answer.body))};
   if (answer.status < 200 || answer.status >= 300) return std::nullopt;
   const auto body = object_of(answer.body);

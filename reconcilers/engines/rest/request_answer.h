@@ -27,9 +27,6 @@ using AnswerTo = std::function<const Result<RequestAnswer>*(std::string_view pat
 /// The body of an answer with status 200, borrowed. Any other status is kUnavailable.
 Result<std::string_view> body_of(const Result<RequestAnswer>& answer);
 
-/// The verdict on a synced flush that met a running write.
-inline constexpr std::string_view kWritesAreRunning = "Writes are still running on a primary shard.";
-
 struct Verdict {
   bool accepted = false;
   std::string why;  ///< refused: in Elasticsearch's own words; accepted: what is worth telling, mostly nothing

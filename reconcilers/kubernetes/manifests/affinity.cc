@@ -10,7 +10,7 @@
 #include "core/state/node_facts.h"
 #include "core/state/platforms.h"
 #include "reconcilers/kubernetes/manifests/place.h"
-#include "reconcilers/placement/constraint_rules.h"
+#include "reconcilers/nodes/placement/constraint_rules.h"
 
 namespace esaas::kubernetes {
 namespace {

@@ -6,7 +6,7 @@
 #include "core/state/network_trial.h"
 #include "core/state/node_facts.h"
 #include "reconcilers/kubernetes/objects/service_route.h"
-#include "reconcilers/offers/disks.h"
+#include "reconcilers/plan/offers/disks.h"
 
 namespace esaas::kubernetes {
 namespace {

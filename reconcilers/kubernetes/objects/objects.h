@@ -9,7 +9,7 @@
 
 #include "core/base/time.h"
 #include "reconcilers/kubernetes/config.h"
-#include "reconcilers/offers/offer.h"
+#include "reconcilers/plan/offers/offer.h"
 
 namespace esaas::kubernetes {
 

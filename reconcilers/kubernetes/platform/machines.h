@@ -7,7 +7,7 @@
 #include <memory>
 
 #include "reconcilers/kubernetes/platform/round.h"
-#include "reconcilers/offers/stock.h"
+#include "reconcilers/plan/offers/stock.h"
 
 namespace esaas::kubernetes {
 

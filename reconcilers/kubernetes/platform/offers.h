@@ -3,7 +3,7 @@
 // place that a node could be launched on, grown, or released. Pure.
 
 #include "reconcilers/kubernetes/platform/round.h"
-#include "reconcilers/offers/offer_set.h"
+#include "reconcilers/plan/offers/offer_set.h"
 
 namespace esaas::kubernetes {
 

@@ -7,9 +7,9 @@
 #include "core/model/ids.h"
 #include "core/state/kept.h"
 #include "reconcilers/kubernetes/platform/volumes.h"
-#include "reconcilers/reservations/kept.h"
-#include "reconcilers/reservations/ledger.h"
-#include "reconcilers/reservations/orphans.h"
+#include "reconcilers/nodes/volumes/kept.h"
+#include "reconcilers/nodes/volumes/ledger.h"
+#include "reconcilers/nodes/volumes/orphans.h"
 
 namespace esaas::kubernetes {
 namespace {

@@ -1,6 +1,6 @@
 #pragma once
 // Our objects that are no node's: kept volumes, and what is left of places that were given up. Their fate follows the
-// same rules as on Mesos (reservations/orphans.h). What this log did not make is only shown.
+// same rules as on Mesos (volumes/orphans.h). What this log did not make is only shown.
 
 #include "reconcilers/kubernetes/platform/round.h"
 

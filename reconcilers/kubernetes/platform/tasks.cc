@@ -12,7 +12,8 @@
 #include "reconcilers/kubernetes/manifests/place.h"
 #include "reconcilers/kubernetes/manifests/pod.h"
 #include "reconcilers/kubernetes/platform/volumes.h"
-#include "reconcilers/reservations/adoption.h"
+#include "reconcilers/nodes/volumes/adoption.h"
+#include "reconcilers/plan/kill_intent.h"
 
 namespace esaas::kubernetes {
 namespace {
@@ -152,10 +153,7 @@ void add_stray_news(Round& round, const Subject& subject, const Pod& pod, Events
   const bool is_logged = round.earlier_waits.contains(pod.meta.uid);
   round.waited_for(pod.meta.uid);
   if (is_logged) return;
-  event::TaskKillIntended& kill = *events.emplace_back().mutable_task_kill_intended();
-  kill.set_node(subject.node.name());
-  kill.set_task_id(pod.task);
-  kill.set_why("Its Pod appeared after the task was given up.");
+  events.push_back(reconcile::kill_intent(subject.node, pod.task, "Its Pod appeared after the task was given up."));
 }
 
 std::string snapshot_folder_of(const Round& round, const Subject& subject) {

@@ -6,7 +6,7 @@
 #include "core/commands/campaigns.h"
 #include "core/events/event.pb.h"
 #include "core/state/campaigns.h"
-#include "reconcilers/campaigns/downtime.h"
+#include "reconcilers/fleet/campaigns/downtime.h"
 
 namespace esaas::loop {
 namespace {

@@ -1,6 +1,6 @@
 #pragma once
-// Campaigns: when each open campaign is planned (reconcilers/campaigns), and the agents that are made safe to stop. It
-// remembers only when to look again, so another controller goes on from the log. One thread.
+// Campaigns: when each open campaign is planned (reconcilers/fleet/campaigns), and the agents that are made safe to
+// stop. It remembers only when to look again, so another controller goes on from the log. One thread.
 
 #include <functional>
 #include <map>
@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "reconcilers/campaigns/plan.h"
+#include "reconcilers/fleet/campaigns/plan.h"
 #include "reconcilers/loop/cluster_schedule.h"
 #include "reconcilers/loop/front.h"
 #include "reconcilers/loop/parts/cluster_polls.h"

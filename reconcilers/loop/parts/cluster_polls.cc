@@ -20,16 +20,16 @@
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/security.h"
-#include "reconcilers/facts/shard_limits.h"
-#include "reconcilers/facts/transfers.h"
+#include "reconcilers/before7/recovery_guard.h"
+#include "reconcilers/before7/write_stop.h"
+#include "reconcilers/clusters/policies/policies.h"
 #include "reconcilers/loop/admission.h"
 #include "reconcilers/loop/working_on.h"
-#include "reconcilers/policies/policies.h"
+#include "reconcilers/plan/facts/shard_limits.h"
+#include "reconcilers/plan/facts/transfers.h"
+#include "reconcilers/plan/requests/owners_settings.h"
+#include "reconcilers/plan/requests/questions.h"
 #include "reconcilers/reconcile.h"
-#include "reconcilers/requests/owners_settings.h"
-#include "reconcilers/requests/questions.h"
-#include "reconcilers/rollout/recovery_guard.h"
-#include "reconcilers/rollout/write_stop.h"
 
 namespace esaas::loop {
 namespace {
@@ -247,7 +247,7 @@ void ClusterPolls::note_pace(const state::Cluster& cluster, reconcile::Observati
   if (model::is_known(observation.health)) {
     times.add(took);
   } else if (model::is_known(cluster.health()) && !observation.why_unknown.empty()) {
-    ports_.note("elasticsearch_does_not_answer", {{"cluster", name}, {"why", observation.why_unknown}});
+    ports_.note(rule::kElasticsearchDoesNotAnswer, {{"cluster", name}, {"why", observation.why_unknown}});
   }
   // View::with_slowness triples it.
   observation.answer_time = times.usual() + observation.slow_questions_took / 3;
@@ -298,7 +298,6 @@ void ClusterPolls::answered(const std::string& cluster_name, reconcile::Observat
   ++unchanged_[cluster_name];  // until something is appended, below or in a turn
   if (is_overtaken(cluster_name, observation)) forget_settings(observation);
   auto [facts, shows_ours] = read(*cluster, observation, now);
-  observation.arrived_at = now;
   observations_.insert_or_assign(cluster_name, std::move(observation));
   journal_.append(cluster_name, std::move(facts), event::ACTOR_KIND_ELASTICSEARCH, journal_.cause_of(cluster_name),
                   now);

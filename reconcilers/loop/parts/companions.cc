@@ -8,7 +8,7 @@
 #include "core/state/following.h"
 #include "core/state/node_facts.h"
 #include "core/state/security.h"
-#include "reconcilers/proxies/companions.h"
+#include "reconcilers/nodes/proxies/companions.h"
 
 namespace esaas::loop {
 namespace {

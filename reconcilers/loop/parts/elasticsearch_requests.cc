@@ -6,9 +6,9 @@
 #include "core/base/text.h"
 #include "core/events/event.pb.h"
 #include "core/state/contents.h"
+#include "reconcilers/before7/write_stop.h"
 #include "reconcilers/engines/rest/requests.h"
-#include "reconcilers/facts/allocation_setting.h"
-#include "reconcilers/rollout/write_stop.h"
+#include "reconcilers/plan/facts/allocation_setting.h"
 
 namespace esaas::loop {
 namespace {

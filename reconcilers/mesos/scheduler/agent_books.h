@@ -9,8 +9,8 @@
 
 #include "core/model/model.pb.h"
 #include "reconcilers/mesos/wire/master.pb.h"
-#include "reconcilers/offers/offer.h"
-#include "reconcilers/offers/stock.h"
+#include "reconcilers/plan/offers/offer.h"
+#include "reconcilers/plan/offers/stock.h"
 
 namespace esaas::mesos {
 

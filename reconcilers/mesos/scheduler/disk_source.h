@@ -5,7 +5,7 @@
 
 #include "core/model/model.pb.h"
 #include "reconcilers/mesos/wire/mesos.pb.h"
-#include "reconcilers/offers/disks.h"
+#include "reconcilers/plan/offers/disks.h"
 
 namespace esaas::mesos {
 

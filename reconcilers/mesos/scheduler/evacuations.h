@@ -1,7 +1,7 @@
 #pragma once
 // Evacuations: agents that are taken down, or are to be left for another reason. What an inverse offer is answered is
-// in reconcilers/reservations/maintenance.h, what becomes of the nodes there in reconcilers/reservations/evacuation.h.
-// One thread.
+// in reconcilers/nodes/volumes/maintenance.h, what becomes of the nodes there in
+// reconcilers/nodes/volumes/evacuation.h. One thread.
 
 #include <functional>
 #include <map>
@@ -12,8 +12,8 @@
 
 #include "core/base/time.h"
 #include "reconcilers/mesos/scheduler/part.h"
-#include "reconcilers/offers/offer.h"
-#include "reconcilers/reservations/maintenance.h"
+#include "reconcilers/nodes/volumes/maintenance.h"
+#include "reconcilers/plan/offers/offer.h"
 
 namespace esaas::event {
 class MaintenanceAnswered;

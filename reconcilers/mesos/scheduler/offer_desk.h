@@ -12,8 +12,8 @@
 #include "core/base/time.h"
 #include "reconcilers/mesos/scheduler/offer_pool.h"
 #include "reconcilers/mesos/scheduler/part.h"
-#include "reconcilers/offers/claims.h"
-#include "reconcilers/placement/waiting.h"
+#include "reconcilers/nodes/placement/waiting.h"
+#include "reconcilers/plan/offers/claims.h"
 
 namespace esaas::mesos {
 

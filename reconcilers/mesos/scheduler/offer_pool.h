@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "reconcilers/mesos/wire/mesos.pb.h"
-#include "reconcilers/offers/offer.h"
-#include "reconcilers/offers/offer_set.h"
+#include "reconcilers/plan/offers/offer.h"
+#include "reconcilers/plan/offers/offer_set.h"
 
 namespace esaas::mesos {
 

@@ -10,7 +10,7 @@
 #include "core/state/kept.h"
 #include "reconcilers/mesos/protocol/calls.h"
 #include "reconcilers/mesos/scheduler/outcomes.h"
-#include "reconcilers/reservations/kept.h"
+#include "reconcilers/nodes/volumes/kept.h"
 
 namespace esaas::mesos {
 namespace {

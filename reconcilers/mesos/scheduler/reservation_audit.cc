@@ -6,7 +6,7 @@
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "core/state/kept.h"
-#include "reconcilers/reservations/kept_room.h"
+#include "reconcilers/nodes/volumes/kept_room.h"
 
 namespace esaas::mesos {
 namespace {

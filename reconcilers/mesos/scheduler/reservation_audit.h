@@ -1,6 +1,6 @@
 #pragma once
 // ReservationAudit: what the log says is reserved beside what the master's books say, on demand and every few minutes
-// (reconcilers/reservations/ledger.h). One thread.
+// (reconcilers/nodes/volumes/ledger.h). One thread.
 
 #include <functional>
 #include <optional>
@@ -18,7 +18,7 @@
 #include "reconcilers/mesos/scheduler/offer_desk.h"
 #include "reconcilers/mesos/scheduler/part.h"
 #include "reconcilers/mesos/scheduler/reserved_places.h"
-#include "reconcilers/reservations/ledger.h"
+#include "reconcilers/nodes/volumes/ledger.h"
 
 namespace esaas::mesos {
 

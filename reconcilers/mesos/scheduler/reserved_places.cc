@@ -10,9 +10,9 @@
 #include "core/model/task_state.h"
 #include "core/state/kept.h"
 #include "reconcilers/mesos/scheduler/disk_source.h"
-#include "reconcilers/reservations/adoption.h"
-#include "reconcilers/reservations/kept.h"
-#include "reconcilers/reservations/ledger.h"
+#include "reconcilers/nodes/volumes/adoption.h"
+#include "reconcilers/nodes/volumes/kept.h"
+#include "reconcilers/nodes/volumes/ledger.h"
 #include "store/backup/restore.h"
 
 namespace esaas::mesos {

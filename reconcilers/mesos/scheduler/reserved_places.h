@@ -11,7 +11,7 @@
 #include "core/base/time.h"
 #include "reconcilers/mesos/scheduler/offer_pool.h"
 #include "reconcilers/mesos/scheduler/part.h"
-#include "reconcilers/reservations/orphans.h"
+#include "reconcilers/nodes/volumes/orphans.h"
 
 namespace esaas::mesos {
 

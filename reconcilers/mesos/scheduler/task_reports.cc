@@ -9,7 +9,8 @@
 #include "reconcilers/mesos/protocol/calls.h"
 #include "reconcilers/mesos/scheduler/intents.h"
 #include "reconcilers/mesos/scheduler/outcomes.h"
-#include "reconcilers/reservations/adoption.h"
+#include "reconcilers/nodes/volumes/adoption.h"
+#include "reconcilers/plan/kill_intent.h"
 
 namespace esaas::mesos {
 namespace {
@@ -119,11 +120,8 @@ void TaskReports::stray_task(const wire::TaskStatus& status, Time now) {
   const bool is_superseded = node != nullptr && id->seq < node->task().launch_seq() && journal_.made(task_id);
   if (!is_superseded) return unknown_task(status, now);
   if (!can_be_killed(to_model(status.state()))) return;
-  event::Event event;
-  auto& payload = *event.mutable_task_kill_intended();
-  payload.set_node(node->name());
-  payload.set_task_id(task_id);
-  payload.set_why("superseded by " + node->task().task_id());
+  const event::Event event = reconcile::kill_intent(*node, task_id, "superseded by " + node->task().task_id());
+  const event::TaskKillIntended& payload = event.task_kill_intended();
   // Logged once, and sent again whenever it is told of, for a kill may be lost.
   const bool is_first = strays_killed_.insert(task_id).second;
   if (is_first) journal_.append(id->cluster, {event}, event::ACTOR_KIND_CONTROLLER, 0, now);

@@ -5,6 +5,7 @@
 
 #include "core/model/capabilities.h"
 #include "core/model/index_origin.h"
+#include "reconcilers/engines/rest/errors.h"
 #include "reconcilers/runtime/copy/markers.h"
 
 namespace esaas::copy {
@@ -17,7 +18,8 @@ Result<Json> await_primaries(const Side& side, const std::string& name) {
 Result<Index> create_index(const Side& side, const std::string& name, const Object& body, const char* query = "") {
   auto created = ask(side, "PUT", path_of(name, query), body);
   // Elastic's own templates reserve names such as logs-app-2026.01.15 for data streams, unless another outranks them.
-  if (failed_with(created, ErrorCode::kInvalidArgument) && created.error().detail.contains("matches with template")) {
+  if (failed_with(created, ErrorCode::kInvalidArgument) &&
+      es::kind_of_error(created.error().detail) == es::ErrorKind::kNameIsForDataStreams) {
     const std::string exception = std::string("/_index_template/") + kMarkerPrefix + "plain";
     ESAAS_CHECK(ask(side, "PUT", exception, Object{{"index_patterns", Array(1, Json(name))}, {"priority", INT32_MAX}}));
     created = ask(side, "PUT", path_of(name, query), body);

@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "core/base/time.h"
+#include "reconcilers/fleet/reports/gaps.h"
 #include "reconcilers/loop/front.h"
-#include "reconcilers/reports/gaps.h"
 
 namespace esaas::reports {
 

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "reconcilers/reports/findings.h"
+#include "reconcilers/fleet/reports/findings.h"
 #include "reconcilers/runtime/ha/peers.h"
 
 namespace esaas::ha {

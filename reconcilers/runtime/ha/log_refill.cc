@@ -148,13 +148,13 @@ class RefillCommand {
         return fail(ErrorCode::kConflict,
                     name + " has fallen silent. It goes on when it is started; or run this again");
       }
-      const bool works = presence && presence->problem().starts_with(kRefillsWords);
+      const bool works = presence && presence->has_refill_step();
       if (works) at_work_by = kafka::within(2 * kPatience);
       if (kafka::is_over(at_work_by)) {
         return fail(ErrorCode::kConflict, name + " does not refill: Kafka may have lost the request. Run this again");
       }
-      if (works && std::exchange(step, presence->problem()) != presence->problem())
-        progress_(name + ": " + step.substr(kRefillsWords.size()));
+      if (works && std::exchange(step, presence->refill_step()) != presence->refill_step())
+        progress_(name + ": " + step);
       return false;
     });
   }

@@ -245,6 +245,7 @@ store::topic::Presence Membership::presence() const {
   const std::lock_guard lock(mutex_);
   if (copy_) *presence.mutable_copy() = *copy_;
   presence.set_is_halted(standing_.is_halted);
+  if (standing_.refill_step) presence.set_refill_step(*standing_.refill_step);
   if (standing_.is_halted) presence.mutable_knows()->Add(others_known.begin(), others_known.end());
   presence.set_seq(standing_.seq);
   presence.set_problem(standing_.problem);

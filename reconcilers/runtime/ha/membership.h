@@ -14,7 +14,7 @@
 #include <thread>
 
 #include "core/commands/decide.h"
-#include "reconcilers/preview/plan_watch.h"
+#include "reconcilers/fleet/preview/plan_watch.h"
 #include "reconcilers/runtime/ha/peer_link.h"
 #include "reconcilers/runtime/ha/peers.h"
 #include "reconcilers/runtime/ha/shared_topic.h"
@@ -33,6 +33,7 @@ class Membership final : public Peers {
     bool abstains = false;                        ///< it could, but has just made way
     bool is_verified = false;                     ///< a standby's copy has been compared with the topic, and follows it
     std::optional<http_client::Peer> mesos = {};  ///< the master that a leader is subscribed to
+    std::optional<std::string> refill_step = {};
     std::function<bool()> lease_holds = nullptr;  ///< of a leader
   };
 

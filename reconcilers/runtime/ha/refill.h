@@ -9,9 +9,6 @@
 
 namespace esaas::ha {
 
-/// How the `problem` of its presence begins meanwhile. The rest is the step that it is at.
-inline constexpr std::string_view kRefillsWords = "it refills Kafka: ";
-
 /// Precondition: the gate is REFILLING for this controller, and nothing else appends to the log. Opens the gate, and
 /// answers where the copy ends in the topic. May be repeated after an error.
 /// Errors: kUnavailable (try again), kConflict (it would give up events, which the gate does not accept), the log's.

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/base/result.h"
-#include "reconcilers/reports/findings.h"
+#include "reconcilers/fleet/reports/findings.h"
 #include "store/backup/backups.h"
 
 namespace esaas::jobs {

@@ -8,9 +8,9 @@
 
 #include "core/commands/drills.h"
 #include "core/state/contents.h"
+#include "reconcilers/clusters/policies/policies.h"
 #include "reconcilers/engines/copy/index_names.h"
-#include "reconcilers/policies/policies.h"
-#include "reconcilers/requests/policy_requests.h"
+#include "reconcilers/plan/requests/policy_requests.h"
 #include "reconcilers/runtime/logging/log.h"
 #include "store/os/worker.h"
 #include "store/views/operation_view.h"

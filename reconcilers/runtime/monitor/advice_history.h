@@ -2,7 +2,7 @@
 // The advice that a cluster would have been given in the past, for routes and the command line. Thread-safe; blocks on
 // the disk.
 
-#include "reconcilers/advice/episodes.h"
+#include "reconcilers/fleet/advice/episodes.h"
 #include "reconcilers/runtime/monitor/history/history.h"
 #include "store/log/event_log.h"
 

@@ -1,8 +1,8 @@
 #include "reconcilers/runtime/monitor/autoscale.h"
 
-#include "reconcilers/policies/policies.h"
+#include "reconcilers/clusters/policies/policies.h"
+#include "reconcilers/fleet/scaling/autoscaler.h"
 #include "reconcilers/runtime/monitor/advice_history.h"
-#include "reconcilers/scaling/autoscaler.h"
 
 namespace esaas::monitor {
 

@@ -9,9 +9,9 @@
 
 #include "core/base/assert.h"
 #include "core/state/security.h"
-#include "reconcilers/advice/inspection.h"
 #include "reconcilers/engines/rest/node_stats.h"
 #include "reconcilers/engines/rest/observation_parser.h"
+#include "reconcilers/fleet/advice/inspection.h"
 #include "reconcilers/runtime/monitor/alert_sync.h"
 #include "reconcilers/runtime/monitor/autoscale.h"
 #include "reconcilers/runtime/monitor/cadence.h"

@@ -4,9 +4,9 @@
 #include <utility>
 #include <vector>
 
-#include "reconcilers/advice/inspection.h"
 #include "reconcilers/engines/rest/observation_parser.h"
-#include "reconcilers/requests/requests.h"
+#include "reconcilers/fleet/advice/inspection.h"
+#include "reconcilers/plan/requests/requests.h"
 
 namespace esaas::monitor {
 namespace {

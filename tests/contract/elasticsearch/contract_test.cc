@@ -401,6 +401,62 @@ TEST_P(ContractOf7x, TakesTheVoteOfOneThatIsGoneByItsIdAndNotByItsName) {
   EXPECT_EQ(ghost(), "");
 }
 
+/// One shard with one replica. The node `stale_` has missed ten of twenty documents and is back; `newest_` is down.
+class Promotion : public ElasticsearchContract {
+ protected:
+  void return_with_a_stale_copy(std::string_view initial_shards) {
+    ASSERT_NO_FATAL_FAILURE(form_three());
+    ASSERT_EQ(exclude("node-0").status, 200);
+    ASSERT_EQ(lab_->http(0, "PUT", "/books", R"({"settings":{"number_of_shards":1,"number_of_replicas":1}})").status,
+              200);
+    ASSERT_TRUE(becomes(0, model::HEALTH_STATUS_GREEN, 3));
+    if (!initial_shards.empty()) set_initial_shards(initial_shards);
+    write_ten();
+    lab_->kill(stale_);
+    ASSERT_TRUE(becomes(0, model::HEALTH_STATUS_YELLOW, 2));
+    write_ten();
+    lab_->kill(newest_);
+    lab_->start(stale_, 3);
+    ASSERT_TRUE(lab_->eventually([&] {
+      const auto seen = observe(*lab_, stale_);
+      return seen && seen->nodes == std::vector<std::string>{"node-0", "node-1"};
+    }));
+    lab_->pass(std::chrono::seconds{3});
+  }
+  void write_ten() {
+    for (int i = 0; i < 10; ++i)
+      EXPECT_EQ(lab_->http(0, "POST", "/books/doc?refresh=true", R"({"title":"x"})").status, 201);
+  }
+  void set_initial_shards(std::string_view value) {
+    EXPECT_EQ(lab_->http(0, "PUT", "/books/_settings", es::initial_shards_body(value)).status, 200);
+  }
+
+  const std::uint32_t stale_ = 1;
+  const std::uint32_t newest_ = 2;
+};
+using GuardedPromotion = Promotion;
+
+TEST_P(Promotion, TakesAStaleCopyOnlyBefore5) {
+  ASSERT_NO_FATAL_FAILURE(return_with_a_stale_copy({}));
+  const bool loses = can::kPromoteStaleCopies.contains(version());
+  ASSERT_TRUE(becomes(0, loses ? model::HEALTH_STATUS_YELLOW : model::HEALTH_STATUS_RED, 2));
+  lab_->start(newest_, 3);
+  ASSERT_TRUE(becomes(0, model::HEALTH_STATUS_GREEN, 3));
+  EXPECT_TRUE(lab_->eventually(
+      [&] { return lab_->http(0, "GET", "/books/_count").body.contains(loses ? R"("count":10)" : R"("count":20)"); }));
+}
+
+TEST_P(GuardedPromotion, WaitsForTheCopiesThatAreRequiredAndTakesTheNewest) {
+  ASSERT_NO_FATAL_FAILURE(return_with_a_stale_copy("+9999"));
+  EXPECT_TRUE(is(0, model::HEALTH_STATUS_RED, 2));
+  set_initial_shards("all");
+  lab_->pass(std::chrono::seconds{3});
+  EXPECT_TRUE(is(0, model::HEALTH_STATUS_RED, 2));
+  lab_->start(newest_, 3);
+  ASSERT_TRUE(becomes(0, model::HEALTH_STATUS_GREEN, 3));
+  EXPECT_TRUE(has_twenty(0, "books"));
+}
+
 /// The main things, once.
 TEST_P(ContractOfEachVersion, FormsHealsDrainsAndTells) {
   ASSERT_NO_FATAL_FAILURE(form_three());
@@ -440,6 +496,10 @@ std::string name_of(const testing::TestParamInfo<const char*>& tested) {
 
 INSTANTIATE_TEST_SUITE_P(Both, ElasticsearchContract,
                          testing::Values("model 2.3.3", "model 7.17.28", "2.3.3", "7.17.28"), name_of);
+INSTANTIATE_TEST_SUITE_P(Both, Promotion,
+                         testing::Values("model 2.3.3", "2.3.3", "model 6.8.23", "model 7.17.28", "7.17.28"), name_of);
+INSTANTIATE_TEST_SUITE_P(Real, Promotion, testing::Values("6.8.23"), name_of);
+INSTANTIATE_TEST_SUITE_P(Both, GuardedPromotion, testing::Values("model 2.3.3", "2.3.3"), name_of);
 INSTANTIATE_TEST_SUITE_P(Both, ContractOf2x, testing::Values("model 2.3.3", "2.3.3"), name_of);
 INSTANTIATE_TEST_SUITE_P(Both, ContractOf7x, testing::Values("model 7.17.28", "7.17.28"), name_of);
 constexpr const char* kCurrent[] = {"8.19.0", "9.2.0", "opensearch 1.3.20", "opensearch 2.19.4", "opensearch 3.3.2"};

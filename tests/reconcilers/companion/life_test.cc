@@ -144,7 +144,7 @@ TEST_F(CompanionLife, InstancesSpreadBeforeTheyShareAgents) {
 TEST_F(CompanionLife, ABrokenUpdateTakesOneInstanceAndIsCorrected) {
   run(indexer(R"("count":3)"));
   EXPECT_EQ(run(into("broken")), 2U);
-  EXPECT_TRUE(world_.has_hold("one_companion_at_a_time"));
+  EXPECT_TRUE(world_.has_hold(rule::kOneCompanionAtATime));
   EXPECT_EQ(run(into("next")), 2U);
   EXPECT_EQ(healthy().count("next"), 3U);
   EXPECT_TRUE(is_done());
@@ -199,7 +199,7 @@ TEST_F(CompanionLife, AnotherConfigurationRestartsNothing) {
   EXPECT_EQ(run(), 1U);
   world_.end_task("indexer-0", model::TASK_STATE_FAILED);
   run();
-  EXPECT_TRUE(world_.has_hold("companion_can_be_launched"));
+  EXPECT_TRUE(world_.has_hold(rule::kCompanionCanBeLaunched));
   model::Request removal;
   removal.mutable_remove_companion()->set_name("indexer");
   run(removal);

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "reconcilers/preview/write_block.h"
+#include "reconcilers/fleet/preview/write_block.h"
 #include "reconcilers/runtime/copy/definitions.h"
 #include "reconcilers/runtime/copy/differences.h"
 #include "reconcilers/runtime/copy/parts.h"

@@ -1,4 +1,4 @@
-#include "reconcilers/reports/query_shapes.h"
+#include "reconcilers/fleet/reports/query_shapes.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

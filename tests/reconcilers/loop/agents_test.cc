@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
+#include "reconcilers/fleet/preview/room.h"
 #include "reconcilers/mesos/protocol/resources.h"
-#include "reconcilers/preview/room.h"
 #include "tests/reconcilers/loop/controller_fixture.h"
 
 namespace esaas::loop {

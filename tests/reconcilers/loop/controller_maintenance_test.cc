@@ -2,6 +2,7 @@
 // tests/reconcilers/maintenance_test.cc.
 #include <gtest/gtest.h>
 
+#include "core/model/rule_ids.h"
 #include "tests/reconcilers/loop/controller_fixture.h"
 
 namespace esaas::loop {
@@ -56,7 +57,7 @@ TEST_F(ControllerMaintenanceTest, AnAnswerIsSentWhenItsReasonIsDurable) {
   EXPECT_EQ(declined(), 1U);
   const event::MaintenanceAnswered answered = newest().maintenance_answered();
   EXPECT_FALSE(answered.accepted());
-  EXPECT_EQ(answered.rule(), "cluster_is_not_red");
+  EXPECT_EQ(answered.rule(), rule::kClusterIsNotRed);
   EXPECT_EQ(answered.agent_id(), "agent-1");
   EXPECT_EQ(answered.hostname(), "127.0.0.11");
   EXPECT_EQ(answered.begins_at_us(), to_us(now_ + hours{5}));

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "core/events/event.pb.h"
+#include "core/model/rule_ids.h"
 
 namespace esaas::loop {
 namespace {
@@ -10,7 +11,7 @@ namespace {
 state::Cluster held() {
   state::Cluster cluster;
   auto& hold = *cluster.add_holds();
-  hold.set_rule("waits_for_offer");
+  hold.set_rule(rule::kWaitsForOffer);
   hold.set_node("data-0");
   hold.set_why("no offer fits");
   return cluster;
@@ -21,17 +22,17 @@ reconcile::Hold hold(std::string rule, std::string node, std::string why) {
 }
 
 TEST(Holds, TheSameHoldIsNotLoggedAgain) {
-  EXPECT_TRUE(hold_changes(held(), {hold("waits_for_offer", "data-0", "no offer fits")}).empty());
+  EXPECT_TRUE(hold_changes(held(), {hold(rule::kWaitsForOffer, "data-0", "no offer fits")}).empty());
 }
 
 TEST(Holds, AnotherBasisAloneIsNotLogged) {
-  auto one = hold("waits_for_offer", "data-0", "no offer fits");
+  auto one = hold(rule::kWaitsForOffer, "data-0", "no offer fits");
   one.basis.emplace_back().set_name("offers_refused_cpus");
   EXPECT_TRUE(hold_changes(held(), {one}).empty());
 }
 
 reconcile::Hold waiting(std::vector<std::pair<std::string, std::int64_t>> figures) {
-  auto one = hold("waits_for_offer", "data-0", "no offer fits");
+  auto one = hold(rule::kWaitsForOffer, "data-0", "no offer fits");
   for (const auto& [name, value] : figures) {
     auto& figure = one.basis.emplace_back();
     figure.set_name(name);
@@ -64,17 +65,17 @@ TEST(Holds, AWaitForAnOfferIsToldAnewWhenMoreOffersWereLookedAt) {
 }
 
 TEST(Holds, AnotherSentenceBeginsTheHoldAnew) {
-  const auto changes = hold_changes(held(), {hold("waits_for_offer", "data-0", "no agent is left")});
+  const auto changes = hold_changes(held(), {hold(rule::kWaitsForOffer, "data-0", "no agent is left")});
   ASSERT_EQ(changes.size(), 1U);
   EXPECT_EQ(changes[0].hold_began().why(), "no agent is left");
 }
 
 TEST(Holds, WhatIsNotHeldAnyMoreEndsBeforeTheNextBegins) {
-  const auto changes = hold_changes(held(), {hold("health_unknown", "", "no answer")});
+  const auto changes = hold_changes(held(), {hold(rule::kHealthUnknown, "", "no answer")});
   ASSERT_EQ(changes.size(), 2U);
-  EXPECT_EQ(changes[0].hold_ended().rule(), "waits_for_offer");
+  EXPECT_EQ(changes[0].hold_ended().rule(), rule::kWaitsForOffer);
   EXPECT_EQ(changes[0].hold_ended().node(), "data-0");
-  EXPECT_EQ(changes[1].hold_began().rule(), "health_unknown");
+  EXPECT_EQ(changes[1].hold_began().rule(), rule::kHealthUnknown);
 }
 
 }  // namespace

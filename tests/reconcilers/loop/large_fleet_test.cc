@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "bench/converged_cluster.h"
+#include "core/model/rule_ids.h"
 #include "core/state/fleet_codec.h"
 #include "tests/reconcilers/loop/controller_fixture.h"
 
@@ -122,7 +123,7 @@ TEST_F(LargeFleet, ADryRunGoesByTheLastAnswerOfAClusterThatIsAskedRarely) {
   controller_->preview(by_admin(restart), [&](const Result<Preview>& preview) { shown = preview; }, now_);
   settle();
   ASSERT_TRUE(shown) << shown.error().detail;
-  EXPECT_EQ(std::ranges::count(shown->holds, "health_unknown", &state::Hold::rule), 0);
+  EXPECT_EQ(std::ranges::count(shown->holds, rule::kHealthUnknown, &state::Hold::rule), 0);
 }
 
 TEST_F(LargeFleet, AStartLooksAtEveryClusterThoughNotInOneTurn) {

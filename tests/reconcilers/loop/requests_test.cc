@@ -5,9 +5,10 @@
 
 #include <algorithm>
 
+#include "core/model/rule_ids.h"
+#include "reconcilers/fleet/preview/explain.h"
 #include "reconcilers/loop/attribution.h"
 #include "reconcilers/loop/repeats.h"
-#include "reconcilers/preview/explain.h"
 #include "tests/reconcilers/loop/controller_fixture.h"
 
 namespace esaas::loop {
@@ -286,7 +287,7 @@ TEST_F(RequestsTest, AHoldOfASideOperationIsItsOwn) {
   settle();
   const auto holds = logged(event::Event::kHoldBegan);
   const auto hold = std::ranges::find_if(
-      holds, [](const event::Event& event) { return event.hold_began().rule() == "side_operation_waits_for_health"; });
+      holds, [](const event::Event& event) { return event.hold_began().rule() == rule::kSideOperationWaitsForHealth; });
   ASSERT_NE(hold, holds.end());
   EXPECT_EQ(hold->operation_id(), id);
   EXPECT_THAT(hold->hold_began().why(), HasSubstr(id));
@@ -310,7 +311,7 @@ TEST_F(RequestsTest, ARefusedSettingHoldsUntilItIsTaken) {
       "search", put, fail(ErrorCode::kInvalidArgument, "Elasticsearch answered 403: blocked"), now_);
   look_at("primaries");
   ASSERT_THAT(search().holds(), SizeIs(1));
-  EXPECT_EQ(search().holds(0).rule(), "elasticsearch_refuses_setting");
+  EXPECT_EQ(search().holds(0).rule(), rule::kElasticsearchRefusesSetting);
   EXPECT_THAT(search().holds(0).why(), HasSubstr("cluster.routing.allocation.enable"));
   EXPECT_THAT(search().holds(0).why(), HasSubstr("403: blocked"));
   controller_->requests().setting_answered("search", put, {}, now_);

@@ -6,6 +6,7 @@
 #include <stdexcept>
 
 #include "core/base/assert.h"
+#include "core/model/rule_ids.h"
 #include "reconcilers/reconcile.h"
 #include "store/log/record_codec.h"
 #include "tests/reconcilers/loop/controller_fixture.h"
@@ -87,9 +88,9 @@ class SetAsideTest : public ControllerFixture {
   }
 
   void expect_only_search_set_aside(const std::string& cause) const {
-    EXPECT_THAT(why("planning_failed"), HasSubstr(cause));
+    EXPECT_THAT(why(rule::kPlanningFailed), HasSubstr(cause));
     EXPECT_FALSE(is_placed("search"));
-    EXPECT_EQ(why("planning_failed", "other"), "");
+    EXPECT_EQ(why(rule::kPlanningFailed, "other"), "");
     EXPECT_TRUE(is_placed("other"));
   }
 
@@ -137,17 +138,19 @@ TEST_F(SetAsideTest, AFaultThatLastsIsLoggedOnceAlsoOverARestart) {
   now_ += std::chrono::seconds{11};
   settle();
   start_anew();
-  const auto is_of_the_fault = [](const event::Event& event) { return event.hold_began().rule() == "planning_failed"; };
+  const auto is_of_the_fault = [](const event::Event& event) {
+    return event.hold_began().rule() == rule::kPlanningFailed;
+  };
   EXPECT_EQ(std::ranges::count_if(logged(event::Event::kHoldBegan), is_of_the_fault), 1);
-  EXPECT_NE(why("planning_failed"), "");
+  EXPECT_NE(why(rule::kPlanningFailed), "");
 }
 
 TEST_F(SetAsideTest, AClusterGoesOnByItselfWhenTheFaultIsGone) {
   plan_by(throws_for_search_at_first);
-  ASSERT_NE(why("planning_failed"), "");
+  ASSERT_NE(why(rule::kPlanningFailed), "");
   now_ += std::chrono::seconds{11};
   settle();
-  EXPECT_EQ(why("planning_failed"), "");
+  EXPECT_EQ(why(rule::kPlanningFailed), "");
   offer_twice();
   EXPECT_TRUE(is_placed("search"));
 }
@@ -157,12 +160,12 @@ TEST_F(SetAsideTest, AClusterThatHungStaysAsideOverRestartsUntilItIsReinstated) 
   now_ += std::chrono::hours{1};
   start_anew();
   offer_twice();
-  EXPECT_THAT(why("planning_hung"), HasSubstr("esaas cluster reinstate search"));
+  EXPECT_THAT(why(rule::kPlanningHung), HasSubstr("esaas cluster reinstate search"));
   EXPECT_FALSE(is_placed("search"));
   EXPECT_TRUE(is_placed("other"));
   ASSERT_TRUE(submit(command::ReinstateCluster{"search"}).has_value());
   offer_twice();
-  EXPECT_EQ(why("planning_hung"), "");
+  EXPECT_EQ(why(rule::kPlanningHung), "");
   EXPECT_TRUE(is_placed("search"));
 }
 

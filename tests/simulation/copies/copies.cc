@@ -306,11 +306,6 @@ void Copies::check_block_limit(const event::Event& event) {
 void Copies::check(const event::Event& event) {
   if (event.has_following_changed()) check_block_limit(event);
   promises_.check(event);
-  const state::Cluster* cluster = fleet().find_cluster(event.cluster());
-  if (cluster == nullptr || !event.has_kept_purged() || event.warrant().ground() != model::GROUND_REQUEST) return;
-  // A person who purges the volume that a node waits for confirms the loss of its data.
-  if (state::node_assigned_to(*cluster, event.kept_purged().name()) != nullptr)
-    installation_.elasticsearch.excuse(cluster->name());
 }
 
 void Copies::check_at_rest() {

@@ -103,7 +103,8 @@ void Promises::check(const event::Event& event) {
   if (event.has_kept_ended()) end_keeping(*cluster, event.kept_ended().name());
   const model::Kept* kept = event.has_kept_purged() ? state::find_kept(*cluster, event.kept_purged().name()) : nullptr;
   if (kept == nullptr || kept->has_volume()) return;
-  if (event.warrant().ground() != model::GROUND_REQUEST && event.time_at_us() < kept->until_at_us())
+  if (event.warrant().ground() != model::GROUND_REQUEST &&
+      (!kept->has_volume() || event.time_at_us() < kept->until_at_us()))
     journal_.violate("kept index " + kept->name() + " of " + cluster->name() + " is purged before its time");
   Debts& debts = debts_[cluster->name()];
   debts.purged.insert(kept->index_uuid());

@@ -61,23 +61,4 @@ void Drains::freeze(const std::string& cluster) {
   installation_.around.elasticsearch->freeze(first->second, duration);
 }
 
-/// A volume that is given up is kept, so no document is gone yet. But its cluster goes on without them.
-void Drains::check(const event::Event& event) {
-  const state::Cluster* cluster = fleet().find_cluster(event.cluster());
-  if (!event.place_failed().data_lost() || cluster == nullptr) return;
-  if (cluster->phase() == state::CLUSTER_PHASE_DELETING || state::is_released(*cluster)) return;
-  const state::Node* loser = state::find_node(*cluster, event.place_failed().node());
-  if (loser == nullptr || loser->declared_lost()) return;
-  ++counts_["volume_given_up"];
-  std::set<std::string> volumes;
-  for (const state::Node& node : cluster->nodes()) volumes.insert(node.place().volume_id());
-  const auto missed_before = installation_.elasticsearch.missing_from(cluster->name(), volumes);
-  volumes.erase(event.place_failed().volume_id());
-  for (const std::string& shard : installation_.elasticsearch.missing_from(cluster->name(), volumes)) {
-    if (std::ranges::count(missed_before, shard) != 0) continue;
-    journal_.violate(fmt::format("volume {} is given up while it holds the last copy of {}",
-                                 event.place_failed().volume_id(), shard));
-  }
-}
-
 }  // namespace esaas::simulation

@@ -13,7 +13,6 @@ class Drains final : public Feature {
   using Feature::Feature;
 
   void shape(Appetite& appetite) const override;
-  void check(const event::Event& event) override;
 
  private:
   void begin() override;

@@ -7,8 +7,8 @@
 
 #include "core/base/json_reading.h"
 #include "core/state/contents.h"
-#include "reconcilers/policies/index_series.h"
-#include "reconcilers/policies/policy_lifecycle.h"
+#include "reconcilers/clusters/policies/index_series.h"
+#include "reconcilers/clusters/policies/policy_lifecycle.h"
 #include "tests/simulation/lacks.h"
 
 namespace esaas::simulation {

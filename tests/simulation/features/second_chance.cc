@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/model/rule_ids.h"
 #include "core/state/following.h"
 #include "core/state/kept.h"
 
@@ -116,8 +117,7 @@ void SecondChance::watch() {
     if (cluster == nullptr || cluster->phase() == state::CLUSTER_PHASE_DELETING || state::is_released(*cluster))
       return true;
     const auto has_it = [&](const state::Node& node) { return node.place().volume_id() == entry.first; };
-    return std::ranges::any_of(cluster->nodes(), has_it) ||
-           installation_.mesos.volumes_lost_for_good().contains(entry.first);
+    return std::ranges::any_of(cluster->nodes(), has_it);
   });
   for (const auto& [volume, cluster] : guarded_) {
     if (!installation_.elasticsearch.directories().contains(volume))
@@ -133,14 +133,6 @@ void SecondChance::check(const event::Event& event) {
   if (event.has_kept_purged()) check_purge(*cluster, event);
   if (event.place_failed().data_lost()) guard(*cluster, event.place_failed().volume_id());
   if (event.has_kept_began()) guard(*cluster, event.kept_began().kept().name());
-  // A person who purges the volume that a node waits for confirms the loss of its data.
-  const bool purges_a_node = event.warrant().ground() == model::GROUND_REQUEST &&
-                             state::node_assigned_to(*cluster, event.kept_purged().name()) != nullptr;
-  if (event.has_node_declared_lost() || event.has_kept_volume_assigned() || purges_a_node)
-    excused_.insert(cluster->name());
-  if (event.has_cluster_deleted()) excused_.erase(cluster->name());
-  const bool leaves_volume = event.has_node_declared_lost() || event.has_kept_began() || event.has_kept_purged();
-  if (leaves_volume && excused_.contains(cluster->name())) installation_.elasticsearch.excuse(cluster->name());
 }
 
 void SecondChance::check_deletion(const state::Cluster& cluster, const event::Event& event) {
@@ -168,7 +160,7 @@ void SecondChance::check_purge(const state::Cluster& cluster, const event::Event
   if (operation != nullptr && operation->request().purge_kept().name() == kept->name()) return;
   ++counts_["kept_expired"];
   const bool makes_room = std::ranges::any_of(fleet().clusters, [](const auto& entry) {
-    return std::ranges::count(entry.second.holds(), "waits_for_offer", &state::Hold::rule) != 0;
+    return std::ranges::count(entry.second.holds(), rule::kWaitsForOffer, &state::Hold::rule) != 0;
   });
   if (event.time_at_us() < kept->until_at_us() && !makes_room)
     journal_.violate(fmt::format("{} is purged before its time, and nobody needs its disk", kept->name()));

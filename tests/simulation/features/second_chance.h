@@ -33,7 +33,6 @@ class SecondChance final : public Feature {
   void guard(const state::Cluster& cluster, const std::string& volume);
 
   std::map<std::string, std::string> guarded_;  // volumes with data that no node has, and their clusters
-  std::set<std::string> excused_;  // clusters whose people have taken a loss or a swap of volumes upon them
 };
 
 }  // namespace esaas::simulation

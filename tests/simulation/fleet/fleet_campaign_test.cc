@@ -6,7 +6,7 @@
 
 #include "core/commands/campaigns.h"
 #include "core/model/weekly_hours.h"
-#include "reconcilers/campaigns/plan.h"
+#include "reconcilers/fleet/campaigns/plan.h"
 #include "tests/core/story.h"
 #include "tests/simulation/fleet/referee.h"
 #include "tests/support/prng.h"

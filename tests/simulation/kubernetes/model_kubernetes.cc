@@ -48,14 +48,7 @@ bool is_settled(const json::value& claim) {
 ModelKubernetes::ModelKubernetes(test::SimulationClock& clock, test::Prng own_prng, TaskRunner& runner,
                                  ModelElasticsearch& elasticsearch, Journal& journal, std::uint64_t machines)
     : prng(own_prng), clock_(clock), runner_(runner), elasticsearch_(elasticsearch), journal_(journal) {
-  for (std::uint64_t number = 1; number <= machines; ++number) {
-    const std::string name = fmt::format("machine-{}", number);
-    const json::object labels{{kubernetes::kHostnameLabel, name},
-                              {kubernetes::kZoneLabel, fmt::format("z{}", number % 3)},
-                              {"rack", fmt::format("r{}", number % 2)}};
-    api.serve({"POST", path_of(Kind::kMachine), serialize(in("metadata", {{"name", name}, {"labels", labels}}))});
-    set_reporting(path_of(Kind::kMachine, {}, name), true);
-  }
+  add_machines(machines);
   api.on_change([this] { act_soon(); });
   runner_.on_pod_report([this](const embedded::TaskKey& key, const embedded::TaskReport& report) {
     for (auto& [uid, container] : containers_) {
@@ -65,6 +58,18 @@ ModelKubernetes::ModelKubernetes(test::SimulationClock& clock, test::Prng own_pr
     }
     act_soon();
   });
+}
+
+void ModelKubernetes::add_machines(std::uint64_t count) {
+  const std::uint64_t before = api.all(Kind::kMachine).size();
+  for (std::uint64_t number = before + 1; number <= before + count; ++number) {
+    const std::string name = fmt::format("machine-{}", number);
+    const json::object labels{{kubernetes::kHostnameLabel, name},
+                              {kubernetes::kZoneLabel, fmt::format("z{}", number % 3)},
+                              {"rack", fmt::format("r{}", number % 2)}};
+    api.serve({"POST", path_of(Kind::kMachine), serialize(in("metadata", {{"name", name}, {"labels", labels}}))});
+    set_reporting(path_of(Kind::kMachine, {}, name), true);
+  }
 }
 
 void ModelKubernetes::set_reporting(const std::string& machine_path, bool reports) {
@@ -108,10 +113,11 @@ void ModelKubernetes::schedule(const std::string& path) {
 
 void ModelKubernetes::run_kubelet(const std::string& path) {
   const json::value& pod = api.get(path);
+  if (is_deleted(pod) && has_ended(pod)) return api.erase(path);  // the API server needs no kubelet for that
   if (!is_ready(api.get(path_of(Kind::kMachine, {}, string_at(pod, {"spec", "nodeName"}))))) return;
   const std::string task = text_at(pod, {"metadata", "annotations", kubernetes::kTaskAnnotation});
   const auto container = containers_.find(text_at(pod, {"metadata", "uid"}));
-  if (is_deleted(pod) && (container == containers_.end() || has_ended(pod))) return api.erase(path);
+  if (is_deleted(pod) && container == containers_.end()) return api.erase(path);
   if (task.empty()) return api.patch(path, in("status", {{"phase", "Running"}}));
   if (container == containers_.end()) {
     const auto launch = launch_of_pod(api, pod);

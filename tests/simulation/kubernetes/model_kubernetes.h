@@ -26,6 +26,7 @@ class ModelKubernetes {
   std::function<void(const std::string& task_id)> check_kill = [](const std::string&) {};
   std::function<void(const std::string& data)> check_destruction = [](const std::string&) {};
 
+  void add_machines(std::uint64_t count);
   /// Its processes go on while it does not report.
   void set_reporting(const std::string& machine_path, bool reports);
   void kill_processes_on(const std::string& machine_path);

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/base/json_reading.h"
+#include "core/model/rule_ids.h"
 #include "core/state/isolation.h"
 #include "core/state/kept.h"
 #include "core/state/node_facts.h"
@@ -153,7 +154,7 @@ void OnKubernetes::check_waits(const state::Cluster& cluster) {
     if (node == nullptr || !model::is_scheduled(node->place())) continue;
     const bool may_lack_machine =
         has_constraints || std::cmp_greater(cluster.nodes_size(), model_.api.all(Kind::kMachine).size());
-    if (hold.rule() == "waits_for_platform" || (hold.rule() == "waits_for_offer" && !may_lack_machine))
+    if (hold.rule() == rule::kWaitsForPlatform || (hold.rule() == rule::kWaitsForOffer && !may_lack_machine))
       journal_.violate(fmt::format("{} of {} waits for ever: {}", hold.node(), cluster.name(), hold.why()));
   }
 }

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "core/state/fleet_state.h"
+#include "reconcilers/fleet/preview/plan_watch.h"
 #include "reconcilers/loop/published_front.h"
-#include "reconcilers/preview/plan_watch.h"
 #include "store/log/event_log.h"
 
 namespace esaas::loop {

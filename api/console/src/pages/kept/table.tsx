@@ -78,9 +78,15 @@ function columns(ofOneCluster: boolean): Column<Kept>[] {
     { label: t("Disk"), numeric: true, text: ({ volume }) => (volume ? mebibytes(volume.resources?.disk_mib) : NONE) },
     {
       label: t("Kept until"),
-      text: (kept) => (isPurging(kept) ? t("Being destroyed") : time(kept.until_at)),
+      text: (kept) => (isPurging(kept) ? t("Being destroyed") : kept.volume ? time(kept.until_at) : NONE),
       view: (kept) =>
-        isPurging(kept) ? <Status tone="busy">{t("Being destroyed")}</Status> : <Time at={kept.until_at} />,
+        isPurging(kept) ? (
+          <Status tone="busy">{t("Being destroyed")}</Status>
+        ) : kept.volume ? (
+          <Time at={kept.until_at} />
+        ) : (
+          NONE
+        ),
     },
   ];
 }
@@ -95,7 +101,7 @@ export const keptTable = (ofOneCluster: boolean): Omit<TableProps<Kept>, "rows">
 
 export const keptHint = () =>
   t(
-    "Volumes and indices that nothing uses. They can be brought back until their time is over, and are then destroyed.",
+    "Volumes and indices that nothing uses, and that can be brought back. A volume is destroyed when its time is over.",
   );
 
 const keptOf = (cluster: ClusterProps["cluster"]): Kept[] =>

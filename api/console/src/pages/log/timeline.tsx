@@ -15,7 +15,7 @@ type Event = Schema<"trace_node">;
 
 /** Bookkeeping. Like waits of less than 5 seconds, it is shown on request. */
 const ROUTINE =
-  /^(operation_step_changed|mesos_operation_changed|task_status_changed|hold_ended|place_reserved)$|_applied$/;
+  /^(operation_step_changed|mesos_operation_changed|task_status_changed|hold_ended|timers_changed|place_reserved)$|_applied$/;
 
 const WARRANT = " Warrant: ";
 

@@ -1,0 +1,21 @@
+#pragma once
+// An entry of an engine's routing table.
+
+#include <cstdint>
+#include <string>
+
+namespace esaas::model {
+
+enum class ShardState : std::uint8_t { kUnassigned, kInitializing, kStarted, kRelocating };
+
+/// One copy of a shard. A relocating copy is in sync at its source until the move is done.
+struct ShardCopy {
+  std::string index;
+  std::uint32_t shard = 0;
+  bool primary = false;
+  ShardState state = ShardState::kUnassigned;
+  std::string node;           ///< the node's name; empty while unassigned
+  std::string relocating_to;  ///< the target's name while relocating
+};
+
+}  // namespace esaas::model

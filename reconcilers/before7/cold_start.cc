@@ -1,0 +1,49 @@
+#include "reconcilers/before7/cold_start.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace esaas::reconcile {
+namespace {
+
+using state::Node;
+
+bool may_join_with_data(const View& view, const Node& node) {
+  return view.holds_data(node) && node.drain() != state::DRAIN_STATUS_FINISHED &&
+         (has_place(node) || node.has_kept_volume());
+}
+
+}  // namespace
+
+bool is_in_cold_start(const View& view, const Node& node) {
+  const state::Task& task = node.task();
+  return task.inputs().has_awaited_data_nodes() && task.state() == model::TASK_STATE_RUNNING && !task.joined() &&
+         !task.has_left_at_us() && view.fresh() == nullptr &&
+         view.cluster().health().status() == model::HEALTH_STATUS_UNKNOWN &&
+         view.now() >= from_us(std::max(task.state_since_at_us(), view.cluster().health_since_at_us())) +
+                           view.settings().unanswered_max;
+}
+
+bool hold_cold_start(const View& view, Draft& draft) {
+  const auto& nodes = view.cluster().nodes();
+  if (std::ranges::none_of(nodes, [&](const Node& node) { return is_in_cold_start(view, node); })) return false;
+  const auto away = std::ranges::find_if(nodes, [&](const Node& node) {
+    return node.ever_joined() && may_join_with_data(view, node) && node.task().state() != model::TASK_STATE_RUNNING;
+  });
+  if (away == nodes.end()) return false;
+  draft.hold(rule::kWaitsForMaster, "",
+             {"The cluster starts when node " + away->name() + " is back, because it may have the newest writes." +
+                  how_to_give_up(view, away->name()),
+              {}},
+             view.now() + std::chrono::minutes{1});
+  return true;
+}
+
+bool awaits_lost_data_nodes(const View& view, const Node& node) {
+  if (!is_in_cold_start(view, node)) return false;
+  const auto left =
+      std::ranges::count_if(view.cluster().nodes(), [&](const Node& other) { return may_join_with_data(view, other); });
+  return std::cmp_less(left, node.task().inputs().awaited_data_nodes());
+}
+
+}  // namespace esaas::reconcile

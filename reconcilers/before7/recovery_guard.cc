@@ -1,0 +1,536 @@
+#include "reconcilers/before7/recovery_guard.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <optional>
+#include <ranges>
+#include <set>
+#include <span>
+#include <utility>
+#include <vector>
+
+#include "core/model/capabilities.h"
+#include "core/state/launch_inputs.h"
+#include "reconcilers/before7/write_stop.h"
+#include "reconcilers/engines/rest/errors.h"
+#include "reconcilers/engines/rest/requests.h"
+#include "reconcilers/plan/facts/allocation_setting.h"
+#include "reconcilers/plan/facts/downtime.h"
+#include "reconcilers/plan/facts/growing.h"
+#include "reconcilers/plan/facts/shard_facts.h"
+#include "reconcilers/plan/requests/index_replicas.h"
+#include "reconcilers/plan/requests/request_series.h"
+
+namespace esaas::reconcile {
+namespace {
+
+using state::Node;
+
+constexpr std::string_view kSetting = "index.recovery.initial_shards";
+constexpr std::string_view kDefault = "quorum";
+/// What the documentation calls kAllCopies.
+constexpr std::string_view kFull = "full";
+/// Once every data node is a member the engine picks the newest copy anyway. This only lets it finish by itself.
+constexpr Duration kAskedEverybody = std::chrono::minutes{1};
+
+// ---- What is in force ----
+
+/// Of an index that has no value of its own: what the nodes are started with. Never ours.
+std::string_view default_of(const state::Cluster& cluster) {
+  for (const model::NodeGroup& group : cluster.spec().node_groups()) {
+    for (const model::Setting& setting : group.settings()) {
+      if (setting.key() == kSetting) return setting.value() == kAllCopies ? kFull : std::string_view(setting.value());
+    }
+  }
+  return kDefault;
+}
+
+bool is_ours(const IndexInfo& index) { return index.initial_shards == kAllCopies || index.initial_shards == kAllNodes; }
+
+/// Nobody can tell whether a closed index has a stale copy, so it keeps its guard until it is opened. An upgrade
+/// removes it.
+bool has_removable_guard(const View& view, const IndexInfo& index) {
+  return is_ours(index) && (index.open || !can::kPromoteStaleCopies.contains(view.cluster().spec().version()));
+}
+
+/// Nobody has set another value than what is the default anyway, so that ours may take its place.
+bool is_free(const IndexInfo& index, std::string_view by_default) {
+  return index.initial_shards.empty() || index.initial_shards == kDefault || index.initial_shards == by_default;
+}
+
+// ---- Nodes ----
+
+/// It is about to stop, or has been stopped and may start again.
+bool is_in_step(const View& view, const Node& node) {
+  if (!view.holds_data(node)) return false;
+  if (node.removing()) return node.drain() == state::DRAIN_STATUS_FINISHED && is_reserved(node);
+  if (node.has_restart()) return is_recent(view, expected_back_at_us(node.restart())) || is_joined(node);
+  if (!node.has_growth()) return false;
+  if (is_stopped(node)) return is_recent(view, node.task().state_since_at_us());
+  if (node.task().kill_intended()) return true;
+  const auto status = node.growth().status();
+  return !view.is_paused() && (status == state::GROWTH_STATUS_INTENDED || status == state::GROWTH_STATUS_RESERVED);
+}
+
+std::vector<std::string_view> nodes_in_step(const View& view) {
+  std::vector<std::string_view> names;
+  for (const Node& node : view.cluster().nodes()) {
+    // A full restart ends the restarts of single nodes, but waits for a growth.
+    if (view.cluster().has_full_restart() && (!node.has_growth() || !is_joined(node))) continue;
+    if (is_in_step(view, node)) names.push_back(node.name());
+  }
+  return names;
+}
+
+/// A slow cluster may show a crashed node only when it is back, and recovers over its stale copies.
+bool recovers_after_crash(const View& view, const Node& node) {
+  if (node.attempt() < 2 || !is_joined(node) || !is_recent(view, node.task().launched_at_us())) return false;
+  const auto& indices = view.fresh()->indices;
+  return std::ranges::any_of(view.fresh()->shards, [&](const ShardCopy& copy) {
+    if (is_in_sync(copy) || copy.primary || (!copy.node.empty() && copy.node != node.name())) return false;
+    const auto index = std::ranges::lower_bound(indices, copy.index, {}, &IndexInfo::name);
+    return index != indices.end() && !is_ours(*index) && index->created_at_us < node.task().launched_at_us();
+  });
+}
+
+/// Another one follows as soon as it may: in between the guards stay, for they would be set again at once.
+bool is_next(const View& view, const Node& node) {
+  if (node.removing() || !view.holds_data(node) || !may_run(node)) return false;
+  if (!state::runs_as_wanted(view.cluster(), node)) return true;
+  const auto& groups = view.cluster().spec().node_groups();
+  const auto group = std::ranges::find(groups, node.group(), &model::NodeGroup::name);
+  return group != groups.end() && !equal(node.resources(), group->resources()) && may_grow(node, group->resources());
+}
+
+bool is_more_to_come(const View& view, const Draft& draft) {
+  if (draft.has_action(action::kBeginRestart) || draft.has_action(action::kGrowPlace)) return true;
+  if (view.input().operation == nullptr || view.is_paused() || view.cluster().has_full_restart()) return false;
+  return std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) { return is_next(view, node); });
+}
+
+bool has_leaving_node(const View& view) {
+  return std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
+    return node.removing() && view.holds_data(node) && is_reserved(node);
+  });
+}
+
+/// No restart has begun or ended for long. This never removes a guard that protects something.
+bool is_long_ago(const View& view) {
+  std::int64_t last_at_us = 0;
+  for (const Node& node : view.cluster().nodes()) {
+    if (!view.holds_data(node)) continue;
+    last_at_us = std::max({last_at_us, expected_back_at_us(node.restart()), node.task().kill_intended_at_us(),
+                           node.task().launched_at_us()});
+  }
+  return !is_recent(view, last_at_us);
+}
+
+std::ptrdiff_t count_data_nodes(const View& view) {
+  return std::ranges::count_if(view.cluster().nodes(),
+                               [&](const Node& node) { return view.holds_data(node) && node.attempt() > 0; });
+}
+
+/// Data nodes that are not members, and whose volume may have the newest copy.
+std::vector<std::string> nodes_away(const View& view) {
+  std::vector<std::string> away;
+  for (const Node& node : view.cluster().nodes()) {
+    if (!view.holds_data(node) || !node.ever_joined()) continue;
+    const bool has_volume = has_place(node) || node.has_kept_volume();
+    if (!has_volume || node.declared_lost() || is_given_up(node)) continue;
+    // The master lists a node that hangs for over a minute.
+    const auto member = view.evidence().members.find(node.name());
+    const bool is_there =
+        member != view.evidence().members.end() && (member->second.has_answered || !view.fresh()->asked.nodes);
+    if (!is_joined(node) || !is_there) away.push_back(node.name());
+  }
+  return away;
+}
+
+/// The observation is of after every data node's last coming or going: a node that was stopped a moment ago has its
+/// copies in one from before, and all of them would seem to be started.
+bool knows_of_every_node(const View& view) {
+  return std::ranges::all_of(view.cluster().nodes(), [&](const Node& node) {
+    if (!view.holds_data(node) || !node.has_task()) return true;
+    return (is_joined(node) && view.is_listed(node)) || view.answers_without(node);
+  });
+}
+
+// ---- Indices ----
+
+struct Copies {
+  bool all_started = true;
+  bool primary_is_nowhere = false;
+  bool on_the_nodes = false;
+};
+using CopiesByIndex = std::map<std::string_view, Copies>;
+
+CopiesByIndex copies_by_index(const View& view, std::span<const std::string_view> nodes) {
+  const bool knows = knows_of_every_node(view);
+  CopiesByIndex indices;
+  for (const ShardCopy& copy : view.fresh()->shards) {
+    Copies& copies = indices[copy.index];
+    copies.all_started = copies.all_started && knows && is_in_sync(copy);
+    if (copy.primary && copy.state == ShardState::kUnassigned) copies.primary_is_nowhere = true;
+    if (std::ranges::find(nodes, copy.node) != nodes.end()) copies.on_the_nodes = true;
+  }
+  return indices;
+}
+
+/// Of a single copy there is none that could be older.
+bool may_be_guarded(const View& view, const IndexInfo& index, const CopiesByIndex& indices) {
+  const std::string_view by_default = default_of(view.cluster());
+  if (by_default == kFull || !index.open || index.replicas == 0) return false;
+  if (!is_free(index, by_default) && index.initial_shards != kAllCopies) return false;
+  const auto copies = indices.find(index.name);
+  return copies != indices.end() && !copies->second.primary_is_nowhere && copies->second.on_the_nodes &&
+         count_data_nodes(view) > 1;
+}
+
+// ---- What is asked ----
+
+using IndexNames = std::set<std::string_view>;
+
+void add_indices_of(const state::ElasticsearchRequest& request, IndexNames& names) {
+  for (const auto part : request.subject() | std::views::split(',')) names.emplace(part.begin(), part.end());
+}
+
+/// The indices of the requests that Elasticsearch refused of late; with `alone`, of those that were about only one.
+IndexNames refused_indices(const View& view, std::string_view purpose, bool alone) {
+  IndexNames names;
+  for (const state::ElasticsearchRequest& request : view.cluster().requests()) {
+    if (request.purpose() != purpose || !request.answered() || request.accepted()) continue;
+    if (!alone || !request.subject().contains(',')) add_indices_of(request, names);
+  }
+  return names;
+}
+
+/// The request was refused for a block of its one index, which has been lifted since.
+bool is_unblocked(const View& view, const state::ElasticsearchRequest& request) {
+  if (!request.answered() || es::kind_of_error(request.why()) != es::ErrorKind::kIndexIsReadOnly) return false;
+  const auto& indices = view.fresh()->indices;
+  const auto index = std::ranges::lower_bound(indices, request.subject(), {}, &IndexInfo::name);
+  return index != indices.end() && index->name == request.subject() && !index->is_read_only;
+}
+
+/// Their guard was refused because they take no writes, so no copy of them becomes stale.
+IndexNames read_only_indices(const View& view) {
+  IndexNames names;
+  for (const state::ElasticsearchRequest& request : view.cluster().requests()) {
+    if (request.purpose() != kSetGuard || request.subject().contains(',')) continue;
+    const es::ErrorKind kind = es::kind_of_error(request.why());
+    const bool is_blocked = kind == es::ErrorKind::kIndexIsReadOnly || kind == es::ErrorKind::kClusterIsReadOnly;
+    if (is_blocked && !is_unblocked(view, request)) names.insert(request.subject());
+  }
+  return names;
+}
+
+WantedRequest request_for(std::string_view purpose, std::string_view value, const std::string& names) {
+  WantedRequest request;
+  request.purpose = purpose;
+  request.subject = names;
+  request.method = "PUT";
+  request.path = es::with_timeouts("/" + path_escaped(names) + "/_settings");
+  request.body = es::initial_shards_body(value);
+  return request;
+}
+
+/// What was refused together is asked for one by one: one of them may have been the reason.
+void ask_for(const View& view, Draft& draft, std::string_view purpose, std::string_view value,
+             const std::vector<std::string>& names, std::string& why) {
+  const IndexNames refused = refused_indices(view, purpose, false);
+  std::vector<std::string> together;
+  RequestSeries series(view, draft, {}, purpose);
+  for (const std::string& name : names) {
+    if (const auto* last = series.find(name); last != nullptr && is_unblocked(view, *last)) {
+      series.intend(request_for(purpose, value, name));
+    } else if (refused.contains(name)) {
+      series.put_right(request_for(purpose, value, name), why);
+    } else {
+      together.push_back(name);
+    }
+  }
+  for (const std::string& part : joined_in_parts(together)) series.put_right(request_for(purpose, value, part), why);
+}
+
+bool is_purpose(const std::string& purpose) { return purpose == kSetGuard || purpose == kTakeGuardAway; }
+
+/// A hold goes on while what it is about can not be seen.
+void say_again(const View& view, Draft& draft, std::string_view rule, std::string_view node) {
+  for (const state::Hold& hold : view.cluster().holds()) {
+    if (hold.rule() != rule || hold.node() != node) continue;
+    draft.hold(rule, node, {hold.why(), {hold.basis().begin(), hold.basis().end()}});
+  }
+}
+
+/// True when some request is on its way: what it does is not seen yet.
+bool repeat_unanswered(const View& view, Draft& draft) {
+  bool waits = false;
+  for (const state::ElasticsearchRequest& request : view.cluster().requests()) {
+    if (request.answered() || !is_purpose(request.purpose())) continue;
+    repeat_request(view, draft, request);
+    waits = true;
+  }
+  return waits;
+}
+
+// ---- Red because of it ----
+
+std::vector<std::string> red_ones(const View& view, const CopiesByIndex& indices) {
+  std::vector<std::string> names;
+  for (const IndexInfo& index : view.fresh()->indices) {
+    const auto copies = indices.find(index.name);
+    if (is_ours(index) && copies != indices.end() && copies->second.primary_is_nowhere) names.push_back(index.name);
+  }
+  return names;
+}
+
+/// Returns whether no further copy can come.
+bool hold_red(const View& view, Draft& draft, const std::vector<std::string>& names) {
+  if (names.empty()) return false;
+  const std::vector<std::string> away = nodes_away(view);
+  std::string why = fmt::format(
+      "No shard copy of {} is promoted to primary until all copies are found: a missing copy may have newer writes.",
+      listed(names));
+  if (!away.empty()) why += " Node " + away.front() + " is away." + how_to_give_up(view, away.front());
+  draft.hold(rule::kWaitsForNewestCopy, "",
+             {std::move(why), {figure("indices", names.size()), figure("nodes_away", listed(away))}});
+  if (!away.empty()) return false;
+  const Duration complete_for = draft.wait(Timer::NEWEST_COPY);
+  draft.hold(rule::kNewestCopyIsMissing, "",
+             {fmt::format("All data nodes have joined, but a shard copy of {} is still missing. Unless it is found "
+                          "soon, the newest available copy becomes the primary.",
+                          listed(names)),
+              {figure("indices", names.size())}});
+  return complete_for >= kAskedEverybody && view.knows_of_last_change();
+}
+
+// ---- Set, and taken away ----
+
+/// Both lists are sorted.
+void set_guards(const View& view, Draft& draft, const CopiesByIndex& indices, const std::vector<std::string>& exposed,
+                const std::vector<std::string>& released) {
+  const bool is_2x = is_of_2x(view);
+  const bool is_one_away = !nodes_away(view).empty();
+  const bool has_everybody = !is_one_away && view.knows_of_last_change();
+  std::vector<std::string> for_all_nodes;
+  std::vector<std::string> for_all_copies;
+  for (const IndexInfo& index : view.fresh()->indices) {
+    const auto copies = indices.find(index.name);
+    const bool is_red = copies != indices.end() && copies->second.primary_is_nowhere;
+    const bool is_exposed = std::ranges::binary_search(exposed, index.name);
+    const bool was_lowered =
+        is_2x && index.initial_shards == kAllCopies && index.open && !std::ranges::binary_search(released, index.name);
+    if ((!is_red || is_one_away) && (is_exposed || was_lowered || may_be_guarded(view, index, indices))) {
+      for_all_nodes.push_back(index.name);
+    } else if (index.initial_shards == kAllNodes && is_red && has_everybody) {
+      for_all_copies.push_back(index.name);
+    }
+  }
+  std::string why = "A stale shard copy may become primary if another node is lost now.";
+  const std::size_t said = why.size();
+  ask_for(view, draft, kSetGuard, kAllCopies, for_all_copies, why);
+  const std::vector<std::string>& names = why.size() == said ? for_all_nodes : for_all_copies;
+  ask_for(view, draft, kSetGuard, kAllNodes, for_all_nodes, why);
+  if (why.size() == said) return;
+  draft.hold(rule::kRecoveryGuardIsRefused, "", {std::move(why), {figure("indices", listed(names))}});
+}
+
+/// Indices with a shard of which some data node has no copy that is in sync: its disk may hold a stale one.
+IndexNames lacking_on_some_node(const View& view) {
+  std::map<ShardKey, std::ptrdiff_t> in_sync;
+  for (const ShardCopy& copy : view.fresh()->shards) in_sync[key_of(copy)] += is_in_sync(copy) ? 1 : 0;
+  const std::ptrdiff_t data_nodes = count_data_nodes(view);
+  IndexNames names;
+  for (const ShardCopy& copy : view.fresh()->shards) {
+    if (in_sync[key_of(copy)] < data_nodes) names.insert(copy.index);
+  }
+  return names;
+}
+
+/// Names of those that are guarded and need not be any more.
+std::vector<std::string> no_longer_guarded(const View& view, const Draft& draft, const CopiesByIndex& indices,
+                                           bool in_step, bool red_in_vain) {
+  const bool stays = in_step || has_leaving_node(view) || (is_more_to_come(view, draft) && !is_long_ago(view));
+  const bool knows = knows_of_every_node(view);
+  const IndexNames lacking = lacking_on_some_node(view);
+  std::vector<std::string> names;
+  for (const IndexInfo& index : view.fresh()->indices) {
+    if (!has_removable_guard(view, index)) continue;
+    const auto found = indices.find(index.name);
+    const Copies copies = found == indices.end() ? Copies{} : found->second;
+    const bool none_is_stale = copies.all_started || (knows && !lacking.contains(index.name));
+    if ((!stays && none_is_stale) || (red_in_vain && copies.primary_is_nowhere)) {
+      names.push_back(index.name);
+    }
+  }
+  return names;
+}
+
+bool is_removal_overdue(const View& view, const state::ElasticsearchRequest& request) {
+  return request.purpose() == kTakeGuardAway && !request.answered() &&
+         view.now() >= from_us(request.intended_at_us()) + view.with_slowness(kPreparationPatience);
+}
+
+/// Elasticsearch refused, or has not answered for too long: it is asked again, and nobody waits for it.
+IndexNames asked_in_vain(const View& view) {
+  IndexNames names = refused_indices(view, kTakeGuardAway, true);
+  for (const state::ElasticsearchRequest& request : view.cluster().requests()) {
+    if (is_removal_overdue(view, request)) add_indices_of(request, names);
+  }
+  return names;
+}
+
+bool may_leave_stale_copies(const View& view) {
+  const auto was_unblocked = [&](const auto& request) {
+    return request.purpose() == kSetGuard && is_unblocked(view, request);
+  };
+  const auto recovers = [&](const Node& node) { return recovers_after_crash(view, node); };
+  if (std::ranges::any_of(view.cluster().requests(), was_unblocked)) return true;
+  return !view.cluster().has_full_restart() &&
+         (!nodes_away(view).empty() || has_leaving_node(view) || std::ranges::any_of(view.cluster().nodes(), recovers));
+}
+
+/// Names of the unguarded indices of which some volume may have a stale copy.
+std::vector<std::string> exposed_to_stale_copies(const View& view) {
+  const std::string_view by_default = default_of(view.cluster());
+  if (by_default == kFull || count_data_nodes(view) < 2) return {};
+  const IndexNames read_only = read_only_indices(view);
+  const IndexNames lacking = lacking_on_some_node(view);
+  IndexNames exposed;
+  for (const ShardCopy& copy : view.fresh()->shards) {
+    if (!is_in_sync(copy) && lacking.contains(copy.index) && !read_only.contains(copy.index))
+      exposed.insert(copy.index);
+  }
+  std::vector<std::string> names;
+  for (const IndexInfo& index : view.fresh()->indices) {
+    if (index.replicas > 0 && is_free(index, by_default) && exposed.contains(index.name)) names.push_back(index.name);
+  }
+  return names;
+}
+
+/// Names of the indices that are to be guarded before the node stops.
+std::vector<std::string> unguarded_on(const View& view, const Node& node) {
+  const CopiesByIndex indices = copies_by_index(view, std::array{std::string_view(node.name())});
+  const IndexNames read_only = read_only_indices(view);
+  std::vector<std::string> names;
+  for (const IndexInfo& index : view.fresh()->indices) {
+    if (may_be_guarded(view, index, indices) && !read_only.contains(index.name)) names.push_back(index.name);
+  }
+  return names;
+}
+
+}  // namespace
+
+bool is_of_2x(const View& view) {
+  bool runs = false;
+  for (const Node& node : view.cluster().nodes()) {
+    if (view.is_companion(node) || !may_run(node)) continue;
+    if (!can::kPromoteStaleCopies.contains(running_version(view.cluster(), node))) return false;
+    runs = true;
+  }
+  return runs;
+}
+
+void reconcile_recovery_guard(const View& view, Draft& draft) {
+  if (!can::kPromoteByVersion.contains(view.cluster().spec().version())) return;
+  const std::vector<std::string_view> in_step = nodes_in_step(view);
+  const bool stops_all = view.cluster().full_restart().prepared() && !view.cluster().full_restart().stopped();
+  if (in_step.empty() && stops_all && (view.fresh() == nullptr || view.is_known_and_not_red())) return;
+  const bool waits = repeat_unanswered(view, draft);
+  if (waits || !sees_all_answers(view)) {
+    for (const std::string_view rule :
+         {rule::kWaitsForNewestCopy, rule::kNewestCopyIsMissing, rule::kRecoveryGuardIsRefused}) {
+      say_again(view, draft, rule, "");
+    }
+    if (state::timer_since(view.cluster(), Timer::NEWEST_COPY)) draft.wait(Timer::NEWEST_COPY);
+    return;
+  }
+  const bool has_guards = std::ranges::any_of(view.fresh()->indices,
+                                              [&](const IndexInfo& index) { return has_removable_guard(view, index); });
+  const bool is_2x = is_of_2x(view);
+  const bool is_exposed = is_2x && may_leave_stale_copies(view);
+  if (in_step.empty() && !has_guards && !is_exposed) return;
+  const CopiesByIndex indices = copies_by_index(view, is_2x ? in_step : std::vector<std::string_view>());
+  const bool red_in_vain = hold_red(view, draft, red_ones(view, indices));
+  const auto names = no_longer_guarded(view, draft, indices, !in_step.empty(), red_in_vain);
+  set_guards(view, draft, indices, is_exposed ? exposed_to_stale_copies(view) : std::vector<std::string>(), names);
+  std::string why;
+  ask_for(view, draft, kTakeGuardAway, default_of(view.cluster()), names, why);
+  if (!why.empty()) {
+    draft.hold(rule::kRecoveryGuardIsRefused, "",
+               {"The setting that keeps stale shard copies from becoming primary cannot be removed." + why,
+                {figure("indices", listed(names))}});
+  }
+  if (has_guards) draft.check_soon();
+}
+
+bool wait_for_guard(const View& view, Draft& draft, const Node* node) {
+  const std::string name = node == nullptr ? "" : node->name();
+  // Whoever lets a node of a silent cluster stop has overridden the rules.
+  if (view.fresh() == nullptr || !is_of_2x(view) || is_overridden(view, rule::kWaitsForRecoveryGuard, name))
+    return true;
+  if (is_ending_writes(view) ||
+      (node != nullptr && (!is_joined(*node) || !is_in_step(view, *node) || view.copies_on(*node) == 0)))
+    return true;
+  const std::vector<std::string> names = node == nullptr ? exposed_to_stale_copies(view) : unguarded_on(view, *node);
+  // A removal of the guard may be newer than the observation.
+  const bool is_known = sees_all_answers(view) && (node == nullptr || knows_of_every_node(view));
+  if (names.empty()) return is_known && !repeat_unanswered(view, draft);
+  std::string why = node == nullptr ? "The nodes stop once Elasticsearch confirms that stale shard copies cannot "
+                                      "become primary (index.recovery.initial_shards)."
+                                    : "The node stops once Elasticsearch confirms that stale shard copies cannot "
+                                      "become primary (index.recovery.initial_shards).";
+  if (node == nullptr && !repeat_unanswered(view, draft) && is_known)
+    ask_for(view, draft, kSetGuard, kAllNodes, names, why);
+  draft.hold(rule::kWaitsForRecoveryGuard, name, {std::move(why), {figure("indices", listed(names))}});
+  return false;
+}
+
+bool is_guarded(const View& view, const Node& node) {
+  return view.fresh() == nullptr || !is_of_2x(view) || is_overridden(view, rule::kWaitsForRecoveryGuard, node.name()) ||
+         unguarded_on(view, node).empty();
+}
+
+bool is_guard_gone(const View& view) {
+  if (view.fresh() == nullptr || !is_of_2x(view)) return true;
+  const auto is_being_set = [](const state::ElasticsearchRequest& request) {
+    return request.purpose() == kSetGuard && !request.answered();
+  };
+  if (std::ranges::any_of(view.cluster().requests(), is_being_set)) return false;
+  // While all turns are taken by requests that stay unanswered, the other indices are not asked for.
+  if (std::cmp_greater_equal(std::ranges::count_if(view.cluster().requests(),
+                                                   [&](const auto& one) { return is_removal_overdue(view, one); }),
+                             kRequestsAtOnce))
+    return true;
+  const IndexNames in_vain = asked_in_vain(view);
+  return std::ranges::all_of(view.fresh()->indices, [&](const IndexInfo& index) {
+    return !has_removable_guard(view, index) || in_vain.contains(index.name);
+  });
+}
+
+bool wait_for_guard_to_go(const View& view, Draft& draft, std::string_view what) {
+  if (is_guard_gone(view) || is_overridden(view, rule::kWaitsForRecoveryGuard, "")) return true;
+  // A copy that cannot be assigned keeps its guard for as long, but not the operation.
+  const model::Health& health = view.fresh()->health;
+  if (health.unassigned_shards() > 0 && health.initializing_shards() == 0 && is_long_ago(view)) return true;
+  if (!sees_all_answers(view)) {
+    say_again(view, draft, rule::kWaitsForRecoveryGuard, "");
+    draft.check_soon();
+    return false;
+  }
+  draft.hold(rule::kWaitsForRecoveryGuard, "",
+             {fmt::format("{} when Elasticsearch uses its default for shard recovery again "
+                          "(index.recovery.initial_shards), which happens once all copies are started.",
+                          what),
+              {}});
+  return false;
+}
+
+bool shows_guard(const Observation& observation) {
+  return std::ranges::any_of(observation.indices, [](const IndexInfo& index) { return index.open && is_ours(index); });
+}
+
+}  // namespace esaas::reconcile

@@ -1,0 +1,40 @@
+#include "reconcilers/before7/warnings.h"
+
+#include "core/model/capabilities.h"
+#include "core/state/fleet_state.h"
+
+namespace esaas::reconcile {
+
+std::vector<std::string> loss_warnings(const state::Cluster& cluster, const model::Request& request) {
+  const std::string& version = cluster.spec().version();
+  const bool replaces = request.has_move() || request.resize().has_resources();
+  const std::string& scaled = request.has_scale() ? request.scale().group() : request.resize().group();
+  const std::uint32_t count = request.has_scale() ? request.scale().count() : request.resize().count();
+  std::uint32_t data_nodes = 0;
+  std::uint32_t masters = 0;
+  std::uint32_t masters_after = 0;
+  for (const model::NodeGroup& group : cluster.spec().node_groups()) {
+    if (state::holds_data(group)) data_nodes += group.count();
+    if (!state::is_master_eligible(group)) continue;
+    masters += group.count();
+    masters_after += group.name() == scaled && count != 0 ? count : group.count();
+    if (masters == 1 && replaces && (request.has_move() || group.name() == scaled)) ++masters_after;
+  }
+  const bool restarts = (request.has_restart() && !request.restart().full()) || request.has_configure() ||
+                        request.has_install_plugin() || request.has_remove_plugin() ||
+                        (request.has_upgrade() && can::kPromoteStaleCopies.contains(request.upgrade().version()));
+  std::vector<std::string> warnings;
+  if (can::kPromoteStaleCopies.contains(version) && (replaces || (restarts && data_nodes > 1))) {
+    warnings.emplace_back(
+        "Elasticsearch 2 can lose the writes that are under way as a node stops, if another node fails before the "
+        "master has recorded that stop.");
+  }
+  if (!can::kKeepVotes.contains(version) && (masters == 1) != (masters_after == 1)) {
+    warnings.emplace_back(
+        "Before Elasticsearch 7, a network partition between one master and a second can briefly split the cluster: "
+        "write only through its proxies.");
+  }
+  return warnings;
+}
+
+}  // namespace esaas::reconcile

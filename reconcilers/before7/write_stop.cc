@@ -1,0 +1,196 @@
+#include "reconcilers/before7/write_stop.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <set>
+
+#include "core/events/event.pb.h"
+#include "core/model/capabilities.h"
+#include "core/state/following.h"
+#include "core/state/launch_inputs.h"
+#include "reconcilers/before7/recovery_guard.h"
+#include "reconcilers/engines/rest/errors.h"
+#include "reconcilers/engines/rest/requests.h"
+#include "reconcilers/plan/cluster_settings.h"
+#include "reconcilers/plan/facts/allocation_setting.h"
+#include "reconcilers/plan/requests/policy_requests.h"
+#include "reconcilers/plan/steps/write_block.h"
+
+namespace esaas::reconcile {
+namespace {
+
+constexpr Duration kWriteLasts = std::chrono::seconds{10};
+
+/// By us or by the owner.
+bool is_read_only(const Observation& seen) {
+  const std::string* value = value_in_force(seen, kReadOnly);
+  return value != nullptr && !value->empty() && *value != "false" && *value != "0" && *value != "off" && *value != "no";
+}
+
+WantedRequest read_only_request(std::string_view purpose, std::string_view value) {
+  model::Setting setting;
+  setting.set_key(std::string(kReadOnly));
+  setting.set_value(std::string(value));
+  return {.purpose = std::string(purpose),
+          .method = "PUT",
+          .path = es::with_timeouts("/_cluster/settings"),
+          .body = es::settings_body({}, {setting})};
+}
+
+const state::ElasticsearchRequest* find_unanswered(const state::Cluster& cluster) {
+  const auto found = std::ranges::find_if(cluster.requests(), [](const state::ElasticsearchRequest& request) {
+    return !request.answered() && (request.purpose() == kStopWrites || request.purpose() == kResumeWrites);
+  });
+  return found == cluster.requests().end() ? nullptr : &*found;
+}
+
+bool has_replica(const Observation& seen) {
+  return std::ranges::any_of(seen.shards, [](const ShardCopy& copy) { return !copy.primary && !copy.node.empty(); });
+}
+
+/// 2.x reads the value in any letter case.
+bool is_async(std::string_view durability) {
+  return std::ranges::equal(durability, std::string_view("async"),
+                            [](char one, char lower) { return (one | 0x20) == lower; });
+}
+
+bool is_async_by_default(const state::Cluster& cluster) {
+  return std::ranges::any_of(cluster.spec().node_groups(), [](const model::NodeGroup& group) {
+    return std::ranges::any_of(group.settings(), [](const model::Setting& setting) {
+      return setting.key().ends_with("index.translog.durability") && is_async(setting.value());
+    });
+  });
+}
+
+/// Some shard acknowledges writes before they are on disk, and no started copy outlasts the stop of `node`. An empty
+/// name stands for all nodes.
+bool would_lose_unsynced_writes(const View& view, std::string_view node) {
+  const bool by_default = is_async_by_default(view.cluster());
+  std::set<std::string_view> indices;
+  for (const IndexInfo& index : view.fresh()->indices) {
+    if (index.translog_durability.empty() ? by_default : is_async(index.translog_durability))
+      indices.insert(index.name);
+  }
+  std::map<std::pair<std::string_view, std::uint32_t>, bool> outlasts;
+  for (const ShardCopy& copy : view.fresh()->shards) {
+    const bool is_started = copy.state == ShardState::kStarted || copy.state == ShardState::kRelocating;
+    if (is_started && indices.contains(copy.index))
+      outlasts[{copy.index, copy.shard}] |= !node.empty() && copy.node != node;
+  }
+  return std::ranges::any_of(outlasts, [](const auto& shard) { return !shard.second; });
+}
+
+/// Only under the block.
+bool have_writes_ended(const View& view, Draft& draft) {
+  const auto since = state::timer_since(view.cluster(), Timer::END_OF_WRITES);
+  if (!since) return false;
+  const state::ElasticsearchRequest* flush = find_flush(view.cluster(), "", 0);
+  if (flush != nullptr && from_us(flush->intended_at_us()) < *since) flush = nullptr;
+  const Writes writes = writes_after(view, flush, *since);
+  if (writes == Writes::kNeedFlush || writes == Writes::kRunning)
+    draft.act(action::kFlushAll, flush_intended(view, ""));
+  if (flush != nullptr && !flush->answered()) repeat_request(view, draft, *flush);
+  // The timer began before the block, which may have come only just before a flush that failed.
+  return writes == Writes::kEnded &&
+         (flush->accepted() || view.now() >= from_us(flush->intended_at_us()) + kWriteLasts);
+}
+
+bool is_stop_under_way(const View& view, const Draft& draft) {
+  if (draft.waits(Timer::END_OF_WRITES) || draft.stops()) return true;
+  const auto is_stopping = [&](const state::Node& node) {
+    return view.holds_data(node) && node.task().kill_intended() && may_run(node) &&
+           view.now() < from_us(node.task().kill_intended_at_us()) + kWriteLasts;
+  };
+  if (std::ranges::any_of(view.cluster().nodes(), is_stopping)) return true;
+  // Also while they start again, when the observation may still be of the former processes.
+  return std::ranges::none_of(view.cluster().nodes(), [&](const state::Node& node) {
+    return !view.is_companion(node) && is_joined(node) && !node.task().kill_intended();
+  });
+}
+
+/// Of the stop of `node`; null stands for all nodes.
+bool endangers_writes(const View& view, const state::Node* node) {
+  if (node != nullptr) return would_lose_unsynced_writes(view, node->name());
+  return has_replica(*view.fresh()) || would_lose_unsynced_writes(view, {});
+}
+
+bool end_writes(const View& view, Draft& draft) {
+  // Another node has asked in this plan.
+  if (draft.waits(Timer::END_OF_WRITES))
+    return std::ranges::any_of(draft.repeats(), &event::Event::has_task_kill_intended);
+  draft.wait(Timer::END_OF_WRITES);
+  std::string refusal;
+  if (sees_all_answers(view) && !is_read_only(*view.fresh())) {
+    put_right(view, draft, read_only_request(kStopWrites, kUntilTheStop), refusal);
+  } else if (sees_all_answers(view) && have_writes_ended(view, draft)) {
+    return true;
+  }
+  draft.hold(rule::kWaitsForWritesToEnd, "",
+             {"The nodes stop once the cluster has turned new writes away and finished the earlier ones.", {}});
+  if (!refusal.empty())
+    draft.hold(rule::kWriteStopIsRefused, "", {"The cluster cannot be made read-only." + refusal, {}});
+  return false;
+}
+
+}  // namespace
+
+bool is_ending_writes(const View& view) { return state::timer_since(view.cluster(), Timer::END_OF_WRITES).has_value(); }
+
+bool wait_for_writes_to_end(const View& view, Draft& draft, const state::Node* node, bool is_repeat) {
+  if (!is_of_2x(view) || is_overridden(view, rule::kWaitsForWritesToEnd, "")) return true;
+  if (view.fresh() != nullptr) return !endangers_writes(view, node) || end_writes(view, draft);
+  if (node != nullptr || is_repeat || !must_heal_before_stop(view.cluster())) return true;
+  draft.hold(rule::kWaitsForWritesToEnd, "",
+             {"A node has failed and the cluster does not answer. That node starts again first, or the last writes "
+              "could be lost.",
+              {}});
+  return false;
+}
+
+bool must_heal_before_stop(const state::Cluster& cluster) {
+  const bool stops_all = cluster.phase() == state::CLUSTER_PHASE_RUNNING
+                             ? cluster.has_full_restart() && !cluster.full_restart().stopped()
+                             : cluster.phase() == state::CLUSTER_PHASE_SUSPENDED && !cluster.has_deleted();
+  if (!stops_all) return false;
+  bool one_runs = false;
+  bool one_is_away = false;
+  for (const state::Node& node : cluster.nodes()) {
+    const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
+    if (group == nullptr || !state::holds_data(*group) || !is_reserved(node) ||
+        node.place_seq() > node.task().launch_seq())
+      continue;
+    if (!can::kPromoteStaleCopies.contains(state::running_version(cluster, node))) continue;
+    one_runs |= is_joined(node) && !node.task().kill_intended();
+    one_is_away |= node.ever_joined() && !is_joined(node) && node.drain() != state::DRAIN_STATUS_FINISHED;
+  }
+  return one_runs && one_is_away;
+}
+
+void reconcile_write_stop(const View& view, Draft& draft) {
+  if (view.fresh() == nullptr || is_stop_under_way(view, draft)) return;
+  if (const auto* request = find_unanswered(view.cluster())) return repeat_request(view, draft, *request);
+  if (!shows_write_stop(*view.fresh())) return;
+  // 2.x takes no transient setting away.
+  const std::string* owners = value_in(view.fresh()->persistent_settings, kReadOnly);
+  const std::string value = owners == nullptr || owners->empty() ? "false" : *owners;
+  // Not by put_right, whose pause of minutes would keep clients from writing for as long.
+  const auto* refused = find_request(view.cluster(), "", kResumeWrites);
+  if (refused == nullptr || view.now() >= from_us(refused->answered_at_us()) + kPreparationPatience)
+    draft.act(action::kAskElasticsearch, intent_of(read_only_request(kResumeWrites, value)));
+  draft.check_soon();
+}
+
+bool is_refused_by_write_stop(const state::Cluster& cluster, std::string_view why) {
+  if (es::kind_of_error(why) != es::ErrorKind::kClusterIsReadOnly) return false;
+  const bool stops_all = cluster.phase() != state::CLUSTER_PHASE_RUNNING ||
+                         (cluster.full_restart().prepared() && !cluster.full_restart().stopped());
+  return stops_all || state::timer_since(cluster, Timer::END_OF_WRITES) || find_unanswered(cluster) != nullptr;
+}
+
+bool shows_write_stop(const Observation& observation) {
+  const std::string* value = value_in(observation.transient_settings, kReadOnly);
+  return value != nullptr && *value == kUntilTheStop;
+}
+
+}  // namespace esaas::reconcile

@@ -1,0 +1,43 @@
+#pragma once
+// Writes end before all nodes of Elasticsearch 2.x stop. A primary that has lost its replica and its master still
+// acknowledges the write under way, and nobody records that the replica lacks it. After the next start either copy may
+// become the primary. From 5.0 on a primary waits for the master, and nothing of this is done.
+//
+// 2.x is also killed outright (launch_v2.cc), which loses what an async translog has not synced. So writes end too
+// before a single node stops that has the only started copy of such a shard.
+//
+// The transient cluster.blocks.read_only turns new writes away, and ends with the last node. A synced flush that
+// succeeds shows that the earlier ones have ended. Elasticsearch takes any text for true, so kUntilTheStop tells our
+// block from the owner's; ours is lifted wherever it is seen and no stop is near.
+
+#include "reconcilers/plan/draft.h"
+
+namespace esaas::reconcile {
+
+inline constexpr std::string_view kReadOnly = "cluster.blocks.read_only";
+inline constexpr std::string_view kUntilTheStop = "until_all_nodes_stop";
+
+/// The controller's own requests by which the block is set and lifted.
+inline constexpr std::string_view kStopWrites = "policy_stop_writes";
+inline constexpr std::string_view kResumeWrites = "policy_resume_writes";
+
+/// The cluster has begun to wait for this, so whatever comes before it is settled.
+bool is_ending_writes(const View& view);
+
+/// The node, or with null all nodes, may stop: no write is in danger, or a person has overridden that. Holds otherwise.
+/// It is asked last before the kill, because the block lasts only as long.
+bool wait_for_writes_to_end(const View& view, Draft& draft, const state::Node* node, bool is_repeat);
+
+/// All nodes are to stop, and one has crashed first. If that leaves no master, the primaries that still run may have
+/// writes that nothing on disk tells from their replicas. So the crashed nodes start once more, as they were.
+bool must_heal_before_stop(const state::Cluster& cluster);
+
+/// After everything that stops nodes.
+void reconcile_write_stop(const View& view, Draft& draft);
+
+/// `why` is Elasticsearch's refusal of another request, which is to be sent again when our block is gone.
+bool is_refused_by_write_stop(const state::Cluster& cluster, std::string_view why);
+
+bool shows_write_stop(const Observation& observation);
+
+}  // namespace esaas::reconcile

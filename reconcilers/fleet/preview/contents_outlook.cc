@@ -1,0 +1,106 @@
+#include "reconcilers/fleet/preview/contents_outlook.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+
+#include "core/state/node_files.h"
+#include "reconcilers/engines/rest/content.h"
+#include "reconcilers/plan/requests/index_replicas.h"
+
+namespace esaas::reconcile {
+namespace {
+
+using Sentences = std::vector<std::string>;
+
+void add_rule(const model::LifecycleRule& rule, const std::vector<IndexStage>& stages, Sentences& told) {
+  Sentences deleted;
+  Sentences rolled;
+  std::map<std::string, Sentences> left_alone;
+  std::uint64_t documents = 0;
+  std::size_t selected = 0;
+  for (const IndexStage& stage : stages) {
+    if (stage.rule != &rule) continue;
+    ++selected;
+    if (stage.rolls_over) rolled.push_back(stage.rollover_name);
+    if (!stage.left_alone.empty()) left_alone[stage.left_alone].push_back(stage.index->name);
+    if (stage.deleted_because.empty()) continue;
+    deleted.push_back(stage.index->name);
+    documents += stage.use.documents;
+  }
+  told.push_back(
+      fmt::format("The rule for {} selects {} {}.", rule.indices(), selected, selected == 1 ? "index" : "indices"));
+  if (!deleted.empty()) {
+    told.push_back(fmt::format("{}, with {} {}: {}.",
+                               rule.has_repository() ? "Deleted after a snapshot" : "Deleted at once and for good",
+                               documents, documents == 1 ? "document" : "documents", fmt::join(deleted, ", ")));
+  }
+  if (!rolled.empty()) told.push_back("Rolled over at once: " + listed(rolled) + ".");
+  for (const auto& [why, names] : left_alone)
+    told.push_back(fmt::format("Left alone, because {}: {}.", why, listed(names)));
+}
+
+Sentences of_rules(state::Cluster cluster, const model::SetLifecycle& request, const Observation& seen, Time now) {
+  if (request.rules().empty()) return {"No index rolls over, moves or is deleted by a rule any more."};
+  if (seen.asked.uses_in.empty()) return {"It is not known which indices would be deleted: " + seen.why_no_uses};
+  *cluster.mutable_spec()->mutable_lifecycle()->mutable_rules() = request.rules();
+  // What a merge only delays is deleted all the same.
+  cluster.clear_policy_runs();
+  cluster.clear_requests();
+  const auto stages = lifecycle_stages(cluster, seen, now);
+  if (!stages) return {stages.error().detail};
+  Sentences told;
+  if (std::string rests = why_lifecycle_rests(cluster); !rests.empty()) told.push_back(std::move(rests));
+  for (const model::LifecycleRule& rule : cluster.spec().lifecycle().rules()) add_rule(rule, *stages, told);
+  if (std::ranges::all_of(*stages, [](const IndexStage& stage) { return stage.deleted_because.empty(); }))
+    told.emplace_back("No index is deleted now.");
+  return told;
+}
+
+Sentences of_content(const state::Cluster& cluster, const model::ContentItems& wanted, const Observation& seen) {
+  Sentences told;
+  for (const model::ContentItem& item : wanted) {
+    std::string drift = content_drift(item, seen).value_or("cannot be read");
+    if (const auto* before = model::find_item(cluster.spec().content().items(), item); model::is_file(item))
+      drift = before == nullptr ? "is missing" : before->body() == item.body() ? "" : "has another text";
+    if (drift == "is missing") {
+      told.push_back("Created: " + model::title_of(item) + ".");
+    } else if (!drift.empty()) {
+      told.push_back(fmt::format("Replaced: {}, which {}.", model::title_of(item), drift));
+    }
+  }
+  for (const model::ContentItem& item : cluster.spec().content().items()) {
+    if (model::find_item(wanted, item) != nullptr) continue;
+    told.push_back((es::rolls_over(item) ? "No longer declared, but kept: " : "Deleted: ") + model::title_of(item) +
+                   ".");
+  }
+  if (!state::has_node_files(cluster.spec()) && std::ranges::any_of(wanted, model::is_file))
+    told.emplace_back("For the cluster's first files, its nodes restart one at a time.");
+  told.emplace_back(told.empty() ? "The engine has all of it already."
+                                 : "Templates shape only indices that are created later.");
+  return told;
+}
+
+}  // namespace
+
+Questions questions_about(const state::Cluster& cluster, const model::Request& request) {
+  Questions questions;
+  if (request.has_lifecycle()) questions.uses_in = cluster.spec().version();
+  for (const model::ContentItem& item : request.content().items()) questions.definitions.push_back(es::path_of(item));
+  return questions;
+}
+
+Sentences consequences_for_contents(const state::Cluster& cluster, const model::Request& request,
+                                    const Observation& seen, Time now) {
+  return request.has_lifecycle() ? of_rules(cluster, request.lifecycle(), seen, now)
+                                 : of_content(cluster, request.content().items(), seen);
+}
+
+std::optional<std::string> content_drift(const model::ContentItem& item, const Observation& seen) {
+  const es::Found found = es::find_definition(seen, item);
+  return found.is_known ? std::optional(es::drift_of(item, found, seen)) : std::nullopt;
+}
+
+}  // namespace esaas::reconcile

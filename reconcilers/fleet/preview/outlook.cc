@@ -1,0 +1,73 @@
+#include "reconcilers/fleet/preview/outlook.h"
+
+#include <algorithm>
+#include <ranges>
+
+#include "core/model/rule_ids.h"
+#include "reconcilers/nodes/restarts/upgrade_obstacles.h"
+#include "reconcilers/nodes/rules/node_rules.h"
+#include "reconcilers/plan/requests/index_patterns.h"
+
+namespace esaas::reconcile {
+namespace {
+
+/// Each is tried on every index of the snapshot, on the HTTP thread.
+constexpr int kNamesCheckedMax = 8;
+
+}  // namespace
+
+bool has_single_copies(const Observation& seen) {
+  const auto is_single = [](const IndexInfo& index) { return index.open && index.replicas == 0; };
+  return std::ranges::any_of(seen.indices, is_single) || (seen.health.data_nodes() == 1 && !seen.indices.empty());
+}
+
+state::Cluster with_size_of(const model::Request& request, state::Cluster cluster) {
+  for (model::NodeGroup& group : *cluster.mutable_spec()->mutable_node_groups()) {
+    if (group.name() == request.scale().group()) group.set_count(request.scale().count());
+    if (group.name() != request.resize().group()) continue;
+    if (request.resize().count() != 0) group.set_count(request.resize().count());
+    group.mutable_resources()->MergeFrom(request.resize().resources());
+  }
+  return cluster;
+}
+
+bool is_of_plugins(const Error& refusal) { return refusal.rule.starts_with("plugin_"); }
+
+Error with_other_obstacles(Error refusal, const state::Cluster& cluster, const std::string& target,
+                           const Observation& seen) {
+  for (const std::string& obstacle : upgrade_obstacles(cluster, seen, target)) {
+    refusal.detail += (refusal.detail.ends_with('.') ? " " : ". ") + obstacle;
+  }
+  return refusal;
+}
+
+RestoreOutlook outlook_of(const model::RestoreSnapshot& wanted, const Observation& seen) {
+  const auto snapshot = std::ranges::find(seen.snapshots, wanted.snapshot(), &SnapshotInfo::name);
+  if (snapshot == seen.snapshots.end() || snapshot->state == "MISSING")
+    return {.lacks = "repository " + wanted.repository() + " has no snapshot " + wanted.snapshot()};
+  std::vector<std::string> names{"*"};
+  if (!wanted.indices().empty()) names.assign(wanted.indices().begin(), wanted.indices().end());
+  RestoreOutlook outlook;
+  for (const std::string& name : names | std::views::take(kNamesCheckedMax)) {
+    const IndexPatterns pattern(name);
+    const IndexPatterns of_data_stream(".ds-" + name + "-*");
+    bool is_there = name == "*";
+    for (const std::string& index : snapshot->indices) {
+      const bool is_of_stream = of_data_stream.match(index);
+      if (!is_of_stream && !pattern.match(index)) continue;
+      is_there = true;
+      const auto here = std::ranges::lower_bound(seen.indices, index, {}, &IndexInfo::name);
+      // Open indices with a dot may be left out.
+      if (here != seen.indices.end() && here->name == index && here->open && (is_of_stream || !index.starts_with('.')))
+        outlook.open = index;
+    }
+    if (!is_there) outlook.lacks = "snapshot " + wanted.snapshot() + " has no index " + name;
+  }
+  return outlook;
+}
+
+bool is_only_of_dry_run(const state::Hold& hold) {
+  return hold.rule() == rule::kRehearsalWaitsForRoom || only_awaits_next_look(hold);
+}
+
+}  // namespace esaas::reconcile

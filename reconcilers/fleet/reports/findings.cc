@@ -1,0 +1,143 @@
+#include "reconcilers/fleet/reports/findings.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <set>
+
+#include "core/commands/validate_settings.h"
+#include "core/model/address.h"
+#include "core/model/capabilities.h"
+#include "core/model/platforms.h"
+#include "core/model/rule_ids.h"
+#include "core/state/fleet_state.h"
+#include "core/state/following.h"
+#include "core/state/node_facts.h"
+#include "core/state/security.h"
+#include "reconcilers/plan/facts/certificates.h"
+#include "reconcilers/plan/requests/policy_requests.h"
+
+namespace esaas::reports {
+namespace {
+
+Finding confinement_is_off(const Setup& setup) {
+  return {"confinement", "", "Tasks are not confined: a tenant's plugin can read and change the data of other tenants.",
+          setup.lacks_confinement
+              ? "Install bubblewrap, allow user namespaces on this machine, and restart the controller."
+              : "Install bubblewrap on the agents, set isolation.confine = true, and restart the controller."};
+}
+
+void add_unconfined(const state::Cluster& cluster, bool has_firewall, std::vector<Finding>& findings) {
+  std::set<std::string> restarts;
+  for (const state::Node& node : cluster.nodes()) {
+    const model::LaunchInputs& inputs = node.task().inputs();
+    if (model::is_scheduled(node.place())) continue;
+    if (!state::may_run(node) || (has_firewall ? inputs.has_network_group() : inputs.confined())) continue;
+    restarts.insert(restart_of(cluster, node));
+  }
+  if (!restarts.empty()) {
+    findings.push_back(
+        {"unconfined_tasks", cluster.name(),
+         has_firewall
+             ? "Some of its tasks started before the firewall, and can reach other tenants' nodes."
+             : "Some of its tasks started before confinement, and can reach other tenants' files and processes.",
+         fmt::format("{}", fmt::join(restarts, "; "))});
+  }
+}
+
+void add_silent_firewalls(const loop::Picture& fleet, const std::function<bool(const std::string&)>& has_firewall,
+                          std::vector<Finding>& findings) {
+  std::set<std::string> addresses;
+  for (const auto& cluster : fleet.clusters) {
+    for (const state::Node& node : cluster->nodes()) {
+      if (state::may_run(node) && !model::is_scheduled(node.place())) addresses.insert(model::address_of(node.place()));
+    }
+  }
+  for (const std::string& address : addresses) {
+    if (has_firewall(address)) continue;
+    findings.push_back({"firewall", "",
+                        "The agent at " + address + " has not had its firewall rules in force in the last 10 s.",
+                        "Run there, as root: esaas firewall --address " + address +
+                            " --admit CONTROLLERS_NETWORK --ports MESOS_PORTS"});
+  }
+}
+
+void add_refused_settings(const state::Cluster& cluster, std::vector<Finding>& findings) {
+  for (const model::NodeGroup& group : cluster.spec().node_groups()) {
+    for (const model::Setting& setting : group.settings()) {
+      command::Settings one;
+      *one.Add() = setting;
+      if (command::validate_node_settings(one, "settings", false)) continue;
+      findings.push_back(
+          {"refused_setting", cluster.name(),
+           fmt::format("Group {} still runs with the setting {}, which is no longer accepted.", group.name(),
+                       setting.key()),
+           fmt::format("esaas cluster configure {} --group {} {}=", cluster.name(), group.name(), setting.key())});
+    }
+  }
+}
+
+void add_open_door(const Setup& setup, const state::Cluster& cluster, std::vector<Finding>& findings) {
+  if (cluster.spec().security() || state::is_released(cluster) || cluster.has_deleted()) return;
+  findings.push_back({"cluster_security", cluster.name(),
+                      "Its nodes answer anyone who reaches them, including the tasks of other tenants.",
+                      setup.secured.contains(cluster.spec().version())
+                          ? fmt::format("esaas cluster security {0} on --confirm {0}", cluster.name())
+                      : can::kSecurity.contains(cluster.spec().version())
+                          ? "If its build has a security module, set security = true in its entry of the catalogue; "
+                            "otherwise set up the firewall."
+                          : "Set up the firewall (isolation.firewall), or copy it to an engine with security."});
+}
+
+void add_worrying_holds(const state::Cluster& cluster, std::vector<Finding>& findings) {
+  for (const state::Hold& hold : cluster.holds()) {
+    const bool is_of_keys = hold.rule() == rule::kCertificatesHaveExpired || hold.rule() == rule::kKeysAreMissing;
+    if (!is_of_keys && hold.rule() != reconcile::kPolicySnapshots && hold.rule() != reconcile::kPolicyDrill) continue;
+    findings.push_back({is_of_keys ? "certificates" : "repositories", cluster.name(), hold.why(),
+                        "esaas why cluster " + cluster.name()});
+  }
+  if (!cluster.spec().security() || state::next_authority_step(cluster) == model::AUTHORITY_STEP_ADD) return;
+  findings.push_back({"certificates", cluster.name(), "The replacement of its certificate authority is not finished.",
+                      "esaas cluster replace-ca " + cluster.name() + " " +
+                          std::string(state::name_of(state::next_authority_step(cluster)))});
+}
+
+}  // namespace
+
+std::string restart_of(const state::Cluster& cluster, const state::Node& node) {
+  const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
+  const bool is_named = group != nullptr && state::is_companion(*group);
+  return "esaas cluster restart " + cluster.name() + (is_named ? " --group " + node.group() : "");
+}
+
+std::vector<Finding> findings_of(const Setup& setup, const loop::Picture& fleet, const loop::ControllerStatus& status,
+                                 const std::function<bool(const std::string&)>& has_firewall) {
+  std::vector<Finding> findings;
+  for (const loop::PlatformState& platform : status.platforms) {
+    if (platform.connected || platform.name == model::kMesos) continue;
+    findings.push_back({"kubernetes", "", "Platform " + platform.name + " is not connected. " + platform.problem,
+                        "Check kubernetes.kubeconfig, and the role of the controller's account."});
+  }
+  const bool has_mesos = status.platforms.empty() || status.platforms.front().name == model::kMesos;
+  if (has_mesos && !status.mesos_connected) {
+    findings.push_back({"mesos", "", "The controller is not subscribed to a master: " + status.mesos_problem + ".",
+                        "Check mesos.master and the credentials. The controller's log has the master's answer."});
+  }
+  if (!status.log_writable) {
+    findings.push_back({"log", "", "Changes are refused, because the log cannot be written.",
+                        "Free some space on the disk of data_dir."});
+  }
+  const bool confines = setup.isolation.confines(*fleet.head);
+  if (has_mesos && !confines) findings.push_back(confinement_is_off(setup));
+  if (setup.isolation.firewall) add_silent_firewalls(fleet, has_firewall, findings);
+  findings.insert(findings.end(), setup.findings.begin(), setup.findings.end());
+  for (const auto& cluster : fleet.clusters) {
+    if (confines) add_unconfined(*cluster, setup.isolation.firewall, findings);
+    add_refused_settings(*cluster, findings);
+    add_worrying_holds(*cluster, findings);
+    if (!setup.isolation.firewall) add_open_door(setup, *cluster, findings);
+  }
+  return findings;
+}
+
+}  // namespace esaas::reports

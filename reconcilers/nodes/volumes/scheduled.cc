@@ -1,0 +1,72 @@
+#include "reconcilers/nodes/volumes/scheduled.h"
+
+#include <algorithm>
+#include <chrono>
+
+#include "core/events/event.pb.h"
+#include "core/gate/warrants.h"
+#include "core/model/ids.h"
+#include "core/state/following.h"
+#include "reconcilers/nodes/placement/own_offers.h"
+#include "reconcilers/nodes/placement/zone_spread.h"
+
+namespace esaas::reconcile {
+namespace {
+
+using state::Node;
+
+bool is_still_wanted(const View& view, const Node& node) {
+  if (!state::shall_run(view.cluster(), node)) return false;
+  // A kept volume is where it is, and as large as it is.
+  if (node.create_operation().empty()) return node.kept_volume() == node.place().volume_id();
+  const model::NodeGroup* group = state::find_group(view.cluster().spec(), node.group());
+  return !node.removing() && !node.has_kept_volume() && !state::is_elsewhere(view.cluster(), node) &&
+         group != nullptr && equal(node.resources(), group->resources());
+}
+
+void withdraw(const View& view, Draft& draft, const Node& node) {
+  event::Event event;
+  if (node.create_operation().empty()) {
+    event.mutable_place_failed()->set_node(node.name());
+    event.mutable_place_failed()->set_volume_id(node.place().volume_id());
+    event.mutable_place_failed()->set_why("It is no longer wanted. Its volume stays kept.");
+    return draft.act(action::kWithdrawPlace, std::move(event));
+  }
+  const auto operation = [&](std::string_view step) {
+    return model::mesos_operation_id(view.cluster().name(), node.name(), step, draft.next_seq(),
+                                     view.input().incarnation);
+  };
+  event::PlaceReleaseIntended& payload = *event.mutable_place_release_intended();
+  payload.set_node(node.name());
+  payload.set_volume_id(node.place().volume_id());
+  payload.set_destroy_operation(operation("destroy"));
+  payload.set_unreserve_operation(operation("unreserve"));
+  *event.mutable_warrant() = gate::without_data("The place was never scheduled.");
+  draft.act(action::kWithdrawPlace, std::move(event));
+}
+
+}  // namespace
+
+void reconcile_scheduled(const View& view, Draft& draft) {
+  for (const Node& node : view.cluster().nodes()) {
+    if (!model::is_scheduled(node.place())) continue;
+    const bool is_intended = node.place_status() == state::PLACE_STATUS_INTENDED;
+    if (is_intended && !node.declared_lost() && !is_still_wanted(view, node)) {
+      withdraw(view, draft, node);
+      continue;
+    }
+    const auto ledger = view.input().ledger;
+    const auto line = std::ranges::find(ledger, node.place().volume_id(), &LedgerLine::place);
+    const bool has_obstacle = line != ledger.end() && !line->obstacle.empty();
+    const bool is_under_way = !is_reserved(node) || node.has_growth() || node.task().kill_intended() ||
+                              node.task().state() != model::TASK_STATE_RUNNING;
+    if (is_intended && has_obstacle) {
+      draft.wait(Timer::OFFER, node.name());
+      draft.hold(rule::kWaitsForOffer, node.name(), {line->obstacle, {}}, view.now() + std::chrono::seconds{5});
+    } else if (has_obstacle || (is_under_way && !view.input().platform_problem.empty())) {
+      hold_for_platform(view, draft, node);
+    }
+  }
+}
+
+}  // namespace esaas::reconcile

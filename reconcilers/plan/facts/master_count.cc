@@ -1,0 +1,57 @@
+#include "reconcilers/plan/facts/master_count.h"
+
+#include <algorithm>
+
+#include "core/base/contains.h"
+#include "core/events/event.pb.h"
+#include "reconcilers/plan/facts/votes.h"
+
+namespace esaas::reconcile {
+
+namespace {
+
+using state::Node;
+
+}  // namespace
+
+MasterCount count_masters(const View& view) {
+  MasterCount count;
+  for (const Node& node : view.cluster().nodes()) {
+    if (!view.is_master_eligible(node)) continue;
+    if (!node.removing()) ++count.planned;
+    if (is_joined(node) && view.is_listed(node)) ++count.joined;
+    if (node.attempt() > 0) {
+      const bool may_start_again = node.has_kept_volume() || (has_place(node) && !is_given_up(node));
+      if (node.removing() && !may_run(node) && !may_start_again) continue;
+      ++count.possible;
+      if (!node.ever_joined()) ++count.never_joined;
+    } else if (!node.removing() && has_place(node) && !is_unscheduled(node) && count.next == nullptr &&
+               view.has_formed()) {
+      count.next = &node;
+    }
+  }
+  count.to_be_ready_for = count.possible + (count.next != nullptr ? 1 : 0);
+  if (!view.cluster().bootstrapped()) count.to_be_ready_for = std::max(count.to_be_ready_for, count.planned);
+  const std::uint32_t applied = view.cluster().minimum_master_nodes_applied();
+  const std::uint32_t seen = view.fresh() == nullptr ? applied : view.fresh()->minimum_master_nodes.value_or(applied);
+  count.in_force_min = std::min(applied, seen);
+  count.in_force_max = std::max(applied, seen);
+  return count;
+}
+
+bool needs_no_stored_quorum(const View& view) {
+  if (view.cluster().minimum_master_nodes_intended() != 0 || count_masters(view).possible != 1) return false;
+  return view.fresh() == nullptr || view.fresh()->minimum_master_nodes.value_or(0) == 0;
+}
+
+bool waits_for_quorum_of_two(const View& view, const Node& node) {
+  if (node.ever_joined() && !contains(view.cluster().exclusions_intended(), node.name())) return false;
+  if (node.removing() || !view.is_master_eligible(node) || !view.holds_data(node)) return false;
+  if (view.cluster().minimum_master_nodes_applied() == 0 && !view.cluster().bootstrapped()) return false;
+  if (keeps_voting_configuration(view)) return false;
+  const MasterCount masters = count_masters(view);
+  if (masters.in_force_min > 1) return false;
+  return node.attempt() == 0 ? masters.next == &node && masters.possible == 1 : masters.possible > 1;
+}
+
+}  // namespace esaas::reconcile

@@ -1,0 +1,111 @@
+// The gate for the steps of a node's life, asked as a planner with a fault would ask it.
+
+#include "core/gate/node_steps.h"
+
+#include <gtest/gtest.h>
+
+#include "core/gate/warrants.h"
+#include "reconcilers/before7/warnings.h"
+#include "tests/reconcilers/scene.h"
+
+namespace esaas::test {
+namespace {
+
+/// data-2 has left, and data-0 has the only shard.
+class NodeSteps : public testing::Test {
+ protected:
+  void SetUp() override {
+    state::Node& node = scene_.node("data-2");
+    node.set_removing(true);
+    node.set_drain(state::DRAIN_STATUS_FINISHED);
+    end("data-2");
+    scene_.observation.shards = {{"books", 0, true, model::ShardState::kStarted, "data-0", {}}};
+    scene_.observation.observed_at = scene_.now += std::chrono::seconds{1};
+    destruction_.mutable_place_release_intended()->set_node(node.name());
+    destruction_.mutable_place_release_intended()->set_volume_id(node.place().volume_id());
+    *destruction_.mutable_warrant() = gate::by_evidence({}, scene_.now, "The caller says so.");
+    ASSERT_EQ(refusal_of(destruction_), "");
+  }
+
+  void end(const std::string& node) {
+    scene_.node(node).mutable_task()->set_state(model::TASK_STATE_KILLED);
+    scene_.node(node).mutable_task()->set_joined(false);
+    std::erase(scene_.observation.nodes, node);
+  }
+
+  std::string refusal_of(const event::Event& event) {
+    const reconcile::Input input = scene_.input();
+    const auto passed = gate::check_step(scene_.cluster, reconcile::View(input).evidence(), event, scene_.now);
+    return passed ? "" : passed.error().detail;
+  }
+
+  Scene scene_ = Scene::at_rest(3);
+  event::Event destruction_;
+};
+
+TEST_F(NodeSteps, AVolumeIsNotDestroyedInAnyDoubt) {
+  const Scene proven = scene_;
+  const auto expect_refusal = [&](const char* doubt) {
+    EXPECT_EQ(refusal_of(destruction_), "the volume is not proven spare") << doubt;
+    EXPECT_FALSE(scene_.plans(action::kReleasePlace)) << doubt;
+    scene_ = proven;
+  };
+  scene_.node("data-0").mutable_task()->set_state(model::TASK_STATE_UNREACHABLE);
+  expect_refusal("the holder's machine was lost since");
+  scene_.node("data-0").set_start_id("later");
+  expect_refusal("the holder has restarted since");
+  scene_.cluster.set_joined_state_version(scene_.observation.state_version + 1);
+  expect_refusal("a deposed master has answered");
+  scene_.observation.node_infos.clear();
+  expect_refusal("the holder is only listed");
+  scene_.observation.shards[0].state = model::ShardState::kInitializing;
+  expect_refusal("the primary has not started");
+  scene_.observation.closed_indices = {"old"};
+  expect_refusal("a closed index hides its shards");
+  scene_.observation.nodes.emplace_back("data-2");
+  expect_refusal("the state is from before the stop");
+}
+
+TEST_F(NodeSteps, AStepNeedsItsPhase) {
+  event::Event launch;
+  launch.mutable_task_launch_intended()->set_node("data-0");
+  EXPECT_EQ(refusal_of(launch), "the node's phase does not allow it");
+}
+
+TEST_F(NodeSteps, AnOldVolumeOf2xStartsOnlyAfterNewerOnes) {
+  event::Event launch;
+  launch.mutable_task_launch_intended()->set_node("data-2");
+  EXPECT_EQ(refusal_of(launch), "");
+  end("data-0");
+  scene_.observation = {};
+  EXPECT_EQ(refusal_of(launch), "another node may have newer writes");
+}
+
+TEST_F(NodeSteps, TheQuorumOfTwoIsLoweredOnlyForADrainedMaster) {
+  event::Event quorum;
+  quorum.mutable_minimum_master_nodes_intended()->set_value(1);
+  scene_.node("data-1").set_removing(true);
+  EXPECT_EQ(refusal_of(quorum), "two masters could be elected");
+  scene_.node("data-1").set_drain(state::DRAIN_STATUS_FINISHED);
+  EXPECT_EQ(refusal_of(quorum), "");
+}
+
+TEST(LossWarnings, AreGivenOnlyWhereTheEngineCanLose) {
+  state::Cluster cluster = Scene::at_rest(2).cluster;
+  model::Request restart;
+  restart.mutable_restart();
+  model::Request shrink;
+  shrink.mutable_scale()->set_group("data");
+  shrink.mutable_scale()->set_count(1);
+  const auto counts = [&](const char* version) {
+    cluster.mutable_spec()->set_version(version);
+    return std::pair(std::ssize(reconcile::loss_warnings(cluster, restart)),
+                     std::ssize(reconcile::loss_warnings(cluster, shrink)));
+  };
+  EXPECT_EQ(counts("2.3.3"), std::pair(1L, 1L));
+  EXPECT_EQ(counts("6.8.23"), std::pair(0L, 1L));
+  EXPECT_EQ(counts("7.17.28"), std::pair(0L, 0L));
+}
+
+}  // namespace
+}  // namespace esaas::test

@@ -1,0 +1,26 @@
+#pragma once
+// Runs one case under continuous writes. It must reach its goal, by itself or through the exits that holds name.
+
+#include "tests/simulation/search/case.h"
+#include "tests/simulation/simulation.h"
+
+namespace esaas::simulation::search {
+
+enum class Ending : std::uint8_t {
+  kGoal,
+  kGoalAfterExit,  ///< a person did what a hold says
+  kQuorumLost,     ///< with a machine; the cluster was held, and could be deleted
+  kTie,            ///< see ../loss_checks.h
+  kEnginesLoss,    ///< see ../control_run.h
+  kFailed,
+};
+
+struct Outcome {
+  Ending ending = Ending::kFailed;
+  std::string violation;        ///< the first
+  std::vector<Fault> possible;  ///< every fault that could have struck in this run
+};
+
+Outcome run_case(const Case& one, bool verbose = false);
+
+}  // namespace esaas::simulation::search
