@@ -36,6 +36,8 @@ std::uint32_t wanted_value(const View& view, const MasterCount& masters, bool on
   // While it is paused nobody is stopped: two masters with a quorum of one, and a cut between them, would be two
   // clusters.
   if (!one_leaves || view.is_paused() || masters.next != nullptr || masters.possible < 2) return value;
+  // A raise is confirmed first. Otherwise the earlier value would pass for the confirmation of the lower one.
+  if (value == view.cluster().minimum_master_nodes_intended() && value > masters.in_force_max) return value;
   return std::min(value, masters.possible - 1);
 }
 

@@ -236,6 +236,7 @@ Scene leaving_with_a_replica() {
   node.set_drain(state::DRAIN_STATUS_FINISHED);
   node.mutable_task()->set_kill_intended(true);
   node.mutable_task()->set_kill_intended_at_us(to_us(scene.now));
+  scene.cluster.set_minimum_master_nodes_intended(1);
   scene.cluster.set_minimum_master_nodes_applied(1);
   scene.observation.minimum_master_nodes = 1;
   scene.observation.excluded_nodes = {"data-1"};
@@ -257,6 +258,17 @@ Scene leaving_with_a_replica() {
   scene.now += scene.settings.kill_repeat;
   scene.observation.observed_at = scene.now;
   return scene;
+}
+
+TEST(Leaving, AMasterStaysUntilARaisedQuorumIsConfirmed) {
+  Scene scene = leaving_with_a_replica();
+  scene.node("data-1").mutable_task()->set_kill_intended(false);
+  scene.cluster.set_minimum_master_nodes_intended(2);
+  EXPECT_TRUE(scene.holds(rule::kKeepsQuorumOfMasters, "data-1"));
+  EXPECT_FALSE(scene.plans(action::kSetMinimumMasterNodes));
+  scene.cluster.set_minimum_master_nodes_applied(2);
+  EXPECT_FALSE(scene.plans(action::kStopNode));
+  EXPECT_TRUE(scene.plans(action::kSetMinimumMasterNodes));
 }
 
 TEST(Leaving, ANodeThatKeepsReplicasOf2xIsGuardedFirst) {

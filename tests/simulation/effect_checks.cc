@@ -27,6 +27,16 @@ void collect_roles(const google::protobuf::RepeatedPtrField<mesos::wire::Resourc
   }
 }
 
+/// Before 7: the other masters are fewer than minimum_master_nodes, even if all of them run.
+bool is_needed_for_quorum(const state::Cluster& cluster, const ElasticsearchProcess& process,
+                          const ElectedCluster& led) {
+  const auto others = std::ranges::count_if(cluster.nodes(), [&](const state::Node& node) {
+    const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
+    return group != nullptr && state::is_master_eligible(*group) && node.name() != process.launch.node;
+  });
+  return others < led.minimum_master_nodes();
+}
+
 }  // namespace
 
 void EffectChecks::seen(const Event& event) {
@@ -182,6 +192,8 @@ void EffectChecks::check_vote(const ElasticsearchProcess& process, const state::
   const ElectedCluster* led = elasticsearch_.led_cluster(cluster.name());
   if (led == nullptr || !led->members().contains(process.node_id)) return;
   const std::set<std::string>& voting = led->metadata().voting;
+  if (voting.empty() && !ledger_.kill_is_a_restart(process.id) && is_needed_for_quorum(cluster, process, *led))
+    return journal_.violate("the node of task " + process.id + " leaves before the quorum is lowered");
   if (!voting.contains(process.node_id)) return;
   if (!ledger_.kill_is_a_restart(process.id)) {
     return journal_.violate("the node of task " + process.id + " leaves and its vote counts still");

@@ -61,8 +61,8 @@ VoteCount count_votes(const View& view, const Node& node) {
   }
   if (voters != nullptr) {
     count.needed = quorum(static_cast<std::uint32_t>(voters->size()));
-  } else {
-    count.needed = count_masters(view).in_force_max;
+  } else if (const std::uint32_t in_force = count_masters(view).in_force_max; in_force != 0) {
+    count.needed = std::max(in_force, view.cluster().minimum_master_nodes_intended());
   }
   return count;
 }

@@ -10,14 +10,15 @@
 namespace esaas::simulation::search {
 namespace {
 
-constexpr std::array kChangeNames{"scale-out", "scale-in", "restart",  "full-restart", "upgrade", "grow",   "replace",
-                                  "evacuate",  "suspend",  "undelete", "move",         "drain",   "recover"};
+constexpr std::array kChangeNames{"scale-out", "scale-in", "restart",  "full-restart", "upgrade", "grow",    "replace",
+                                  "evacuate",  "suspend",  "undelete", "move",         "drain",   "recover", "outage"};
 constexpr std::array kFaultNames{"crash", "pause", "lost", "late", "stale", "controller", "cancel"};
 
 bool is_possible(const Scenario& scenario) {
   switch (scenario.change) {
     case Change::kScaleOut: return scenario.data_nodes + (scenario.has_own_master ? 1 : 0) < 3;
-    case Change::kScaleIn: return scenario.data_nodes > 1;
+    case Change::kScaleIn:
+    case Change::kOutage: return scenario.data_nodes > 1;
     case Change::kDrain: return scenario.data_nodes > 1 && !scenario.is_on_kubernetes;
     case Change::kRecover: return scenario.data_nodes == 3 && !scenario.is_on_kubernetes && scenario.version == "2.3.3";
     default: return true;

@@ -22,6 +22,7 @@ enum class Change : std::uint8_t {
   kMove,      ///< to the other platform
   kDrain,     ///< Mesos drains two agents in turn, and reactivates them in the same order
   kRecover,   ///< one node restarts, and its shards recover for longer than any of the controller's timers
+  kOutage,    ///< all nodes crash in quick succession, and the controller starts them again
 };
 
 struct Scenario {

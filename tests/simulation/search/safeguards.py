@@ -32,7 +32,7 @@ SAFEGUARDS = [
     Safeguard("write-stop", WRITES, "endangers_writes", "return false;", "full-restart/*/2.3.3/mesos"),
     Safeguard("newest-copy-first", GATE, "find_newer_node", "return nullptr;", "drain/*/2.3.3/mesos"),
     Safeguard("heal-before-stop", WRITES, "must_heal_before_stop", "return false;", "suspend/2/2.3.3/mesos"),
-    Safeguard("cold-start", "reconcilers/engines/launch/launch.cc", "awaited_data_nodes", "return 0;", "upgrade/*[23]/2.3.3/mesos"),
+    Safeguard("cold-start", "reconcilers/engines/launch/launch.cc", "awaited_data_nodes", "return 0;", "outage/*/2.3.3/mesos"),
     Safeguard("proof-of-spare-volume", GATE, "prove_spare", "if (is_current(cluster, evidence, volume_id)) return Doubt::kNone;", "move/*1/6*/*"),
     Safeguard("undo-of-a-stop", "reconcilers/plan/facts/returning.cc", "must_start_again", "return false;", "scale-in/*/7*/mesos"),
     Safeguard("vote-handover", CHECKS, "vote_is_handed_over", "return {};", "scale-in/*/7*/mesos"),
@@ -52,7 +52,7 @@ def build_without(safeguard: Safeguard, build: Path, commands: list[str], folder
     groups = (Path(one.rsplit(" -c ", 1)[1]) for one in commands if " -c /" in one)
     group = next(one for one in groups if one.is_file() and safeguard.source in one.read_text())
     # The whole unity group, or its other files would inline the unchanged function.
-    (folder / "group.cc").write_text(group.read_text().replace(str(source), str(folder / "changed.cc")))
+    (folder / "group.cc").write_text(group.read_text().replace(safeguard.source, str(folder / "changed.cc")))
     compiler = command_with(commands, f" -c {group}")
     flags = compiler[:compiler.index("-MD")]
     subprocess.run([*flags, "-w", "-o", folder / "changed.o", "-c", folder / "group.cc"], cwd=build, check=True)

@@ -56,6 +56,7 @@ std::vector<model::Request> requests_of(const Scenario& scenario) {
       requests.emplace_back().mutable_undelete();
       break;
     case Change::kEvacuate:
+    case Change::kOutage:
     case Change::kDrain: return {};
   }
   return requests;
@@ -135,6 +136,7 @@ class Trial {
 
   void change() {
     if (case_.scenario.change == Change::kDrain) drain_two_agents();
+    if (case_.scenario.change == Change::kOutage) crash_all_nodes();
     if (case_.scenario.change == Change::kEvacuate) {
       evacuated_ = cluster().nodes(0).place().agent_id();
       simulation_.workload().ask(command::EvacuateAgent{evacuated_, "service"});
@@ -148,6 +150,16 @@ class Trial {
         simulation_.journal().violate("the operation does not succeed: " + simulation_.workload().refusal_of(key));
     }
     reach([&] { return is_at_rest(); });
+  }
+
+  /// The first node misses writes, and the controller has no chance to react.
+  void crash_all_nodes() {
+    for (const auto& [id, process] : simulation_.elasticsearch().processes())
+      simulation_.around().elasticsearch->freeze(process, 1s);
+    simulation_.mesos().runner().crash_process(state::find_node(cluster(), "node-0")->task().task_id());
+    simulation_.pass(800ms);
+    for (const state::Node& node : cluster().nodes()) simulation_.mesos().runner().crash_process(node.task().task_id());
+    simulation_.pass(1s);
   }
 
   void drain_two_agents() {
@@ -252,10 +264,13 @@ Outcome run_case(const Case& one, bool verbose) {
                                   .has_kubernetes = scenario.is_on_kubernetes || scenario.change == Change::kMove,
                                   .verbose = verbose};
   Outcome outcome;
-  const SimulationReport report = run_with_control(options, [&](const SimulationOptions& given) {
+  const auto run = [&](const SimulationOptions& given) {
     Outcome of_control;
     return Trial(one, given).run(given.control ? of_control : outcome);
-  });
+  };
+  // An outage does defeat 2.x, but the way in which the controller starts the nodes must prevent that.
+  const bool has_no_excuse = scenario.change == Change::kOutage && one.faults.size() <= 1;
+  const SimulationReport report = has_no_excuse ? run(options) : run_with_control(options, run);
   if (report.ties > 0) outcome.ending = Ending::kTie;
   if (report.is_engines_loss) outcome.ending = Ending::kEnginesLoss;
   if (report.violations.empty()) return outcome;
