@@ -14,6 +14,7 @@
 #include "core/commands/copies.h"
 #include "core/commands/operation_queue.h"
 #include "core/model/request.h"
+#include "core/model/rule_ids.h"
 #include "core/state/transfers.h"
 #include "reconcilers/fleet/preview/explain.h"
 #include "store/views/operation_view.h"
@@ -41,7 +42,7 @@ std::string waits_for(const Call& call, const state::Operation& operation, const
 /// No plan has it: a queued operation is not planned.
 state::Hold rescue_hold(const state::Operation& operation) {
   state::Hold hold;
-  hold.set_rule("waits_for_rescue");
+  hold.set_rule(rule::kWaitsForRescue);
   hold.set_why("The writes that the switch lost are rescued first.");
   hold.set_since_at_us(operation.requested_at_us());
   return hold;
