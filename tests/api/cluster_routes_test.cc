@@ -3,6 +3,7 @@
 #include <boost/json/serialize.hpp>
 
 #include "core/base/url.h"
+#include "core/model/rule_ids.h"
 #include "tests/api/test_api.h"
 
 namespace esaas::api {
@@ -29,6 +30,24 @@ TEST(ClusterRoutes, CreateIsAcceptedAndSaysWhereToLook) {
   EXPECT_EQ(operation.status, 200U);
   EXPECT_EQ(operation.json().at("status").as_string(), "running");
   EXPECT_TRUE(operation.json().at("holds").is_array());
+}
+
+TEST(ClusterRoutes, AnOperationShowsItsHoldsBesideItsProgress) {
+  TestApi api;
+  api.create_cluster("search");
+  std::vector<event::Event> events(3);
+  events[0].mutable_cluster_health_changed()->mutable_after()->set_status(model::HEALTH_STATUS_YELLOW);
+  events[1].mutable_transfers_measured()->mutable_transfers()->mutable_shards()->set_left_bytes(100);
+  events[2].mutable_hold_began()->set_rule(rule::kWaitsForHealth);
+  for (event::Event& event : events) {
+    event.set_cluster("search");
+    event.set_tenant("shop");
+    api.front.append(std::move(event));
+  }
+  const std::string id = api.front.cluster("search")->active_operation();
+  const auto operation = api.connect()->request("GET", "/v1/operations/" + id).json();
+  EXPECT_EQ(operation.at("doing").as_array().size(), 1U);
+  EXPECT_EQ(operation.at("holds").as_array().size(), 1U);
 }
 
 TEST(ClusterRoutes, ListFiltersAndPages) {

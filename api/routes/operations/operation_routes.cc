@@ -51,13 +51,13 @@ state::Hold rescue_hold(const state::Operation& operation) {
 /// An open operation, with what holds its cluster back, and what it has asked of Elasticsearch: why it waits.
 json::object present_open(const Call& call, const state::Operation& operation) {
   auto object = present(operation, *call.foundation.front.head());
-  auto& holds = object["holds"].emplace_array();
+  object["holds"].emplace_array();
   const auto cluster = call.foundation.front.cluster(operation.cluster());
   if (!cluster) return object;
   if (operation.status() == model::OPERATION_STATUS_QUEUED) {
     object["waits_for"] = waits_for(call, operation, *cluster);
     if (command::waits_for_rescue(*cluster, operation.request()))
-      holds.push_back(present(rescue_hold(operation), call.foundation.now()));
+      object["holds"].get_array().push_back(present(rescue_hold(operation), call.foundation.now()));
     return object;
   }
   if (const auto lines = state::progress_lines(*cluster, &operation); !lines.empty())
@@ -66,6 +66,7 @@ json::object present_open(const Call& call, const state::Operation& operation) {
   for (const auto& request : cluster->requests()) {
     if (request.operation() == operation.id()) requests.push_back(esaas::to_json(request));
   }
+  auto& holds = object["holds"].get_array();  // only now: adding a member invalidates references
   for (const auto& hold : cluster->holds()) {
     if (reconcile::concerns(hold, operation, *cluster)) holds.push_back(present(hold, call.foundation.now()));
   }
