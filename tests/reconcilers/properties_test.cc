@@ -198,6 +198,18 @@ RC_GTEST_PROP(ReconcilerProperties, EveryLifeOfMixedNodesComesToRestUnharmed, ()
   live(world, script);
 }
 
+TEST(ReconcilerProperties, MastersCannotSplitWhenAnIncompleteClusterShrinksAndGrows) {
+  using enum Act;
+  World world(10);
+  world.create({World::group("front", 2, {model::NODE_ROLE_COORDINATING}), World::group("data", 3)});
+  const std::vector<Step> script{{kWait, 1}, {kFail, 0}, {kLoseAgent, 1}, {kWait, 1}, {kScale, 0},
+                                 {kFail, 0}, {kWait, 1}, {kScale, 4},     {kWait, 1}};
+  for (const Step& step : script) take(world, step);
+  heal(world);
+  EXPECT_TRUE(world.settle(600)) << world.show();
+  EXPECT_EQ(world.violations, std::vector<std::string>{});
+}
+
 TEST(ReconcilerProperties, AMasterLeavesWhileTheLostKillsOfASuspendAreRepeated) {
   World world(12);
   world.create({World::group("data", 2), World::group("more", 1, {model::NODE_ROLE_DATA})});

@@ -110,7 +110,10 @@ bool is_new_master(const View& view, const Node& node) {
 }
 
 std::optional<Refusal> one_new_master(const View& view, const LaunchSubject& subject) {
-  if (!view.cluster().bootstrapped() || !is_new_master(view, subject.node)) return std::nullopt;
+  if (!is_new_master(view, subject.node)) return std::nullopt;
+  // Until the cluster is complete its quorum is that of all planned masters, which leaves out those that leave.
+  const auto leaves = [&](const Node& node) { return node.removing() && view.is_master_eligible(node); };
+  if (!view.cluster().bootstrapped() && std::ranges::none_of(view.cluster().nodes(), leaves)) return std::nullopt;
   const auto is_coming = [&](const Node& node) {
     return &node != &subject.node && node.attempt() > 0 && !node.ever_joined() && may_run(node) &&
            view.is_master_eligible(node);
