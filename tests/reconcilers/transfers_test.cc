@@ -160,7 +160,7 @@ TEST_F(LongWork, OfADrainThatCannotBeginHasTheEnginesReason) {
       R"({"explanations":[{"parameters":{"index":"logs","shard":0,"to_node":"data-1"},"decisions":[)"
       R"({"decision":"YES","explanation":"fine"},{"decision":"NO","explanation":"too full"}]}]})");
   measure_after({});
-  measure_after(minutes{2});
+  measure_after(std::chrono::seconds{15});
   EXPECT_THAT(
       lines(),
       ElementsAre(testing::EndsWith("100 GiB. Elasticsearch refuses to move shard 0 of logs to data-1: too full")));

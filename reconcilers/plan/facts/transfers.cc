@@ -16,6 +16,7 @@ namespace esaas::reconcile {
 namespace {
 
 constexpr Duration kStallsAfter = std::chrono::minutes{2};
+constexpr Duration kRefusedMoveStallsAfter = std::chrono::seconds{15};
 constexpr Duration kLoggedAtLeastEvery = std::chrono::minutes{2};
 constexpr std::size_t kReasonBytesMax = 1'000;
 constexpr std::uint32_t kStallsAfterRestarts = 3;
@@ -27,6 +28,7 @@ struct Measurement {
   std::uint64_t work = 0;
   std::uint32_t pending_checksum = 0;
   std::string why_stalled = {};
+  Duration stalls_after = kStallsAfter;
 };
 
 struct DataNodes {
@@ -92,6 +94,7 @@ std::string why_shards_stall(const state::Cluster& cluster, const Observation& s
 
 Measurement measure_shards(const state::Cluster& cluster, const Observation& seen) {
   Measurement sum{.why_stalled = why_shards_stall(cluster, seen)};
+  if (seen.recoveries.empty() && !seen.move_refusal.empty()) sum.stalls_after = kRefusedMoveStallsAfter;
   std::set<std::pair<ShardKey, std::string_view>> sized;
   auto sizes = seen.shard_bytes;
   for (const Recovery& one : seen.recoveries) {
@@ -151,7 +154,7 @@ bool advance(model::Transfer& transfer, const Measurement& now, Time at) {
     transfer.set_began_at_us(to_us(at));
     transfer.set_done_bytes(now.done_bytes);
   } else if (has_same_shards && now.work == transfer.work()) {
-    if (at < from_us(transfer.advanced_at_us()) + kStallsAfter) return false;
+    if (at < from_us(transfer.advanced_at_us()) + now.stalls_after) return false;
     // The engine's words contain figures that change, so only the first reason is logged.
     if (transfer.stalled() && (!transfer.why().empty() || now.why_stalled.empty())) return false;
     transfer.set_stalled(true);
