@@ -13,7 +13,7 @@ WantedRequest write_block_request(std::string_view purpose, const std::string& i
           .method = "PUT",
           .path = es::with_timeouts("/" + path_escaped(indices) +
                                     "/_settings?ignore_unavailable=true&allow_no_indices=true"),
-          .body = is_blocked ? R"({"index.blocks.write":true})" : R"({"index.blocks.write":false})"};
+          .body = es::write_block_body(is_blocked)};
 }
 
 event::Event flush_intended(const View& view, const std::string& node) {

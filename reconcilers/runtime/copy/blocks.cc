@@ -1,6 +1,9 @@
 // The write block of a switch. A marker tells it from the owner's blocks, which are copied and never lifted.
 
+#include <boost/json/parse.hpp>
+
 #include "core/model/capabilities.h"
+#include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/runtime/copy/copier.h"
 #include "reconcilers/runtime/copy/inventory.h"
 #include "reconcilers/runtime/copy/markers.h"
@@ -23,11 +26,9 @@ Result<std::set<std::string>> running_tasks(const Side& side, std::string_view a
 /// The engine has blocked writes itself, for a full disk, and lifts that when there is room again.
 bool is_flooded(const Index& index) { return is_true(index.settings, {"blocks.read_only_allow_delete"}); }
 
-/// Under that block the engines refuse a change of settings unless it names the block.
 Result<void> set_write_block(const Side& side, const std::vector<std::string>& indices, bool blocked,
                              bool are_flooded) {
-  Object settings{{"index.blocks.write", blocked}};
-  if (are_flooded) settings["index.blocks.read_only_allow_delete"] = true;
+  const Json settings = boost::json::parse(es::write_block_body(blocked, are_flooded));
   for (const std::string& path : paths_for(indices)) ESAAS_CHECK(ask(side, "PUT", path + "/_settings", settings));
   return {};
 }
