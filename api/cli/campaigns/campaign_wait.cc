@@ -34,13 +34,10 @@ class News {
 void tell_refusals(const Session& session, const std::string& campaign, std::int64_t count) {
   constexpr std::size_t kTold = 10;
   const auto steps = session.list(campaign_path(campaign, "/steps?status=refused"), kTold);
-  bool lacks_confirmation = false;
   for (const json::value& step : steps.value_or(json::array{})) {
     const std::string why = text_at(step, {"why"});
     std::cerr << session.prose(text_at(step, {"target", "name"}) + " refused: " + why);
-    lacks_confirmation = lacks_confirmation || why.starts_with("confirm:");
   }
-  if (lacks_confirmation) std::cerr << "A campaign is confirmed with the number of its clusters: --confirm NUMBER\n";
   if (std::cmp_greater(count, kTold))
     std::cerr << "All of them: esaas campaign steps " << campaign << " --status refused\n";
 }

@@ -173,8 +173,11 @@ bool end_if_refused(const Campaign& campaign, const Ground& ground, const Target
   const Result<void> accepted =
       ground.check(command::operations_of(campaign, target).front(), command::caller_of(campaign));
   if (accepted) return false;
+  std::string why = accepted.error().detail;
+  if (accepted.error().field == "confirm")
+    why += "; a campaign is confirmed with the number of its clusters: --confirm NUMBER";
   const bool is_done = accepted.error().rule == "changes_something";
-  wave.end(target, is_done ? model::STEP_STATUS_SKIPPED : model::STEP_STATUS_REFUSED, accepted.error().detail);
+  wave.end(target, is_done ? model::STEP_STATUS_SKIPPED : model::STEP_STATUS_REFUSED, why);
   return true;
 }
 
