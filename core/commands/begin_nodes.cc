@@ -47,15 +47,8 @@ bool is_of_elasticsearch(const state::Cluster& cluster, const state::Node& node)
 /// Elasticsearch looks at its plugins and settings before it writes to its data. A node that got further, although it
 /// joined nobody, leaves files that the major version before refuses to read (seen with 5.6, 6.8 and 7.17).
 bool has_left_its_data_alone(const state::Node& node) {
-  constexpr std::string_view kSaidBefore[] = {"unknown setting [",
-                                              "Failed to parse value",
-                                              " for setting [",
-                                              "is incompatible with version",
-                                              "was built for Elasticsearch version",
-                                              "was built for OpenSearch version"};
   const bool is_explained = node.failure().task_id() == node.task().task_id();
-  return model::is_terminal(node.task().state()) && is_explained &&
-         std::ranges::any_of(kSaidBefore, [&](std::string_view said) { return node.failure().why().contains(said); });
+  return model::is_terminal(node.task().state()) && is_explained && node.failure().is_before_data();
 }
 
 /// Why the version can not go back to this older one; empty: it can.
@@ -137,7 +130,8 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
   if (request.has_node()) {
     const auto node = std::ranges::find(cluster.nodes(), request.node(), &state::Node::name);
     if (node == cluster.nodes().end()) return refuse("node", "is not a node of this cluster", "known");
-    if (node->removing()) return refuse("node", "is leaving the cluster", "node_stays");
+    if (node->removing() && !node->task().has_left_at_us())
+      return refuse("node", "is leaving the cluster", "node_stays");
     if (!is_of_elasticsearch(cluster, *node))
       return refuse("node", "is not an Elasticsearch node: restart its group", "elasticsearch_node");
     payload.set_node(node->name());

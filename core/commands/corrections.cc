@@ -165,10 +165,14 @@ std::string why_brings_data_back(const state::Cluster& cluster, const state::Ope
   return std::ranges::any_of(cluster.holds(), holds) ? "because the cluster may need the volume to go on" : "";
 }
 
-std::string why_repairs_companion(const state::Cluster& cluster, const state::Operation& active,
-                                  const model::Request& request) {
+std::string why_repairs_task(const state::Cluster& cluster, const state::Operation& active,
+                             const model::Request& request) {
   if (!request.has_restart() || request.restart().full() || active.paused() || active.request().has_delete_())
     return {};
+  const Node* named = state::find_node(cluster, request.restart().node());
+  if (named != nullptr && named->task().state() == model::TASK_STATE_RUNNING && named->task().has_left_at_us() &&
+      !named->task().kill_intended() && !cluster.has_full_restart())
+    return "because " + named->name() + " does not answer";
   for (const state::Hold& hold : cluster.holds()) {
     if (hold.rule() != rule::kCompanionDoesNotAnswer || !holds_operation(hold, active, cluster)) continue;
     const Node* node = state::find_node(cluster, hold.node());

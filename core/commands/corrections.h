@@ -25,10 +25,10 @@ std::string why_makes_room(const state::Cluster& cluster, const state::Operation
 std::string why_brings_data_back(const state::Cluster& cluster, const state::Operation& active,
                                  const model::Request& request);
 
-/// The request restarts a proxy or companion whose silence holds the active operation, as that hold advises. Empty: it
-/// waits its turn.
-std::string why_repairs_companion(const state::Cluster& cluster, const state::Operation& active,
-                                  const model::Request& request);
+/// The request restarts a node that hangs, or a companion whose silence holds the active operation, as their holds
+/// advise. Empty: it waits its turn.
+std::string why_repairs_task(const state::Cluster& cluster, const state::Operation& active,
+                             const model::Request& request);
 
 /// The master that has been launched and has not joined yet; null: there is none. The quorum counts on it already, and
 /// nobody knows yet whether it votes: a smaller number of nodes would stop it without the rule of the quorum, and waits

@@ -152,7 +152,7 @@ Events start_next_operation(const state::FleetState& state, const state::Cluster
   const auto why_gives_way = [&](const model::Request& request) {
     if (!stuck.empty() || active == nullptr || joining_master(cluster) != nullptr) return stuck;
     if (request.has_restore_kept()) return why_brings_data_back(cluster, *active, request);
-    if (request.has_restart()) return why_repairs_companion(cluster, *active, request);
+    if (request.has_restart()) return why_repairs_task(cluster, *active, request);
     return why_makes_room(cluster, *active, request, context.now);
   };
   const auto may_start = [&](const state::Cluster& seen, const state::Operation* operation) {

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "core/model/capabilities.h"
+#include "core/model/ids.h"
 #include "core/state/fleet_state.h"
 #include "core/state/kept.h"
 #include "core/state/node_facts.h"
@@ -38,6 +39,14 @@ bool is_current(const state::Cluster& cluster, const Evidence& evidence, std::st
     // It may have joined unseen, which no version in the log shows.
     return !is_listed && to_us(evidence.asked_at) > node.task().state_since_at_us();
   });
+}
+
+/// A volume that a person has declared lost is exempt.
+bool is_older_than_metadata(const state::Cluster& cluster, std::string_view volume_id) {
+  if (!cluster.has_metadata_lost_seq() || std::ranges::count(cluster.nodes(), volume_id, &Node::lost_volume_id) > 0)
+    return false;
+  const auto id = model::parse_id(volume_id);
+  return !id || id->seq < cluster.metadata_lost_seq();
 }
 
 /// No master has joined since its start, and each waits for all data nodes before it promotes anything.
@@ -99,8 +108,26 @@ Doubt prove_spare(const state::Cluster& cluster, const Evidence& evidence, std::
     if (holders.erase(node.name()) != 0) have_all_answered &= member->second.has_answered;
   }
   if (!holders.empty()) return Doubt::kOutdated;
+  if (is_older_than_metadata(cluster, volume_id)) return Doubt::kMetadataIsNewer;
   if (evidence.hides_closed_indices) return Doubt::kClosedIndex;
   return have_all_answered ? Doubt::kNone : Doubt::kHolderIsSilent;
+}
+
+bool loses_metadata(const state::Cluster& cluster, const Node& node) {
+  if (!node.ever_joined() || !has_role(cluster, node, state::is_master_eligible)) return false;
+  int masters = 1;
+  int intact = 0;
+  bool leaves_data = false;
+  for (const Node& other : cluster.nodes()) {
+    if (&other == &node) continue;
+    const bool has_volume = !other.declared_lost() && (state::has_place(other) || other.has_kept_volume());
+    leaves_data |= has_volume && has_role(cluster, other, state::holds_data);
+    if (!other.ever_joined() || !has_role(cluster, other, state::is_master_eligible)) continue;
+    if (other.removing() && !state::may_run(other)) continue;
+    ++masters;
+    if (has_volume && (other.lost_volume_id().empty() || state::is_joined(other))) ++intact;
+  }
+  return leaves_data && 2 * intact < masters;
 }
 
 /// A drain by Mesos comes without warning and may last for days. A drained node may have files of shards that moved on.

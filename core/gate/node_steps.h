@@ -33,11 +33,15 @@ enum class Doubt : std::uint8_t {
   kOutdated,  ///< there is no answer, or the log knows of something later
   kPrimaryIsMissing,
   kClosedIndex,
-  kHolderIsSilent,  ///< enough to give a volume up, which keeps it, but not to destroy it
+  kMetadataIsNewer,  ///< the masters were lost since the volume was made, and miss none of its indices
+  kHolderIsSilent,   ///< enough to give a volume up, which keeps it, but not to destroy it
 };
 
 /// Whether the cluster has every shard without the volume, which is a stopped node's or a kept one.
 Doubt prove_spare(const state::Cluster& cluster, const Evidence& evidence, std::string_view volume_id);
+
+/// Without this node's volume, empty masters may be a majority, while other nodes still have indices.
+bool loses_metadata(const state::Cluster& cluster, const state::Node& node);
 
 /// A node that must be back before this one starts on its volume, or 2.x could promote stale copies. Mostly null.
 const state::Node* find_newer_node(const state::Cluster& cluster, const Evidence& evidence, const state::Node& node,

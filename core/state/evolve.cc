@@ -270,6 +270,7 @@ void apply(Cluster& cluster, const event::PlaceAdopted& payload, const event::Ev
 void apply(Cluster& cluster, const event::PlaceFailed& payload, const event::Event& event) {
   Node* node = find_node(cluster, payload.node());
   if (node == nullptr) return;
+  if (payload.loses_metadata()) cluster.set_metadata_lost_seq(event.seq());
   if (payload.data_lost()) note_volume_left(cluster, *node, event.time_at_us());
   apply(*node, payload, event);
 }

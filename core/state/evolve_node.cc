@@ -280,6 +280,7 @@ void apply(Node& node, const event::TaskFailureExplained& payload, const event::
   failure.set_task_id(payload.task_id());
   failure.set_why(payload.why());
   *failure.mutable_lines() = payload.lines();
+  if (payload.is_before_data()) failure.set_is_before_data(true);
   failure.set_failed_at_us(event.time_at_us());
   *node.mutable_failure() = std::move(failure);
 }

@@ -89,6 +89,7 @@ void apply(Node& node, const event::KeptVolumeAssigned& payload, const event::Ev
 void apply(Cluster& cluster, const event::KeptPurged& payload, const event::Event& event) {
   if (find_kept(cluster, payload.name()) == nullptr) return;
   model::Kept& kept = *std::ranges::find(*cluster.mutable_kept()->mutable_items(), payload.name(), &model::Kept::name);
+  if (payload.loses_metadata()) cluster.set_metadata_lost_seq(event.seq());
   kept.set_purge_seq(event.seq());
   kept.set_until_at_us(event.time_at_us());
   unassign(cluster, payload.name());

@@ -11,8 +11,10 @@ bool can_stay(const Cluster& cluster, const model::NodeGroup& group, const Node&
   if (!node.removing() || node.group() != group.name() || !holds_data(group)) return false;
   if (node.drain() == DRAIN_STATUS_FINISHED || node.task().kill_intended() || node.shielded_at_us() != 0) return false;
   if (std::ranges::count(cluster.voting_exclusions_intended(), node.name()) != 0) return false;
+  if (node.declared_lost() || lost_its_agent(node) || is_given_up(node) || was_ended_by_drain(node)) return false;
   // A replacement does not count in its group while the node that it replaces is there.
-  return is_joined(node) && is_reserved(node) && !node.has_growth() && find_node(cluster, node.replaces()) == nullptr;
+  return node.ever_joined() && is_reserved(node) && !node.has_growth() &&
+         find_node(cluster, node.replaces()) == nullptr;
 }
 
 std::vector<const Node*> reusable_nodes(const Cluster& cluster, const model::NodeGroup& group) {

@@ -7,7 +7,7 @@
 
 namespace esaas::state {
 
-/// A data node that is leaving and is still a full member: it has its vote, and nothing has begun to stop it.
+/// A data node that is leaving and still has its volume and its vote, and nothing has begun to stop it.
 bool can_stay(const Cluster& cluster, const model::NodeGroup& group, const Node& node);
 
 /// The nodes of the group that can stay and have no replacement.

@@ -46,4 +46,12 @@ bool awaits_lost_data_nodes(const View& view, const Node& node) {
   return std::cmp_less(left, node.task().inputs().awaited_data_nodes());
 }
 
+bool seeks_lost_masters(const View& view, const Node& node) {
+  if (!view.cluster().has_metadata_lost_seq() || !view.holds_data(node) || view.is_master_eligible(node)) return false;
+  return std::ranges::any_of(view.cluster().nodes(), [&](const Node& master) {
+    return !master.lost_volume_id().empty() && master.place_seq() > node.task().launch_seq() &&
+           is_in_cold_start(view, master);
+  });
+}
+
 }  // namespace esaas::reconcile

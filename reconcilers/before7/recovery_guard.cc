@@ -18,6 +18,7 @@
 #include "reconcilers/engines/rest/errors.h"
 #include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/plan/facts/allocation_setting.h"
+#include "reconcilers/plan/facts/assignment.h"
 #include "reconcilers/plan/facts/downtime.h"
 #include "reconcilers/plan/facts/growing.h"
 #include "reconcilers/plan/facts/shard_facts.h"
@@ -467,6 +468,19 @@ void reconcile_recovery_guard(const View& view, Draft& draft) {
   if (has_guards) draft.check_soon();
 }
 
+bool heals_before_full_restart(const View& view) {
+  const state::FullRestart& restart = view.cluster().full_restart();
+  if (!restart.prepared() || restart.stopped() || view.fresh() == nullptr || !is_of_2x(view)) return false;
+  if (view.cluster().health_since_at_us() <= restart.since_at_us() || is_ending_writes(view)) return false;
+  bool is_one_away = false;
+  for (const Node& node : view.cluster().nodes()) {
+    if (!view.holds_data(node) || !node.ever_joined() || node.removing()) continue;
+    if (!may_run(node) || node.task().kill_intended()) return false;
+    is_one_away |= !view.is_listed(node);
+  }
+  return is_one_away || (refuse_unassigned_shards(view) && !is_assignment_overdue(view));
+}
+
 bool wait_for_guard(const View& view, Draft& draft, const Node* node) {
   const std::string name = node == nullptr ? "" : node->name();
   // Whoever lets a node of a silent cluster stop has overridden the rules.
@@ -478,6 +492,12 @@ bool wait_for_guard(const View& view, Draft& draft, const Node* node) {
   const std::vector<std::string> names = node == nullptr ? exposed_to_stale_copies(view) : unguarded_on(view, *node);
   // A removal of the guard may be newer than the observation.
   const bool is_known = sees_all_answers(view) && (node == nullptr || knows_of_every_node(view));
+  if (names.empty() && node == nullptr && heals_before_full_restart(view)) {
+    repeat_unanswered(view, draft);
+    draft.hold(rule::kWaitsForRecoveryGuard, name,
+               {"The nodes stop once every data node has joined again and its shard copies are started.", {}});
+    return false;
+  }
   if (names.empty()) return is_known && !repeat_unanswered(view, draft);
   std::string why = node == nullptr ? "The nodes stop once Elasticsearch confirms that stale shard copies cannot "
                                       "become primary (index.recovery.initial_shards)."

@@ -43,6 +43,10 @@ void reconcile_recovery_guard(const View& view, Draft& draft);
 /// overridden that. Holds otherwise.
 bool wait_for_guard(const View& view, Draft& draft, const state::Node* node);
 
+/// A running node has dropped out since the full restart began, and it or its copies are not back. If the engine has
+/// promoted an older copy meanwhile, the absent one may have as high a version, which no guard can tell.
+bool heals_before_full_restart(const View& view);
+
 /// The same without a hold.
 bool is_guarded(const View& view, const state::Node& node);
 

@@ -2,6 +2,7 @@
 
 #include "core/model/capabilities.h"
 #include "core/state/fleet_state.h"
+#include "reconcilers/before7/write_stop.h"
 
 namespace esaas::reconcile {
 
@@ -24,10 +25,18 @@ std::vector<std::string> loss_warnings(const state::Cluster& cluster, const mode
                         request.has_install_plugin() || request.has_remove_plugin() ||
                         (request.has_upgrade() && can::kPromoteStaleCopies.contains(request.upgrade().version()));
   std::vector<std::string> warnings;
-  if (can::kPromoteStaleCopies.contains(version) && (replaces || (restarts && data_nodes > 1))) {
+  if (can::kPromoteStaleCopies.contains(version) && !writes_to_all_copies(cluster) &&
+      (replaces || (restarts && data_nodes > 1))) {
     warnings.emplace_back(
         "Elasticsearch 2 can lose the writes that are under way as a node stops, if another node fails before the "
-        "master has recorded that stop.");
+        "master has recorded that stop. With the node setting action.write_consistency=all, writes pause instead.");
+  }
+  const bool stops_all = request.has_suspend() || request.restart().full() || (request.has_upgrade() && !restarts);
+  if (can::kPromoteStaleCopies.contains(version) && stops_all && data_nodes > 1 &&
+      cluster.health().unassigned_shards() > 0) {
+    warnings.emplace_back(
+        "Shard copies are missing. If two nodes have failed in a row, Elasticsearch 2 may take an outdated copy for "
+        "the newest at its next start.");
   }
   if (!can::kKeepVotes.contains(version) && (masters == 1) != (masters_after == 1)) {
     warnings.emplace_back(

@@ -49,16 +49,15 @@ bool has_replica(const Observation& seen) {
   return std::ranges::any_of(seen.shards, [](const ShardCopy& copy) { return !copy.primary && !copy.node.empty(); });
 }
 
-/// 2.x reads the value in any letter case.
-bool is_async(std::string_view durability) {
-  return std::ranges::equal(durability, std::string_view("async"),
-                            [](char one, char lower) { return (one | 0x20) == lower; });
+/// 2.x reads values in any letter case.
+bool is_value(std::string_view given, std::string_view lower_case) {
+  return std::ranges::equal(given, lower_case, [](char one, char lower) { return (one | 0x20) == lower; });
 }
 
-bool is_async_by_default(const state::Cluster& cluster) {
-  return std::ranges::any_of(cluster.spec().node_groups(), [](const model::NodeGroup& group) {
-    return std::ranges::any_of(group.settings(), [](const model::Setting& setting) {
-      return setting.key().ends_with("index.translog.durability") && is_async(setting.value());
+bool has_node_setting(const state::Cluster& cluster, std::string_view key, std::string_view value) {
+  return std::ranges::any_of(cluster.spec().node_groups(), [&](const model::NodeGroup& group) {
+    return std::ranges::any_of(group.settings(), [&](const model::Setting& setting) {
+      return setting.key().ends_with(key) && is_value(setting.value(), value);
     });
   });
 }
@@ -66,10 +65,10 @@ bool is_async_by_default(const state::Cluster& cluster) {
 /// Some shard acknowledges writes before they are on disk, and no started copy outlasts the stop of `node`. An empty
 /// name stands for all nodes.
 bool would_lose_unsynced_writes(const View& view, std::string_view node) {
-  const bool by_default = is_async_by_default(view.cluster());
+  const bool by_default = has_node_setting(view.cluster(), "index.translog.durability", "async");
   std::set<std::string_view> indices;
   for (const IndexInfo& index : view.fresh()->indices) {
-    if (index.translog_durability.empty() ? by_default : is_async(index.translog_durability))
+    if (index.translog_durability.empty() ? by_default : is_value(index.translog_durability, "async"))
       indices.insert(index.name);
   }
   std::map<std::pair<std::string_view, std::uint32_t>, bool> outlasts;
@@ -111,8 +110,9 @@ bool is_stop_under_way(const View& view, const Draft& draft) {
 
 /// Of the stop of `node`; null stands for all nodes.
 bool endangers_writes(const View& view, const state::Node* node) {
-  if (node != nullptr) return would_lose_unsynced_writes(view, node->name());
-  return has_replica(*view.fresh()) || would_lose_unsynced_writes(view, {});
+  const bool must_not_tie = node == nullptr || (writes_to_all_copies(view.cluster()) && view.copies_on(*node) > 0);
+  if (must_not_tie && has_replica(*view.fresh())) return true;
+  return would_lose_unsynced_writes(view, node == nullptr ? std::string_view() : node->name());
 }
 
 bool end_writes(const View& view, Draft& draft) {
@@ -134,6 +134,10 @@ bool end_writes(const View& view, Draft& draft) {
 }
 
 }  // namespace
+
+bool writes_to_all_copies(const state::Cluster& cluster) {
+  return has_node_setting(cluster, "action.write_consistency", "all");
+}
 
 bool is_ending_writes(const View& view) { return state::timer_since(view.cluster(), Timer::END_OF_WRITES).has_value(); }
 

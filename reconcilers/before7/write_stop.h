@@ -4,7 +4,8 @@
 // become the primary. From 5.0 on a primary waits for the master, and nothing of this is done.
 //
 // 2.x is also killed outright (launch_v2.cc), which loses what an async translog has not synced. So writes end too
-// before a single node stops that has the only started copy of such a shard.
+// before a single node stops that has the only started copy of such a shard, and before each data node stops if
+// the owner prefers refused writes to lost ones.
 //
 // The transient cluster.blocks.read_only turns new writes away, and ends with the last node. A synced flush that
 // succeeds shows that the earlier ones have ended. Elasticsearch takes any text for true, so kUntilTheStop tells our
@@ -20,6 +21,9 @@ inline constexpr std::string_view kUntilTheStop = "until_all_nodes_stop";
 /// The controller's own requests by which the block is set and lifted.
 inline constexpr std::string_view kStopWrites = "policy_stop_writes";
 inline constexpr std::string_view kResumeWrites = "policy_resume_writes";
+
+/// Nodes have action.write_consistency=all, so writes pause while a node is away in any case.
+bool writes_to_all_copies(const state::Cluster& cluster);
 
 /// The cluster has begun to wait for this, so whatever comes before it is settled.
 bool is_ending_writes(const View& view);

@@ -4,6 +4,7 @@
 
 #include "core/base/contains.h"
 #include "reconcilers/before7/recovery_guard.h"
+#include "reconcilers/nodes/outsiders.h"
 #include "reconcilers/nodes/proxies/shielding.h"
 #include "reconcilers/nodes/rules/node_rules.h"
 #include "reconcilers/nodes/rules/operation_rules.h"
@@ -64,9 +65,10 @@ void stop(const View& view, Draft& draft, const Node& node) {
   stop_nodes(view, draft, {&node}, {step, "It leaves the cluster: " + node.removal_reason()});
 }
 
-void wait_for_it_to_join(Draft& draft, const Node& node) {
-  draft.hold(rule::kLeavingNodeMustJoinToBeDrained, node.name(),
-             {"The node is running but is not a cluster member, so its shards cannot be moved.", {}});
+void wait_for_it_to_join(const View& view, Draft& draft, const Node& node) {
+  std::string why = "The node is running but is not a cluster member, so its shards cannot be moved.";
+  if (node.task().has_left_at_us()) why += " " + how_to_restart(view, node.name());
+  draft.hold(rule::kLeavingNodeMustJoinToBeDrained, node.name(), {std::move(why), {}});
 }
 
 /// The cluster was asked after it was told to allocate nothing to the node, and does not list it. An answer from before
@@ -88,7 +90,7 @@ bool may_have_met_a_master(const View& view, const Node& node) {
 /// the cluster is told first to allocate nothing to it, and asked. A master may have been given a vote unseen.
 void leave_without_having_joined(const View& view, Draft& draft, const Node& node) {
   const bool has_time = view.now() < from_us(node.task().launched_at_us()) + view.settings().unanswered_max;
-  if (may_have_joined_unseen(view, node) && has_time) return wait_for_it_to_join(draft, node);
+  if (may_have_joined_unseen(view, node) && has_time) return wait_for_it_to_join(view, draft, node);
   const bool may_vote = view.is_master_eligible(node) && keeps_voting_configuration(view);
   if (view.holds_data(node) || may_vote) {
     if (auto refusal = refuse_unseen(view)) return draft.hold(rule::kHealthUnknown, node.name(), std::move(*refusal));
@@ -114,7 +116,7 @@ void leave(const View& view, Draft& draft, const Node& node) {
   if (auto refusal = refuse_unknown_health(view))
     return draft.hold(rule::kHealthUnknown, node.name(), std::move(*refusal));
   if (!view.holds_data(node) || node.drain() == state::DRAIN_STATUS_FINISHED) return stop(view, draft, node);
-  if (!node.task().joined()) return wait_for_it_to_join(draft, node);
+  if (!node.task().joined()) return wait_for_it_to_join(view, draft, node);
   if (node.drain() == state::DRAIN_STATUS_NONE) return begin_drain(view, draft, node);
   continue_drain(view, draft, node);
 }
@@ -150,9 +152,14 @@ void reconcile_leaving(const View& view, Draft& draft) {
   }
 }
 
+bool must_rejoin_to_leave(const View& view, const Node& node) {
+  return view.holds_data(node) && node.task().has_left_at_us() && node.drain() != state::DRAIN_STATUS_FINISHED;
+}
+
 Before step_to_leave(const View& view, const Node& node) {
   if (view.is_companion(node) && is_joined(node)) return Before::kCompanionStop;
   if (view.keeps_nothing(node)) return Before::kHarmlessStop;
+  if (must_rejoin_to_leave(view, node)) return Before::kOutsiderRestart;
   return node.ever_joined() ? Before::kLeave : Before::kUnjoinedLeave;
 }
 

@@ -16,4 +16,7 @@ bool waits_only_for_votes(const View& view, const state::Node& node);
 /// The same of some master before 7, where the quorum has to be lowered for it.
 bool waits_for_lower_quorum(const View& view);
 
+/// It has dropped out of the cluster before its drain was finished.
+bool must_rejoin_to_leave(const View& view, const state::Node& node);
+
 }  // namespace esaas::reconcile

@@ -7,6 +7,7 @@
 #include "core/state/following.h"
 #include "core/state/policies.h"
 #include "reconcilers/before7/cold_start.h"
+#include "reconcilers/nodes/leaving.h"
 #include "reconcilers/nodes/rules/launch_rules.h"
 #include "reconcilers/nodes/rules/node_rules.h"
 #include "reconcilers/nodes/stopping/stop.h"
@@ -17,10 +18,6 @@ namespace {
 using state::Node;
 
 Duration joins_within(const View& view) { return state::node_start_time(view.cluster(), view.input().tenant); }
-
-std::string how_to_restart(const View& view, const std::string& node) {
-  return "If it hangs, restart it with `esaas cluster restart " + view.cluster().name() + " --node " + node + "`.";
-}
 
 /// The unicast hosts that the task was launched with are not the masters' addresses any more: a place that was intended
 /// beside its launch came to nothing, say. Elasticsearch would ask those addresses for ever.
@@ -74,6 +71,12 @@ void hold_without_master(const View& view, Draft& draft, const Node& node) {
   draft.hold(rule::kWaitsForMaster, node.name(), {std::move(why), {}}, view.now() + joins_within(view));
 }
 
+void restart_for_new_masters(const View& view, Draft& draft, const Node& node) {
+  stop_nodes(
+      view, draft, {&node},
+      {Before::kRejoin, "It found no master: the masters have moved since it started.", action::kRestartStranger});
+}
+
 void restart_stranger(const View& view, Draft& draft, const Node& node) {
   const state::Task& task = node.task();
   const Duration patience = view.settings().join_patience;
@@ -87,10 +90,7 @@ void restart_stranger(const View& view, Draft& draft, const Node& node) {
     return hold_without_master(view, draft, node);
   }
   const Duration waited = draft.wait(Timer::JOIN, node.name());
-  if (waited >= patience)
-    return stop_nodes(
-        view, draft, {&node},
-        {Before::kRejoin, "It found no master: the masters have moved since it started.", action::kRestartStranger});
+  if (waited >= patience) return restart_for_new_masters(view, draft, node);
   draft.hold(rule::kWaitsForJoin, node.name(),
              {"The node is running but has not joined: the masters have moved since it started. It is "
               "restarted if it does not find them.",
@@ -99,18 +99,20 @@ void restart_stranger(const View& view, Draft& draft, const Node& node) {
 }
 
 void restart_hung(const View& view, Draft& draft, const Node& node) {
-  const Time due = from_us(node.task().left_at_us()) + joins_within(view);
+  // The rollout restarts a named node only if it stays.
+  const bool is_named = node.removing() && node.restart_seq() > node.task().inputs().restart_seq();
+  const Time due = from_us(node.task().left_at_us()) + (is_named ? Duration{} : joins_within(view));
   if (view.now() < due) return draft.check_at(due);
   if (!view.answers_without(node)) return;
   const auto hold = [&](const std::string& why) {
     draft.hold(rule::kWaitsForMaster, node.name(),
                {"The node left the cluster, but its process still runs. " + why, {}});
   };
-  if (view.holds_data(node) && !view.is_known_and_not_red()) {
+  if (view.holds_data(node) && !view.is_known_and_not_red() && !is_named) {
     return hold("It is not restarted automatically, because it may have the only copy of a shard. " +
                 how_to_restart(view, node.name()));
   }
-  if (view.cluster().has_full_restart() || first_refusal(Before::kOutsiderRestart, view, node)) {
+  if (view.cluster().has_full_restart() || (!is_named && first_refusal(Before::kOutsiderRestart, view, node))) {
     return hold("It is restarted when no other node is being changed.");
   }
   if (view.fresh()->observed_at < due) return draft.check_soon();
@@ -138,17 +140,24 @@ std::string advice_on_silence(const View& view) {
 
 }  // namespace
 
+std::string how_to_restart(const View& view, const std::string& node) {
+  return "If it hangs, restart it with `esaas cluster restart " + view.cluster().name() + " --node " + node + "`.";
+}
+
 void reconcile_outsider(const View& view, Draft& draft, const Node& node) {
   hold_unreachable(view, draft, node);
   const state::Task& task = node.task();
   if (view.cluster().phase() != state::CLUSTER_PHASE_RUNNING || task.state() != model::TASK_STATE_RUNNING) return;
-  if (task.joined() || task.kill_intended() || view.is_companion(node)) return;
+  if (task.kill_intended() || view.is_companion(node)) return;
+  if (seeks_lost_masters(view, node)) return restart_for_new_masters(view, draft, node);
+  if (task.joined()) return;
   if (awaits_lost_data_nodes(view, node)) {
     return stop_nodes(view, draft, {&node},
                       {Before::kRejoin, "It waits for a data node that was given up.", action::kRestartStranger});
   }
   if (knows_old_masters(view, node)) return restart_stranger(view, draft, node);
-  if (task.has_left_at_us() && !node.removing() && !node.has_restart()) return restart_hung(view, draft, node);
+  if (task.has_left_at_us() && (!node.removing() || must_rejoin_to_leave(view, node)) && !node.has_restart())
+    return restart_hung(view, draft, node);
   hold_without_master(view, draft, node);
 }
 

@@ -18,4 +18,6 @@ void reconcile_outsider(const View& view, Draft& draft, const state::Node& node)
 /// Explains a cluster whose masters run, but which has not answered for a long time.
 void hold_silent_cluster(const View& view, Draft& draft);
 
+std::string how_to_restart(const View& view, const std::string& node);
+
 }  // namespace esaas::reconcile

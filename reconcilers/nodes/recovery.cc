@@ -43,6 +43,10 @@ bool holds_nothing(const View& view, const Node& node) {
          !(state::may_hold_data(view.cluster(), node) && (view.has_formed() || is_stopped_by_drain(view, node)));
 }
 
+bool loses_metadata(const View& view, const Node& node) {
+  return !view.answers_without(node) && gate::loses_metadata(view.cluster(), node);
+}
+
 /// Why the cluster cannot afford to lose what the node keeps; nothing: it can, or a person answers for it.
 std::optional<NamedRefusal> refuse_loss(const View& view, const Node& node) {
   if (node.declared_lost() || holds_nothing(view, node)) return std::nullopt;
@@ -56,6 +60,8 @@ std::optional<NamedRefusal> refuse_loss(const View& view, const Node& node) {
                                         : ", and starts again when that agent is reactivated in Mesos.");
     return refusal;
   }
+  if (loses_metadata(view, node))
+    refusal->refusal.why += " Without this master, the cluster forgets its indices and which shard copies are current.";
   refusal->refusal.why +=
       " The data of node " + node.name() + " on " + node.place().hostname() +
       " may be lost. If you are sure, recreate the node on another agent: esaas cluster node-lost " +
@@ -186,7 +192,8 @@ Before step_to_repeat(const View& view, const Node& node) {
   if (view.is_companion(node) || cluster.phase() == state::CLUSTER_PHASE_DELETING || state::is_released(cluster))
     return Before::kHarmlessStop;
   if (cluster.phase() != state::CLUSTER_PHASE_RUNNING || cluster.has_full_restart()) return Before::kStopOfAll;
-  if (swaps_its_volume(node) || awaits_lost_data_nodes(view, node)) return Before::kRejoin;
+  if (swaps_its_volume(node) || awaits_lost_data_nodes(view, node) || seeks_lost_masters(view, node))
+    return Before::kRejoin;
   if (restarts_in_silence(view, node)) return Before::kRescue;
   if (node.removing()) return step_to_leave(view, node);
   return is_joined(node) ? Before::kRestart : Before::kOutsiderRestart;
@@ -216,6 +223,7 @@ void give_up_lost_place(const View& view, Draft& draft, const Node& node, std::s
   payload.set_why(std::move(why));
   payload.set_data_lost(true);
   *event.mutable_warrant() = warrant_for_loss(view, node);
+  if (event.warrant().ground() == model::GROUND_REQUEST && loses_metadata(view, node)) payload.set_loses_metadata(true);
   draft.act(action::kGiveUpLostPlace, std::move(event));
 }
 

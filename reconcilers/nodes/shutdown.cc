@@ -6,6 +6,7 @@
 #include "core/events/event.pb.h"
 #include "core/gate/warrants.h"
 #include "core/state/following.h"
+#include "reconcilers/before7/cold_start.h"
 #include "reconcilers/nodes/rules/node_rules.h"
 #include "reconcilers/nodes/rules/operation_rules.h"
 #include "reconcilers/nodes/stopping/stop.h"
@@ -27,8 +28,8 @@ std::vector<const Node*> unwanted_nodes(const View& view) {
 bool runs(const Node& node) { return may_run(node) && !node.task().kill_intended(); }
 
 /// Nobody needs to ask why it is silent: it never formed, its keys are lost or have expired, we are stopping it, or too
-/// few masters run for an election (and none is started again while the cluster is suspended, so waiting would
-/// be for ever).
+/// few nodes run for an election or a cold start (and none is started again while the cluster is suspended, so waiting
+/// would be for ever).
 bool may_be_silent(const View& view) {
   if (!view.has_formed() || has_expired_certificate(view) || has_lost_keys(view)) return true;
   const auto& nodes = view.cluster().nodes();
@@ -36,7 +37,12 @@ bool may_be_silent(const View& view) {
       std::ranges::any_of(nodes, [](const Node& node) { return node.task().kill_intended() && !node.removing(); });
   const auto running_masters =
       std::ranges::count_if(nodes, [&](const Node& node) { return runs(node) && view.is_master_eligible(node); });
-  return is_stopping || std::cmp_less(running_masters, quorum(count_masters(view).planned));
+  const auto running_data_nodes =
+      std::ranges::count_if(nodes, [&](const Node& node) { return runs(node) && view.holds_data(node); });
+  const bool cannot_start = std::ranges::any_of(nodes, [&](const Node& node) {
+    return is_in_cold_start(view, node) && std::cmp_less(running_data_nodes, node.task().inputs().awaited_data_nodes());
+  });
+  return is_stopping || cannot_start || std::cmp_less(running_masters, quorum(count_masters(view).planned));
 }
 
 /// Elasticsearch does not take a restore up again after all its masters have stopped, and its indices stay red.

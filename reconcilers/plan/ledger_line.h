@@ -43,11 +43,10 @@ struct LedgerLine {
   Quantities ours = {};    ///< as the log says
   Quantities theirs = {};  ///< as the master says
   LedgerStatus status = LedgerStatus::kBalanced;
-  std::string why = {};            ///< a sentence, where there is something to say
-  std::string installation = {};   ///< of what is foreign: whose it is
-  bool is_renewed = false;         ///< of what is missing: its machine is another agent now
-  bool wants_offer = false;        ///< of what is kept: something of it is to be given back
-  std::string in_the_way_of = {};  ///< of what is kept: the cluster that cannot heal for want of its disk
+  std::string why = {};           ///< a sentence, where there is something to say
+  std::string installation = {};  ///< of what is foreign: whose it is
+  bool is_renewed = false;        ///< of what is missing: its machine is another agent now
+  bool wants_offer = false;       ///< of what is kept: something of it is to be given back
   /// On a scheduled platform: what keeps the place or its task from coming to be, in the platform's own words.
   std::string obstacle = {};
 };

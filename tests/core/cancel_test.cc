@@ -343,6 +343,7 @@ void fail_to_start(Story& story, const std::string& name, const std::string& why
   explained.mutable_task_failure_explained()->set_node(name);
   explained.mutable_task_failure_explained()->set_task_id(node_of(story, name).task().task_id());
   explained.mutable_task_failure_explained()->set_why(why);
+  explained.mutable_task_failure_explained()->set_is_before_data(std::string_view(why).contains("unknown setting"));
   story.fold(explained);
 }
 

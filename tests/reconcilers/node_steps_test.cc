@@ -64,6 +64,15 @@ TEST_F(NodeSteps, AVolumeIsNotDestroyedInAnyDoubt) {
   expect_refusal("a closed index hides its shards");
   scene_.observation.nodes.emplace_back("data-2");
   expect_refusal("the state is from before the stop");
+  scene_.cluster.set_metadata_lost_seq(1'000'000);
+  expect_refusal("the masters have started empty since");
+}
+
+TEST_F(NodeSteps, MetadataGoesWithAMajorityOfMasters) {
+  Scene scene = Scene::at_rest(3);
+  EXPECT_FALSE(gate::loses_metadata(scene.cluster, scene.node("data-0")));
+  scene.node("data-1").set_declared_lost(true);
+  EXPECT_TRUE(gate::loses_metadata(scene.cluster, scene.node("data-0")));
 }
 
 TEST_F(NodeSteps, AStepNeedsItsPhase) {

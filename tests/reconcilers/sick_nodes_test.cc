@@ -77,6 +77,36 @@ TEST_F(SickNodes, AHungOneWithTheOnlyCopyWaitsForAPerson) {
   EXPECT_EQ(killed(), "data-2");
 }
 
+TEST_F(SickNodes, OneThatHangsWhileItLeavesCanBeRestarted) {
+  create(3, 0);
+  world_.scale("data", 2);
+  world_.strangers = {"data-2"};
+  pass_minutes(3);
+  ASSERT_TRUE(world_.node("data-2").removing()) << world_.show();
+  EXPECT_EQ(killed(), "");
+  EXPECT_THAT(advice(), testing::HasSubstr("esaas cluster restart search --node data-2"));
+  restart_node("data-2");
+  pass_minutes(1);
+  EXPECT_EQ(killed(), "data-2") << world_.show();
+  world_.strangers.clear();
+  ASSERT_TRUE(world_.settle()) << world_.show();
+  EXPECT_EQ(world_.cluster().nodes_size(), 2);
+  EXPECT_THAT(world_.violations, testing::ElementsAre("data-2 is killed with the last copy of books")) << "as asked";
+}
+
+TEST_F(SickNodes, OneThatIsAwayStaysWhenItsRemovalIsCancelled) {
+  create(3, 2);
+  world_.scale("data", 2);
+  pass_minutes(1);
+  world_.strangers = {"data-2"};
+  pass_minutes(1);
+  ASSERT_TRUE(world_.node("data-2").removing());
+  world_.control(command::OperationVerb::kCancel);
+  pass_minutes(1);
+  EXPECT_FALSE(world_.node("data-2").removing());
+  EXPECT_EQ(world_.cluster().nodes_size(), 3) << "a replacement would need a spare machine";
+}
+
 TEST_F(SickNodes, TheOnlyMasterOfASilentClusterNeedsNoOverride) {
   create(1, 0);
   world_.elasticsearch_is_silent = true;

@@ -10,6 +10,7 @@
 #include "core/model/task_state.h"
 #include "core/state/kept.h"
 #include "reconcilers/before7/write_stop.h"
+#include "reconcilers/engines/rest/errors.h"
 #include "reconcilers/loop/holds.h"
 #include "reconcilers/nodes/volumes/kept.h"
 #include "reconcilers/nodes/volumes/orphans.h"
@@ -527,7 +528,7 @@ void World::round() {
 }
 
 void World::plan_and_act() {
-  if (cluster().active_operation().empty() && !cluster().queued_operations().empty()) {
+  if (!cluster().queued_operations().empty()) {
     const command::Context context{.now = now, .caller = {}, .next_seq = state.seq() + 1, .versions = nullptr};
     append_all(command::start_next_operation(state, cluster(), context));
   }
@@ -702,6 +703,8 @@ bool World::refuse_launch(const event::TaskLaunchIntended& launch) {
   event::Event explained;
   explained.mutable_task_failure_explained()->set_node(launch.node());
   explained.mutable_task_failure_explained()->set_task_id(launch.task_id());
+  if (es::kind_of_error(why) == es::ErrorKind::kConfigurationIsRefused)
+    explained.mutable_task_failure_explained()->set_is_before_data(true);
   explained.mutable_task_failure_explained()->set_why(std::move(why));
   append(std::move(explained));
   return true;

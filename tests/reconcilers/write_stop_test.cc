@@ -176,6 +176,9 @@ TEST(WriteStop, ComesBeforeTheOnlyCopyOfAnAsyncShardStops) {
   EXPECT_TRUE(may_stop("data-1"));
   scene.observation.shards.push_back({"books", 0, false, reconcile::ShardState::kStarted, "data-1", ""});
   EXPECT_TRUE(may_stop("data-0"));
+  setting.set_key("action.write_consistency");
+  setting.set_value("ALL");
+  EXPECT_FALSE(may_stop("data-0")) << "the owner wants no write to miss a copy";
 }
 
 TEST(WriteStop, IsNotSkippedOnAnAnswerFromBeforeTheRequest) {

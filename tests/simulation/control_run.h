@@ -1,7 +1,8 @@
 #pragma once
 // Decides whether faults alone have made a stale copy the primary. The run is repeated up to the moment before that
 // copy's node went away. From there only the same crashes, pauses, partitions and writes reach the engines, and a
-// crashed process starts again as under any supervisor. Nothing is stopped, and no index is guarded.
+// crashed process starts again as under any supervisor. New nodes join as they did. Nothing is stopped, and no index
+// is guarded.
 
 #include <functional>
 

@@ -243,6 +243,9 @@ void EffectChecks::check_kill(const std::string& task_id) {
   const Time decided_at = std::max(node == nullptr ? Time{} : from_us(node->task().kill_intended_at_us()),
                                    std::exchange(kill_sent_at_[task_id], clock_.now()));
   check_vote(process->second, *cluster, decided_at);
+  // It serves nothing, and finds the successors of its lost masters only by a restart.
+  const ElectedCluster* led = elasticsearch_.led_cluster(parsed->cluster);
+  if (cluster->has_metadata_lost_seq() && (led == nullptr || !led->state_recovered())) return;
   const bool is_rollout = ledger_.kill_is_a_rollout(task_id);
   if (is_rollout) check_drained(task_id, *cluster);
   const Fact fact = is_rollout || ledger_.kill_is_a_suspension(task_id) ? Fact::kLastOfSeveralCopies : Fact::kLastCopy;

@@ -2,9 +2,13 @@
 
 #include <fmt/format.h>
 
+#include <ranges>
+
+#include "core/model/capabilities.h"
 #include "core/state/following.h"
 #include "core/state/kept.h"
 #include "core/state/node_facts.h"
+#include "reconcilers/before7/write_stop.h"
 #include "tests/simulation/lacks.h"
 
 namespace esaas::simulation {
@@ -28,6 +32,27 @@ bool is_expected(const state::Node& node) {
   return !node.declared_lost() && !(node.removing() && node.drain() == state::DRAIN_STATUS_FINISHED);
 }
 
+/// The engine promotes no other copy, even one that happens to have every write.
+std::set<ShardKey> in_sync_only_on(const std::map<std::string, DataDirectory>& directories, const std::string& volume,
+                                   std::set<std::string> volumes) {
+  volumes.insert(volume);
+  std::erase_if(volumes, [&](const auto& one) { return !directories.contains(one) || !directories.at(one).metadata; });
+  if (!volumes.contains(volume)) return {};
+  const auto version_on = [&](const std::string& one) { return directories.at(one).metadata->version; };
+  const Metadata& newest = *directories.at(std::ranges::max(volumes, {}, version_on)).metadata;
+  std::set<ShardKey> shards;
+  for (const ShardKey& key : std::views::keys(directories.at(volume).copies)) {
+    if (!newest.indices.contains(key.index) || key.shard >= newest.indices.at(key.index).in_sync.size()) continue;
+    const auto has_it = [&](const std::string& one) {
+      const auto& copies = directories.at(one).copies;
+      return copies.contains(key) &&
+             newest.indices.at(key.index).in_sync[key.shard].contains(copies.at(key).allocation_id);
+    };
+    if (has_it(volume) && std::ranges::count_if(volumes, has_it) == 1) shards.insert(key);
+  }
+  return shards;
+}
+
 bool runs_by_the_log(const state::Node& node) { return node.task().state() == model::TASK_STATE_RUNNING; }
 
 }  // namespace
@@ -49,6 +74,10 @@ void LossChecks::accept_loss(const state::Cluster& cluster, const std::string& v
     writes.excuse(key, documents);
     writes.give_up(key);
   }
+  for (const ShardKey& key :
+       in_sync_only_on(elasticsearch_.directories(), volume, volumes_where(cluster, is_expected))) {
+    if (writes.shards().contains(key)) writes.give_up(key);
+  }
   // With the last master's volume goes the list of indices.
   const auto has_the_list = [&](const state::Node& node) {
     return is_expected(node) && node.ever_joined() && node.place().volume_id() != volume &&
@@ -56,6 +85,15 @@ void LossChecks::accept_loss(const state::Cluster& cluster, const std::string& v
   };
   if (std::ranges::any_of(cluster.nodes(), has_the_list)) return;
   for (const auto& [key, shard] : writes.shards()) writes.give_up(key);
+  // From 5 on it also had the only record of which copies are stale.
+  if (can::kPromoteStaleCopies.contains(cluster.spec().version())) return;
+  for (const state::Node& node : cluster.nodes()) {
+    const auto other = elasticsearch_.directories().find(node.place().volume_id());
+    if (other == elasticsearch_.directories().end() || other->first == volume) continue;
+    for (const auto& [key, copy] : other->second.copies) {
+      if (writes.shards().contains(key)) writes.excuse(key, writes.missing_in(key, copy.documents));
+    }
+  }
 }
 
 void LossChecks::check_spare(const state::Cluster& cluster, const std::string& volume, std::string_view fate) {
@@ -93,7 +131,8 @@ void LossChecks::watch() {
   for (const auto& [name, cluster] : ledger_.state().clusters) {
     for (const auto& [key, stale] : elasticsearch_.writes(name).take_stale_primaries()) {
       if (stale_primary_ || !owes_its_writes(cluster)) continue;
-      if (!stale.tied_with.empty() && stale.left_at > all_stopped_at_[{name, stale.tied_with}]) {
+      if (!stale.tied_with.empty() && !reconcile::writes_to_all_copies(cluster) &&
+          stale.left_at > all_stopped_at_[{name, stale.tied_with}]) {
         journal_.note("TIE of " + key.name() + " in " + name);
         elasticsearch_.writes(name).excuse(key, stale.missing);
         ++ties_;

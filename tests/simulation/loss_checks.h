@@ -3,8 +3,8 @@
 // and at rest. A person's confirmation excuses the writes that only the volume in question had, and no others.
 //
 // One exemption is counted. 2.x acknowledges a write that a dead replica has missed before the master records that. If
-// the primary goes too before then, the copies tie. It is not exempt when all nodes were stopped to start again,
-// because writes can be blocked for that.
+// the primary goes too before then, the copies tie. It is not exempt where the controller blocks writes: when
+// all nodes were stopped to start again, or with action.write_consistency=all.
 
 #include <set>
 #include <string>

@@ -23,7 +23,8 @@ ModelElasticsearch::ModelElasticsearch(test::SimulationClock& clock, test::Prng 
 
 void ModelElasticsearch::start(const std::string& process, ElasticsearchLaunch launch, const std::string& volume) {
   if (is_sealed_) return;
-  if (crashed_.erase(volume) != 0) {
+  // A new, empty node is part of the shape that a person asked for.
+  if (crashed_.erase(volume) != 0 || !directories_.contains(volume)) {
     record([=](ModelElasticsearch& model) {
       if (model.running_on(volume) == nullptr) model.start(process, launch, volume);
     });

@@ -536,6 +536,7 @@ void Simulation::check_quiet() {
 bool Simulation::is_rightly_kept(const state::Cluster& cluster, const model::Kept& kept) const {
   if (clock_.now() < from_us(kept.until_at_us()) + seen_after(options_)) return true;
   if (kept.purge_seq() != 0) return false;
+  if (const auto id = model::parse_id(kept.name()); id && id->seq < cluster.metadata_lost_seq()) return true;
   if (cluster.phase() != state::CLUSTER_PHASE_RUNNING || state::node_assigned_to(cluster, kept.name()) != nullptr)
     return true;
   const ElectedCluster* led = elasticsearch_.led_cluster(cluster.name());

@@ -19,7 +19,10 @@ std::set<std::string> ElectedCluster::masters_in_touch() const {
 
 bool ElectedCluster::can_publish() const {
   if (master_.empty() || !responsive(master_)) return false;
-  return !keeps_votes() || has_majority(metadata_->voting, masters_in_touch());
+  if (keeps_votes()) return has_majority(metadata_->voting, masters_in_touch());
+  // 5 and 6 commit a state once minimum_master_nodes have it (PublishClusterStateAction).
+  if (unresponsive_.empty() || oldest_version().major < 5) return true;
+  return masters_in_touch().size() >= std::min(minimum_master_nodes(), master_eligible_count());
 }
 
 void ElectedCluster::begin_voting(const std::set<std::string>& voting) {

@@ -257,6 +257,8 @@ class Settling:
                           kept["name"], "--confirm", name)
             elif "may be outdated" in kept["why"]:
                 continue  # the volume of the node that was given up has the newer copy
+            elif any(node.get("kept_volume") == kept["name"] for node in cluster["nodes"]):
+                continue  # a node is starting on it
             elif name in world.given_up and "restore_kept" not in asked and stage_of(cluster) in (None, "rescuing"):
                 self.take("kept restore", name, "is red without a node that was given up", world.request, "kept", "restore", name, kept["name"])
         is_whole = all(node.get("task", {}).get("joined") for node in cluster["nodes"])

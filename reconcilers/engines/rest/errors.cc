@@ -24,7 +24,13 @@ ErrorKind kind_of_error(std::string_view words) {
       {"OutOfMemory", kLacksResources},
       {"insufficient memory", kLacksResources},
       {"already exists", kNameIsTaken},
-      {"same name", kNameIsTaken}};
+      {"same name", kNameIsTaken},
+      {"unknown setting [", kConfigurationIsRefused},
+      {"Failed to parse value", kConfigurationIsRefused},
+      {" for setting [", kConfigurationIsRefused},
+      {"is incompatible with version", kConfigurationIsRefused},
+      {"was built for Elasticsearch version", kConfigurationIsRefused},
+      {"was built for OpenSearch version", kConfigurationIsRefused}};
   for (const auto& [mark, kind] : kMarks) {
     if (words.contains(mark)) return kind;
   }

@@ -18,7 +18,8 @@ enum class ErrorKind : std::uint8_t {
   kNameIsForDataStreams,
   kPluginNotFound,
   kProbeIsUnanswered,
-  kLacksResources,  ///< a port or memory, at the start
+  kLacksResources,          ///< a port or memory, at the start
+  kConfigurationIsRefused,  ///< a setting or plugin, at the start
 };
 
 ErrorKind kind_of_error(std::string_view words);

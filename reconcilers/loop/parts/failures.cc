@@ -6,6 +6,7 @@
 #include "core/events/event.pb.h"
 #include "core/model/task_state.h"
 #include "reconcilers/engines/rest/error_lines.h"
+#include "reconcilers/engines/rest/errors.h"
 
 namespace esaas::loop {
 namespace {
@@ -61,6 +62,7 @@ void Failures::read(const FailedTask& task, const Result<std::string>& log, Time
   event::TaskFailureExplained& payload = *event.mutable_task_failure_explained();
   payload.set_node(task.node);
   payload.set_task_id(task.task_id);
+  if (es::kind_of_error(said.why) == es::ErrorKind::kConfigurationIsRefused) payload.set_is_before_data(true);
   payload.set_why(std::move(said.why));
   for (std::string& line : said.lines) payload.add_lines(std::move(line));
   journal_.append(task.cluster, {std::move(event)}, event::ACTOR_KIND_CONTROLLER, task.cause_seq, now);

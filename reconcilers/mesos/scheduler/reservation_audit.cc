@@ -6,7 +6,6 @@
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "core/state/kept.h"
-#include "reconcilers/nodes/volumes/kept_room.h"
 
 namespace esaas::mesos {
 namespace {
@@ -99,10 +98,6 @@ void ReservationAudit::note_holds(const std::string& name, Time now) {
   if (cluster->health().status() == model::HEALTH_STATUS_RED && !cluster->has_kept() &&
       std::ranges::any_of(cluster->nodes(), has_lost_one))
     subscription_.books_due = now + kWhileHealingWaits;
-  const auto waits = [&](const state::Hold& hold) { return reconcile::waits_to_heal(*cluster, hold); };
-  if (std::ranges::none_of(cluster->holds(), waits)) return;
-  const auto keeps = [](const auto& one) { return one.second.has_kept(); };
-  if (std::ranges::any_of(journal_.state().clusters, keeps)) subscription_.books_due = now + kWhileHealingWaits;
 }
 
 std::optional<Time> ReservationAudit::next() const {
@@ -152,7 +147,6 @@ void ReservationAudit::answered(Result<AgentBooks> agents, Time now) {
   const auto books = take_in(std::move(*agents), *check, now);
   ledger_ = reconcile::balance(journal_.state(), books, check->asked_about, options_.orphans);
   ledger_.stock = std::move(stock);
-  reconcile::mark_kept_in_the_way(journal_.state(), books, ledger_);
   for (reconcile::LedgerLine& line : ledger_.lines) {
     if (line.wants_offer) offers_.seek(model::role_of_tenant(line.tenant));
     const bool is_without_owner = line.status == reconcile::LedgerStatus::kWithoutOwner;
@@ -171,7 +165,7 @@ void ReservationAudit::answered(Result<AgentBooks> agents, Time now) {
     context_.ports.note("ledger", {{"imbalances", std::to_string(ledger_.imbalances)}});
   }
   for (const reconcile::LedgerLine& line : ledger_.lines) {
-    if (is_imbalance(line.status) || !line.in_the_way_of.empty()) context_.schedule.mark_dirty(line.cluster);
+    if (is_imbalance(line.status)) context_.schedule.mark_dirty(line.cluster);
   }
   if (check->answers.empty()) return;
   // It tells of places that may not be on disk yet.

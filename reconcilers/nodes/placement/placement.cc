@@ -229,6 +229,9 @@ class Chooser {
       const model::NodeGroup* group = state::find_group(view_.cluster().spec(), node.group());
       if (group != nullptr && !group->disk_type().empty())
         why += " Its disk has to be of type " + group->disk_type() + ".";
+      const auto takes_disk = [](const model::Kept& kept) { return kept.has_volume() && kept.purge_seq() == 0; };
+      if (std::ranges::any_of(view_.cluster().kept().items(), takes_disk))
+        why += " Kept volumes take disk until they are purged: esaas kept list " + view_.cluster().name();
     }
     draft_.hold(rule::kWaitsForOffer, node.name(), {std::move(why), basis(tally)}, next_check);
   }

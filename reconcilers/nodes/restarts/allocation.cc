@@ -4,6 +4,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/state/policies.h"
+#include "reconcilers/before7/recovery_guard.h"
 #include "reconcilers/plan/facts/allocation_setting.h"
 #include "reconcilers/plan/facts/downtime.h"
 #include "reconcilers/plan/requests/owners_settings.h"
@@ -25,7 +26,7 @@ bool is_stop_lost(const View& view, const Node& node) {
 
 bool is_wanted(const View& view) {
   const state::Cluster& cluster = view.cluster();
-  if (cluster.phase() != state::CLUSTER_PHASE_RUNNING) return false;
+  if (cluster.phase() != state::CLUSTER_PHASE_RUNNING || heals_before_full_restart(view)) return false;
   if (cluster.has_full_restart()) {
     return cluster.full_restart().stopped() || is_recent(view, cluster.full_restart().since_at_us());
   }

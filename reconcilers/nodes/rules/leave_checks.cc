@@ -33,6 +33,8 @@ std::optional<Refusal> health_known(const View& view, const Node&) { return refu
 std::optional<Refusal> health_known_without(const View& view, const Node& node) {
   if (view.fresh() == nullptr) return std::nullopt;
   const gate::Doubt doubt = view.doubt_about(node);
+  if (doubt == gate::Doubt::kMetadataIsNewer && view.holds_data(node))
+    return Refusal{"The masters were lost, and the new ones may not list the indices on this volume.", {}};
   const bool is_starting = doubt == gate::Doubt::kPrimaryIsMissing && view.is_known_and_not_red();
   if (doubt != gate::Doubt::kOutdated && !is_starting) return std::nullopt;
   return Refusal{"The cluster has not yet reported its health without the nodes that have stopped.", {}};

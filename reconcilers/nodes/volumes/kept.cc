@@ -24,7 +24,8 @@ const LedgerLine* line_of(const View& view, const model::Kept& kept) {
 }
 
 /// Shards that are missing, or that a closed index hides, may be on the volume.
-std::optional<model::Warrant> warrant_to_purge(const View& view, const model::Kept& kept, const std::string& why) {
+std::optional<model::Warrant> warrant_to_purge(const View& view, const model::Kept& kept) {
+  const std::string why = "Its time is over.";
   if (state::is_released(view.cluster())) return gate::by_request(view.cluster().following().seq(), why);
   if (gate::prove_spare(view.cluster(), view.evidence(), kept.name()) != gate::Doubt::kNone) return std::nullopt;
   return seen_since(view, kept.since_at_us(), why + " The cluster has every primary shard without it.");
@@ -42,10 +43,8 @@ void reconcile_volume(const View& view, Draft& draft, const model::Kept& kept) {
     return draft.act(action::kEndKeeping, kept_ended(kept.name(), "Its agent has not come back."));
   }
   if (node != nullptr || view.cluster().phase() != state::CLUSTER_PHASE_RUNNING) return;
-  const bool is_in_the_way = line != nullptr && !line->in_the_way_of.empty();
-  if (view.now() < until && !is_in_the_way) return draft.check_at(until);
-  auto warrant =
-      warrant_to_purge(view, kept, is_in_the_way ? "A cluster needs its disk to heal." : "Its time is over.");
+  if (view.now() < until) return draft.check_at(until);
+  auto warrant = warrant_to_purge(view, kept);
   if (!warrant) return draft.check_at(view.now() + kLookAgain);
   draft.act(action::kPurgeKept, kept_purged(view.cluster(), kept, std::move(*warrant)));
 }
@@ -83,8 +82,11 @@ void keep_place(Draft& draft, const state::Node& node, Time until, bool returns,
 event::Event kept_purged(const state::Cluster& cluster, const model::Kept& kept, model::Warrant warrant) {
   event::Event event;
   event.mutable_kept_purged()->set_name(kept.name());
-  if (const state::Node* node = state::node_assigned_to(cluster, kept.name()))
+  if (const state::Node* node = state::node_assigned_to(cluster, kept.name())) {
     event.mutable_kept_purged()->set_node(node->name());
+    if (!has_place(*node) && gate::loses_metadata(cluster, *node))
+      event.mutable_kept_purged()->set_loses_metadata(true);
+  }
   *event.mutable_warrant() = std::move(warrant);
   return event;
 }

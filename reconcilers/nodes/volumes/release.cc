@@ -73,11 +73,15 @@ void end_retirement(const View& view, Draft& draft, const Node& node) {
   if (!state::may_hold_data(view.cluster(), node) || !is_reserved(node) || awaits_growth_answer(node))
     return release_place(view, draft, node, gate::without_data("The node never stored anything."));
   const bool has_unused_volume = !node.ever_joined() && node.has_kept_volume();
-  if (view.doubt_about(node) == gate::Doubt::kNone && !has_unused_volume)
+  const gate::Doubt doubt = view.doubt_about(node);
+  if (doubt == gate::Doubt::kNone && !has_unused_volume)
     return release_place(
         view, draft, node,
         seen_since(view, node.task().state_since_at_us(), "The cluster answers without the node, which has left."));
   if (view.fresh() != nullptr && !view.answers_without(node)) return;
+  if (doubt == gate::Doubt::kMetadataIsNewer)
+    return keep_place(draft, node, view.now(), false,
+                      "The masters were lost, and the new ones may not list the indices on this volume.");
   if (shows_every_shard(view) && !has_unused_volume && !is_overridden(view, rule::kHealthUnknown, node.name())) {
     return draft.hold(rule::kHealthUnknown, node.name(),
                       {"The node's volume is kept until every node with a primary shard has answered.", {}});
@@ -128,6 +132,7 @@ void release_place(const View& view, Draft& draft, const Node& node, const model
 }
 
 void reconcile_release(const View& view, Draft& draft) {
+  if (draft.has_action(action::kKeepNodes)) return;
   for (const Node& node : view.cluster().nodes()) {
     const NodePhase phase = phase_of(node);
     if (phase == NodePhase::kRetired && has_place(node)) end_retirement(view, draft, node);

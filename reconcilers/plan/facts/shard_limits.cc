@@ -392,12 +392,17 @@ std::string describe_missing_files(const View& view) {
       listed({indices.begin(), indices.end()}, kIndicesShown));
 }
 
+std::string describe_owners_allocation(const View& view) {
+  const std::string_view enable = owners_allocation(view);
+  if (enable.empty()) return {};
+  return fmt::format(
+      " {} was set to {} outside esaas: until it is removed, Elasticsearch assigns {}. Reset it through the engine's "
+      "own API.",
+      kAllocationEnable, enable, enable == "none" ? "no copy" : "primaries only");
+}
+
 std::string describe_why_unassigned(const View& view) {
-  std::string why;
-  if (const std::string_view enable = owners_allocation(view); !enable.empty()) {
-    why = fmt::format(" {} was set to {} outside esaas: until it is removed, Elasticsearch assigns {}.",
-                      kAllocationEnable, enable, enable == "none" ? "no copy" : "primaries only");
-  }
+  std::string why = describe_owners_allocation(view);
   // While copies start or nodes are away, what is unassigned is so for other reasons, and changes all the time.
   const auto& shards = view.fresh()->shards;
   const bool moves =
@@ -480,8 +485,10 @@ Refusal refuse_while_moving(const View& view, const Node& node) {
     return {"Waiting for a second check that the node has no shards before it stops.",
             {figure(std::string(kFigure), told)}};
   const model::Transfer& transfer = view.cluster().transfers().shards();
-  if (transfer.stalled())
-    return {"The node's shards are not moving." + state::reason_of_stall(transfer),
+  const std::string restriction =
+      view.fresh() != nullptr && view.fresh()->health.relocating_shards() == 0 ? describe_owners_allocation(view) : "";
+  if (transfer.stalled() || !restriction.empty())
+    return {"The node's shards are not moving." + restriction + state::reason_of_stall(transfer),
             {figure(std::string(kFigure), told)}};
   return {fmt::format("Moving shards to other nodes: at most {} copies are left on this one.", told),
           {figure(std::string(kFigure), told)}};

@@ -159,11 +159,8 @@ void SecondChance::check_purge(const state::Cluster& cluster, const event::Event
   const state::Operation* operation = fleet().find_operation(event.operation_id());
   if (operation != nullptr && operation->request().purge_kept().name() == kept->name()) return;
   ++counts_["kept_expired"];
-  const bool makes_room = std::ranges::any_of(fleet().clusters, [](const auto& entry) {
-    return std::ranges::count(entry.second.holds(), rule::kWaitsForOffer, &state::Hold::rule) != 0;
-  });
-  if (event.time_at_us() < kept->until_at_us() && !makes_room)
-    journal_.violate(fmt::format("{} is purged before its time, and nobody needs its disk", kept->name()));
+  if (event.time_at_us() < kept->until_at_us())
+    journal_.violate(fmt::format("{} is purged before its time", kept->name()));
 }
 
 }  // namespace esaas::simulation

@@ -25,6 +25,11 @@ bool is_possible(const Scenario& scenario) {
   }
 }
 
+bool stops_single_copies(const Scenario& scenario) {
+  if (scenario.data_nodes == 1) return scenario.change == Change::kReplace;
+  return scenario.change == Change::kRestart || scenario.change == Change::kGrow;
+}
+
 std::optional<Fault> parse_fault(const std::string& text) {
   std::istringstream stream(text);
   std::string kind;
@@ -54,14 +59,19 @@ std::vector<Scenario> all_scenarios() {
     }
   }
   std::erase_if(scenarios, [](const Scenario& one) { return !is_possible(one); });
+  for (Scenario one : std::vector(scenarios)) {
+    one.writes_to_all_copies = true;
+    if (one.version == "2.3.3" && !one.is_on_kubernetes && stops_single_copies(one)) scenarios.push_back(one);
+  }
   return scenarios;
 }
 
 std::string name_of(const Case& one) {
   const Scenario& scenario = one.scenario;
-  std::string name = fmt::format("{}/{}{}/{}/{}", kChangeNames.at(std::to_underlying(scenario.change)),
-                                 scenario.has_own_master ? "m+" : "", scenario.data_nodes, scenario.version,
-                                 scenario.is_on_kubernetes ? "kubernetes" : "mesos");
+  std::string name =
+      fmt::format("{}/{}{}/{}{}/{}", kChangeNames.at(std::to_underlying(scenario.change)),
+                  scenario.has_own_master ? "m+" : "", scenario.data_nodes, scenario.version,
+                  scenario.writes_to_all_copies ? "-all" : "", scenario.is_on_kubernetes ? "kubernetes" : "mesos");
   for (const Fault& fault : one.faults) {
     name += fmt::format(",{}@{}", kFaultNames.at(std::to_underlying(fault.kind)), fault.step);
     if (!fault.node.empty()) name += ":" + fault.node;

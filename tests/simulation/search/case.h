@@ -31,6 +31,7 @@ struct Scenario {
   bool has_own_master = false;  ///< one dedicated master; otherwise the data nodes are master-eligible
   std::string version;
   bool is_on_kubernetes = false;
+  bool writes_to_all_copies = false;  ///< action.write_consistency=all; named "2.3.3-all"
 };
 
 enum class FaultKind : std::uint8_t {

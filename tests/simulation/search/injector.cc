@@ -18,6 +18,18 @@ std::string agent_of(Simulation& simulation, const model::Place& place) {
   return {};
 }
 
+namespace {
+
+/// From 7 on the engine chooses the voters: a single one, while fewer than three masters are in touch.
+bool has_half_of_the_votes(const ModelElasticsearch& engines, const std::string& volume) {
+  const auto found = engines.directories().find(volume);
+  if (found == engines.directories().end() || !found->second.metadata) return false;
+  const std::set<std::string>& voters = found->second.metadata->voting;
+  return voters.size() <= 2 && voters.contains(found->second.node_id);
+}
+
+}  // namespace
+
 void Injector::start() {
   simulation_.set_append_fault([this](const store::Batch&) { return at_append(); });
 }
@@ -108,6 +120,7 @@ void Injector::lose_machine(const state::Cluster& cluster, const model::Place& p
     if (is_lost || (node.ever_joined() && !node.removing())) ++masters;
   }
   has_lost_quorum_ = has_lost_quorum_ || (lost > 0 && (2 * lost >= masters || lost_agents_.size() > 1));
+  has_lost_quorum_ = has_lost_quorum_ || has_half_of_the_votes(simulation_.elasticsearch(), place.volume_id());
   if (model::is_scheduled(place)) {
     const std::string machine = path_of(Kind::kMachine, {}, place.hostname());
     simulation_.around().kubernetes->set_reporting(machine, false);

@@ -15,6 +15,32 @@ TEST(FewSeeds, SampleOfTheSearch) {
   EXPECT_GT(summary.runs, 100U);
 }
 
+TEST(Search, DataNodesOf2xFindTheSuccessorOfTheirLostMaster) {
+  EXPECT_EQ(run_case(*parse_case("restart/m+2/2.3.3/mesos,lost@1:master-0")).ending, Ending::kGoalAfterExit);
+}
+
+TEST(Search, AnEmptyMasterProvesNoVolumeSpare) {
+  for (const char* version : {"2.3.3", "6.8.23", "7.17.28"}) {
+    const Case first = *parse_case(std::string("restart/m+1/") + version + "/mesos,lost@1:master-0");
+    std::vector<Fault> losses = run_case(first).possible;
+    std::erase_if(losses, [](const Fault& one) { return one.kind != FaultKind::kLostMachine || one.node != "node-0"; });
+    ASSERT_GT(losses.size(), 8U);
+    for (const Fault& second : losses) {
+      const Case both{first.scenario, {first.faults.front(), second}};
+      EXPECT_EQ(run_case(both).violation, "") << name_of(both);
+    }
+  }
+}
+
+TEST(Search, AResumeCanBeCancelledWhileItsMastersAwaitALostNode) {
+  const Case plain = *parse_case("suspend/3/2.3.3/mesos");
+  for (const Fault& lost : run_case(plain).possible) {
+    if (lost.kind != FaultKind::kLostMachine || lost.node != "node-2") continue;
+    const Case both{plain.scenario, {lost, {FaultKind::kCancel, lost.step + 1}}};
+    EXPECT_EQ(run_case(both).violation, "") << name_of(both);
+  }
+}
+
 TEST(Search, RepeatsACaseByItsName) {
   const std::string name = "restart/m+2/7.17.28/kubernetes,lost@3:node-1,controller@5";
   const auto one = parse_case(name);

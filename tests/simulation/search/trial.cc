@@ -100,6 +100,10 @@ class Trial {
     spec.set_version(scenario.version);
     model::NodeGroup& nodes = *add_group(spec, "node", scenario.data_nodes, {model::NODE_ROLE_DATA});
     nodes.mutable_resources()->set_disk_mib(2048);
+    if (scenario.writes_to_all_copies) {
+      nodes.add_settings()->set_key("action.write_consistency");
+      nodes.mutable_settings(0)->set_value("all");
+    }
     (scenario.has_own_master ? *add_group(spec, "master", 1, {}) : nodes).add_roles(model::NODE_ROLE_MASTER);
     simulation_.workload().ask(kCluster, std::move(request));
     if (!simulation_.until([&] { return simulation_.settled() && engine() != nullptr; }, 5min))
@@ -181,7 +185,7 @@ class Trial {
       return (!agent.empty() && agent == evacuated_) || injector_.lost_agents().contains(agent);
     };
     for (const model::Kept& kept : cluster().kept().items()) {
-      if (from_us(kept.until_at_us()) <= simulation_.clock().now() &&
+      if (!cluster().has_metadata_lost_seq() && from_us(kept.until_at_us()) <= simulation_.clock().now() &&
           !injector_.lost_agents().contains(kept.volume().agent_id()))
         return false;
     }
