@@ -57,6 +57,13 @@ bool is_listed_from_before(const Observation& observation, const Node& node) {
   return !node.task().joined() && !node.start_id().empty() && listed_start(observation, node) == node.start_id();
 }
 
+/// A process that joined unseen and crashed is listed for a while, and may have been logged as its successor.
+bool has_later_start(const state::Cluster& cluster, const Observation& observation, const Node& node) {
+  const std::string_view start = listed_start(observation, node);
+  return !start.empty() && !node.start_id().empty() && start != node.start_id() &&
+         observation.state_version >= cluster.joined_state_version();
+}
+
 /// An answer to a question from before the launch speaks of the task before.
 bool has_joined(const Observation& observation, const Node& node) {
   return may_run(node) && lists(observation, node) && to_us(observation.observed_at) > node.task().launched_at_us() &&
@@ -108,7 +115,7 @@ std::vector<event::Event> observe(const state::Cluster& cluster, const Observati
   if (is_known(observation.health)) {
     for (const Node& node : cluster.nodes()) {
       if (!node.has_task() || is_companion(cluster, node)) continue;
-      if (!node.task().joined() && has_joined(observation, node)) {
+      if ((!node.task().joined() || has_later_start(cluster, observation, node)) && has_joined(observation, node)) {
         event::NodeJoined& joined = *events.emplace_back().mutable_node_joined();
         joined.set_node(node.name());
         joined.set_task_id(node.task().task_id());

@@ -6,6 +6,7 @@
 
 #include "core/gate/warrants.h"
 #include "reconcilers/before7/warnings.h"
+#include "reconcilers/reconcile.h"
 #include "tests/reconcilers/scene.h"
 
 namespace esaas::test {
@@ -66,6 +67,18 @@ TEST_F(NodeSteps, AVolumeIsNotDestroyedInAnyDoubt) {
   expect_refusal("the state is from before the stop");
   scene_.cluster.set_metadata_lost_seq(1'000'000);
   expect_refusal("the masters have started empty since");
+}
+
+TEST_F(NodeSteps, AJoinOfTheWrongProcessIsCorrectedByALaterState) {
+  scene_.node("data-0").set_start_id("crashed");
+  scene_.observation.starts["data-0"] = "running";
+  const auto joins = [&] {
+    return std::ranges::count_if(reconcile::observe(scene_.cluster, scene_.observation, scene_.now),
+                                 [](const event::Event& event) { return event.node_joined().start_id() == "running"; });
+  };
+  EXPECT_EQ(joins(), 1);
+  scene_.cluster.set_joined_state_version(scene_.observation.state_version + 1);
+  EXPECT_EQ(joins(), 0);
 }
 
 TEST_F(NodeSteps, MetadataGoesWithAMajorityOfMasters) {

@@ -62,9 +62,9 @@ TEST(Observe, AMemberStaysOneWhateverIsKnownOfItsStart) {
   Scene scene = Scene::at_rest(3);
   for (state::Node& node : *scene.cluster.mutable_nodes()) node.set_start_id("a");
   scene.observation.starts = {{"data-0", "a"}, {"data-1", "b"}};
-  EXPECT_THAT(facts(scene), IsEmpty());
+  EXPECT_THAT(facts(scene), ElementsAre("node_joined")) << "which corrects the start of data-1";
   scene.cluster.set_bootstrapped(false);
-  EXPECT_THAT(facts(scene), ElementsAre("cluster_bootstrapped"));
+  EXPECT_THAT(facts(scene), ElementsAre("node_joined", "cluster_bootstrapped"));
 }
 
 /// Logs from before starts were recorded, or an answer that does not tell them.
