@@ -143,6 +143,7 @@ const Node* find_newer_node(const state::Cluster& cluster, const Evidence& evide
     if (!state::is_reserved(other) || state::is_given_up(other)) return false;
     const Time since = from_us(other.task().state_since_at_us());
     if (is_harmless && evidence.asked_at > since) return false;
+    if (other.task().state() == model::TASK_STATE_KILLING) return true;
     if (!is_drained(node) && since <= from_us(node.task().state_since_at_us())) return false;
     return !is_running(other) || (!other.task().joined() && (!is_needed || now < since + kTimeToJoin));
   });

@@ -47,7 +47,9 @@ bool awaits_lost_data_nodes(const View& view, const Node& node) {
 }
 
 bool seeks_lost_masters(const View& view, const Node& node) {
-  if (!view.cluster().has_metadata_lost_seq() || !view.holds_data(node) || view.is_master_eligible(node)) return false;
+  if (!view.cluster().has_metadata_lost_seq() || view.is_master_eligible(node)) return false;
+  // The master only counts, so a node that it does not wait for would end its wait early.
+  if (!node.ever_joined() || !may_join_with_data(view, node)) return false;
   return std::ranges::any_of(view.cluster().nodes(), [&](const Node& master) {
     return !master.lost_volume_id().empty() && master.place_seq() > node.task().launch_seq() &&
            is_in_cold_start(view, master);

@@ -67,6 +67,8 @@ bool is_free(const IndexInfo& index, std::string_view by_default) {
 /// It is about to stop, or has been stopped and may start again.
 bool is_in_step(const View& view, const Node& node) {
   if (!view.holds_data(node)) return false;
+  // Somebody else stops it, as in a drain by Mesos.
+  if (node.task().state() == model::TASK_STATE_KILLING && !node.task().kill_intended()) return true;
   if (node.removing()) return node.drain() == state::DRAIN_STATUS_FINISHED && is_reserved(node);
   if (node.has_restart()) return is_recent(view, expected_back_at_us(node.restart())) || is_joined(node);
   if (!node.has_growth()) return false;

@@ -98,7 +98,7 @@ bool have_writes_ended(const View& view, Draft& draft) {
 bool is_stop_under_way(const View& view, const Draft& draft) {
   if (draft.waits(Timer::END_OF_WRITES) || draft.stops()) return true;
   const auto is_stopping = [&](const state::Node& node) {
-    return view.holds_data(node) && node.task().kill_intended() && may_run(node) &&
+    return !view.keeps_nothing(node) && node.task().kill_intended() && may_run(node) &&
            view.now() < from_us(node.task().kill_intended_at_us()) + kWriteLasts;
   };
   if (std::ranges::any_of(view.cluster().nodes(), is_stopping)) return true;
@@ -110,7 +110,8 @@ bool is_stop_under_way(const View& view, const Draft& draft) {
 
 /// Of the stop of `node`; null stands for all nodes.
 bool endangers_writes(const View& view, const state::Node* node) {
-  const bool must_not_tie = node == nullptr || (writes_to_all_copies(view.cluster()) && view.copies_on(*node) > 0);
+  const bool must_not_tie = node == nullptr || (writes_to_all_copies(view.cluster()) &&
+                                                (view.copies_on(*node) > 0 || view.fresh()->master == node->name()));
   if (must_not_tie && has_replica(*view.fresh())) return true;
   return would_lose_unsynced_writes(view, node == nullptr ? std::string_view() : node->name());
 }

@@ -326,6 +326,8 @@ void ModelElasticsearch::recover_state_later(std::weak_ptr<ElectedCluster> clust
   clock_.after(wait, [weak = std::move(cluster), this] {
     const auto one = weak.lock();
     if (one == nullptr) return;
+    if (!one->master().empty() && !one->responsive(one->master()))
+      return recover_state_later(weak, std::chrono::seconds{1});
     const auto data_nodes =
         std::ranges::count_if(one->members(), [](const auto& member) { return member.second.holds_data; });
     for (const auto& [id, process] : processes_) {

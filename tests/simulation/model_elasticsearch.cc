@@ -26,7 +26,9 @@ void ModelElasticsearch::start(const std::string& process, ElasticsearchLaunch l
   // A new, empty node is part of the shape that a person asked for.
   if (crashed_.erase(volume) != 0 || !directories_.contains(volume)) {
     record([=](ModelElasticsearch& model) {
-      if (model.running_on(volume) == nullptr) model.start(process, launch, volume);
+      ElasticsearchLaunch same = launch;  // a supervisor upgrades nothing
+      if (model.directories_.contains(volume)) same.version = model.directories_.at(volume).version;
+      if (model.running_on(volume) == nullptr) model.start(process, std::move(same), volume);
     });
   }
   ESAAS_ASSERT(!processes_.contains(process), "a process is started once");
