@@ -160,6 +160,9 @@ void reconcile_deleting(const View& view, Draft& draft) {
 bool is_under_way(const View& view) {
   if (view.input().operation != nullptr) return true;
   return std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
+    // In a suspended cluster it goes on leaving after the resume.
+    if (view.cluster().phase() == state::CLUSTER_PHASE_SUSPENDED && node.removing() && is_reserved(node))
+      return !is_stopped(node);
     if (node.removing() && !view.cluster().has_deleted()) return true;
     if (!state::shall_run(view.cluster(), node)) return !is_stopped(node);
     return node.has_growth() || node.has_restart() || !is_joined(node);

@@ -49,14 +49,6 @@ bool is_older_than_metadata(const state::Cluster& cluster, std::string_view volu
   return !id || id->seq < cluster.metadata_lost_seq();
 }
 
-/// No master has joined since its start, and each waits for all data nodes before it promotes anything.
-bool is_starting_cold(const state::Cluster& cluster) {
-  return std::ranges::all_of(cluster.nodes(), [&](const Node& node) {
-    if (!state::may_run(node) || !has_role(cluster, node, state::is_master_eligible)) return true;
-    return node.task().inputs().has_awaited_data_nodes() && !node.task().joined() && !node.task().has_left_at_us();
-  });
-}
-
 bool has_replicated_shard_without_primary(const Evidence& evidence) {
   std::set<std::string_view> red;
   for (const ShardCopy& copy : evidence.shards) {
@@ -135,7 +127,7 @@ const Node* find_newer_node(const state::Cluster& cluster, const Evidence& evide
   if (!can::kPromoteStaleCopies.contains(cluster.spec().version()) || !has_role(cluster, node, state::holds_data))
     return nullptr;
   if (!is_drained(node) && !state::was_ended_by_drain(node)) return nullptr;
-  const bool is_needed = evidence.has_no_master || (!is_drained(node) && is_starting_cold(cluster));
+  const bool is_needed = evidence.has_no_master || (!is_drained(node) && evidence.is_not_recovered);
   const bool is_harmless =
       is_current(cluster, evidence, node.place().volume_id()) && !has_replicated_shard_without_primary(evidence);
   const auto newer = std::ranges::find_if(cluster.nodes(), [&](const Node& other) {

@@ -25,7 +25,8 @@ struct Evidence {
   std::int64_t state_version = 0;
   Time asked_at;
   bool hides_closed_indices = false;
-  bool has_no_master = false;  ///< its nodes say so
+  bool has_no_master = false;     ///< its nodes say so
+  bool is_not_recovered = false;  ///< its master says so: it promotes nothing until all data nodes have joined
 };
 
 enum class Doubt : std::uint8_t {

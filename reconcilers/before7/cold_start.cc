@@ -40,14 +40,15 @@ bool hold_cold_start(const View& view, Draft& draft) {
 }
 
 bool awaits_lost_data_nodes(const View& view, const Node& node) {
-  if (!is_in_cold_start(view, node)) return false;
+  if (!view.is_not_recovered() || !is_in_cold_start(view, node)) return false;
   const auto left =
       std::ranges::count_if(view.cluster().nodes(), [&](const Node& other) { return may_join_with_data(view, other); });
   return std::cmp_less(left, node.task().inputs().awaited_data_nodes());
 }
 
 bool seeks_lost_masters(const View& view, const Node& node) {
-  if (!view.cluster().has_metadata_lost_seq() || view.is_master_eligible(node)) return false;
+  if (!view.cluster().has_metadata_lost_seq() || !view.is_not_recovered() || view.is_master_eligible(node))
+    return false;
   // The master only counts, so a node that it does not wait for would end its wait early.
   if (!node.ever_joined() || !may_join_with_data(view, node)) return false;
   return std::ranges::any_of(view.cluster().nodes(), [&](const Node& master) {

@@ -49,7 +49,7 @@ std::uint32_t minimum_master_nodes_at_launch(const View& view, const Node& node)
   if (is_the_only_one && view.cluster().minimum_master_nodes_intended() <= 1) return 1;
   const bool is_new = node.attempt() == 0 && view.is_master_eligible(node);
   const std::uint32_t present = masters.possible + (is_new ? 1 : 0);
-  return quorum(view.cluster().bootstrapped() ? present : std::max(present, masters.planned));
+  return quorum(masters.start_together ? std::max(present, masters.planned) : present);
 }
 
 void reconcile_minimum_master_nodes(const View& view, Draft& draft, bool one_leaves) {

@@ -476,11 +476,11 @@ bool heals_before_full_restart(const View& view) {
   if (view.cluster().health_since_at_us() <= restart.since_at_us() || is_ending_writes(view)) return false;
   bool is_one_away = false;
   for (const Node& node : view.cluster().nodes()) {
-    if (!view.holds_data(node) || !node.ever_joined() || node.removing()) continue;
+    if (!view.holds_data(node) || !node.ever_joined() || (node.removing() && view.is_known_and_not_red())) continue;
     if (!may_run(node) || node.task().kill_intended()) return false;
     is_one_away |= !view.is_listed(node);
   }
-  return is_one_away || (refuse_unassigned_shards(view) && !is_assignment_overdue(view));
+  return is_one_away || refuse_unassigned_shards(view);
 }
 
 bool wait_for_guard(const View& view, Draft& draft, const Node* node) {

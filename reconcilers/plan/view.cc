@@ -23,14 +23,15 @@ Duration View::answer_time() const {
   return input_.observation == nullptr ? Duration{} : input_.observation->answer_time;
 }
 
-bool View::has_no_master() const {
+bool View::is_long_unavailable() const {
   const Observation* newest = input_.observation;
-  if (newest == nullptr || !newest->has_no_master || cluster().health().status() != model::HEALTH_STATUS_UNKNOWN) {
-    return false;
-  }
+  if (newest == nullptr || cluster().health().status() != model::HEALTH_STATUS_UNKNOWN) return false;
   return newest->observed_at + with_slowness(settings().observation_age_max) >= now() &&
          now() >= from_us(cluster().health_since_at_us()) + settings().unanswered_max;
 }
+
+bool View::has_no_master() const { return is_long_unavailable() && input_.observation->has_no_master; }
+bool View::is_not_recovered() const { return is_long_unavailable() && input_.observation->is_not_recovered; }
 
 bool View::is_known_and_not_red() const { return fresh_ != nullptr && !is_red_; }
 
@@ -94,6 +95,7 @@ const gate::Evidence& View::evidence() const {
   if (evidence_) return *evidence_;
   gate::Evidence& evidence = evidence_.emplace();
   evidence.has_no_master = has_no_master();
+  evidence.is_not_recovered = is_not_recovered();
   if (fresh_ == nullptr) return evidence;
   for (const std::string& name : fresh_->nodes) {
     const auto start = fresh_->starts.find(name);

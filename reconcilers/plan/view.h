@@ -53,6 +53,8 @@ class View {
   /// Its nodes say so themselves, and have for as long as an election may take. One that only the controller cannot
   /// reach may have a master.
   [[nodiscard]] bool has_no_master() const;
+  /// The same for a master that waits for nodes before it recovers the cluster state.
+  [[nodiscard]] bool is_not_recovered() const;
   /// It answers, and every primary is active.
   [[nodiscard]] bool is_known_and_not_red() const;
 
@@ -98,6 +100,8 @@ class View {
   [[nodiscard]] std::shared_ptr<ShardFindings>& shard_findings() const { return shard_findings_; }
 
  private:
+  [[nodiscard]] bool is_long_unavailable() const;
+
   const Input& input_;
   const Observation* fresh_ = nullptr;
   bool is_red_ = false;

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
+#include "core/state/kept.h"
 #include "core/state/launch_inputs.h"
 #include "tests/reconcilers/world.h"
 
@@ -62,6 +63,18 @@ rc::Gen<std::vector<Step>> scripts() {
   const auto step = rc::gen::build<Step>(rc::gen::set(&Step::act, acts),
                                          rc::gen::set(&Step::number, rc::gen::inRange<std::uint32_t>(0, 12)));
   return rc::gen::container<std::vector<Step>>(step);
+}
+
+/// Few scripts by themselves leave a new cluster unseen until later operations replace its creation.
+rc::Gen<std::vector<Step>> scripts_of_new_cluster() {
+  return rc::gen::exec([] {
+    using enum Act;
+    std::vector<Step> script = *scripts();
+    if (*rc::gen::arbitrary<bool>()) return script;
+    const Step fail{kFail, *rc::gen::element(0U, 1U, 2U)};
+    script.insert(script.begin(), {{kSilence}, {kWait, 1}, fail, {kWait, 1}, fail});
+    return script;
+  });
 }
 
 /// A running node, chosen by number; null when none runs.
@@ -131,7 +144,7 @@ bool is_unconverged(const World& world) {
   return std::ranges::any_of(cluster.nodes(), [&](const auto& node) {
     if (cluster.phase() == state::CLUSTER_PHASE_RUNNING && !state::runs_as_wanted(cluster, node)) return true;
     const bool runs = node.task().joined();
-    return node.removing() || runs != (cluster.phase() == state::CLUSTER_PHASE_RUNNING);
+    return cluster.phase() == state::CLUSTER_PHASE_RUNNING ? node.removing() || !runs : runs;
   });
 }
 
@@ -164,6 +177,20 @@ void heal(World& world) {
   if (world.has_hold(rule::kTooFewNodesForReplicas)) world.lower_replicas();
 }
 
+/// A scale-in drops a failed node that was never seen to join. If the cluster lacks its vote or its shards, the volume
+/// must stay kept beyond its time, and the cluster is held for a person.
+bool lacks_node_that_was_never_seen(const World& world) {
+  const auto joins = world.events_of(event::Event::kNodeJoined);
+  const auto kept = world.events_of(event::Event::kKeptBegan);
+  const bool is_kept = std::ranges::any_of(kept, [&](const event::Event& one) {
+    const auto is_its = [&](const event::Event& join) { return join.node_joined().node() == one.kept_began().node(); };
+    return std::ranges::none_of(joins, is_its) &&
+           state::find_kept(world.cluster(), one.kept_began().kept().name()) != nullptr;
+  });
+  const bool is_red = world.cluster().health().status() == model::HEALTH_STATUS_RED;
+  return is_kept && (is_red || (!state::has_formed(world.cluster()) && world.has_hold(rule::kWaitsForMaster)));
+}
+
 /// Lives the script, then lets the world heal: the cluster must come to rest, with nothing
 /// forbidden on the way.
 void live(World& world, const std::vector<Step>& script) {
@@ -178,21 +205,28 @@ void live(World& world, const std::vector<Step>& script) {
   }
   heal(world);
   if (!world.settle(300)) heal(world);
-  const bool rests = world.settle(600);
+  if (!world.cluster().kept().items().empty()) world.now += world.settings.keep_for;
+  bool rests = world.settle(600);
+  if (!rests && lacks_node_that_was_never_seen(world)) {
+    world.remove();
+    rests = world.settle(600) && !world.exists();
+  }
   if (!rests) RC_LOG() << world.show();
   RC_ASSERT(rests);
   RC_LOG() << testing::PrintToString(world.violations);
   RC_ASSERT(world.violations.empty());
-  if (world.cluster().phase() != state::CLUSTER_PHASE_RUNNING) return;  // a growth goes on when it is resumed
+  if (!world.exists()) return;
+  // A growth or a removal goes on when the cluster is resumed.
+  if (world.cluster().phase() != state::CLUSTER_PHASE_RUNNING) return live(world, {{Act::kResume}});
   for (const WorldAgent& agent : world.agents) RC_ASSERT(agent.additions.empty());
   RC_ASSERT(world.allocation_enable.empty());
   for (const auto& node : world.cluster().nodes()) {
-    RC_ASSERT(!node.has_restart() && state::runs_as_wanted(world.cluster(), node));
+    RC_ASSERT(!node.removing() && !node.has_restart() && state::runs_as_wanted(world.cluster(), node));
   }
 }
 
 RC_GTEST_PROP(ReconcilerProperties, EveryLifeOfMixedNodesComesToRestUnharmed, ()) {
-  const auto script = *scripts();
+  const auto script = *scripts_of_new_cluster();
   World world(8);
   world.create({World::group("data", 3)});
   live(world, script);
@@ -217,6 +251,67 @@ TEST(ReconcilerProperties, AMasterLeavesWhileTheLostKillsOfASuspendAreRepeated) 
   world.index("first", 1, 0);
   live(world, {{Act::kSuspend}, {Act::kScale, 0}, {Act::kLoseKills}, {Act::kWait, 3}, {Act::kResume}});
   EXPECT_FALSE(world.has_node("data-1"));
+}
+
+TEST(ReconcilerProperties, ASuspendThatReplacesAScaleInRestsUntilTheResume) {
+  using enum Act;
+  World world(8);
+  world.create({World::group("data", 3)});
+  live(world, {{kScale, 0}, {kWait, 2}, {kFail, 0}, {kWait, 1}, {kFail, 0}, {kSuspend}});
+  EXPECT_EQ(world.cluster().nodes_size(), 1) << world.show();
+}
+
+TEST(ReconcilerProperties, MastersCannotSplitWhenAClusterGrowsBeforeItWasSeen) {
+  using enum Act;
+  for (const std::uint32_t count : {4U, 5U, 7U}) {
+    World world(8);
+    world.create({World::group("data", 3)});
+    world.elasticsearch_is_silent = true;
+    world.scale("data", count);
+    for (const Step& step : std::vector<Step>{{kWait, 1}, {kFail, 0}, {kWait, 1}, {kFail, 0}, {kWait, 30}})
+      take(world, step);
+    heal(world);
+    EXPECT_TRUE(world.settle(600)) << world.show();
+    EXPECT_EQ(world.violations, std::vector<std::string>{}) << count;
+    EXPECT_EQ(world.joined().size(), count);
+  }
+}
+
+TEST(ReconcilerProperties, FirstMastersRestartWithTheQuorumOfThoseThatThePlanAdds) {
+  using enum Act;
+  World world(8);
+  world.create({World::group("data", 3)});
+  live(world, {{kSilence}, {kScale, 3}, {kWait, 1}, {kFail}, {kWait, 1}, {kFail}, {kFail}, {kFail}});
+  EXPECT_EQ(world.joined().size(), 4U);
+}
+
+TEST(ReconcilerProperties, TheVolumeOfANodeThatWasNeverSeenIsKeptAndExpires) {
+  using enum Act;
+  World world(9);
+  world.create(
+      {World::group("master", 3, {model::NODE_ROLE_MASTER}), World::group("data", 2, {model::NODE_ROLE_DATA})});
+  live(world,
+       {{kSilence}, {kScale, 0}, {kWait, 1}, {kFail}, {kWait, 1}, {kFail}, {kWait, 1}, {kFail}, {kFail}, {kFail, 5}});
+  EXPECT_EQ(world.events_of(event::Event::kKeptPurged).size(), 1U);
+}
+
+TEST(ReconcilerProperties, MastersCannotSplitWhenAClusterShrinksAndGrowsBeforeItWasSeen) {
+  using enum Act;
+  World world(8);
+  world.create({World::group("data", 3)});
+  live(world,
+       {{kSilence}, {kScale, 0}, {kWait, 1}, {kFail, 2}, {kWait, 1}, {kFail, 2}, {kWait, 1}, {kScale, 1}, {kWait, 1}});
+  EXPECT_EQ(world.joined().size(), 2U);
+}
+
+TEST(ReconcilerProperties, AFullRestartBringsBackTheLeavingNodeThatARedClusterLacks) {
+  using enum Act;
+  World world(14);
+  world.create({World::group("data", 3)});
+  ASSERT_TRUE(world.settle());
+  world.index("first", 1, 0);
+  live(world, {{kScale, 0}, {kRestartAll}, {kIndex, 2}, {kFail}, {kFail}, {kWait, 1}, {kFail, 1}});
+  EXPECT_EQ(world.cluster().nodes_size(), 1);
 }
 
 TEST(ReconcilerProperties, TheQuorumIsNotRaisedByThePlanThatStopsAMaster) {

@@ -233,6 +233,8 @@ TEST(RecoveryGuard, IsSeenBeforeAFullRestartAndStaysUntilAllHaveStopped) {
     scene.observation.observed_at = scene.now;
     scene.cluster.mutable_full_restart()->set_seq(900);
     scene.cluster.mutable_full_restart()->set_prepared(true);
+    EXPECT_FALSE(stops(scene, action::kStopAllNodes)) << "no time ends the wait for a copy that was lost meanwhile";
+    scene.cluster.mutable_full_restart()->set_since_at_us(scene.cluster.health_since_at_us());
     EXPECT_EQ(stops(scene, action::kStopAllNodes), value == "+9999");
     EXPECT_EQ(asked(scene),
               value == "+9999" ? std::vector<std::string>{} : std::vector<std::string>{"/books/_settings +9999"});

@@ -511,6 +511,9 @@ TEST(ColdStart, WaitsForADataNodeUntilItIsGivenUp) {
   away.clear_task();
   away.clear_place();
   away.clear_place_status();
+  scene.observation.observed_at = scene.now;
+  EXPECT_FALSE(scene.plans(action::kRestartStranger)) << "a cluster that is only silent may be serving";
+  scene.observation.is_not_recovered = true;
   EXPECT_TRUE(scene.plans(action::kRestartStranger));
 }
 

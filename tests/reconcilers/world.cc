@@ -863,6 +863,8 @@ void World::check_kill(const std::string& name) {
   // All were told to stop when the cluster was suspended: where that was lost it is said again, after a resume too.
   const bool was_told = killed != nullptr && killed->task().kill_intended_at_us() != to_us(now);
   const bool restarts = killed != nullptr && (killed->has_restart() || was_told) && !killed->removing();
+  // Law 10: a wrong setting may be why the cluster has never answered.
+  if (restarts && !state::has_formed(cluster())) return;
   const std::set<std::string> members = joined();
   const auto data_members = std::ranges::count_if(cluster().nodes(), [&](const Node& one) {
     return members.contains(one.name()) && has_role(one, model::NODE_ROLE_DATA);
@@ -900,6 +902,7 @@ void World::check_kills(const reconcile::Plan& made) {
       continue;
     }
     if (one.task().kill_intended()) going.insert(one.name());
+    if (one.has_restart() && !state::has_formed(cluster())) going.erase(one.name());  // as in check_kill
     if (!has_role(one, model::NODE_ROLE_MASTER)) continue;
     ++masters;
     if (!going.contains(one.name())) ++staying;

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <utility>
 #include "core/model/health.h"
 #include "reconcilers/engines/rest/observation_parser.h"
 #include "reconcilers/engines/rest/requests.h"
@@ -142,13 +143,14 @@ Observation ElasticsearchLink::ask_nodes(const loop::ClusterAddress& address) {
   }
   Observation unknown;
   unknown.health.set_status(model::HEALTH_STATUS_UNKNOWN);
+  bool is_first = true;
   for (const auto& [host, port] : address.nodes) {
     if (lost) break;
     if (!elasticsearch_.shakes_hands(host, port, address.keys)) continue;
-    const auto answered = elasticsearch_.request(host, port, {"GET", es::kHealthPath, {}});
+    const auto answered = elasticsearch_.request(host, port, {"GET", es::kStatePath, {}});
     if (!answered) continue;
-    unknown.has_no_master = answered->status == 503;
-    break;
+    if (std::exchange(is_first, false)) unknown.has_no_master = answered->status == 503;
+    unknown.is_not_recovered |= es::parse_is_not_recovered(answered->body, address.cluster).value_or(false);
   }
   return unknown;
 }

@@ -396,6 +396,10 @@ std::string_view setting(const json::object& answer, std::string_view key) {
   return {};
 }
 
+bool is_not_recovered(const json::object& state) {
+  return json_at(state, {"blocks", "global", kStateNotRecovered}).is_object();
+}
+
 }  // namespace
 
 Result<model::Health> parse_health(std::string_view body, std::string_view cluster) {
@@ -428,6 +432,12 @@ Result<bool> parse_has_no_master(std::string_view body, std::string_view cluster
   return master == nullptr || master->is_null();
 }
 
+Result<bool> parse_is_not_recovered(std::string_view body, std::string_view cluster) {
+  ESAAS_TRY(const json::value answer, parse_object(body));
+  ESAAS_CHECK(check_name(answer.get_object(), cluster));
+  return is_not_recovered(answer.get_object());
+}
+
 Result<void> parse_cluster_state(std::string_view body, std::string_view cluster, reconcile::Observation& observation) {
   ESAAS_TRY(const json::value answer, parse_object(body));
   return read_cluster_state(answer.get_object(), cluster, observation);
@@ -436,9 +446,7 @@ Result<void> parse_cluster_state(std::string_view body, std::string_view cluster
 Result<void> read_cluster_state(const json::object& object, std::string_view cluster,
                                 reconcile::Observation& observation) {
   ESAAS_CHECK(check_name(object, cluster));
-  const json::object* blocks = json_at(object, {"blocks"}).if_object();
-  const json::object* global = blocks == nullptr ? nullptr : json_at(*blocks, {"global"}).if_object();
-  if (global != nullptr && global->contains({kStateNotRecovered.data(), kStateNotRecovered.size()})) {
+  if (is_not_recovered(object)) {
     return fail(ErrorCode::kUnavailable, "The cluster has not yet read its state from disk.");
   }
   ESAAS_TRY(const NodeNames names, parse_nodes(object));

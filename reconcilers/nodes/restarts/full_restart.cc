@@ -22,11 +22,13 @@ using state::Node;
 
 /// A node that stopped by itself meanwhile can not be launched before all have stopped (a full restart has begun, or is
 /// needed): the way on is the way back, also for a cluster that is silent or red without it. A cluster without a master
-/// may also lack the vote of a node that is new, or that leaves.
+/// may also lack the vote of a node that is new, or that leaves, and a red one the shards of a node that leaves.
 bool is_stopped_in_part(const View& view) {
+  const bool is_red = view.fresh() != nullptr && !view.is_known_and_not_red();
   return std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
     if (view.is_companion(node) || view.keeps_nothing(node) || !is_reserved(node) || !is_stopped(node)) return false;
-    return (!node.removing() && node.attempt() > 0) || (view.has_no_master() && view.is_master_eligible(node));
+    return ((!node.removing() || is_red) && node.attempt() > 0) ||
+           (view.has_no_master() && view.is_master_eligible(node));
   });
 }
 

@@ -113,7 +113,7 @@ std::optional<Refusal> one_new_master(const View& view, const LaunchSubject& sub
   if (!is_new_master(view, subject.node)) return std::nullopt;
   // Until the cluster is complete its quorum is that of all planned masters, which leaves out those that leave.
   const auto leaves = [&](const Node& node) { return node.removing() && view.is_master_eligible(node); };
-  if (!view.cluster().bootstrapped() && std::ranges::none_of(view.cluster().nodes(), leaves)) return std::nullopt;
+  if (count_masters(view).start_together && std::ranges::none_of(view.cluster().nodes(), leaves)) return std::nullopt;
   const auto is_coming = [&](const Node& node) {
     return &node != &subject.node && node.attempt() > 0 && !node.ever_joined() && may_run(node) &&
            view.is_master_eligible(node);
@@ -135,7 +135,25 @@ bool lacks_its_vote(const View& view, std::uint32_t needed) {
   return static_cast<std::uint32_t>(votes) + 1 == required;
 }
 
+/// A cluster that was never seen takes no setting, so each master has the quorum that it was started with.
+bool outgrows_first_quorum(const View& view, const Node& master) {
+  if (view.has_formed() || !view.is_master_eligible(master) || keeps_voting_configuration(view)) return false;
+  const auto masters_at = [&](std::uint64_t seq) {
+    return static_cast<std::uint32_t>(std::ranges::count_if(view.cluster().nodes(), [&](const Node& node) {
+      return view.is_master_eligible(node) && (!node.removing() || may_run(node)) && node.added_seq() <= seq;
+    }));
+  };
+  const std::uint32_t masters = masters_at(master.added_seq());
+  return masters > 2 && std::ranges::any_of(view.cluster().nodes(), [&](const Node& other) {
+           if (!view.is_master_eligible(other) || !may_run(other)) return false;
+           if (other.removing()) return master.attempt() == 0 && !view.has_no_master();
+           return 2 * quorum(masters_at(other.task().launch_seq())) <= masters;
+         });
+}
+
 std::optional<Refusal> quorum_is_raised(const View& view, const LaunchSubject& subject) {
+  constexpr char kRaiseFirst[] = "minimum_master_nodes must be raised before one more master-eligible node starts.";
+  if (outgrows_first_quorum(view, subject.node)) return Refusal{kRaiseFirst, {}};
   if (!is_new_master(view, subject.node)) return std::nullopt;
   const MasterCount masters = count_masters(view);
   // A single one may be silent for want of the vote of one that left, and this is the vote.
@@ -152,8 +170,7 @@ std::optional<Refusal> quorum_is_raised(const View& view, const LaunchSubject& s
   }
   const std::uint32_t needed = quorum(masters.to_be_ready_for);
   if (masters.possible <= 1 || masters.in_force_min >= needed) return std::nullopt;
-  return Refusal{"minimum_master_nodes must be raised before one more master-eligible node starts.",
-                 {figure("needed", needed), figure("in_force", masters.in_force_min)}};
+  return Refusal{kRaiseFirst, {figure("needed", needed), figure("in_force", masters.in_force_min)}};
 }
 
 /// A cluster that was never seen may have formed between two looks, of the nodes that it had before this master.
@@ -242,6 +259,9 @@ std::string how_to_give_up(const View& view, const std::string& node) {
 }
 
 bool may_launch(const View& view, Draft& draft, const LaunchSubject& subject) {
+  // Its first quorum must count the nodes that this plan adds.
+  if (!view.has_formed() && (draft.has_action(action::kAddNodes) || draft.has_action(action::kAddReplacement)))
+    return false;
   auto refusal = first_refusal(kLaunchRules, view, subject);
   if (!refusal) return true;
   const Node& node = subject.node;

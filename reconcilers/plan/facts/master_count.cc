@@ -31,7 +31,9 @@ MasterCount count_masters(const View& view) {
     }
   }
   count.to_be_ready_for = count.possible + (count.next != nullptr ? 1 : 0);
-  if (!view.cluster().bootstrapped()) count.to_be_ready_for = std::max(count.to_be_ready_for, count.planned);
+  count.start_together =
+      !view.cluster().bootstrapped() && (!view.has_formed() || quorum(count.planned) <= count.possible);
+  if (count.start_together) count.to_be_ready_for = std::max(count.to_be_ready_for, count.planned);
   const std::uint32_t applied = view.cluster().minimum_master_nodes_applied();
   const std::uint32_t seen = view.fresh() == nullptr ? applied : view.fresh()->minimum_master_nodes.value_or(applied);
   count.in_force_min = std::min(applied, seen);

@@ -27,6 +27,8 @@ struct MasterCount {
   std::uint32_t in_force_max = 0;
   /// Placed, and waits for its first launch into a cluster that has formed; or null.
   const state::Node* next = nullptr;
+  /// An incomplete cluster has the quorum of all planned masters, unless that is beyond those which formed it.
+  bool start_together = false;
 };
 
 MasterCount count_masters(const View& view);

@@ -62,6 +62,12 @@ class ClusterPoll {
 
   [[nodiscard]] const Race& race() const { return race_; }
 
+  [[nodiscard]] bool is_not_recovered() const {
+    const auto routing = parts_.find(kRoutingPath);
+    if (routing == parts_.end() || !routing->second->result || !race_.winner) return false;
+    return parse_is_not_recovered(body_of(*routing->second->result).value_or(""), cluster_).value_or(false);
+  }
+
  private:
   asio::awaitable<Result<void>> find_node(std::vector<Endpoint> nodes) {
     const std::string_view path = calls_.target().names.empty() ? kVersionPath : kVersionAndNodesPath;
@@ -190,6 +196,7 @@ asio::awaitable<Observation> poll_cluster(NodeCalls calls, std::shared_ptr<Clust
     unknown.why_unknown = abridged(to_valid_utf8(error.detail), 300);
     unknown.timed_out = error.code == ErrorCode::kDeadlineExceeded;
     if (error.code == ErrorCode::kResourceExhausted) unknown.excess = error.detail;
+    unknown.is_not_recovered |= poll.is_not_recovered();
     if (!race.winner && race.responder) unknown.has_no_master = co_await knows_no_master(calls, *race.responder);
     // Other nodes would be as slow, and would send as much.
     if (!race.winner || unknown.timed_out || !unknown.excess.empty()) break;

@@ -161,6 +161,19 @@ TEST_F(ElasticsearchClient, HalfOfTheAnswersIsUnknown) {
   EXPECT_THAT(seen.nodes, SizeIs(0));
 }
 
+TEST_F(ElasticsearchClient, TellsAMasterThatWaitsForNodesFromSilence) {
+  FakeNode waiting(context, [](const std::string& request, const std::string&) {
+    if (request.starts_with("GET /_cluster/state"))
+      return FakeNode::http(200, recorded("state_not_recovered_state.json"));
+    return FakeNode::http(503, "{}");
+  });
+  const Observation seen = observe({waiting.endpoint()});
+  EXPECT_EQ(seen.health.status(), model::HEALTH_STATUS_UNKNOWN);
+  EXPECT_TRUE(seen.is_not_recovered);
+  FakeNode refusing(context, [](const std::string&, const std::string&) { return FakeNode::http(503, "{}"); });
+  EXPECT_FALSE(observe({refusing.endpoint()}).is_not_recovered);
+}
+
 TEST_F(ElasticsearchClient, AnotherClusterOnThePortIsNoAnswer) {
   FakeNode node(context, answer_like_2_3_3);
   std::optional<Observation> answer;

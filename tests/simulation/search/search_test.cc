@@ -44,7 +44,7 @@ TEST(Search, AResumeCanBeCancelledWhileItsMastersAwaitALostNode) {
 TEST(Search, DrainsOf2xThatOverlapPromoteNoStaleCopy) {
   const Case plain = *parse_case("drain/3/2.3.3/mesos");
   for (const Fault& fault : run_case(plain).possible) {
-    if (fault.node != "node-1" || fault.step > 10) continue;
+    if (fault.step > 10) continue;
     const Case one{plain.scenario, {fault}};
     EXPECT_EQ(run_case(one).violation, "") << name_of(one);
   }
