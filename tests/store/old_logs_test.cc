@@ -283,6 +283,29 @@ TEST(OldLogs, KeepTheEventsOfLongWork) {
 
 TEST(OldLogs, KeepTheTimers) { EXPECT_TRUE(kinds_below("format-1-timers/").contains("timers_changed")); }
 
+/// Whether any cluster of the log has the property after any event.
+bool is_ever_true(const std::string& log, bool (*property)(const state::Cluster&)) {
+  const auto fixture = testing::load(kFolder / log);
+  state::FleetState fleet;
+  for (const std::string& record : fixture.value().records) {
+    event::Event event;
+    EXPECT_TRUE(decode_record(record, fleet.seq() + 1, event));
+    state::evolve(fleet, event);
+    for (const auto& [name, cluster] : fleet.clusters) {
+      if (property(cluster)) return true;
+    }
+  }
+  return false;
+}
+
+TEST(OldLogs, KeepLostMetadataAndRefusedSettings) {
+  EXPECT_TRUE(is_ever_true("format-1-timers/lost-master",
+                           [](const state::Cluster& cluster) { return cluster.has_metadata_lost_seq(); }));
+  EXPECT_TRUE(is_ever_true("format-1-timers/refused-setting", [](const state::Cluster& cluster) {
+    return std::ranges::any_of(cluster.nodes(), [](const auto& one) { return one.failure().is_before_data(); });
+  }));
+}
+
 TEST(OldLogs, KeepTheEventsOfCampaigns) {
   const std::set<std::string> kinds = kinds_below("format-1-campaigns/");
   for (const char* kind :

@@ -21,6 +21,7 @@
 #include "reconcilers/clusters/following/stage_events.h"
 #include "reconcilers/clusters/following/write_blocks.h"
 #include "reconcilers/engines/copy/index_names.h"
+#include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/nodes/proxies/servers.h"
 #include "reconcilers/nodes/proxies/shielding.h"
 #include "reconcilers/nodes/proxies/upstream.h"
@@ -294,7 +295,7 @@ class Follower {
            .subject = part,
            .method = "PUT",
            .path = "/" + path_escaped(part) + "/_settings?ignore_unavailable=true&allow_no_indices=true",
-           .body = R"({"index.blocks.write":false})"});
+           .body = es::write_block_body(false)});
       if (answer.progress == RequestProgress::kWaits) return;
       // A full disk refuses it. The cluster tries again by itself.
       if (answer.progress == RequestProgress::kRefused && events.empty()) leave_write_blocks(view_.cluster(), events);

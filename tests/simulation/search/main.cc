@@ -21,9 +21,11 @@ int main(int argc, char** argv) {
   app.add_option("--case", name, "repeats one run, and prints every event")->check([](const std::string& given) {
     return search::parse_case(given) ? "" : "there is no such case";
   });
+  std::string log_folder;
+  app.add_option("--save-log", log_folder, "keeps the log in this folder, as a fixture")->needs("--case");
   CLI11_PARSE(app, argc, argv);
   if (const auto one = search::parse_case(name))
-    return search::run_case(*one, true).ending == search::Ending::kFailed ? EXIT_FAILURE : EXIT_SUCCESS;
+    return search::run_case(*one, true, log_folder).ending == search::Ending::kFailed ? EXIT_FAILURE : EXIT_SUCCESS;
   const search::SearchSummary summary = search::run_search(options);
   fmt::print("{}", summary.text);
   return summary.runs > 0 && summary.failed == 0 ? EXIT_SUCCESS : EXIT_FAILURE;

@@ -10,6 +10,7 @@
 #include "tests/simulation/kubernetes/model_kubernetes.h"
 #include "tests/simulation/lacks.h"
 #include "tests/simulation/search/injector.h"
+#include "tests/store/log_fixture.h"
 
 namespace esaas::simulation::search {
 namespace {
@@ -67,7 +68,7 @@ class Trial {
   Trial(const Case& one, const SimulationOptions& options)
       : case_(one), simulation_(options), injector_(simulation_, one.faults) {}
 
-  SimulationReport run(Outcome& outcome) {
+  SimulationReport run(Outcome& outcome, const std::string& log_folder) {
     create_cluster();
     if (is_sound()) {
       create_indices();
@@ -77,6 +78,11 @@ class Trial {
     }
     if (is_sound()) ending_ == Ending::kQuorumLost ? delete_cluster() : simulation_.check_settled();
     outcome = {ending_, {}, injector_.possible()};
+    if (!log_folder.empty()) {
+      const auto fixture = store::testing::capture(simulation_.log());
+      const auto saved = fixture ? store::testing::save(*fixture, log_folder) : std::unexpected(fixture.error());
+      if (!saved) simulation_.journal().violate(saved.error().detail);
+    }
     return simulation_.report();
   }
 
@@ -260,7 +266,7 @@ class Trial {
 
 }  // namespace
 
-Outcome run_case(const Case& one, bool verbose) {
+Outcome run_case(const Case& one, bool verbose, const std::string& log_folder) {
   const Scenario& scenario = one.scenario;
   const SimulationOptions options{.seed = 4,
                                   .recovery = scenario.change == Change::kRecover ? kLongRecovery : Duration{},
@@ -270,7 +276,7 @@ Outcome run_case(const Case& one, bool verbose) {
   Outcome outcome;
   const auto run = [&](const SimulationOptions& given) {
     Outcome of_control;
-    return Trial(one, given).run(given.control ? of_control : outcome);
+    return Trial(one, given).run(given.control ? of_control : outcome, given.control ? "" : log_folder);
   };
   // An outage does defeat 2.x, but the way in which the controller starts the nodes must prevent that.
   const bool has_no_excuse = scenario.change == Change::kOutage && one.faults.size() <= 1;

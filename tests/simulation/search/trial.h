@@ -21,6 +21,7 @@ struct Outcome {
   std::vector<Fault> possible;  ///< every fault that could have struck in this run
 };
 
-Outcome run_case(const Case& one, bool verbose = false);
+/// With a `log_folder`, the log is saved there as a fixture.
+Outcome run_case(const Case& one, bool verbose = false, const std::string& log_folder = {});
 
 }  // namespace esaas::simulation::search
