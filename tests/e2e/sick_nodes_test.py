@@ -71,6 +71,35 @@ class SickNodes(ClusterStory):
         assert self.attempts() == {**before, "data-2": before["data-2"] + 1}
         self.report("a hung node is restarted, and no other")
 
+    def begin_blocked_scale_in(self):
+        operation = self.esaas.json("cluster", "scale", self.name, "2")["operation_id"]
+        self.esaas.wait("data-2 is to leave", lambda: self.esaas.nodes(self.name)["data-2"].get("removing"))
+        return operation
+
+    def keep_a_sick_leaving_node(self):
+        """There is no spare machine."""
+        self.do("replicas", "2")
+        self.do("policies", "--node-start", "1h")
+        operation = self.begin_blocked_scale_in()
+        before = self.attempts()
+        os.kill(self.pids("data-2")[0], signal.SIGKILL)
+        self.esaas.wait("it is away", lambda: not self.is_whole(3))
+        self.esaas.run("operation", "cancel", operation)
+        self.wait_whole(3, "after the cancel")
+        assert self.attempts().keys() == before.keys()
+        self.report("a leaving node that crashed stays after a cancel")
+
+        self.begin_blocked_scale_in()
+        self.pause("data-2")
+        hung = self.pids("data-2")[0]
+        self.esaas.wait("it has dropped out", lambda: not self.esaas.nodes(self.name)["data-2"]["task"].get("joined"), timeout=300)
+        self.esaas.run("cluster", "restart", self.name, "--node", "data-2")
+        self.esaas.wait("its process ends", lambda: hung not in self.pids("data-2"))
+        self.do("scale", "3")
+        self.wait_whole(3, "after the restart")
+        assert ask(self.known[0], "/notes/_count", timeout=30)["count"] == 1
+        self.report("a person restarts a leaving node that hangs")
+
     def start_cold_without_a_node(self):
         self.do("suspend")
         self.esaas.run("cluster", "resume", self.name)
@@ -95,6 +124,7 @@ def main():
         story.heal_a_hung_node()
         if version.startswith("2."):
             story.start_cold_without_a_node()
+        story.keep_a_sick_leaving_node()
     print("1 passed, 0 failed")
 
 

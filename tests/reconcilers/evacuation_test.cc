@@ -62,6 +62,23 @@ TEST_F(EvacuationTest, TheNodeMovesToASpareAgent) {
   EXPECT_TRUE(world_->violations.empty()) << world_->violations.front();
 }
 
+TEST_F(EvacuationTest, TheVolumeOfALeavingMasterIsGivenUpOrKeptButNotBoth) {
+  world_.emplace(6);
+  world_->create(
+      {World::group("master", 3, {model::NODE_ROLE_MASTER}), World::group("data", 2, {model::NODE_ROLE_DATA})});
+  ASSERT_TRUE(world_->settle());
+  world_->index("books", 2, 0);
+  world_->lose_agent_of("data-0");
+  let_pass(20);
+  world_->scale("master", 1);
+  let_pass(5);
+  drain(agent_of("master-2"), "master-2");
+  let_pass(30);
+  EXPECT_FALSE(world_->has_node("master-2")) << world_->show();
+  EXPECT_EQ(world_->events_of(event::Event::kPlaceFailed).size() + world_->events_of(event::Event::kKeptBegan).size(),
+            1U);
+}
+
 TEST_F(EvacuationTest, WithoutASpareAgentItStaysAndSaysSo) {
   given(3, 3);
   leave(agent_of("data-1"), model::EVACUATION_CAUSE_REQUESTED).set_reason("a new disk");

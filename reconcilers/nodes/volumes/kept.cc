@@ -73,6 +73,7 @@ event::Event volume_kept(model::Place place, Time until, std::string why) {
 }
 
 void keep_place(Draft& draft, const state::Node& node, Time until, bool returns, std::string why) {
+  if (draft.has_action(action::kGiveUpLostPlace)) return;  // perhaps this one: the next plan knows
   event::Event event = volume_kept(node.place(), until, std::move(why));
   event.mutable_kept_began()->set_node(node.name());
   event.mutable_kept_began()->set_returns(returns);

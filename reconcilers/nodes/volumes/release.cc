@@ -132,7 +132,7 @@ void release_place(const View& view, Draft& draft, const Node& node, const model
 }
 
 void reconcile_release(const View& view, Draft& draft) {
-  if (draft.has_action(action::kKeepNodes)) return;
+  if (draft.has_action(action::kKeepNodes) || draft.has_action(action::kGiveUpLostPlace)) return;
   for (const Node& node : view.cluster().nodes()) {
     const NodePhase phase = phase_of(node);
     if (phase == NodePhase::kRetired && has_place(node)) end_retirement(view, draft, node);
