@@ -344,10 +344,11 @@ void ModelElasticsearch::recover_state_later(std::weak_ptr<ElectedCluster> clust
 /// A node that follows a master takes the dynamic settings of its cluster. One that is cut off hears nothing.
 void ModelElasticsearch::tell_settings(const ElectedCluster& cluster) {
   const std::uint32_t quorum = cluster.minimum_master_nodes();
-  if (quorum == 0 || !cluster.state_recovered()) return;
+  if (!cluster.state_recovered()) return;
   for (auto& [id, process] : processes_) {
     if (cluster.members().contains(process.node_id) && cluster.responsive(process.node_id)) {
-      process.minimum_master_nodes = quorum;
+      if (quorum != 0) process.minimum_master_nodes = quorum;
+      process.launch.recover_after_data_nodes = 0;  // the block is set only when a process starts
     }
   }
 }

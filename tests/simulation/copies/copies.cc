@@ -102,6 +102,23 @@ void Copies::end() {
   strikes_ = false;
   ElectedCluster* led = leader() == nullptr ? nullptr : installation_.elasticsearch.led_cluster(leader()->name());
   if (led != nullptr && prng_.chance(1, 2)) clients_.tidy_up(*led);
+  purge_indices_in_the_way();
+}
+
+/// A kept index never expires, and the source's index of its name is not copied until a person purges it.
+void Copies::purge_indices_in_the_way() {
+  for (const auto& [name, cluster] : fleet().clusters) {
+    for (const model::Kept& kept : cluster.kept().items()) {
+      if (kept.has_volume() || kept.purge_seq() != 0 ||
+          contents_.find(cluster.following().source(), kept.name()) == nullptr)
+        continue;
+      model::Request request;
+      request.mutable_purge_kept()->set_name(kept.name());
+      request.mutable_purge_kept()->set_confirm(name);
+      ask(name, std::move(request));
+    }
+  }
+  clock_.after(seconds{60}, [this] { purge_indices_in_the_way(); });
 }
 
 void Copies::watch() {

@@ -24,6 +24,7 @@ class Copies final : public Feature {
   void begin() override;
   void end() override;
   void watch();
+  void purge_indices_in_the_way();
   void check_block_limit(const event::Event& event);
   Result<es::RequestAnswer> send(const loop::ClusterAddress& address, const HttpRequest& request);
 
