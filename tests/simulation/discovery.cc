@@ -231,6 +231,10 @@ void ModelElasticsearch::elect(const std::string& cluster, const Component& comp
   for (const auto& one : clusters_[cluster]) {
     if (members_in(*one, component) > 0) led = one.get();
   }
+  // Data nodes hand no state to a master that has just started. They close their shards, and 2.x picks primaries anew.
+  const auto is_master = [](const auto& member) { return member.second.master_eligible; };
+  if (led != nullptr && led->oldest_version().major == 2 && std::ranges::none_of(led->members(), is_master))
+    led = nullptr;
   auto newest = newest_stored(component);
   if (led != nullptr && led->keeps_votes() && newest != nullptr && newest->version > led->metadata().version) {
     for (const ElasticsearchProcess* process : component) {

@@ -28,6 +28,11 @@ void ModelElasticsearch::start(const std::string& process, ElasticsearchLaunch l
     record([=](ModelElasticsearch& model) {
       ElasticsearchLaunch same = launch;  // a supervisor upgrades nothing
       if (model.directories_.contains(volume)) same.version = model.directories_.at(volume).version;
+      // Nobody restarts the others to tell them a new node's address.
+      for (const auto& [id, other] : model.processes_) {
+        if (!model.directories_.contains(volume) && other.launch.cluster == same.cluster)
+          same.seed_hosts.push_back(other.launch.transport_address());
+      }
       if (model.running_on(volume) == nullptr) model.start(process, std::move(same), volume);
     });
   }
