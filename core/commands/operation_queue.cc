@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <set>
 
+#include <google/protobuf/util/message_differencer.h>
+#include <iterator>
+#include "core/base/contains.h"
 #include "core/commands/admission.h"
 #include "core/commands/begin.h"
 #include "core/commands/cancel.h"
@@ -72,6 +75,33 @@ Result<Events> begin_in_place_of(const state::Operation* active, const state::Cl
   return events;
 }
 
+/// The later request sets everything that the earlier one does.
+bool overwrites(const model::Request& later, const model::Request& earlier) {
+  const auto things = model::things_of(earlier);
+  const auto later_things = model::things_of(later);
+  if (things.empty() || !std::ranges::all_of(things, [&](const auto& thing) { return contains(later_things, thing); }))
+    return false;
+  if (earlier.has_scale() || earlier.has_configure() || earlier.kind_case() != later.kind_case()) return true;
+  // A size may be given in part.
+  model::Request both = earlier;
+  both.MergeFrom(later);
+  return google::protobuf::util::MessageDifferencer::Equals(both, later);
+}
+
+/// A correction overtakes the queue. An earlier request for the same thing would run after it, and undo it.
+Events end_overwritten(const state::FleetState& state, const state::Cluster& cluster, const std::string& operation_id,
+                       const model::Request& request) {
+  Events events;
+  if (model::runs_alongside(request) || !request.undoes().empty()) return events;
+  for (const std::string& id : cluster.queued_operations()) {
+    if (id == operation_id) break;
+    const state::Operation* queued = state.find_operation(id);
+    if (queued != nullptr && overwrites(request, queued->request()))
+      events.push_back(replaced(cluster, *queued, operation_id, request, ""));
+  }
+  return events;
+}
+
 Result<void> check_still_fits(const state::FleetState& state, const state::Cluster& cluster,
                               const model::Request& request) {
   ESAAS_CHECK(check_keeping(cluster, request));
@@ -98,7 +128,10 @@ Result<Events> begin_operation(const state::FleetState& state, const state::Clus
                                const std::string& operation_id, const model::Request& request) {
   if (request.has_create()) return begin_create(operation_id, request.create());
   if (cluster == nullptr) return fail(ErrorCode::kNotFound, "the cluster is gone");
-  return begin_in_place_of(active_of(state, *cluster), *cluster, operation_id, request, "");
+  ESAAS_TRY(Events begun, begin_in_place_of(active_of(state, *cluster), *cluster, operation_id, request, ""));
+  Events events = end_overwritten(state, *cluster, operation_id, request);
+  std::ranges::move(begun, std::back_inserter(events));
+  return events;
 }
 
 Result<Events> begin_operation(const state::Cluster* cluster, const std::string& operation_id,
@@ -173,6 +206,7 @@ Events start_next_operation(const state::FleetState& state, const state::Cluster
   const state::Cluster& now = after.clusters.emplace(cluster.name(), cluster).first->second;
   for (const std::string& id : queued) {
     const state::Operation* operation = state.find_operation(id);
+    if (operation != nullptr) after.operations.emplace(id, *operation);
     if (!may_start(now, operation)) continue;
     const model::Request& request = operation->request();
     const Result<void> admitted = check_still_fits(state, cluster, request);
@@ -188,7 +222,10 @@ Events start_next_operation(const state::FleetState& state, const state::Cluster
     Events more =
         begun ? std::move(*begun) : Events{finished(id, model::OPERATION_STATUS_FAILED, begun.error().detail)};
     if (begun && model::runs_alongside(request)) running.insert(lane_of(request));
-    after.operations.emplace(id, *operation);
+    if (begun) {
+      const Events ended = end_overwritten(after, now, id, request);
+      more.insert(more.begin(), ended.begin(), ended.end());
+    }
     attribute(more, cluster, *operation, context.now);
     for (event::Event& event : more) {
       event::Event folded = event;
