@@ -1,7 +1,8 @@
 """real_mesos_red_scale_in_test.py ESAAS: a cluster turns red in the last step of a scale-in, on a real Mesos with 2.3.3.
 
-The third master is drained and stopped, but not yet released. Then the machine with the only copy of a shard is given up and
-comes back. Two masters cannot require three votes, so the restore of its volume needs the stopped one out of the count.
+The third master is drained and stopped, starts again for the red cluster, and leaves by an override. Then the machine with the
+only copy of a shard is given up and comes back. Two masters cannot require three votes, so the restore of its volume needs the
+third one out of the count.
 """
 
 from followers import Side, operation_in, says
@@ -24,8 +25,12 @@ class RedScaleIn(Side):
     def kept(self):
         return [one["name"] for one in self.esaas.json("kept", "list", self.name)]
 
+    def seqs_of(self, kind, node):
+        lines = self.esaas.run("--at", "now", "events", "--kind", kind).stdout.splitlines()
+        return [int(line.split()[0]) for line in lines if f"node={node}" in line.split()]
+
     def turn_red_behind_the_leaver(self, volume):
-        """Its agent is paused, so that the kill arrives when the cluster is red. An undelete must not start its stale copies."""
+        """Its agent is paused, so that the kill arrives when the cluster is red. After an undelete it must start last."""
         agent = self.agent_of("data-2")
         agent.pause()
         self.esaas.run("cluster", "scale", self.name, "2")
@@ -34,10 +39,14 @@ class RedScaleIn(Side):
         deletion = operation_in(self.esaas.run("cluster", "delete", self.name, "--keep", "1d", "--confirm", self.name))
         agent.resume()
         self.esaas.run("operation", "wait", deletion, "--timeout", "120")
-        self.esaas.run("cluster", "undelete", self.name)
+        undeletion = operation_in(self.esaas.run("cluster", "undelete", self.name))
+        self.esaas.wait("data-2 is back", lambda: self.node("data-2").get("task", {}).get("joined"), timeout=240)
+        _, second_launch = self.seqs_of("task_launch_intended", "data-2")
+        for other in ("data-0", "data-1"):
+            assert self.seqs_of("task_launch_intended", other)[-1] < self.seqs_of("node_joined", other)[-1] < second_launch
+        self.esaas.wait("the red cluster holds it", lambda: "cluster_is_not_red" in self.holds())
+        self.esaas.run("operation", "override", undeletion, "cluster_is_red", "--reason", "the index was never allocated")
         self.esaas.wait("data-2 is forgotten", lambda: "data-2" not in self.esaas.nodes(self.name))
-        launches = self.esaas.run("--at", "now", "events", "--kind", "task_launch_intended").stdout
-        assert launches.count(" node=data-2 ") == 1, launches
         says(self.show("kept", "list"), volume, "may be outdated")
         self.report("data-2 is drained and stopped, the cluster is red, and the volume is kept")
 
