@@ -27,8 +27,8 @@ add_library(through_relay MODULE support/through_relay.cc)
 target_compile_options(through_relay PRIVATE -fno-sanitize=all)
 
 # What several programs share, benches among them: first without sockets, then with them.
-set(models reconcilers/loop/fake_ports.cc reconcilers/placement_oracle.cc reconcilers/world.cc store/log_fixture.cc
-    store/memory_event_log.cc store/sample_events.cc)
+set(models reconcilers/loop/fake_ports.cc reconcilers/placement_oracle.cc reconcilers/world.cc reconcilers/world_checks.cc
+    store/log_fixture.cc store/memory_event_log.cc store/sample_events.cc)
 esaas_library(esaas_test_models PRECOMPILED common
   SOURCES ${models}
   DEPS esaas_loop esaas_source_dir

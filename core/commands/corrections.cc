@@ -214,9 +214,8 @@ std::string why_stuck(const state::FleetState& state, const state::Cluster& clus
     if (waits_for_data && state::is_advancing(cluster, kOrdinaryWait, now)) continue;
     const bool is_stalled =
         waits_for_data && (cluster.transfers().shards().stalled() || cluster.transfers().snapshot().stalled());
-    if (!has_waited(hold.since_at_us(), active,
-                    is_stalled ? kOrdinaryWait : ordinary_wait(cluster, tenant, hold.rule()), now))
-      continue;
+    const Duration wait = is_stalled ? kOrdinaryWait : ordinary_wait(cluster, tenant, hold.rule());
+    if (blocked_for(cluster, active, hold.rule(), now) < wait) continue;
     return "because " + std::string(model::block_name(hold.rule())) +
            (hold.node().empty() ? "" : " on " + hold.node()) + " blocked it for too long";
   }

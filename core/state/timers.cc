@@ -13,6 +13,21 @@ std::optional<Time> timer_since(const Cluster& cluster, event::Timer::Kind kind,
   return found.empty() ? std::nullopt : std::optional(from_us(found.front().since_at_us()));
 }
 
+std::optional<event::Event> timer_changes(const Cluster& cluster, const TimerSet& wanted) {
+  event::Event event;
+  for (const Timers::Running& one : cluster.timers().items()) {
+    if (!wanted.contains({one.timer().kind(), one.timer().subject()}))
+      *event.mutable_timers_changed()->add_stopped() = one.timer();
+  }
+  for (const auto& [kind, subject] : wanted) {
+    if (timer_since(cluster, kind, subject)) continue;
+    event::Timer& timer = *event.mutable_timers_changed()->add_started();
+    timer.set_kind(kind);
+    timer.set_subject(subject);
+  }
+  return event.has_timers_changed() ? std::optional(std::move(event)) : std::nullopt;
+}
+
 void apply(Cluster& cluster, const event::TimersChanged& payload, const event::Event& event) {
   std::map<std::pair<event::Timer::Kind, std::string>, Timers::Running> running;
   for (const Timers::Running& one : cluster.timers().items())

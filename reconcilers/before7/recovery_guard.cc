@@ -476,7 +476,9 @@ bool heals_before_full_restart(const View& view) {
   if (view.cluster().health_since_at_us() <= restart.since_at_us() || is_ending_writes(view)) return false;
   bool is_one_away = false;
   for (const Node& node : view.cluster().nodes()) {
-    if (!view.holds_data(node) || !node.ever_joined() || (node.removing() && view.is_known_and_not_red())) continue;
+    if (!view.holds_data(node) || (node.attempt() == 0 && !node.has_kept_volume())) continue;
+    // A missing primary may be on a node that leaves, or that has joined unseen.
+    if ((node.removing() || !node.ever_joined()) && view.is_known_and_not_red()) continue;
     if (!may_run(node) || node.task().kill_intended()) return false;
     is_one_away |= !view.is_listed(node);
   }

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "core/base/assert.h"
+#include "core/commands/operation_holds.h"
 #include "core/commands/repositories.h"
 #include "core/commands/set_aside.h"
 #include "core/events/event.pb.h"
@@ -140,6 +141,7 @@ void Controller::set_aside_hung(Time now) {
         "When its cause is gone: esaas cluster reinstate " +
         name);
     journal_.append(name, {std::move(event)}, event::ACTOR_KIND_CONTROLLER, journal_.cause_of(name), now);
+    append_timers(name, {}, now);
   }
 }
 
@@ -285,10 +287,19 @@ void Controller::append_holds(const std::string& name, const reconcile::Plan& pl
   const state::Cluster* cluster = journal_.state().find_cluster(name);
   if (cluster == nullptr) return;
   auto changes = hold_changes(*cluster, plan.holds);
-  if (auto timers = timer_changes(*cluster, plan)) changes.push_back(std::move(*timers));
-  if (changes.empty()) return;
-  journal_.append(name, std::move(changes), event::ACTOR_KIND_CONTROLLER, journal_.cause_of(name), now);
-  schedule_.unmark(name);  // a hold changes nothing that a plan depends on
+  const bool has_changes = !changes.empty();
+  if (has_changes)
+    journal_.append(name, std::move(changes), event::ACTOR_KIND_CONTROLLER, journal_.cause_of(name), now);
+  if (append_timers(name, plan.timers, now) || has_changes) schedule_.unmark(name);  // the plan would be the same
+}
+
+bool Controller::append_timers(const std::string& name, state::TimerSet wanted, Time now) {
+  const state::Cluster& cluster = *state().find_cluster(name);
+  wanted.merge(command::timers_of_blocked_operations(state(), cluster));
+  auto change = state::timer_changes(cluster, wanted);
+  if (!change) return false;
+  journal_.append(name, {std::move(*change)}, event::ACTOR_KIND_CONTROLLER, journal_.cause_of(name), now);
+  return true;
 }
 
 }  // namespace esaas::loop

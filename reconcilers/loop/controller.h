@@ -119,6 +119,8 @@ class Controller {
   void prolong_what_is_kept(Time now);
   void append_actions(const std::string& name, const reconcile::Plan& plan, Time now);
   void append_holds(const std::string& name, const reconcile::Plan& plan, Time now);
+  /// Adds the timers of blocked operations to `wanted`. Returns whether any timer changed.
+  bool append_timers(const std::string& name, state::TimerSet wanted, Time now);
 
   // controller_commands.cc
   [[nodiscard]] command::Context context_of(const command::Caller& caller, Time now) const;

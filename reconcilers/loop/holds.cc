@@ -11,7 +11,6 @@
 
 #include "core/events/event.pb.h"
 #include "core/model/rule_ids.h"
-#include "core/state/timers.h"
 #include "reconcilers/nodes/placement/zone_spread.h"
 
 namespace esaas::loop {
@@ -99,21 +98,6 @@ std::vector<event::Event> hold_changes(const state::Cluster& cluster, const std:
     if (is_news) changes.push_back(began(hold));
   }
   return changes;
-}
-
-std::optional<event::Event> timer_changes(const state::Cluster& cluster, const reconcile::Plan& plan) {
-  event::Event event;
-  for (const state::Timers::Running& one : cluster.timers().items()) {
-    if (!plan.timers.contains({one.timer().kind(), one.timer().subject()}))
-      *event.mutable_timers_changed()->add_stopped() = one.timer();
-  }
-  for (const auto& [kind, subject] : plan.timers) {
-    if (state::timer_since(cluster, kind, subject)) continue;
-    event::Timer& timer = *event.mutable_timers_changed()->add_started();
-    timer.set_kind(kind);
-    timer.set_subject(subject);
-  }
-  return event.has_timers_changed() ? std::optional(std::move(event)) : std::nullopt;
 }
 
 }  // namespace esaas::loop

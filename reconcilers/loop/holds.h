@@ -15,7 +15,4 @@ namespace esaas::loop {
 /// HoldEnded and HoldBegan payloads that lead from the cluster's holds to the plan's.
 std::vector<event::Event> hold_changes(const state::Cluster& cluster, const std::vector<reconcile::Hold>& holds);
 
-/// The event that leads from the cluster's timers to the plan's, if they differ.
-std::optional<event::Event> timer_changes(const state::Cluster& cluster, const reconcile::Plan& plan);
-
 }  // namespace esaas::loop

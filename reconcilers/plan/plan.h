@@ -9,6 +9,7 @@
 #include "core/base/time.h"
 #include "core/events/fwd.h"
 #include "core/model/rule_ids.h"
+#include "core/state/timers.h"
 #include "reconcilers/plan/action_names.h"
 #include "reconcilers/plan/copying.h"
 
@@ -39,9 +40,9 @@ struct Plan {
   /// level-triggered as all else: whoever performs them skips one that is under way or was sent
   /// less than a few seconds ago (Settings).
   std::vector<event::Event> repeats;
-  std::optional<Time> next_check;                                    ///< look again by then even if nothing changes
-  std::optional<CopyOrder> copy = {};                                ///< skipped while one is under way
-  std::set<std::pair<event::Timer::Kind, std::string>> timers = {};  ///< that run; all others stop
+  std::optional<Time> next_check;      ///< look again by then even if nothing changes
+  std::optional<CopyOrder> copy = {};  ///< skipped while one is under way
+  state::TimerSet timers = {};         ///< that run; all others stop
 };
 
 }  // namespace esaas::reconcile

@@ -61,12 +61,13 @@ void fail_to_start(Story& story, const std::string& node = "data-0") {
   story.fold(ended);
 }
 
-void hold(Story& story, const std::string& rule, const std::string& node = "data-0") {
+void hold(Story& story, const std::string& rule, const std::string& node = "data-0",
+          const std::string& why = "because") {
   event::Event event = of_search();
   event.mutable_hold_began()->set_rule(rule);
   event.mutable_hold_began()->set_node(node);
-  event.mutable_hold_began()->set_why("because");
-  story.fold(event);
+  event.mutable_hold_began()->set_why(why);
+  story.fold_hold(event);
 }
 
 /// What the controller does after each event.
@@ -177,6 +178,20 @@ TEST(Correction, OfTheNumberOfMastersWaitsForTheOneThatJoins) {
   EXPECT_TRUE(story.when(cancel).has_value());
 }
 
+TEST(Correction, IsNotUndoneByAnEarlierRequestInTheQueue) {
+  Story story;
+  story.given_search();
+  story.accept(submit_json(R"({"restart":{}})"));
+  story.accept(test::submit_scale("data", 4));
+  story.accept(test::submit_scale("data", 5));
+  story.accept(test::submit_resize("data", 4096));
+  story.finish_active("search");
+  story.accept(test::submit_scale("data", 6));
+  while (!story.cluster().active_operation().empty()) story.finish_active("search");
+  EXPECT_EQ(story.cluster().spec().node_groups(0).count(), 6U);
+  EXPECT_EQ(story.cluster().spec().node_groups(0).resources().mem_mib(), 4096U);
+}
+
 TEST(Correction, ThatIsOnlyRehearsedRunsBesideWhatItCouldCorrect) {
   Story story;
   story.given_search();
@@ -257,6 +272,24 @@ TEST(Stuck, IsWhatARuleHoldsForLongerThanAnOrdinaryWait) {
           "because waits_for_offer on data-0 blocked it for too long. These changes still apply: count of group"));
   story.accept(test::submit_resize("data", 4096));
   EXPECT_THAT(start_next(story), IsEmpty()) << "the rule has not held this one for long";
+}
+
+TEST(Stuck, IsCountedFromTheLastProgressWhateverTheHoldSays) {
+  for (const bool advances : {false, true}) {
+    Story story;
+    story.given_search();
+    story.accept(test::submit_scale("data", 5));
+    story.accept(submit_json(R"({"restart":{}})"));
+    hold(story, rule::kWaitsForOffer, "data-0", "Two agents lack memory.");
+    story.now += minutes{9};
+    event::Event step = of_search();
+    step.mutable_operation_step_changed()->set_id(story.cluster().active_operation());
+    step.mutable_operation_step_changed()->set_done(advances ? 1 : 0);
+    story.fold(step);
+    hold(story, rule::kWaitsForOffer, "data-0", "Three agents lack memory.");
+    story.now += minutes{2};
+    EXPECT_EQ(start_next(story).empty(), advances);
+  }
 }
 
 TEST(Stuck, GivesWayAtOnceToTheRestartOfAProxyThatDoesNotAnswer) {

@@ -216,7 +216,7 @@ void hold(Story& story, const std::string& rule) {
   event.set_cluster("search");
   event.mutable_hold_began()->set_rule(rule);
   event.mutable_hold_began()->set_why("because");
-  story.fold(event);
+  story.fold_hold(event);
 }
 
 /// The node runs the version that the upgrade leads to: there is no way back.

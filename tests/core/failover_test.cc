@@ -80,7 +80,7 @@ class FailoverLagTest : public testing::Test {
   /// The holds go into the log, as the controller would put them, and so much time passes.
   void wait(Duration time = std::chrono::seconds{10}) {
     const auto plan = settle();
-    if (auto event = loop::timer_changes(story_.state.clusters.at("next"), plan)) {
+    if (auto event = state::timer_changes(story_.state.clusters.at("next"), plan.timers)) {
       event->set_cluster("next");
       story_.fold(*event);
     }

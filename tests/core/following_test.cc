@@ -374,7 +374,7 @@ TEST_F(FollowingTest, ADeleteWaitsForAStalledRescueUntilAPersonDetaches) {
   event::Event stalled;
   stalled.set_cluster("search");
   stalled.mutable_hold_began()->set_rule(rule::kCopyIsStalled);
-  story_.fold(stalled);
+  story_.fold_hold(stalled);
   story_.now += std::chrono::hours{100};
   start_queued();
   EXPECT_EQ(story_.cluster().phase(), state::CLUSTER_PHASE_RUNNING);

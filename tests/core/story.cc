@@ -1,4 +1,5 @@
 #include "tests/core/story.h"
+#include "core/commands/operation_holds.h"
 
 namespace esaas::test {
 namespace {
@@ -150,6 +151,15 @@ std::vector<std::string> kinds_of(const std::vector<event::Event>& events) {
   std::vector<std::string> kinds;
   for (const event::Event& event : events) kinds.emplace_back(event::kind_of(event));
   return kinds;
+}
+
+void Story::fold_hold(const event::Event& hold) {
+  fold(hold);
+  const state::Cluster& held = *state.find_cluster(hold.cluster());
+  auto timers = state::timer_changes(held, command::timers_of_blocked_operations(state, held));
+  if (!timers) return;
+  timers->set_cluster(hold.cluster());
+  fold(std::move(*timers));
 }
 
 }  // namespace esaas::test

@@ -27,6 +27,8 @@ struct Story {
 
   /// Stamps and folds one event; answers its seq.
   std::uint64_t fold(event::Event event);
+  /// Folds a hold and the timers that the controller starts with it.
+  void fold_hold(const event::Event& hold);
 
   /// The answer of `decide`, nothing folded.
   [[nodiscard]] Result<std::vector<event::Event>> when(const command::Command& command) const;

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
+#include "core/commands/second_chance.h"
 #include "core/state/kept.h"
 #include "core/state/launch_inputs.h"
 #include "tests/reconcilers/world.h"
@@ -177,18 +178,30 @@ void heal(World& world) {
   if (world.has_hold(rule::kTooFewNodesForReplicas)) world.lower_replicas();
 }
 
-/// A scale-in drops a failed node that was never seen to join. If the cluster lacks its vote or its shards, the volume
-/// must stay kept beyond its time, and the cluster is held for a person.
-bool lacks_node_that_was_never_seen(const World& world) {
+/// Each queued operation replaces the one before it, once that is stuck.
+void empty_queue(World& world) {
+  for (int i = 0; i < 100 && !world.settle(50) && world.cluster().queued_operations_size() > 0; ++i)
+    world.now += std::chrono::hours{1};
+}
+
+/// A scale-in keeps the volume of a failed node that was never seen to join. If the cluster lacks its vote or its
+/// shards, a person does what the manual says. Returns whether the cluster then rests, with every shard.
+bool restores_unseen_nodes(World& world) {
   const auto joins = world.events_of(event::Event::kNodeJoined);
-  const auto kept = world.events_of(event::Event::kKeptBegan);
-  const bool is_kept = std::ranges::any_of(kept, [&](const event::Event& one) {
+  bool rests = false;
+  for (const event::Event& one : world.events_of(event::Event::kKeptBegan)) {
     const auto is_its = [&](const event::Event& join) { return join.node_joined().node() == one.kept_began().node(); };
-    return std::ranges::none_of(joins, is_its) &&
-           state::find_kept(world.cluster(), one.kept_began().kept().name()) != nullptr;
-  });
-  const bool is_red = world.cluster().health().status() == model::HEALTH_STATUS_RED;
-  return is_kept && (is_red || (!state::has_formed(world.cluster()) && world.has_hold(rule::kWaitsForMaster)));
+    const model::Kept& kept = one.kept_began().kept();
+    if (std::ranges::any_of(joins, is_its) || state::find_kept(world.cluster(), kept.name()) == nullptr) continue;
+    empty_queue(world);
+    if (command::node_that_swaps(world.cluster(), kept) != nullptr) world.scale("data", 2);
+    empty_queue(world);
+    model::Request request;
+    request.mutable_restore_kept()->set_name(kept.name());
+    world.submit(request);
+    rests = world.settle(600);
+  }
+  return rests && world.cluster().health().status() != model::HEALTH_STATUS_RED;
 }
 
 /// Lives the script, then lets the world heal: the cluster must come to rest, with nothing
@@ -206,16 +219,11 @@ void live(World& world, const std::vector<Step>& script) {
   heal(world);
   if (!world.settle(300)) heal(world);
   if (!world.cluster().kept().items().empty()) world.now += world.settings.keep_for;
-  bool rests = world.settle(600);
-  if (!rests && lacks_node_that_was_never_seen(world)) {
-    world.remove();
-    rests = world.settle(600) && !world.exists();
-  }
+  const bool rests = world.settle(600) || restores_unseen_nodes(world);
   if (!rests) RC_LOG() << world.show();
   RC_ASSERT(rests);
   RC_LOG() << testing::PrintToString(world.violations);
   RC_ASSERT(world.violations.empty());
-  if (!world.exists()) return;
   // A growth or a removal goes on when the cluster is resumed.
   if (world.cluster().phase() != state::CLUSTER_PHASE_RUNNING) return live(world, {{Act::kResume}});
   for (const WorldAgent& agent : world.agents) RC_ASSERT(agent.additions.empty());
@@ -242,6 +250,56 @@ TEST(ReconcilerProperties, MastersCannotSplitWhenAnIncompleteClusterShrinksAndGr
   heal(world);
   EXPECT_TRUE(world.settle(600)) << world.show();
   EXPECT_EQ(world.violations, std::vector<std::string>{});
+}
+
+TEST(ReconcilerProperties, ARestoreHealsAClusterThatLostNodesBeforeItWasSeen) {
+  using enum Act;
+  const std::vector<Step> without_master{{kSilence},  {kWait, 1}, {kFail, 1}, {kWait, 1}, {kFail, 1},
+                                         {kScale, 0}, {kWait, 1}, {kFail, 1}, {kFail, 3}};
+  const std::vector<Step> with_index{{kSilence}, {kWait, 1}, {kFail},    {kWait, 1}, {kFail},
+                                     {kIndex},   {kScale},   {kWait, 1}, {kFail},    {kFail}};
+  const std::vector<Step> in_full_restart{{kSilence}, {kWait, 1},    {kFail, 2}, {kWait, 1}, {kFail, 2}, {kScale},
+                                          {kWait, 1}, {kRestartAll}, {kFail},    {kIndex},   {kFail}};
+  for (const auto& script : {without_master, with_index, in_full_restart}) {
+    World world(8);
+    world.create({World::group("data", 3)});
+    for (const Step& step : script) take(world, step);
+    heal(world);
+    EXPECT_TRUE(world.settle(600) || restores_unseen_nodes(world)) << world.show();
+    EXPECT_EQ(world.violations, std::vector<std::string>{});
+  }
+}
+
+TEST(ReconcilerProperties, AFullRestartBringsBackTheUnseenNodeThatARedClusterLacks) {
+  using enum Act;
+  World world(8);
+  world.create({World::group("data", 3)});
+  live(
+      world,
+      {{kSilence}, {kWait, 1}, {kFail}, {kWait, 1}, {kFail}, {kWait, 5}, {kRestartAll}, {kIndex}, {kFail}, {kWait, 1}});
+  EXPECT_EQ(world.cluster().health().status(), model::HEALTH_STATUS_GREEN);
+}
+
+TEST(ReconcilerProperties, MastersThatStartAgainDoNotCountOnTheVoteOfOneThatLeaves) {
+  using enum Act;
+  World world(8);
+  world.create({World::group("data", 3)});
+  live(world, {{kSilence},
+               {kWait, 1},
+               {kFail, 1},
+               {kWait, 1},
+               {kFail, 1},
+               {kScale},
+               {kSpeak},
+               {kWait, 1},
+               {kLoseAgent, 5},
+               {kFail, 3},
+               {kScale, 3},
+               {kWait, 1},
+               {kSeeAgents},
+               {kFail},
+               {kFail}});
+  EXPECT_EQ(world.joined().size(), 4U);
 }
 
 TEST(ReconcilerProperties, AMasterLeavesWhileTheLostKillsOfASuspendAreRepeated) {

@@ -77,7 +77,8 @@ TEST(Rollout, TakesEachNodeThroughTheSameSteps) {
     if (kind == "node_restart_ended") break;
   }
   std::erase_if(steps, [](const std::string& kind) {
-    return kind.starts_with("operation_") || kind.starts_with("cluster_") || kind == "node_left";
+    return kind.starts_with("operation_") || kind.starts_with("cluster_") || kind == "node_left" ||
+           kind == "timers_changed";
   });
   EXPECT_THAT(steps, ElementsAre("restart_requested", "node_restart_began", "allocation_intended",
                                  "elasticsearch_request_intended",  // of the guard (recovery_guard.h)

@@ -145,10 +145,6 @@ class SecondChanceStory : public testing::Test {
     const auto fate = reconcile::fate_of(world_.state, part, reconcile::OrphanPolicy::kAdopt, keep_for);
     if (fate.kind == reconcile::OrphanFate::kKeep) {
       append(reconcile::volume_kept(place, world_.now + keep_for, "It has no owner."));
-    } else if (fate.kind == reconcile::OrphanFate::kTrim) {
-      reconcile::add(agent.free, {has.cpus_milli, has.mem_mib, 0});
-      agent.places.at(volume).second.mutable_resources()->clear_cpus_milli();
-      agent.places.at(volume).second.mutable_resources()->clear_mem_mib();
     } else if (fate.kind == reconcile::OrphanFate::kRelease) {
       event::Event intent;
       intent.mutable_orphan_release_intended()->set_volume_id(volume);

@@ -139,7 +139,9 @@ class World {
   void append_all(std::vector<event::Event> events);
   void plan_and_act();
   /// What the controller does with an offer that has one. Other orphans stay, so that a test sees them.
-  void destroy_purged_volumes();
+  void tidy_kept_volumes();
+  /// Copies on a kept volume carry its name, until a node starts on it.
+  void rename_copies(const std::string& from, const std::string& to);
   void give_back(WorldAgent& where, const std::string& volume_id);
   void note_holds(const reconcile::Plan& plan);
   void perform(const event::Event& intent);

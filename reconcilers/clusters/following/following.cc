@@ -27,6 +27,7 @@
 #include "reconcilers/nodes/proxies/upstream.h"
 #include "reconcilers/plan/facts/health.h"
 #include "reconcilers/plan/steps/side_operation.h"
+#include "reconcilers/plan/steps/write_block.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -290,12 +291,7 @@ class Follower {
     const auto& own =
         (next_.stage() == model::COPY_STAGE_RESCUING ? next_ : model::Following::default_instance()).blocked();
     for (const std::string& part : joined_in_parts({own.begin(), own.end()})) {
-      const RequestAnswered answer = operation_->ask(
-          {.purpose = "unblock_writes",
-           .subject = part,
-           .method = "PUT",
-           .path = "/" + path_escaped(part) + "/_settings?ignore_unavailable=true&allow_no_indices=true",
-           .body = es::write_block_body(false)});
+      const RequestAnswered answer = operation_->ask(write_block_request("unblock_writes", part, false));
       if (answer.progress == RequestProgress::kWaits) return;
       // A full disk refuses it. The cluster tries again by itself.
       if (answer.progress == RequestProgress::kRefused && events.empty()) leave_write_blocks(view_.cluster(), events);

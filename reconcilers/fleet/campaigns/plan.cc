@@ -60,7 +60,7 @@ std::string why_stuck(const Ground& ground, const state::Cluster& cluster, const
     }
     if (state::is_advancing(cluster, kPatience, ground.now)) continue;
     for (const state::Hold& hold : cluster.holds()) {
-      const bool is_long = ground.now >= from_us(hold.since_at_us()) + kPatience;
+      const bool is_long = command::blocked_for(cluster, *operation, hold.rule(), ground.now) >= kPatience;
       if (is_long && command::holds_operation(hold, *operation, cluster)) return hold.why();
     }
   }

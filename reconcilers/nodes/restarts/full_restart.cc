@@ -13,6 +13,7 @@
 #include "reconcilers/nodes/stopping/stop.h"
 #include "reconcilers/plan/facts/allocation_setting.h"
 #include "reconcilers/plan/facts/certificates.h"
+#include "reconcilers/plan/facts/returning.h"
 #include "reconcilers/plan/requests/requests.h"
 
 namespace esaas::reconcile {
@@ -22,13 +23,14 @@ using state::Node;
 
 /// A node that stopped by itself meanwhile can not be launched before all have stopped (a full restart has begun, or is
 /// needed): the way on is the way back, also for a cluster that is silent or red without it. A cluster without a master
-/// may also lack the vote of a node that is new, or that leaves, and a red one the shards of a node that leaves.
+/// may also lack the vote of a node that is new, or that leaves, and a red one the shards of a node that leaves
+/// or is restored.
 bool is_stopped_in_part(const View& view) {
   const bool is_red = view.fresh() != nullptr && !view.is_known_and_not_red();
   return std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
     if (view.is_companion(node) || view.keeps_nothing(node) || !is_reserved(node) || !is_stopped(node)) return false;
-    return ((!node.removing() || is_red) && node.attempt() > 0) ||
-           (view.has_no_master() && view.is_master_eligible(node));
+    if (is_red && (node.removing() ? must_start_again(view, node) : node.has_kept_volume())) return true;
+    return (!node.removing() && node.attempt() > 0) || (view.has_no_master() && view.is_master_eligible(node));
   });
 }
 

@@ -16,6 +16,7 @@ using state::Node;
 
 MasterCount count_masters(const View& view) {
   MasterCount count;
+  std::uint32_t staying = 0;  // of the possible ones: a node that leaves may never vote again
   for (const Node& node : view.cluster().nodes()) {
     if (!view.is_master_eligible(node)) continue;
     if (!node.removing()) ++count.planned;
@@ -24,6 +25,7 @@ MasterCount count_masters(const View& view) {
       const bool may_start_again = node.has_kept_volume() || (has_place(node) && !is_given_up(node));
       if (node.removing() && !may_run(node) && !may_start_again) continue;
       ++count.possible;
+      if (!node.removing()) ++staying;
       if (!node.ever_joined()) ++count.never_joined;
     } else if (!node.removing() && has_place(node) && !is_unscheduled(node) && count.next == nullptr &&
                view.has_formed()) {
@@ -31,8 +33,7 @@ MasterCount count_masters(const View& view) {
     }
   }
   count.to_be_ready_for = count.possible + (count.next != nullptr ? 1 : 0);
-  count.start_together =
-      !view.cluster().bootstrapped() && (!view.has_formed() || quorum(count.planned) <= count.possible);
+  count.start_together = !view.cluster().bootstrapped() && (!view.has_formed() || quorum(count.planned) <= staying);
   if (count.start_together) count.to_be_ready_for = std::max(count.to_be_ready_for, count.planned);
   const std::uint32_t applied = view.cluster().minimum_master_nodes_applied();
   const std::uint32_t seen = view.fresh() == nullptr ? applied : view.fresh()->minimum_master_nodes.value_or(applied);

@@ -6,6 +6,7 @@
 #include "core/model/address.h"
 #include "core/model/ids.h"
 #include "core/state/contents.h"
+#include "core/state/node_facts.h"
 #include "reconcilers/engines/rest/json_log.h"
 #include "reconcilers/loop/parts/cluster_polls.h"
 #include "reconcilers/loop/parts/companions.h"
