@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <array>
 
-#include "core/base/contains.h"
 #include "core/events/event.pb.h"
 #include "core/model/engine.h"
 #include "core/model/task_state.h"
 #include "core/state/launch_inputs.h"
+#include "reconcilers/before7/minimum_master_nodes.h"
 #include "reconcilers/plan/facts/certificates.h"
 #include "reconcilers/plan/facts/master_count.h"
 #include "reconcilers/plan/facts/votes.h"
@@ -105,10 +105,6 @@ std::optional<Refusal> all_have_stopped(const View& view, const LaunchSubject& s
                  {figure("nodes_that_run", static_cast<std::uint64_t>(running))}};
 }
 
-bool is_new_master(const View& view, const Node& node) {
-  return node.attempt() == 0 && view.has_formed() && view.is_master_eligible(node);
-}
-
 std::optional<Refusal> one_new_master(const View& view, const LaunchSubject& subject) {
   if (!is_new_master(view, subject.node)) return std::nullopt;
   // Until the cluster is complete its quorum is that of all planned masters, which leaves out those that leave.
@@ -123,54 +119,9 @@ std::optional<Refusal> one_new_master(const View& view, const LaunchSubject& sub
   return Refusal{"New master-eligible nodes join one after another.", {}};
 }
 
-/// The quorum was raised for the new one, and one of the others was lost before it could start: those that are left
-/// lack one vote. They would have elected one of them by the old value, so they have heard the new one, whether or not
-/// its answer came.
-bool lacks_its_vote(const View& view, std::uint32_t needed) {
-  const std::uint32_t required = view.cluster().minimum_master_nodes_intended();
-  if (!view.has_no_master() || required < needed) return false;
-  const auto votes = std::ranges::count_if(view.cluster().nodes(), [&](const Node& node) {
-    return view.is_master_eligible(node) && is_joined(node) && node.task().state() == model::TASK_STATE_RUNNING;
-  });
-  return static_cast<std::uint32_t>(votes) + 1 == required;
-}
-
-/// A cluster that was never seen takes no setting, so each master has the quorum that it was started with.
-bool outgrows_first_quorum(const View& view, const Node& master) {
-  if (view.has_formed() || !view.is_master_eligible(master) || keeps_voting_configuration(view)) return false;
-  const auto masters_at = [&](std::uint64_t seq) {
-    return static_cast<std::uint32_t>(std::ranges::count_if(view.cluster().nodes(), [&](const Node& node) {
-      return view.is_master_eligible(node) && (!node.removing() || may_run(node)) && node.added_seq() <= seq;
-    }));
-  };
-  const std::uint32_t masters = masters_at(master.added_seq());
-  return masters > 2 && std::ranges::any_of(view.cluster().nodes(), [&](const Node& other) {
-           if (!view.is_master_eligible(other) || !may_run(other)) return false;
-           if (other.removing()) return master.attempt() == 0 && !view.has_no_master();
-           return 2 * quorum(masters_at(other.task().launch_seq())) <= masters;
-         });
-}
-
 std::optional<Refusal> quorum_is_raised(const View& view, const LaunchSubject& subject) {
-  constexpr char kRaiseFirst[] = "minimum_master_nodes must be raised before one more master-eligible node starts.";
-  if (outgrows_first_quorum(view, subject.node)) return Refusal{kRaiseFirst, {}};
-  if (!is_new_master(view, subject.node)) return std::nullopt;
-  const MasterCount masters = count_masters(view);
-  // A single one may be silent for want of the vote of one that left, and this is the vote.
-  const bool is_second = masters.possible <= 1 && !keeps_voting_configuration(view);
-  if (!keeps_voting_configuration(view) && lacks_its_vote(view, quorum(masters.to_be_ready_for))) return std::nullopt;
-  if (masters.joined < masters.possible && !is_second) {
-    return Refusal{"Every master-eligible node must be joined before one more starts.",
-                   {figure("joined", masters.joined), figure("could_be_up", masters.possible)}};
-  }
-  if (keeps_voting_configuration(view)) return std::nullopt;
-  if (view.fresh() != nullptr && waits_for_quorum_of_two(view, subject.node) &&
-      !contains(view.cluster().exclusions_applied(), subject.node.name())) {
-    return Refusal{"A second master-eligible node is excluded from allocation first, until the quorum is two.", {}};
-  }
-  const std::uint32_t needed = quorum(masters.to_be_ready_for);
-  if (masters.possible <= 1 || masters.in_force_min >= needed) return std::nullopt;
-  return Refusal{kRaiseFirst, {figure("needed", needed), figure("in_force", masters.in_force_min)}};
+  if (!keeps_voting_configuration(view)) return refuse_launch_under_quorum(view, subject.node);
+  return is_new_master(view, subject.node) ? refuse_unjoined_masters(count_masters(view)) : std::nullopt;
 }
 
 /// A cluster that was never seen may have formed between two looks, of the nodes that it had before this master.

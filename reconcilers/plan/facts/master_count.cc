@@ -42,6 +42,16 @@ MasterCount count_masters(const View& view) {
   return count;
 }
 
+bool is_new_master(const View& view, const Node& node) {
+  return node.attempt() == 0 && view.has_formed() && view.is_master_eligible(node);
+}
+
+std::optional<Refusal> refuse_unjoined_masters(const MasterCount& masters) {
+  if (masters.joined >= masters.possible) return std::nullopt;
+  return Refusal{"Every master-eligible node must be joined before one more starts.",
+                 {figure("joined", masters.joined), figure("could_be_up", masters.possible)}};
+}
+
 bool needs_no_stored_quorum(const View& view) {
   if (view.cluster().minimum_master_nodes_intended() != 0 || count_masters(view).possible != 1) return false;
   return view.fresh() == nullptr || view.fresh()->minimum_master_nodes.value_or(0) == 0;

@@ -3,8 +3,9 @@
 // before7/minimum_master_nodes.h. Pure.
 
 #include <cstdint>
+#include <optional>
 
-#include "reconcilers/plan/view.h"
+#include "reconcilers/plan/draft.h"
 
 namespace esaas::reconcile {
 
@@ -32,6 +33,10 @@ struct MasterCount {
 };
 
 MasterCount count_masters(const View& view);
+
+/// It waits for its first launch into a cluster that has formed.
+bool is_new_master(const View& view, const state::Node& node);
+std::optional<Refusal> refuse_unjoined_masters(const MasterCount& masters);
 
 /// It has only ever had one master, whose own configuration says one. A stored one would rule on a second master too.
 bool needs_no_stored_quorum(const View& view);
