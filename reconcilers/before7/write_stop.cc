@@ -11,7 +11,7 @@
 #include "core/state/launch_inputs.h"
 #include "reconcilers/before7/recovery_guard.h"
 #include "reconcilers/engines/rest/errors.h"
-#include "reconcilers/engines/rest/requests.h"
+#include "reconcilers/engines/rest/write_block.h"
 #include "reconcilers/plan/cluster_settings.h"
 #include "reconcilers/plan/facts/allocation_setting.h"
 #include "reconcilers/plan/requests/policy_requests.h"
@@ -24,18 +24,8 @@ constexpr Duration kWriteLasts = std::chrono::seconds{10};
 
 /// By us or by the owner.
 bool is_read_only(const Observation& seen) {
-  const std::string* value = value_in_force(seen, kReadOnly);
+  const std::string* value = value_in_force(seen, es::kClusterReadOnly);
   return value != nullptr && !value->empty() && *value != "false" && *value != "0" && *value != "off" && *value != "no";
-}
-
-WantedRequest read_only_request(std::string_view purpose, std::string_view value) {
-  model::Setting setting;
-  setting.set_key(std::string(kReadOnly));
-  setting.set_value(std::string(value));
-  return {.purpose = std::string(purpose),
-          .method = "PUT",
-          .path = es::with_timeouts("/_cluster/settings"),
-          .body = es::settings_body({}, {setting})};
 }
 
 const state::ElasticsearchRequest* find_unanswered(const state::Cluster& cluster) {
@@ -177,7 +167,7 @@ void reconcile_write_stop(const View& view, Draft& draft) {
   if (const auto* request = find_unanswered(view.cluster())) return repeat_request(view, draft, *request);
   if (!shows_write_stop(*view.fresh())) return;
   // 2.x takes no transient setting away.
-  const std::string* owners = value_in(view.fresh()->persistent_settings, kReadOnly);
+  const std::string* owners = value_in(view.fresh()->persistent_settings, es::kClusterReadOnly);
   const std::string value = owners == nullptr || owners->empty() ? "false" : *owners;
   // Not by put_right, whose pause of minutes would keep clients from writing for as long.
   const auto* refused = find_request(view.cluster(), "", kResumeWrites);
@@ -194,7 +184,7 @@ bool is_refused_by_write_stop(const state::Cluster& cluster, std::string_view wh
 }
 
 bool shows_write_stop(const Observation& observation) {
-  const std::string* value = value_in(observation.transient_settings, kReadOnly);
+  const std::string* value = value_in(observation.transient_settings, es::kClusterReadOnly);
   return value != nullptr && *value == kUntilTheStop;
 }
 

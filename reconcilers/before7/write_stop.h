@@ -15,7 +15,6 @@
 
 namespace esaas::reconcile {
 
-inline constexpr std::string_view kReadOnly = "cluster.blocks.read_only";
 inline constexpr std::string_view kUntilTheStop = "until_all_nodes_stop";
 
 /// The controller's own requests by which the block is set and lifted.

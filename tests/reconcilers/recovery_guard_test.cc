@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "reconcilers/before7/write_stop.h"
+#include "reconcilers/engines/rest/write_block.h"
 #include "tests/reconcilers/scene.h"
 #include "tests/reconcilers/timers.h"
 
@@ -201,7 +202,7 @@ bool stops(Scene scene, std::string_view stop) {
   if (!scene.holds(rule::kWaitsForWritesToEnd, "")) return scene.plans(stop);
   test::start_timer(scene.cluster, event::Timer::END_OF_WRITES, "", scene.now - seconds{10});
   model::Setting& block = scene.observation.transient_settings.emplace().emplace_back();
-  block.set_key(std::string(reconcile::kReadOnly));
+  block.set_key(std::string(es::kClusterReadOnly));
   block.set_value(std::string(reconcile::kUntilTheStop));
   state::ElasticsearchRequest& flush = *scene.cluster.add_requests();
   flush.set_purpose("flush");

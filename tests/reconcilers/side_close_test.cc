@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "reconcilers/engines/rest/request_answer.h"
 #include "reconcilers/plan/steps/side_operation.h"
 #include "tests/reconcilers/side_scene.h"
 
@@ -64,6 +65,15 @@ TEST(CloseOnOldEngines, BlocksWritesFlushesClosesAndLiftsTheBlock) {
   int changes = 0;
   for (const event::Event& event : side.intended()) changes += event.elasticsearch_request_intended().changes().size();
   EXPECT_EQ(changes, 1) << "an undo only opens the index";
+}
+
+TEST(CloseOnOldEngines, BlocksNoOtherIndexWhenItsOwnWasDeleted) {
+  CloseScene side;
+  side.close();
+  state::ElasticsearchRequest block;
+  block.set_path(side.intended().back().elasticsearch_request_intended().path());
+  EXPECT_THAT(block.path(), HasSubstr("allow_no_indices=false")) << "2.x would block all indices";
+  EXPECT_TRUE(es::judge({404, "{}"}, block).value().accepted);
 }
 
 TEST(CloseOnOldEngines, LeavesTheOwnersBlockAndClosedIndicesAlone) {

@@ -12,6 +12,7 @@
 #include "core/state/kept.h"
 #include "reconcilers/before7/write_stop.h"
 #include "reconcilers/engines/rest/errors.h"
+#include "reconcilers/engines/rest/write_block.h"
 #include "reconcilers/nodes/volumes/kept.h"
 #include "reconcilers/nodes/volumes/orphans.h"
 
@@ -396,7 +397,7 @@ Observation World::observe_now() const {
   seen.persistent_settings.emplace();
   if (!read_only.empty()) {
     model::Setting& setting = seen.transient_settings.emplace().emplace_back();
-    setting.set_key(std::string(reconcile::kReadOnly));
+    setting.set_key(std::string(es::kClusterReadOnly));
     setting.set_value(read_only);
   }
   for (const auto& [name, index] : indices) {

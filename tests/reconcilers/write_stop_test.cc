@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "reconcilers/engines/rest/request_answer.h"
+#include "reconcilers/engines/rest/write_block.h"
 #include "tests/reconcilers/scene.h"
 #include "tests/reconcilers/timers.h"
 
@@ -18,7 +19,7 @@ using testing::IsEmpty;
 
 void set_read_only(std::optional<std::vector<model::Setting>>& settings, std::string_view value) {
   model::Setting& setting = settings.emplace().emplace_back();
-  setting.set_key(std::string(reconcile::kReadOnly));
+  setting.set_key(std::string(es::kClusterReadOnly));
   setting.set_value(std::string(value));
 }
 

@@ -15,6 +15,7 @@
 #include "reconcilers/engines/rest/observation_parser.h"
 #include "reconcilers/engines/rest/parcels.h"
 #include "reconcilers/engines/rest/security.h"
+#include "reconcilers/engines/rest/write_block.h"
 
 namespace esaas::es {
 namespace {
@@ -132,7 +133,7 @@ std::optional<Verdict> judge(const RequestAnswer& answer, const state::Elasticse
   const bool removes = request.purpose() == state::kTidyNodeFiles || request.purpose() == kRemoveUser ||
                        request.purpose() == state::kRevokeCompanion || request.purpose() == state::kLifecycleDelete ||
                        request.purpose() == state::kRemoveContent;
-  if (answer.status == 404 && removes) return Verdict{true, {}};
+  if (answer.status == 404 && (removes || is_index_block(request.path()))) return Verdict{true, {}};
   // The answer has a reason for each shard, and the one that matters could be cut off.
   if (answer.status == 409 && kind_of_error(answer.body) == ErrorKind::kWritesAreRunning)
     return Verdict{false, "ongoing operations on a shard"};

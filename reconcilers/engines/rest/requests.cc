@@ -130,12 +130,6 @@ std::string empty_primaries_body(const std::vector<reconcile::ShardName>& shards
   return boost::json::serialize(boost::json::object{{"commands", std::move(commands)}});
 }
 
-std::string write_block_body(bool is_blocked, bool is_flooded) {
-  boost::json::object settings{{"index.blocks.write", is_blocked}};
-  if (is_flooded) settings["index.blocks.read_only_allow_delete"] = true;
-  return boost::json::serialize(settings);
-}
-
 std::string initial_shards_body(std::string_view value) {
   return boost::json::serialize(boost::json::value{{"index", {{"recovery", {{"initial_shards", value}}}}}});
 }

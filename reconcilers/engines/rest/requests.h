@@ -53,8 +53,6 @@ std::string settings_body(const std::vector<model::Setting>& persistent, const s
 
 /// PUT /INDEX/_settings.
 std::string replicas_body(std::uint32_t replicas);
-/// The same, to block writes. Under a full disk's block, engines refuse a change that does not name that block too.
-std::string write_block_body(bool is_blocked, bool is_flooded = false);
 /// The same, of how many copies have to be found before one becomes a primary (2.x).
 std::string initial_shards_body(std::string_view value);
 

@@ -3,17 +3,27 @@
 #include "core/model/capabilities.h"
 #include "core/state/evolve_elasticsearch.h"
 #include "reconcilers/engines/rest/errors.h"
-#include "reconcilers/engines/rest/requests.h"
+#include "reconcilers/engines/rest/write_block.h"
 
 namespace esaas::reconcile {
+namespace {
+
+WantedRequest block_request(std::string_view purpose, std::string subject, es::SettingRequest request) {
+  return {.purpose = std::string(purpose),
+          .subject = std::move(subject),
+          .method = std::move(request.method),
+          .path = es::with_timeouts(request.path),
+          .body = std::move(request.body)};
+}
+
+}  // namespace
 
 WantedRequest write_block_request(std::string_view purpose, const std::string& indices, bool is_blocked) {
-  return {.purpose = std::string(purpose),
-          .subject = indices,
-          .method = "PUT",
-          .path = es::with_timeouts("/" + path_escaped(indices) +
-                                    "/_settings?ignore_unavailable=true&allow_no_indices=true"),
-          .body = es::write_block_body(is_blocked)};
+  return block_request(purpose, indices, es::index_block_request("/" + path_escaped(indices), is_blocked));
+}
+
+WantedRequest read_only_request(std::string_view purpose, std::string_view value) {
+  return block_request(purpose, "", es::cluster_block_request(value));
 }
 
 event::Event flush_intended(const View& view, const std::string& node) {

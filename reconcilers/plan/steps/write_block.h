@@ -7,6 +7,8 @@ namespace esaas::reconcile {
 
 /// Sets or lifts the block of some indices, named with commas.
 WantedRequest write_block_request(std::string_view purpose, const std::string& indices, bool is_blocked);
+/// The same for the whole cluster.
+WantedRequest read_only_request(std::string_view purpose, std::string_view value);
 
 /// The request that flushes all that is on a node, or for an empty name everything.
 event::Event flush_intended(const View& view, const std::string& node);

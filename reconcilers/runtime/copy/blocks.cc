@@ -3,7 +3,7 @@
 #include <boost/json/parse.hpp>
 
 #include "core/model/capabilities.h"
-#include "reconcilers/engines/rest/requests.h"
+#include "reconcilers/engines/rest/write_block.h"
 #include "reconcilers/runtime/copy/copier.h"
 #include "reconcilers/runtime/copy/inventory.h"
 #include "reconcilers/runtime/copy/markers.h"
@@ -28,8 +28,10 @@ bool is_flooded(const Index& index) { return is_true(index.settings, {"blocks.re
 
 Result<void> set_write_block(const Side& side, const std::vector<std::string>& indices, bool blocked,
                              bool are_flooded) {
-  const Json settings = boost::json::parse(es::write_block_body(blocked, are_flooded));
-  for (const std::string& path : paths_for(indices)) ESAAS_CHECK(ask(side, "PUT", path + "/_settings", settings));
+  for (const std::string& path : paths_for(indices)) {
+    const es::SettingRequest request = es::index_block_request(path, blocked, are_flooded);
+    ESAAS_CHECK(ask_if_there(side, request.method, request.path, boost::json::parse(request.body)));
+  }
   return {};
 }
 
@@ -71,7 +73,10 @@ Result<void> block_writes(const Side& side, const std::vector<std::string>& indi
     // It refuses the write index of a data stream.
     std::vector<std::string> plain = present;
     std::erase_if(plain, [&](const std::string& name) { return !inventory.indices[name].data_stream.empty(); });
-    for (const std::string& path : paths_for(plain)) ESAAS_CHECK(ask(side, "PUT", path + "/_block/write"));
+    for (const std::string& path : paths_for(plain)) {
+      const es::SettingRequest request = es::waiting_block_request(path);
+      ESAAS_CHECK(ask(side, request.method, request.path));
+    }
   }
   // If the owner clears the setting while the block API is at work, the index ends up blocked without it, and the API
   // does nothing more.

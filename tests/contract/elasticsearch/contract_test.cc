@@ -13,6 +13,7 @@
 #include "reconcilers/engines/rest/questions_parser.h"
 #include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/engines/rest/state_parts.h"
+#include "reconcilers/engines/rest/write_block.h"
 #include "tests/contract/elasticsearch/lab.h"
 
 namespace esaas::contract {
@@ -457,6 +458,43 @@ TEST_P(GuardedPromotion, WaitsForTheCopiesThatAreRequiredAndTakesTheNewest) {
   EXPECT_TRUE(has_twenty(0, "books"));
 }
 
+TEST_P(GuardedPromotion, StartsAnewUnderARestartedOnlyMaster) {
+  lab_->dedicate_master();
+  ASSERT_NO_FATAL_FAILURE(form_three());
+  ASSERT_NO_FATAL_FAILURE(fill_index("books"));
+  set_initial_shards("+9999");
+  lab_->kill(0);
+  lab_->start(0, 3);
+  ASSERT_TRUE(becomes(0, model::HEALTH_STATUS_RED, 3));
+  lab_->pass(std::chrono::seconds{5});
+  EXPECT_TRUE(is(0, model::HEALTH_STATUS_RED, 3)) << "the guard would not affect primaries that had kept running";
+  set_initial_shards("all");
+  ASSERT_TRUE(becomes(0, model::HEALTH_STATUS_GREEN, 3));
+  EXPECT_TRUE(has_twenty(0, "books"));
+}
+
+using IndexBlock = ElasticsearchContract;
+
+TEST_P(IndexBlock, SkipsDeletedIndicesAndReachesNoOthers) {
+  lab_->start(0, 1);
+  ASSERT_TRUE(becomes(0, model::HEALTH_STATUS_GREEN, 1));
+  ASSERT_EQ(lab_->http(0, "PUT", "/books", R"({"settings":{"number_of_shards":1,"number_of_replicas":0}})").status,
+            200);
+  ASSERT_TRUE(becomes(0, model::HEALTH_STATUS_GREEN, 1));
+  const auto write_after = [&](std::string_view indices, bool is_blocked) {
+    const es::SettingRequest request = es::index_block_request(indices, is_blocked);
+    const LabAnswer answer = lab_->http(0, request.method, request.path, request.body);
+    state::ElasticsearchRequest logged;
+    logged.set_path(request.path);
+    EXPECT_TRUE(es::judge({static_cast<unsigned>(answer.status), answer.body}, logged).value().accepted) << answer.body;
+    return lab_->http(0, "POST", "/books/doc", R"({"title":"x"})").status;
+  };
+  EXPECT_EQ(write_after("/gone", true), 201);
+  EXPECT_EQ(write_after("/gone,books", true), 403);
+  EXPECT_EQ(write_after("/gone,lost", false), 403);
+  EXPECT_EQ(write_after("/gone,books", false), 201);
+}
+
 /// The main things, once.
 TEST_P(ContractOfEachVersion, FormsHealsDrainsAndTells) {
   ASSERT_NO_FATAL_FAILURE(form_three());
@@ -500,6 +538,7 @@ INSTANTIATE_TEST_SUITE_P(Both, Promotion,
                          testing::Values("model 2.3.3", "2.3.3", "model 6.8.23", "model 7.17.28", "7.17.28"), name_of);
 INSTANTIATE_TEST_SUITE_P(Real, Promotion, testing::Values("6.8.23"), name_of);
 INSTANTIATE_TEST_SUITE_P(Both, GuardedPromotion, testing::Values("model 2.3.3", "2.3.3"), name_of);
+INSTANTIATE_TEST_SUITE_P(Real, IndexBlock, testing::Values("2.3.3", "6.8.23", "7.17.28"), name_of);
 INSTANTIATE_TEST_SUITE_P(Both, ContractOf2x, testing::Values("model 2.3.3", "2.3.3"), name_of);
 INSTANTIATE_TEST_SUITE_P(Both, ContractOf7x, testing::Values("model 7.17.28", "7.17.28"), name_of);
 constexpr const char* kCurrent[] = {"8.19.0", "9.2.0", "opensearch 1.3.20", "opensearch 2.19.4", "opensearch 3.3.2"};

@@ -16,8 +16,8 @@ model::LaunchSpec Lab::render(std::uint32_t index, std::uint32_t of, const std::
   input.cluster = kLabCluster;
   input.node = "node-" + std::to_string(index);
   input.version = version();
-  input.master_eligible = true;
-  input.holds_data = true;
+  input.master_eligible = !has_dedicated_master_ || index == 0;
+  input.holds_data = !has_dedicated_master_ || index != 0;
   input.resources.set_mem_mib(512);
   const Address own = address_of(index);
   input.place.set_hostname(own.host);
@@ -27,7 +27,7 @@ model::LaunchSpec Lab::render(std::uint32_t index, std::uint32_t of, const std::
     const Address address = address_of(other);
     input.seed_hosts.push_back(address.host + ":" + std::to_string(address.transport_port));
   }
-  input.minimum_master_nodes = of / 2 + 1;
+  input.minimum_master_nodes = has_dedicated_master_ ? 1 : of / 2 + 1;
   if (started_.insert(index).second) {  // who elects the first master is said once only
     for (std::uint32_t other = 0; other < of; ++other) {
       input.initial_master_nodes.push_back("node-" + std::to_string(other));

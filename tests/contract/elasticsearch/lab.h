@@ -28,6 +28,8 @@ class Lab {
   /// Starts node `index` of a cluster of `of` nodes, all master-eligible and with data, on its own volume (which is
   /// the same one every time).
   void start(std::uint32_t index, std::uint32_t of);
+  /// Call it before the first start: node 0 becomes the only master, and has no data.
+  void dedicate_master() { has_dedicated_master_ = true; }
   /// SIGKILL.
   virtual void kill(std::uint32_t index) = 0;
   virtual LabAnswer http(std::uint32_t index, std::string_view method, std::string_view target,
@@ -52,6 +54,7 @@ class Lab {
 
  private:
   std::set<std::uint32_t> started_;  ///< at least once
+  bool has_dedicated_master_ = false;
 };
 
 inline constexpr char kLabCluster[] = "contract";

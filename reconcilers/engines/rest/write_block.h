@@ -1,0 +1,23 @@
+#pragma once
+// Every request that blocks writes or lifts the block, for the planner and the copier. Pure, thread-safe.
+
+#include <string_view>
+
+#include "reconcilers/engines/rest/requests.h"
+
+namespace esaas::es {
+
+inline constexpr std::string_view kClusterReadOnly = "cluster.blocks.read_only";
+
+/// `indices` is a path such as "/a,b". Deleted indices are skipped, and the answer is 404 if none is left.
+/// `is_flooded`: under a full disk's block, engines refuse a change that does not name that block too.
+SettingRequest index_block_request(std::string_view indices, bool is_blocked, bool is_flooded = false);
+bool is_index_block(std::string_view path);
+
+/// Also waits for the writes in flight. Needs can::kAddIndexBlock.
+SettingRequest waiting_block_request(std::string_view indices);
+
+/// Sets the transient kClusterReadOnly, which also covers indices that are created later.
+SettingRequest cluster_block_request(std::string_view value);
+
+}  // namespace esaas::es
