@@ -40,6 +40,8 @@ inline constexpr Engines kAnswerLocally{since({9})};
 inline constexpr Engines kPromoteStaleCopies{before({5})};
 /// It does so at least at the first start of shards that such an engine has written.
 inline constexpr Engines kPromoteByVersion{before({6})};
+/// A primary that shuts down acknowledges writes which its replicas lack, and tells no master (elasticsearch#39584).
+inline constexpr Engines kLoseWritesInShutdown{before({6, 7})};
 /// Its start script looks for the option -d in the text of all arguments, and so inside values too.
 inline constexpr Engines kFindDaemonOptionInValues{before({7})};
 /// A write to an index with two or more replicas waits for a majority of the copies.

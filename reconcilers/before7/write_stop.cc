@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <array>
 #include <map>
-#include <set>
 
 #include "core/events/event.pb.h"
 #include "core/model/capabilities.h"
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/before7/recovery_guard.h"
+#include "reconcilers/before7/translog_sync.h"
 #include "reconcilers/engines/rest/errors.h"
 #include "reconcilers/engines/rest/write_block.h"
 #include "reconcilers/plan/cluster_settings.h"
@@ -21,12 +21,6 @@ namespace esaas::reconcile {
 namespace {
 
 constexpr Duration kWriteLasts = std::chrono::seconds{10};
-
-/// By us or by the owner.
-bool is_read_only(const Observation& seen) {
-  const std::string* value = value_in_force(seen, es::kClusterReadOnly);
-  return value != nullptr && !value->empty() && *value != "false" && *value != "0" && *value != "off" && *value != "no";
-}
 
 const state::ElasticsearchRequest* find_unanswered(const state::Cluster& cluster) {
   const auto found = std::ranges::find_if(cluster.requests(), [](const state::ElasticsearchRequest& request) {
@@ -52,24 +46,6 @@ bool has_node_setting(const state::Cluster& cluster, std::string_view key, std::
   });
 }
 
-/// Some shard acknowledges writes before they are on disk, and no started copy outlasts the stop of `node`. An empty
-/// name stands for all nodes.
-bool would_lose_unsynced_writes(const View& view, std::string_view node) {
-  const bool by_default = has_node_setting(view.cluster(), "index.translog.durability", "async");
-  std::set<std::string_view> indices;
-  for (const IndexInfo& index : view.fresh()->indices) {
-    if (index.translog_durability.empty() ? by_default : is_value(index.translog_durability, "async"))
-      indices.insert(index.name);
-  }
-  std::map<std::pair<std::string_view, std::uint32_t>, bool> outlasts;
-  for (const ShardCopy& copy : view.fresh()->shards) {
-    const bool is_started = copy.state == ShardState::kStarted || copy.state == ShardState::kRelocating;
-    if (is_started && indices.contains(copy.index))
-      outlasts[{copy.index, copy.shard}] |= !node.empty() && copy.node != node;
-  }
-  return std::ranges::any_of(outlasts, [](const auto& shard) { return !shard.second; });
-}
-
 /// Only under the block.
 bool have_writes_ended(const View& view, Draft& draft) {
   const auto since = state::timer_since(view.cluster(), Timer::END_OF_WRITES);
@@ -86,7 +62,7 @@ bool have_writes_ended(const View& view, Draft& draft) {
 }
 
 bool is_stop_under_way(const View& view, const Draft& draft) {
-  if (draft.waits(Timer::END_OF_WRITES) || draft.stops()) return true;
+  if (draft.waits(Timer::END_OF_WRITES) || draft.has_hold(rule::kWaitsForWritesToEnd, "") || draft.stops()) return true;
   const auto is_stopping = [&](const state::Node& node) {
     return !view.keeps_nothing(node) && node.task().kill_intended() && may_run(node) &&
            view.now() < from_us(node.task().kill_intended_at_us()) + kWriteLasts;
@@ -103,7 +79,11 @@ bool endangers_writes(const View& view, const state::Node* node) {
   const bool must_not_tie = node == nullptr || (writes_to_all_copies(view.cluster()) &&
                                                 (view.copies_on(*node) > 0 || view.fresh()->master == node->name()));
   if (must_not_tie && has_replica(*view.fresh())) return true;
-  return would_lose_unsynced_writes(view, node == nullptr ? std::string_view() : node->name());
+  const bool by_default = has_node_setting(view.cluster(), "index.translog.durability", "async");
+  const auto is_async = [&](const IndexInfo& index) {
+    return index.translog_durability.empty() ? by_default : is_value(index.translog_durability, "async");
+  };
+  return !indices_at_risk(view, node, is_async).empty();
 }
 
 bool end_writes(const View& view, Draft& draft) {
@@ -126,6 +106,31 @@ bool end_writes(const View& view, Draft& draft) {
 
 }  // namespace
 
+bool is_read_only(const Observation& seen) {
+  const std::string* value = value_in_force(seen, es::kClusterReadOnly);
+  return value != nullptr && !value->empty() && *value != "false" && *value != "0" && *value != "off" && *value != "no";
+}
+
+std::vector<const IndexInfo*> indices_at_risk(const View& view, const state::Node* node,
+                                              const std::function<bool(const IndexInfo&)>& is_async) {
+  std::map<std::string_view, const IndexInfo*> indices;
+  for (const IndexInfo& index : view.fresh()->indices) {
+    if (is_async(index)) indices[index.name] = &index;
+  }
+  std::map<std::pair<std::string_view, std::uint32_t>, bool> outlasts;
+  for (const ShardCopy& copy : view.fresh()->shards) {
+    const bool is_started = copy.state == ShardState::kStarted || copy.state == ShardState::kRelocating;
+    if (is_started && indices.contains(copy.index))
+      outlasts[{copy.index, copy.shard}] |= node != nullptr && copy.node != node->name();
+  }
+  std::vector<const IndexInfo*> at_risk;
+  for (const auto& [shard, has_other_copy] : outlasts) {
+    const IndexInfo* index = indices.at(shard.first);
+    if (!has_other_copy && (at_risk.empty() || at_risk.back() != index)) at_risk.push_back(index);
+  }
+  return at_risk;
+}
+
 bool writes_to_all_copies(const state::Cluster& cluster) {
   return has_node_setting(cluster, "action.write_consistency", "all");
 }
@@ -133,7 +138,8 @@ bool writes_to_all_copies(const state::Cluster& cluster) {
 bool is_ending_writes(const View& view) { return state::timer_since(view.cluster(), Timer::END_OF_WRITES).has_value(); }
 
 bool wait_for_writes_to_end(const View& view, Draft& draft, const state::Node* node, bool is_repeat) {
-  if (!is_of_2x(view) || is_overridden(view, rule::kWaitsForWritesToEnd, "")) return true;
+  if (is_overridden(view, rule::kWaitsForWritesToEnd, "")) return true;
+  if (!is_of_2x(view)) return wait_for_synced_translogs(view, draft, node);
   if (view.fresh() != nullptr) return !endangers_writes(view, node) || end_writes(view, draft);
   if (node != nullptr || is_repeat || !must_heal_before_stop(view.cluster())) return true;
   draft.hold(rule::kWaitsForWritesToEnd, "",
@@ -164,6 +170,7 @@ bool must_heal_before_stop(const state::Cluster& cluster) {
 
 void reconcile_write_stop(const View& view, Draft& draft) {
   if (view.fresh() == nullptr || is_stop_under_way(view, draft)) return;
+  restore_async_translogs(view, draft);
   if (const auto* request = find_unanswered(view.cluster())) return repeat_request(view, draft, *request);
   if (!shows_write_stop(*view.fresh())) return;
   // 2.x takes no transient setting away.

@@ -1,15 +1,18 @@
 #pragma once
 // Writes end before all nodes of Elasticsearch 2.x stop. A primary that has lost its replica and its master still
 // acknowledges the write under way, and nobody records that the replica lacks it. After the next start either copy may
-// become the primary. From 5.0 on a primary waits for the master, and nothing of this is done.
+// become the primary. From 5.0 on a primary waits for the master, and only translog_sync.h applies.
 //
-// 2.x is also killed outright (launch_v2.cc), which loses what an async translog has not synced. So writes end too
+// 2.x is also killed outright (decision 0018), which loses what an async translog has not synced. So writes end too
 // before a single node stops that has the only started copy of such a shard, and before each data node stops if
 // the owner prefers refused writes to lost ones.
 //
 // The transient cluster.blocks.read_only turns new writes away, and ends with the last node. A synced flush that
 // succeeds shows that the earlier ones have ended. Elasticsearch takes any text for true, so kUntilTheStop tells our
 // block from the owner's; ours is lifted wherever it is seen and no stop is near.
+
+#include <functional>
+#include <vector>
 
 #include "reconcilers/plan/draft.h"
 
@@ -20,6 +23,13 @@ inline constexpr std::string_view kUntilTheStop = "until_all_nodes_stop";
 /// The controller's own requests by which the block is set and lifted.
 inline constexpr std::string_view kStopWrites = "policy_stop_writes";
 inline constexpr std::string_view kResumeWrites = "policy_resume_writes";
+
+/// By us or by the owner.
+bool is_read_only(const Observation& seen);
+
+/// The async indices with a shard of which no started copy outlasts the stop of `node`, or with null of all nodes.
+std::vector<const IndexInfo*> indices_at_risk(const View& view, const state::Node* node,
+                                              const std::function<bool(const IndexInfo&)>& is_async);
 
 /// Nodes have action.write_consistency=all, so writes pause while a node is away in any case.
 bool writes_to_all_copies(const state::Cluster& cluster);

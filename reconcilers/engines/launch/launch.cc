@@ -250,6 +250,9 @@ Result<model::LaunchSpec> LaunchDialect::render(const LaunchInput& input, const 
   command += security(input);
   command += node_files_command(input);
   command += before_start();
+  // A killed node acknowledges nothing more, and its synced translog has what it acknowledged before.
+  const bool is_killed_outright = can::kLoseWritesInShutdown.contains(input.version);
+  if (is_killed_outright) command += "trap '' TERM && ";
   command += "exec \"$home\"/bin/" + product;
   NodeSettings own = settings(input, artifact);
   // It elects nobody, and so nobody is waited for.
@@ -268,7 +271,7 @@ Result<model::LaunchSpec> LaunchDialect::render(const LaunchInput& input, const 
     variable.set_value(value);
   }
   add_sources(input, artifact, plugins, spec);
-  spec.set_kill_grace_ms(kill_grace_ms(input));
+  spec.set_kill_grace_ms(is_killed_outright ? 0 : input.stop_s.value_or(60) * 1000);
   return spec;
 }
 

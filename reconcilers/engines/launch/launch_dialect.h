@@ -58,11 +58,6 @@ class LaunchDialect {
   [[nodiscard]] virtual std::string security(const LaunchInput& /*input*/) const { return {}; }
   /// The last words for the shell before the program starts, ending in " && "; or none.
   [[nodiscard]] virtual std::string_view before_start() const { return {}; }
-  /// How long a node that is told to stop may take until it is killed: it flushes and closes its shards within seconds,
-  /// and a large one is given time.
-  [[nodiscard]] virtual std::uint32_t kill_grace_ms(const LaunchInput& input) const {
-    return input.stop_s.value_or(60) * 1000;
-  }
   /// It refuses to run as root, and nothing can change its mind.
   [[nodiscard]] virtual bool refuses_root() const { return true; }
 };

@@ -130,6 +130,10 @@ std::string empty_primaries_body(const std::vector<reconcile::ShardName>& shards
   return boost::json::serialize(boost::json::object{{"commands", std::move(commands)}});
 }
 
+std::string durability_body(std::string_view value) {
+  return boost::json::serialize(boost::json::object{{"index.translog.durability", value}});
+}
+
 std::string initial_shards_body(std::string_view value) {
   return boost::json::serialize(boost::json::value{{"index", {{"recovery", {{"initial_shards", value}}}}}});
 }

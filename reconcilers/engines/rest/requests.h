@@ -53,6 +53,8 @@ std::string settings_body(const std::vector<model::Setting>& persistent, const s
 
 /// PUT /INDEX/_settings.
 std::string replicas_body(std::uint32_t replicas);
+/// The same, for index.translog.durability.
+std::string durability_body(std::string_view value);
 /// The same, of how many copies have to be found before one becomes a primary (2.x).
 std::string initial_shards_body(std::string_view value);
 

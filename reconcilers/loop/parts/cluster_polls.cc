@@ -21,6 +21,7 @@
 #include "core/state/launch_inputs.h"
 #include "core/state/security.h"
 #include "reconcilers/before7/recovery_guard.h"
+#include "reconcilers/before7/translog_sync.h"
 #include "reconcilers/before7/write_stop.h"
 #include "reconcilers/clusters/policies/policies.h"
 #include "reconcilers/loop/admission.h"
@@ -273,6 +274,7 @@ std::pair<std::vector<event::Event>, bool> ClusterPolls::read(const state::Clust
     const auto admitted = admit_events(journal_.state(), cluster.name(), facts);
     if (admitted)
       return {std::move(facts), reconcile::shows_guard(observation) || reconcile::shows_write_stop(observation) ||
+                                    reconcile::shows_synced_translogs(observation) ||
                                     reconcile::shows_remains(cluster, observation)};
     why = admitted.error().detail;
   } catch (const std::exception& thrown) {

@@ -219,7 +219,9 @@ TEST_P(EachVersion, ExitsWithoutMemoryAndGetsItsClustersTimeToStop) {
   slow.stop_s = 900;
   const auto spec = render_launch(slow, catalogue());
   EXPECT_THAT(spec->command(), HasSubstr("-XX:+ExitOnOutOfMemoryError"));
-  EXPECT_EQ(spec->kill_grace_ms(), slow.version == "2.3.3" ? 0U : 900'000U);
+  const bool is_killed = slow.version < "6.7";
+  EXPECT_EQ(spec->kill_grace_ms(), is_killed ? 0U : 900'000U);
+  EXPECT_EQ(spec->command().contains("trap '' TERM && exec"), is_killed);
 }
 
 TEST_P(EachVersion, NeverEndsInWhatWouldPutItIntoTheBackground) {
@@ -258,8 +260,8 @@ TEST_P(EachVersion, InstallsPluginsBeforeItStarts) {
   EXPECT_THAT(spec->command(),
               HasSubstr(" && plugin 'known' 'http://archives/known.zip' '' && plugin 'official' 'official' '' && "
                         "plugin 'own' 'plugin-2.zip' '" +
-                        std::string(kSha) + "' && " +
-                        (std::string_view(GetParam()) == "2.3.3" ? "trap '' TERM && " : "") + "exec "));
+                        std::string(kSha) + "' && " + (std::string_view(GetParam()) < "6.7" ? "trap '' TERM && " : "") +
+                        "exec "));
   ASSERT_EQ(spec->uris_size(), 2);
   EXPECT_EQ(spec->uris(1).uri(), "file:///archives/own.zip");
   EXPECT_EQ(spec->uris(1).output_file(), "plugin-2.zip");
