@@ -57,9 +57,6 @@
 
 namespace esaas::reconcile {
 
-/// Refuses a launch after which two halves could each elect a master.
-std::optional<Refusal> refuse_launch_under_quorum(const View& view, const state::Node& node);
-
 /// The value for a node's own configuration at its launch.
 std::uint32_t minimum_master_nodes_at_launch(const View& view, const state::Node& node);
 

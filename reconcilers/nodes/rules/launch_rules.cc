@@ -7,7 +7,7 @@
 #include "core/model/engine.h"
 #include "core/model/task_state.h"
 #include "core/state/launch_inputs.h"
-#include "reconcilers/before7/minimum_master_nodes.h"
+#include "reconcilers/before7/launch/quorum_check.h"
 #include "reconcilers/plan/facts/certificates.h"
 #include "reconcilers/plan/facts/master_count.h"
 #include "reconcilers/plan/facts/votes.h"
