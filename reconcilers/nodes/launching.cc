@@ -31,11 +31,12 @@ namespace {
 using state::Node;
 
 /// Those that elect the first master of a cluster that never had one. Told to a cluster that has, they could elect a
-/// second one.
+/// second one. So a member that is leaving counts while it runs, or a lost master's empty successor could elect itself.
 std::vector<std::string> first_masters(const View& view) {
   std::vector<std::string> names;
   for (const Node& node : view.cluster().nodes()) {
-    if (!node.removing() && view.is_master_eligible(node)) names.push_back(node.name());
+    const bool counts = !node.removing() || (node.ever_joined() && may_run(node));
+    if (counts && view.is_master_eligible(node)) names.push_back(node.name());
   }
   return names;
 }
