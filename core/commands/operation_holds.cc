@@ -3,16 +3,27 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <charconv>
 
 #include "core/state/companions.h"
 
 namespace esaas::command {
 namespace {
 
-std::string timer_subject(const state::Operation& operation, std::string_view rule) {
+/// The subject ends in the highest progress since the rule began to block, so the timer restarts only when that is
+/// exceeded. A node that keeps restarting loses steps and regains them.
+std::string timer_subject(const state::Cluster& cluster, const state::Operation& operation, std::string_view rule) {
   std::uint64_t done = 0;
   for (const state::Step& step : operation.steps()) done += step.done();
-  return fmt::format("{} {} {}", operation.id(), rule, done);
+  const std::string prefix = fmt::format("{} {} ", operation.id(), rule);
+  for (const state::Timers::Running& running : cluster.timers().items()) {
+    const std::string& subject = running.timer().subject();
+    if (running.timer().kind() != event::Timer::RULE || !subject.starts_with(prefix)) continue;
+    std::uint64_t earlier = 0;
+    std::from_chars(subject.data() + prefix.size(), subject.data() + subject.size(), earlier);
+    done = std::max(done, earlier);
+  }
+  return prefix + std::to_string(done);
 }
 
 }  // namespace
@@ -40,7 +51,7 @@ state::TimerSet timers_of_blocked_operations(const state::FleetState& state, con
     if (operation == nullptr || operation->paused()) return;
     for (const state::Hold& hold : cluster.holds()) {
       if (holds_operation(hold, *operation, cluster))
-        timers.emplace(event::Timer::RULE, timer_subject(*operation, hold.rule()));
+        timers.emplace(event::Timer::RULE, timer_subject(cluster, *operation, hold.rule()));
     }
   };
   add(cluster.active_operation());
@@ -50,7 +61,7 @@ state::TimerSet timers_of_blocked_operations(const state::FleetState& state, con
 
 Duration blocked_for(const state::Cluster& cluster, const state::Operation& operation, std::string_view rule,
                      Time now) {
-  const auto since = state::timer_since(cluster, event::Timer::RULE, timer_subject(operation, rule));
+  const auto since = state::timer_since(cluster, event::Timer::RULE, timer_subject(cluster, operation, rule));
   return std::max(now - since.value_or(now), Duration{});
 }
 

@@ -292,6 +292,22 @@ TEST(Stuck, IsCountedFromTheLastProgressWhateverTheHoldSays) {
   }
 }
 
+TEST(Stuck, DoesNotCountRegainedStepsAsProgress) {
+  Story story;
+  story.given_search();
+  story.accept(test::submit_scale("data", 5));
+  story.accept(submit_json(R"({"restart":{}})"));
+  for (const std::uint32_t done : {3U, 2U, 3U}) {
+    event::Event step = of_search();
+    step.mutable_operation_step_changed()->set_id(story.cluster().active_operation());
+    step.mutable_operation_step_changed()->set_done(done);
+    story.fold(step);
+    hold(story, rule::kWaitsForOffer);
+    story.now += minutes{4};
+  }
+  EXPECT_FALSE(start_next(story).empty());
+}
+
 TEST(Stuck, GivesWayAtOnceToTheRestartOfAProxyThatDoesNotAnswer) {
   Story story;
   story.given_search();
