@@ -1,5 +1,5 @@
 #pragma once
-// Every request that blocks writes or lifts the block, for the planner and the copier. Pure, thread-safe.
+// The requests by which the planner and the copier set and lift their own write blocks. Pure, thread-safe.
 
 #include <string_view>
 
