@@ -258,25 +258,12 @@ void ask_for(const View& view, Draft& draft, std::string_view purpose, std::stri
   for (const std::string& part : joined_in_parts(together)) series.put_right(request_for(purpose, value, part), why);
 }
 
-bool is_purpose(const std::string& purpose) { return purpose == kSetGuard || purpose == kTakeGuardAway; }
-
 /// A hold goes on while what it is about can not be seen.
 void say_again(const View& view, Draft& draft, std::string_view rule, std::string_view node) {
   for (const state::Hold& hold : view.cluster().holds()) {
     if (hold.rule() != rule || hold.node() != node) continue;
     draft.hold(rule, node, {hold.why(), {hold.basis().begin(), hold.basis().end()}});
   }
-}
-
-/// True when some request is on its way: what it does is not seen yet.
-bool repeat_unanswered(const View& view, Draft& draft) {
-  bool waits = false;
-  for (const state::ElasticsearchRequest& request : view.cluster().requests()) {
-    if (request.answered() || !is_purpose(request.purpose())) continue;
-    repeat_request(view, draft, request);
-    waits = true;
-  }
-  return waits;
 }
 
 // ---- Red because of it ----
@@ -442,7 +429,7 @@ void reconcile_recovery_guard(const View& view, Draft& draft) {
   const std::vector<std::string_view> in_step = nodes_in_step(view);
   const bool stops_all = view.cluster().full_restart().prepared() && !view.cluster().full_restart().stopped();
   if (in_step.empty() && stops_all && (view.fresh() == nullptr || view.is_known_and_not_red())) return;
-  const bool waits = repeat_unanswered(view, draft);
+  const bool waits = repeat_unanswered(view, draft, {kSetGuard, kTakeGuardAway});
   if (waits || !sees_all_answers(view)) {
     for (const std::string_view rule :
          {rule::kWaitsForNewestCopy, rule::kNewestCopyIsMissing, rule::kRecoveryGuardIsRefused}) {
@@ -497,17 +484,17 @@ bool wait_for_guard(const View& view, Draft& draft, const Node* node) {
   // A removal of the guard may be newer than the observation.
   const bool is_known = sees_all_answers(view) && (node == nullptr || knows_of_every_node(view));
   if (names.empty() && node == nullptr && heals_before_full_restart(view)) {
-    repeat_unanswered(view, draft);
+    repeat_unanswered(view, draft, {kSetGuard, kTakeGuardAway});
     draft.hold(rule::kWaitsForRecoveryGuard, name,
                {"The nodes stop once every data node has joined again and its shard copies are started.", {}});
     return false;
   }
-  if (names.empty()) return is_known && !repeat_unanswered(view, draft);
+  if (names.empty()) return is_known && !repeat_unanswered(view, draft, {kSetGuard, kTakeGuardAway});
   std::string why = node == nullptr ? "The nodes stop once Elasticsearch confirms that stale shard copies cannot "
                                       "become primary (index.recovery.initial_shards)."
                                     : "The node stops once Elasticsearch confirms that stale shard copies cannot "
                                       "become primary (index.recovery.initial_shards).";
-  if (node == nullptr && !repeat_unanswered(view, draft) && is_known)
+  if (node == nullptr && !repeat_unanswered(view, draft, {kSetGuard, kTakeGuardAway}) && is_known)
     ask_for(view, draft, kSetGuard, kAllNodes, names, why);
   draft.hold(rule::kWaitsForRecoveryGuard, name, {std::move(why), {figure("indices", listed(names))}});
   return false;

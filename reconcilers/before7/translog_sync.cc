@@ -22,17 +22,6 @@ bool is_killed_outright(const View& view, const state::Node* node) {
   });
 }
 
-/// Returns whether there was one.
-bool repeat_unanswered(const View& view, Draft& draft) {
-  bool waits = false;
-  for (const state::ElasticsearchRequest& request : view.cluster().requests()) {
-    if (request.answered() || request.purpose() != kSetDurability) continue;
-    repeat_request(view, draft, request);
-    waits = true;
-  }
-  return waits;
-}
-
 /// Returns the engine's refusal, if there is one.
 std::string set_durability(const View& view, Draft& draft, const std::vector<std::string>& indices,
                            std::string_view value) {
@@ -73,7 +62,7 @@ bool wait_for_synced_translogs(const View& view, Draft& draft, const state::Node
   for (const IndexInfo* index : indices) {
     if (!is_marked(*index) && !index->is_read_only && !is_read_only(*view.fresh())) unmarked.push_back(index->name);
   }
-  const bool is_changing = repeat_unanswered(view, draft);
+  const bool is_changing = repeat_unanswered(view, draft, {kSetDurability});
   const bool is_known = !is_changing && sees_all_answers(view);
   const std::string refusal = is_known ? set_durability(view, draft, unmarked, kSyncedForStop) : "";
   // The timer runs only while all are marked, so an earlier flush does not count for an index that is marked later.
@@ -90,7 +79,8 @@ bool wait_for_synced_translogs(const View& view, Draft& draft, const state::Node
 }
 
 void restore_async_translogs(const View& view, Draft& draft) {
-  if (repeat_unanswered(view, draft) || !sees_all_answers(view) || is_read_only(*view.fresh())) return;
+  if (repeat_unanswered(view, draft, {kSetDurability}) || !sees_all_answers(view) || is_read_only(*view.fresh()))
+    return;
   std::vector<std::string> marked;
   for (const IndexInfo& index : view.fresh()->indices) {
     if (is_marked(index) && !index.is_read_only) marked.push_back(index.name);

@@ -4,6 +4,7 @@
 #include <array>
 #include <map>
 
+#include "core/base/text.h"
 #include "core/events/event.pb.h"
 #include "core/model/capabilities.h"
 #include "core/state/following.h"
@@ -34,14 +35,10 @@ bool has_replica(const Observation& seen) {
 }
 
 /// 2.x reads values in any letter case.
-bool is_value(std::string_view given, std::string_view lower_case) {
-  return std::ranges::equal(given, lower_case, [](char one, char lower) { return (one | 0x20) == lower; });
-}
-
 bool has_node_setting(const state::Cluster& cluster, std::string_view key, std::string_view value) {
   return std::ranges::any_of(cluster.spec().node_groups(), [&](const model::NodeGroup& group) {
     return std::ranges::any_of(group.settings(), [&](const model::Setting& setting) {
-      return setting.key().ends_with(key) && is_value(setting.value(), value);
+      return setting.key().ends_with(key) && lower_case(setting.value()) == value;
     });
   });
 }
@@ -81,7 +78,7 @@ bool endangers_writes(const View& view, const state::Node* node) {
   if (must_not_tie && has_replica(*view.fresh())) return true;
   const bool by_default = has_node_setting(view.cluster(), "index.translog.durability", "async");
   const auto is_async = [&](const IndexInfo& index) {
-    return index.translog_durability.empty() ? by_default : is_value(index.translog_durability, "async");
+    return index.translog_durability.empty() ? by_default : lower_case(index.translog_durability) == "async";
   };
   return !indices_at_risk(view, node, is_async).empty();
 }

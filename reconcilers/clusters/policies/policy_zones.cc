@@ -88,9 +88,7 @@ bool drains_among_zones(const state::Cluster& cluster) {
 
 void keep_zone_awareness(const View& view, Draft& draft) {
   // Also one that is no longer wanted: it may still take effect.
-  for (const state::ElasticsearchRequest& request : view.cluster().requests()) {
-    if (request.purpose() == kPolicyZoneAwareness && !request.answered()) return repeat_request(view, draft, request);
-  }
+  if (repeat_unanswered(view, draft, {kPolicyZoneAwareness})) return;
   const state::PolicyRun* run = last_run(view.cluster(), kPolicyZoneAwareness);
   const bool is_ours = run != nullptr && !run->finished();
   const std::string* in_force = value_in_force(*view.fresh(), kAwareness);

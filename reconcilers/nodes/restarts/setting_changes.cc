@@ -184,9 +184,7 @@ bool remove_old_settings(const View& view, Draft& draft, const state::Operation&
 }
 
 void remove_archived_settings(const View& view, Draft& draft) {
-  for (const state::ElasticsearchRequest& request : view.cluster().requests()) {
-    if (request.purpose() == kRemoveArchived && !request.answered()) return repeat_request(view, draft, request);
-  }
+  if (repeat_unanswered(view, draft, {kRemoveArchived})) return;
   if (!sees_all_answers(view)) return;
   const Observation& seen = *view.fresh();
   if (!has_archived(seen.persistent_settings) && !has_archived(seen.transient_settings)) return;

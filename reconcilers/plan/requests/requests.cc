@@ -76,6 +76,16 @@ void repeat_request(const View& view, Draft& draft, const state::ElasticsearchRe
   hold_unanswered(view, draft, request);
 }
 
+bool repeat_unanswered(const View& view, Draft& draft, std::initializer_list<std::string_view> purposes) {
+  bool waits = false;
+  for (const state::ElasticsearchRequest& request : view.cluster().requests()) {
+    if (request.answered() || std::ranges::count(purposes, request.purpose()) == 0) continue;
+    repeat_request(view, draft, request);
+    waits = true;
+  }
+  return waits;
+}
+
 RequestAnswered ask(const View& view, Draft& draft, const WantedRequest& wanted) {
   const auto* request = find_request(view.cluster(), wanted.operation, wanted.purpose, wanted.node, wanted.subject);
   if (request == nullptr) {

@@ -4,6 +4,7 @@
 // request is told by (operation, purpose, node, subject). Pure.
 
 #include <cstdint>
+#include <initializer_list>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -66,6 +67,9 @@ RequestAnswered follow_request(const View& view, Draft& draft, const state::Elas
 
 /// Repeats one that is in the state and unanswered; holds as `ask` does.
 void repeat_request(const View& view, Draft& draft, const state::ElasticsearchRequest& request);
+
+/// Repeats every unanswered request with one of these purposes. Returns whether there was one.
+bool repeat_unanswered(const View& view, Draft& draft, std::initializer_list<std::string_view> purposes);
 
 /// What `fresh()` shows was asked after every answer that there was: nobody has changed a setting through us since.
 /// False without a fresh observation.
