@@ -35,6 +35,7 @@ void stop_nodes(const View& view, Draft& draft, const std::vector<const state::N
   if (!is_ready(view, draft, *nodes.front(), stop.step)) return draft.check_soon();
   std::vector<event::Event> kills;
   for (const state::Node* node : nodes) {
+    if (draft.stops(node->name())) continue;  // for another reason
     event::Event kill = kill_intent(*node, node->task().task_id(), stop.why);
     if (stop.hangs) kill.mutable_task_kill_intended()->set_hangs(true);
     node->task().kill_intended() ? draft.repeat(std::move(kill)) : kills.push_back(std::move(kill));
