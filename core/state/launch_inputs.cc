@@ -2,9 +2,11 @@
 
 #include <algorithm>
 
+#include "core/model/capabilities.h"
 #include "core/model/upgrade_path.h"
 #include "core/state/companions.h"
 #include "core/state/fleet_state.h"
+#include "core/state/node_facts.h"
 #include "core/state/node_files.h"
 #include "core/state/security.h"
 
@@ -85,6 +87,13 @@ bool runs_as_wanted(const Cluster& cluster, const Node& node) {
 
 const std::string& running_version(const Cluster& cluster, const Node& node) {
   return node.task().has_inputs() ? node.task().inputs().version() : cluster.spec().version();
+}
+
+bool has_unsafe_shutdown(const Cluster& cluster, const Node& node) {
+  const model::NodeGroup* group = find_group(cluster.spec(), node.group());
+  if (group == nullptr || !holds_data(*group) || !may_run(node) || node.task().inputs().ignores_sigterm()) return false;
+  const std::string& version = running_version(cluster, node);
+  return can::kLoseWritesInShutdown.contains(version) && !can::kPromoteStaleCopies.contains(version);
 }
 
 bool needs_full_restart(const Cluster& cluster, const Node& node) {

@@ -17,6 +17,8 @@ bool runs_as_wanted(const Cluster& cluster, const Node& node);
 
 /// The version of Elasticsearch that the node runs, or would run.
 const std::string& running_version(const Cluster& cluster, const Node& node);
+/// A node of 5.0 to 6.6 that was launched to shut down on SIGTERM, which can lose writes (decision 0018).
+bool has_unsafe_shutdown(const Cluster& cluster, const Node& node);
 /// While a cluster is upgraded its master may run an older version than the node that is asked.
 std::string oldest_version(const Cluster& cluster);
 

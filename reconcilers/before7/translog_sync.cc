@@ -1,12 +1,14 @@
 #include "reconcilers/before7/translog_sync.h"
 
 #include <algorithm>
+#include <iterator>
 
-#include "core/base/text.h"
 #include "core/events/event.pb.h"
 #include "core/model/capabilities.h"
+#include "core/state/evolve_elasticsearch.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/before7/write_stop.h"
+#include "reconcilers/plan/facts/allocation_setting.h"
 #include "reconcilers/plan/requests/request_series.h"
 #include "reconcilers/plan/steps/write_block.h"
 
@@ -38,24 +40,35 @@ std::string set_durability(const View& view, Draft& draft, const std::vector<std
   return refusal;
 }
 
-/// Under writes a synced flush is refused, but only after it has flushed.
-bool has_flushed_since(const View& view, Draft& draft, Time since) {
+/// A plain flush, because a synced one fails under writes. It covers all indices if the names do not fit one request.
+WantedRequest flush_request(const std::vector<const IndexInfo*>& indices) {
+  std::vector<std::string> names;
+  std::ranges::transform(indices, std::back_inserter(names), &IndexInfo::name);
+  const std::vector<std::string> parts = joined_in_parts(names);
+  return {.purpose = std::string(state::kFlush),
+          .method = "POST",
+          .path = "/" + (parts.size() == 1 ? path_escaped(parts.front()) : "_all") +
+                  "/_flush?wait_if_ongoing=true&ignore_unavailable=true"};
+}
+
+bool has_flushed_since(const View& view, Draft& draft, const WantedRequest& wanted, Time since) {
   const state::ElasticsearchRequest* flush = find_flush(view.cluster(), "", 0);
-  if (flush == nullptr || from_us(flush->intended_at_us()) < since) {
-    draft.act(action::kFlushAll, flush_intended(view, ""));
-    return false;
+  if (flush != nullptr && from_us(flush->intended_at_us()) >= since && flush->path() == wanted.path) {
+    if (follow_request(view, draft, *flush).progress == RequestProgress::kWaits) return false;
+    // An accepted flush has a reason if some copies failed.
+    if (flush->accepted() && flush->why().empty()) return true;
+    draft.hold(rule::kWriteStopIsRefused, "", {"An async translog cannot be flushed. " + flush->why(), {}});
+    if (view.now() < from_us(flush->answered_at_us()) + kPreparationPatience) return false;
   }
-  if (!flush->answered()) repeat_request(view, draft, *flush);
-  return flush->answered();
+  draft.act(action::kFlushAll, intent_of(wanted));
+  return false;
 }
 
 }  // namespace
 
 bool wait_for_synced_translogs(const View& view, Draft& draft, const state::Node* node) {
   if (view.fresh() == nullptr || !is_killed_outright(view, node)) return true;
-  const auto indices = indices_at_risk(view, node, [](const IndexInfo& index) {
-    return is_marked(index) || lower_case(index.translog_durability) == "async";
-  });
+  const auto indices = indices_at_risk(view, node);
   if (indices.empty()) return true;
   if (draft.has_hold(rule::kWaitsForWritesToEnd, "")) return false;  // another node has asked in this plan
   std::vector<std::string> unmarked;
@@ -69,7 +82,7 @@ bool wait_for_synced_translogs(const View& view, Draft& draft, const state::Node
   // The flush's own answer makes the observation outdated, which must not restart it.
   if (unmarked.empty() && !is_changing && (is_known || is_ending_writes(view))) {
     const Time since = view.now() - draft.wait(Timer::END_OF_WRITES);
-    if (has_flushed_since(view, draft, since) && is_known) return true;
+    if (has_flushed_since(view, draft, flush_request(indices), since) && is_known) return true;
   }
   draft.hold(rule::kWaitsForWritesToEnd, "",
              {"The nodes stop once the indices with an async translog have all their writes on disk.", {}});
@@ -85,7 +98,8 @@ void restore_async_translogs(const View& view, Draft& draft) {
   for (const IndexInfo& index : view.fresh()->indices) {
     if (is_marked(index) && !index.is_read_only) marked.push_back(index.name);
   }
-  set_durability(view, draft, marked, "async");
+  if (const std::string refusal = set_durability(view, draft, marked, "async"); !refusal.empty())
+    draft.hold(rule::kWriteStopIsRefused, "", {"A translog cannot be made async again." + refusal, {}});
 }
 
 bool shows_synced_translogs(const Observation& observation) {

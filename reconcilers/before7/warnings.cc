@@ -1,12 +1,16 @@
 #include "reconcilers/before7/warnings.h"
 
+#include <algorithm>
+
 #include "core/model/capabilities.h"
 #include "core/state/fleet_state.h"
+#include "core/state/launch_inputs.h"
 #include "reconcilers/before7/write_stop.h"
 
 namespace esaas::reconcile {
 
-std::vector<std::string> loss_warnings(const state::Cluster& cluster, const model::Request& request) {
+std::vector<std::string> loss_warnings(const state::Cluster& cluster, const model::Request& request,
+                                       const Observation* seen) {
   const std::string& version = cluster.spec().version();
   const bool replaces = request.has_move() || request.resize().has_resources();
   const std::string& scaled = request.has_scale() ? request.scale().group() : request.resize().group();
@@ -37,6 +41,20 @@ std::vector<std::string> loss_warnings(const state::Cluster& cluster, const mode
     warnings.emplace_back(
         "Shard copies are missing. If two nodes have failed in a row, Elasticsearch 2 may take an outdated copy for "
         "the newest at its next start.");
+  }
+  if (can::kLoseWritesInShutdown.contains(version) && (restarts || stops_all || request.resize().has_resources())) {
+    const auto is_async = [&](const IndexInfo& index) { return has_async_translog(cluster, index); };
+    const auto is_unsafe = [&](const state::Node& node) { return state::has_unsafe_shutdown(cluster, node); };
+    if (seen != nullptr && std::ranges::any_of(seen->indices, is_async)) {
+      warnings.emplace_back(
+          "An index with an async translog can lose its unsynced writes if it is created just as a node stops, or "
+          "if the cluster does not answer then.");
+    }
+    if (data_nodes > 1 && std::ranges::any_of(cluster.nodes(), is_unsafe)) {
+      warnings.emplace_back(
+          "Nodes that an earlier version of ESaaS started can lose the writes that are under way as they stop: pause "
+          "the writers for this change.");
+    }
   }
   if (!can::kKeepVotes.contains(version) && (masters == 1) != (masters_after == 1)) {
     warnings.emplace_back(

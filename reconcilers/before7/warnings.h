@@ -5,9 +5,11 @@
 #include <vector>
 
 #include "core/state/state.pb.h"
+#include "reconcilers/plan/observation.h"
 
 namespace esaas::reconcile {
 
-std::vector<std::string> loss_warnings(const state::Cluster& cluster, const model::Request& request);
+std::vector<std::string> loss_warnings(const state::Cluster& cluster, const model::Request& request,
+                                       const Observation* seen);
 
 }  // namespace esaas::reconcile

@@ -76,11 +76,7 @@ bool endangers_writes(const View& view, const state::Node* node) {
   const bool must_not_tie = node == nullptr || (writes_to_all_copies(view.cluster()) &&
                                                 (view.copies_on(*node) > 0 || view.fresh()->master == node->name()));
   if (must_not_tie && has_replica(*view.fresh())) return true;
-  const bool by_default = has_node_setting(view.cluster(), "index.translog.durability", "async");
-  const auto is_async = [&](const IndexInfo& index) {
-    return index.translog_durability.empty() ? by_default : lower_case(index.translog_durability) == "async";
-  };
-  return !indices_at_risk(view, node, is_async).empty();
+  return !indices_at_risk(view, node).empty();
 }
 
 bool end_writes(const View& view, Draft& draft) {
@@ -108,11 +104,15 @@ bool is_read_only(const Observation& seen) {
   return value != nullptr && !value->empty() && *value != "false" && *value != "0" && *value != "off" && *value != "no";
 }
 
-std::vector<const IndexInfo*> indices_at_risk(const View& view, const state::Node* node,
-                                              const std::function<bool(const IndexInfo&)>& is_async) {
+bool has_async_translog(const state::Cluster& cluster, const IndexInfo& index) {
+  if (index.translog_durability.empty()) return has_node_setting(cluster, "index.translog.durability", "async");
+  return index.translog_durability == kSyncedForStop || lower_case(index.translog_durability) == "async";
+}
+
+std::vector<const IndexInfo*> indices_at_risk(const View& view, const state::Node* node) {
   std::map<std::string_view, const IndexInfo*> indices;
   for (const IndexInfo& index : view.fresh()->indices) {
-    if (is_async(index)) indices[index.name] = &index;
+    if (has_async_translog(view.cluster(), index)) indices[index.name] = &index;
   }
   std::map<std::pair<std::string_view, std::uint32_t>, bool> outlasts;
   for (const ShardCopy& copy : view.fresh()->shards) {

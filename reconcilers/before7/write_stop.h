@@ -11,7 +11,6 @@
 // succeeds shows that the earlier ones have ended. Elasticsearch takes any text for true, so kUntilTheStop tells our
 // block from the owner's; ours is lifted wherever it is seen and no stop is near.
 
-#include <functional>
 #include <vector>
 
 #include "reconcilers/plan/draft.h"
@@ -27,9 +26,11 @@ inline constexpr std::string_view kResumeWrites = "policy_resume_writes";
 /// By us or by the owner.
 bool is_read_only(const Observation& seen);
 
+/// Also while the controller has it synced for a stop.
+bool has_async_translog(const state::Cluster& cluster, const IndexInfo& index);
+
 /// The async indices with a shard of which no started copy outlasts the stop of `node`, or with null of all nodes.
-std::vector<const IndexInfo*> indices_at_risk(const View& view, const state::Node* node,
-                                              const std::function<bool(const IndexInfo&)>& is_async);
+std::vector<const IndexInfo*> indices_at_risk(const View& view, const state::Node* node);
 
 /// Nodes have action.write_consistency=all, so writes pause while a node is away in any case.
 bool writes_to_all_copies(const state::Cluster& cluster);

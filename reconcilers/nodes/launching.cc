@@ -2,6 +2,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/model/address.h"
+#include "core/model/capabilities.h"
 #include "core/model/ids.h"
 #include "core/state/following.h"
 #include "core/state/isolation.h"
@@ -101,6 +102,8 @@ Result<model::LaunchSpec> render_engine(const View& view, const Node& node, mode
   inputs.set_program(es::program_of(view.settings().catalogue, inputs.version()));
   inputs.clear_awaited_data_nodes();
   if (const std::uint32_t awaited = es::awaited_data_nodes(input); awaited != 0) inputs.set_awaited_data_nodes(awaited);
+  if (can::kLoseWritesInShutdown.contains(input.version) && !can::kPromoteStaleCopies.contains(input.version))
+    inputs.set_ignores_sigterm(true);
   return es::render_launch(input, view.settings().catalogue);
 }
 

@@ -41,7 +41,7 @@ struct IndexInfo {
   std::string data_stream = {};           ///< that it is behind
   bool is_newest_in_stream = false;       ///< and so takes its writes
   bool has_engines_lifecycle = false;     ///< by its settings or its data stream's; ISM may manage others too
-  bool is_read_only = false;              ///< index.blocks.read_only
+  bool is_read_only = false;              ///< index.blocks.read_only, or the block of a full disk
 };
 
 /// One member, as it tells of itself. Only when it was asked for (Questions).

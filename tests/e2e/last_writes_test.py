@@ -130,6 +130,20 @@ def stop_with_async_translog(cluster, index, *operations):
     cluster.report(f"{operations[0][0]}, async: all {writer.acknowledged} acknowledged documents are there")
 
 
+def stop_with_idle_async_translogs(cluster):
+    """No later write syncs these, and the block of a full disk refuses every setting. Only the flush saves them."""
+    for index in ("idle", "flooded"):
+        cluster.create_index(index, **{"translog.durability": "async", "translog.sync_interval": "1h"})
+        ask(cluster.known[0], f"/{index}/{cluster.kind}/1", {"number": 1}, "PUT")
+    cluster.ask("/flooded/_settings", {"index.blocks.read_only_allow_delete": True}, "PUT")
+    cluster.do("suspend")
+    cluster.do("resume")
+    cluster.learn_addresses()
+    for index in ("idle", "flooded"):
+        assert cluster.ask(f"/{index}/{cluster.kind}/1")["found"]
+    cluster.report("idle async indices keep their documents")
+
+
 def stop_all_of_2x(cluster):
     close_under_writes(cluster, "closed")
     stop_under_writes(cluster, "first", ["suspend"], "resume")
@@ -153,6 +167,8 @@ def main():
         stop_with_async_translog(cluster, "rolled", ["restart"])
         cluster.do("delete", "--confirm", "search")
         single = Side(esaas, "single").create_of(version, 1)
+        if version != "2.3.3":
+            stop_with_idle_async_translogs(single)
         stop_with_async_translog(single, "suspended", ["suspend"], ["resume"])
         stop_with_async_translog(single, "restarted", ["restart"])
         stop_with_async_translog(single, "grown", ["resize", "--mem-mib", "640"])

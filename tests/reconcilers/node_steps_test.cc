@@ -2,10 +2,12 @@
 
 #include "core/gate/node_steps.h"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "core/gate/warrants.h"
 #include "reconcilers/before7/warnings.h"
+#include "reconcilers/nodes/stopping/stop.h"
 #include "reconcilers/reconcile.h"
 #include "tests/reconcilers/scene.h"
 
@@ -112,6 +114,16 @@ TEST_F(NodeSteps, TheQuorumOfTwoIsLoweredOnlyForADrainedMaster) {
   EXPECT_EQ(refusal_of(quorum), "");
 }
 
+TEST(StopNodes, KillsANodeOnceWhateverThePlansReasons) {
+  Scene scene = Scene::at_rest(1);
+  const reconcile::Input input = scene.input();
+  reconcile::Draft draft(input);
+  for (const char* why : {"It leaves.", "It hangs."})
+    reconcile::stop_nodes(reconcile::View(input), draft, {&scene.node("data-0")},
+                          {reconcile::Before::kHarmlessStop, why});
+  EXPECT_EQ(draft.take().actions.size(), 1U);
+}
+
 TEST(LossWarnings, AreGivenOnlyWhereTheEngineCanLose) {
   state::Cluster cluster = Scene::at_rest(2).cluster;
   model::Request restart;
@@ -121,12 +133,32 @@ TEST(LossWarnings, AreGivenOnlyWhereTheEngineCanLose) {
   shrink.mutable_scale()->set_count(1);
   const auto counts = [&](const char* version) {
     cluster.mutable_spec()->set_version(version);
-    return std::pair(std::ssize(reconcile::loss_warnings(cluster, restart)),
-                     std::ssize(reconcile::loss_warnings(cluster, shrink)));
+    return std::pair(std::ssize(reconcile::loss_warnings(cluster, restart, nullptr)),
+                     std::ssize(reconcile::loss_warnings(cluster, shrink, nullptr)));
   };
   EXPECT_EQ(counts("2.3.3"), std::pair(1L, 1L));
   EXPECT_EQ(counts("6.8.23"), std::pair(0L, 1L));
   EXPECT_EQ(counts("7.17.28"), std::pair(0L, 0L));
+}
+
+TEST(LossWarnings, NameAsyncIndicesAndNodesThatShutDownBefore67) {
+  Scene scene = Scene::at_rest(3);
+  model::Request suspend;
+  suspend.mutable_suspend();
+  const auto warnings = [&](const char* version, bool ignores_sigterm) {
+    scene.cluster.mutable_spec()->set_version(version);
+    for (state::Node& node : *scene.cluster.mutable_nodes()) {
+      node.mutable_task()->mutable_inputs()->set_version(version);
+      node.mutable_task()->mutable_inputs()->set_ignores_sigterm(ignores_sigterm);
+    }
+    return reconcile::loss_warnings(scene.cluster, suspend, &scene.observation);
+  };
+  EXPECT_THAT(warnings("5.6.16", false), testing::ElementsAre(testing::HasSubstr("pause the writers")));
+  EXPECT_THAT(warnings("5.6.16", true), testing::IsEmpty());
+  EXPECT_THAT(warnings("2.3.3", false), testing::IsEmpty());
+  scene.observation.indices.emplace_back().translog_durability = "ASYNC";
+  EXPECT_THAT(warnings("6.6.2", true), testing::ElementsAre(testing::HasSubstr("async translog")));
+  EXPECT_THAT(warnings("6.7.0", false), testing::IsEmpty());
 }
 
 }  // namespace

@@ -16,6 +16,7 @@ using testing::ElementsAre;
 using testing::IsEmpty;
 
 constexpr char kMark[] = R"(books {"index.translog.durability":"reQuest"})";
+constexpr char kFlushPath[] = "/books/_flush?wait_if_ongoing=true&ignore_unavailable=true";
 constexpr char kRestore[] = R"(books {"index.translog.durability":"async"})";
 
 /// Two nodes that are to be suspended, each with a copy of "books".
@@ -31,14 +32,17 @@ Scene suspended(std::string_view durability, const std::string& version = "5.6.1
   return scene;
 }
 
-/// The index has been marked for ten seconds. The flush was refused, as it is under writes.
+/// The index has been marked for ten seconds.
 Scene flushed(Duration ago) {
   Scene scene = suspended(reconcile::kSyncedForStop);
   start_timer(scene.cluster, event::Timer::END_OF_WRITES, "", scene.now - seconds{10});
   state::ElasticsearchRequest& flush = *scene.cluster.add_requests();
   flush.set_purpose("flush");
   flush.set_intended_at_us(to_us(scene.now - ago));
+  flush.set_path(kFlushPath);
   flush.set_answered(true);
+  flush.set_answered_at_us(to_us(scene.now));
+  flush.set_accepted(true);
   return scene;
 }
 
@@ -57,7 +61,7 @@ std::vector<std::string> steps_of(const Scene& scene) {
 
 TEST(TranslogSync, MarksAndFlushesBeforeTheKill) {
   EXPECT_THAT(steps_of(suspended("ASYNC")), ElementsAre(kMark));
-  EXPECT_THAT(steps_of(suspended(reconcile::kSyncedForStop)), ElementsAre("/_flush/synced"));
+  EXPECT_THAT(steps_of(suspended(reconcile::kSyncedForStop)), ElementsAre(kFlushPath));
   EXPECT_THAT(steps_of(flushed(seconds{5})), ElementsAre("stop", "stop"));
 }
 
@@ -68,11 +72,31 @@ TEST(TranslogSync, IsOnlyForAsyncIndicesBefore67) {
 }
 
 TEST(TranslogSync, DoesNotCountAFlushFromBeforeTheMark) {
-  EXPECT_THAT(steps_of(flushed(seconds{11})), ElementsAre("/_flush/synced"));
+  EXPECT_THAT(steps_of(flushed(seconds{11})), ElementsAre(kFlushPath));
   Scene scene = flushed(seconds{5});
   scene.observation.indices.back().translog_durability = "async";
   EXPECT_THAT(steps_of(scene), ElementsAre(kMark));
   EXPECT_FALSE(scene.plan().timers.contains({event::Timer::END_OF_WRITES, ""}));
+}
+
+TEST(TranslogSync, RepeatsAFlushThatFailedOnAnyCopy) {
+  for (const bool accepted : {false, true}) {
+    Scene scene = flushed(seconds{5});
+    state::ElasticsearchRequest& flush = *scene.cluster.mutable_requests(0);
+    flush.set_accepted(accepted);
+    flush.set_why("1 shard copies failed.");
+    EXPECT_THAT(steps_of(scene), IsEmpty());
+    EXPECT_THAT(scene.plan().holds,
+                testing::Contains(testing::Field(&reconcile::Hold::rule, rule::kWriteStopIsRefused)));
+    flush.set_answered_at_us(to_us(scene.now - seconds{30}));
+    EXPECT_THAT(steps_of(scene), ElementsAre(kFlushPath));
+  }
+}
+
+TEST(TranslogSync, DoesNotCountAFlushOfOtherIndices) {
+  Scene scene = flushed(seconds{5});
+  scene.cluster.mutable_requests(0)->set_path("/films/_flush");
+  EXPECT_THAT(steps_of(scene), ElementsAre(kFlushPath));
 }
 
 TEST(TranslogSync, WaitsForAChangeThatIsStillOnItsWay) {
@@ -87,7 +111,7 @@ TEST(TranslogSync, WaitsForAChangeThatIsStillOnItsWay) {
 TEST(TranslogSync, OnlyFlushesAReadOnlyIndex) {
   Scene scene = suspended("async");
   scene.observation.indices.back().is_read_only = true;
-  EXPECT_THAT(steps_of(scene), ElementsAre("/_flush/synced"));
+  EXPECT_THAT(steps_of(scene), ElementsAre(kFlushPath));
 }
 
 TEST(TranslogSync, IsNeedlessWhileAnotherCopyStays) {

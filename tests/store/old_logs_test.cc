@@ -306,6 +306,12 @@ TEST(OldLogs, KeepLostMetadataAndRefusedSettings) {
   }));
 }
 
+TEST(OldLogs, KeepWhichNodesIgnoreSigterm) {
+  EXPECT_TRUE(is_ever_true("format-1-timers/upgrade-to-5", [](const state::Cluster& cluster) {
+    return std::ranges::any_of(cluster.nodes(), [](const auto& one) { return one.task().inputs().ignores_sigterm(); });
+  }));
+}
+
 TEST(OldLogs, KeepTheEventsOfCampaigns) {
   const std::set<std::string> kinds = kinds_below("format-1-campaigns/");
   for (const char* kind :

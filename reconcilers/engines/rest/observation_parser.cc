@@ -190,6 +190,7 @@ Result<IndexInfo> parse_index(std::string_view name, const json::object& object)
     const auto read_only = string_at(*blocks, {"read_only"});
     index.is_read_only =
         !read_only.empty() && read_only != "false" && read_only != "0" && read_only != "off" && read_only != "no";
+    index.is_read_only |= string_at(*blocks, {"read_only_allow_delete"}) == "true";
   }
   if (const json::object* version = json_at(*settings, {"version"}).if_object()) {
     ESAAS_TRY(index.created_version, count_in(*version, "created"));

@@ -42,7 +42,8 @@ inline constexpr std::string_view kVotesPath =
 inline constexpr std::string_view kIndexSettingsPath =
     "/_all/_settings/index.number_of_*,index.auto_expand_replicas,index.version.created,index.recovery.*,"
     "index.routing.allocation.*,index.refresh_interval,index.creation_date,index.translog.durability,"
-    "index.blocks.write,index.blocks.read_only,index.hidden,index.lifecycle.name?expand_wildcards=all";
+    "index.blocks.write,index.blocks.read_only,index.blocks.read_only_allow_delete,"
+    "index.hidden,index.lifecycle.name?expand_wildcards=all";
 inline constexpr std::string_view kAllAliasesPath = "/_alias?expand_wildcards=all";
 inline constexpr std::string_view kRepositoriesPath = "/_snapshot?master_timeout=2s";
 inline constexpr std::string_view kDataStreamsPath =

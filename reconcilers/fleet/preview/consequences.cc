@@ -523,7 +523,7 @@ std::vector<std::string> consequences(const state::Cluster* before, const model:
   const auto with_warnings = [&](Sentences sentences) {
     for (const std::string& warning : memory_warnings(before, request)) add_sentence(sentences, warning);
     if (before == nullptr) return sentences;
-    for (const std::string& warning : loss_warnings(*before, request)) add_sentence(sentences, warning);
+    for (const std::string& warning : loss_warnings(*before, request, seen)) add_sentence(sentences, warning);
     return sentences;
   };
   if (request.has_create()) {

@@ -36,7 +36,8 @@ std::optional<wire::scheduler::Call> accept_call(const std::string& cluster, con
                                                  const std::vector<event::Event>& intents, const PooledOffer& offer,
                                                  const WireIdentity& identity);
 
-/// KILL for a TaskKillIntended.
-wire::scheduler::Call kill_call(const event::TaskKillIntended& intent, const std::string& agent_id);
+/// KILL for a TaskKillIntended. The grace period of the launch applies, unless `at_once` is set.
+wire::scheduler::Call kill_call(const event::TaskKillIntended& intent, const std::string& agent_id,
+                                bool at_once = false);
 
 }  // namespace esaas::mesos
