@@ -3,12 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <optional>
 #include <ranges>
 #include <set>
-#include <span>
 #include <utility>
 #include <vector>
 
@@ -49,12 +47,20 @@ std::string_view default_of(const state::Cluster& cluster) {
   return kDefault;
 }
 
-bool is_ours(const IndexInfo& index) { return index.initial_shards == kAllCopies || index.initial_shards == kAllNodes; }
+bool is_ours(const IndexInfo& index) {
+  return index.initial_shards == kAllCopies || index.initial_shards == kAllNodes ||
+         index.initial_shards == kWhileClosed;
+}
 
-/// Nobody can tell whether a closed index has a stale copy, so it keeps its guard until it is opened. An upgrade
-/// removes it.
+/// An index that was closed under its guard may have a stale copy, and keeps the guard until it is opened.
+bool has_temporary_guard(const IndexInfo& index) {
+  return index.open ? is_ours(index) : index.initial_shards == kWhileClosed;
+}
+
+/// An upgrade removes every guard.
 bool has_removable_guard(const View& view, const IndexInfo& index) {
-  return is_ours(index) && (index.open || !can::kPromoteStaleCopies.contains(view.cluster().spec().version()));
+  return has_temporary_guard(index) ||
+         (is_ours(index) && !can::kPromoteStaleCopies.contains(view.cluster().spec().version()));
 }
 
 /// Nobody has set another value than what is the default anyway, so that ours may take its place.
@@ -78,14 +84,17 @@ bool is_in_step(const View& view, const Node& node) {
   return !view.is_paused() && (status == state::GROWTH_STATUS_INTENDED || status == state::GROWTH_STATUS_RESERVED);
 }
 
-std::vector<std::string_view> nodes_in_step(const View& view) {
-  std::vector<std::string_view> names;
+/// A node that leaves empty makes no copy stale.
+bool needs_guard(const View& view, const Node& node) { return !node.removing() || view.copies_on(node) > 0; }
+
+std::vector<const Node*> nodes_in_step(const View& view) {
+  std::vector<const Node*> nodes;
   for (const Node& node : view.cluster().nodes()) {
     // A full restart ends the restarts of single nodes, but waits for a growth.
     if (view.cluster().has_full_restart() && (!node.has_growth() || !is_joined(node))) continue;
-    if (is_in_step(view, node)) names.push_back(node.name());
+    if (is_in_step(view, node)) nodes.push_back(&node);
   }
-  return names;
+  return nodes;
 }
 
 /// A slow cluster may show a crashed node only when it is back, and recovers over its stale copies.
@@ -166,18 +175,16 @@ bool knows_of_every_node(const View& view) {
 struct Copies {
   bool all_started = true;
   bool primary_is_nowhere = false;
-  bool on_the_nodes = false;
 };
 using CopiesByIndex = std::map<std::string_view, Copies>;
 
-CopiesByIndex copies_by_index(const View& view, std::span<const std::string_view> nodes) {
+CopiesByIndex copies_by_index(const View& view) {
   const bool knows = knows_of_every_node(view);
   CopiesByIndex indices;
   for (const ShardCopy& copy : view.fresh()->shards) {
     Copies& copies = indices[copy.index];
     copies.all_started = copies.all_started && knows && is_in_sync(copy);
     if (copy.primary && copy.state == ShardState::kUnassigned) copies.primary_is_nowhere = true;
-    if (std::ranges::find(nodes, copy.node) != nodes.end()) copies.on_the_nodes = true;
   }
   return indices;
 }
@@ -185,11 +192,11 @@ CopiesByIndex copies_by_index(const View& view, std::span<const std::string_view
 /// Of a single copy there is none that could be older.
 bool may_be_guarded(const View& view, const IndexInfo& index, const CopiesByIndex& indices) {
   const std::string_view by_default = default_of(view.cluster());
-  if (by_default == kFull || !index.open || index.replicas == 0) return false;
+  if (by_default == kFull || index.replicas == 0 || count_data_nodes(view) < 2) return false;
+  if (!index.open) return is_free(index, by_default);
   if (!is_free(index, by_default) && index.initial_shards != kAllCopies) return false;
   const auto copies = indices.find(index.name);
-  return copies != indices.end() && !copies->second.primary_is_nowhere && copies->second.on_the_nodes &&
-         count_data_nodes(view) > 1;
+  return copies != indices.end() && !copies->second.primary_is_nowhere;
 }
 
 // ---- What is asked ----
@@ -305,27 +312,32 @@ void set_guards(const View& view, Draft& draft, const CopiesByIndex& indices, co
   const bool is_2x = is_of_2x(view);
   const bool is_one_away = !nodes_away(view).empty();
   const bool has_everybody = !is_one_away && view.knows_of_last_change();
-  std::vector<std::string> for_all_nodes;
-  std::vector<std::string> for_all_copies;
+  const bool stops_a_node =
+      is_2x && std::ranges::any_of(nodes_in_step(view), [&](const Node* node) { return needs_guard(view, *node); });
+  std::map<std::string_view, std::vector<std::string>> by_value;
   for (const IndexInfo& index : view.fresh()->indices) {
     const auto copies = indices.find(index.name);
     const bool is_red = copies != indices.end() && copies->second.primary_is_nowhere;
     const bool is_exposed = std::ranges::binary_search(exposed, index.name);
-    const bool was_lowered =
-        is_2x && index.initial_shards == kAllCopies && index.open && !std::ranges::binary_search(released, index.name);
-    if ((!is_red || is_one_away) && (is_exposed || was_lowered || may_be_guarded(view, index, indices))) {
-      for_all_nodes.push_back(index.name);
-    } else if (index.initial_shards == kAllNodes && is_red && has_everybody) {
-      for_all_copies.push_back(index.name);
+    const bool must_be_raised = is_2x && is_ours(index) && index.initial_shards != kAllNodes &&
+                                !std::ranges::binary_search(released, index.name);
+    const bool is_due = stops_a_node && may_be_guarded(view, index, indices);
+    if (!index.open) {
+      if (is_due) by_value[kWhileClosed].push_back(index.name);
+    } else if ((!is_red || is_one_away) && (is_exposed || must_be_raised || is_due)) {
+      by_value[kAllNodes].push_back(index.name);
+    } else if (is_ours(index) && index.initial_shards != kAllCopies && is_red && has_everybody) {
+      by_value[kAllCopies].push_back(index.name);
     }
   }
-  std::string why = "A stale shard copy may become primary if another node is lost now.";
-  const std::size_t said = why.size();
-  ask_for(view, draft, kSetGuard, kAllCopies, for_all_copies, why);
-  const std::vector<std::string>& names = why.size() == said ? for_all_nodes : for_all_copies;
-  ask_for(view, draft, kSetGuard, kAllNodes, for_all_nodes, why);
-  if (why.size() == said) return;
-  draft.hold(rule::kRecoveryGuardIsRefused, "", {std::move(why), {figure("indices", listed(names))}});
+  for (const std::string_view value : {kAllCopies, kAllNodes, kWhileClosed}) {
+    std::string refusal;
+    ask_for(view, draft, kSetGuard, value, by_value[value], refusal);
+    if (refusal.empty()) continue;
+    draft.hold(rule::kRecoveryGuardIsRefused, "",
+               {"A stale shard copy may become primary if another node is lost now." + refusal,
+                {figure("indices", listed(by_value[value]))}});
+  }
 }
 
 /// Indices with a shard of which some data node has no copy that is in sync: its disk may hold a stale one.
@@ -402,14 +414,32 @@ std::vector<std::string> exposed_to_stale_copies(const View& view) {
 }
 
 /// Names of the indices that are to be guarded before the node stops.
-std::vector<std::string> unguarded_on(const View& view, const Node& node) {
-  const CopiesByIndex indices = copies_by_index(view, std::array{std::string_view(node.name())});
+std::vector<std::string> unguarded_for(const View& view, const Node& node) {
+  if (!needs_guard(view, node)) return {};
+  const CopiesByIndex indices = copies_by_index(view);
   const IndexNames read_only = read_only_indices(view);
   std::vector<std::string> names;
   for (const IndexInfo& index : view.fresh()->indices) {
     if (may_be_guarded(view, index, indices) && !read_only.contains(index.name)) names.push_back(index.name);
   }
   return names;
+}
+
+/// A running node has dropped out since the full restart began, and it or its copies are not back. If the engine has
+/// promoted an older copy meanwhile, the absent one may have as high a version, which no guard can tell.
+bool heals_before_full_restart(const View& view) {
+  const state::FullRestart& restart = view.cluster().full_restart();
+  if (!restart.prepared() || restart.stopped() || view.fresh() == nullptr || !is_of_2x(view)) return false;
+  if (view.cluster().health_since_at_us() <= restart.since_at_us() || is_ending_writes(view)) return false;
+  bool is_one_away = false;
+  for (const Node& node : view.cluster().nodes()) {
+    if (!view.holds_data(node) || (node.attempt() == 0 && !node.has_kept_volume())) continue;
+    // A missing primary may be on a node that leaves, or that has joined unseen.
+    if ((node.removing() || !node.ever_joined()) && view.is_known_and_not_red()) continue;
+    if (!may_run(node) || node.task().kill_intended()) return false;
+    is_one_away |= !view.is_listed(node);
+  }
+  return is_one_away || refuse_unassigned_shards(view);
 }
 
 }  // namespace
@@ -426,9 +456,9 @@ bool is_of_2x(const View& view) {
 
 void reconcile_recovery_guard(const View& view, Draft& draft) {
   if (!can::kPromoteByVersion.contains(view.cluster().spec().version())) return;
-  const std::vector<std::string_view> in_step = nodes_in_step(view);
+  const bool in_step = !nodes_in_step(view).empty();
   const bool stops_all = view.cluster().full_restart().prepared() && !view.cluster().full_restart().stopped();
-  if (in_step.empty() && stops_all && (view.fresh() == nullptr || view.is_known_and_not_red())) return;
+  if (!in_step && stops_all && (view.fresh() == nullptr || view.is_known_and_not_red())) return;
   const bool waits = repeat_unanswered(view, draft, {kSetGuard, kTakeGuardAway});
   if (waits || !sees_all_answers(view)) {
     for (const std::string_view rule :
@@ -440,12 +470,11 @@ void reconcile_recovery_guard(const View& view, Draft& draft) {
   }
   const bool has_guards = std::ranges::any_of(view.fresh()->indices,
                                               [&](const IndexInfo& index) { return has_removable_guard(view, index); });
-  const bool is_2x = is_of_2x(view);
-  const bool is_exposed = is_2x && may_leave_stale_copies(view);
-  if (in_step.empty() && !has_guards && !is_exposed) return;
-  const CopiesByIndex indices = copies_by_index(view, is_2x ? in_step : std::vector<std::string_view>());
+  const bool is_exposed = is_of_2x(view) && may_leave_stale_copies(view);
+  if (!in_step && !has_guards && !is_exposed) return;
+  const CopiesByIndex indices = copies_by_index(view);
   const bool red_in_vain = hold_red(view, draft, red_ones(view, indices));
-  const auto names = no_longer_guarded(view, draft, indices, !in_step.empty(), red_in_vain);
+  const auto names = no_longer_guarded(view, draft, indices, in_step, red_in_vain);
   set_guards(view, draft, indices, is_exposed ? exposed_to_stale_copies(view) : std::vector<std::string>(), names);
   std::string why;
   ask_for(view, draft, kTakeGuardAway, default_of(view.cluster()), names, why);
@@ -457,30 +486,14 @@ void reconcile_recovery_guard(const View& view, Draft& draft) {
   if (has_guards) draft.check_soon();
 }
 
-bool heals_before_full_restart(const View& view) {
-  const state::FullRestart& restart = view.cluster().full_restart();
-  if (!restart.prepared() || restart.stopped() || view.fresh() == nullptr || !is_of_2x(view)) return false;
-  if (view.cluster().health_since_at_us() <= restart.since_at_us() || is_ending_writes(view)) return false;
-  bool is_one_away = false;
-  for (const Node& node : view.cluster().nodes()) {
-    if (!view.holds_data(node) || (node.attempt() == 0 && !node.has_kept_volume())) continue;
-    // A missing primary may be on a node that leaves, or that has joined unseen.
-    if ((node.removing() || !node.ever_joined()) && view.is_known_and_not_red()) continue;
-    if (!may_run(node) || node.task().kill_intended()) return false;
-    is_one_away |= !view.is_listed(node);
-  }
-  return is_one_away || refuse_unassigned_shards(view);
-}
-
 bool wait_for_guard(const View& view, Draft& draft, const Node* node) {
   const std::string name = node == nullptr ? "" : node->name();
   // Whoever lets a node of a silent cluster stop has overridden the rules.
   if (view.fresh() == nullptr || !is_of_2x(view) || is_overridden(view, rule::kWaitsForRecoveryGuard, name))
     return true;
-  if (is_ending_writes(view) ||
-      (node != nullptr && (!is_joined(*node) || !is_in_step(view, *node) || view.copies_on(*node) == 0)))
-    return true;
-  const std::vector<std::string> names = node == nullptr ? exposed_to_stale_copies(view) : unguarded_on(view, *node);
+  if (is_ending_writes(view) || (node != nullptr && (!is_joined(*node) || !is_in_step(view, *node)))) return true;
+  if (node != nullptr && !needs_guard(view, *node)) return true;
+  const std::vector<std::string> names = node == nullptr ? exposed_to_stale_copies(view) : unguarded_for(view, *node);
   // A removal of the guard may be newer than the observation.
   const bool is_known = sees_all_answers(view) && (node == nullptr || knows_of_every_node(view));
   if (names.empty() && node == nullptr && heals_before_full_restart(view)) {
@@ -502,7 +515,7 @@ bool wait_for_guard(const View& view, Draft& draft, const Node* node) {
 
 bool is_guarded(const View& view, const Node& node) {
   return view.fresh() == nullptr || !is_of_2x(view) || is_overridden(view, rule::kWaitsForRecoveryGuard, node.name()) ||
-         unguarded_on(view, node).empty();
+         unguarded_for(view, node).empty();
 }
 
 bool is_guard_gone(const View& view) {
@@ -541,7 +554,7 @@ bool wait_for_guard_to_go(const View& view, Draft& draft, std::string_view what)
 }
 
 bool shows_guard(const Observation& observation) {
-  return std::ranges::any_of(observation.indices, [](const IndexInfo& index) { return index.open && is_ours(index); });
+  return std::ranges::any_of(observation.indices, has_temporary_guard);
 }
 
 }  // namespace esaas::reconcile

@@ -8,15 +8,19 @@
 // it lacks a primary and every data node is a member, it gets "all" until it has one: the engine then promotes the
 // newest copy. "all" alone would not do, because it also counts stale copies that moves have left behind.
 //
-// Before a data node stops, its replicated indices are guarded. While one is away or leaves, and before all stop, so is
+// Before a data node stops, all replicated indices are guarded. While one is away or leaves, and before all stop, so is
 // each index of which some volume may have a stale copy. The guard is removed once all copies are started, or one on
 // every data node, and no further node follows at once. 5.x honours it too, at its first start after an upgrade.
+//
+// The owner may change indices between the last answer and the stop. So closed indices are guarded too, and the stop
+// follows the hold on allocation, under which a new index gets no replica. That hold keeps the copies of any node that
+// returns stale, so it follows the guard.
 //
 // No guard ends by the clock (law 9). An index that lacks a primary loses it only when every data node is a member or
 // a person has given it up: no copy can come any more, and the engine promotes the newest that it finds.
 //
 // Elasticsearch alone remembers it. "all" is a synonym of "full", the value that its documentation names: "all" and
-// that number are ours wherever they are seen, whatever became of the controller, the operation, or a request that
+// those numbers are ours wherever they are seen, whatever became of the controller, the operation, or a request that
 // comes late. What is neither ours nor the default is somebody else's and left alone, and where the nodes' own settings
 // wait for all copies nothing is set. If Elasticsearch refuses the setting, nodes wait unless the index is read-only.
 
@@ -25,10 +29,12 @@
 
 namespace esaas::reconcile {
 
-/// The two values of a guarded index.
+/// The values of a guarded index.
 inline constexpr std::string_view kAllCopies = "all";
 /// With its sign, which nobody else would write.
 inline constexpr std::string_view kAllNodes = "+9999";
+/// For an index that was closed when it was guarded. It cannot have taken a write since, so no copy is stale.
+inline constexpr std::string_view kWhileClosed = "+9998";
 
 /// The controller's own requests by which it is set and taken away.
 inline constexpr std::string_view kSetGuard = "policy_wait_for_all_copies";
@@ -42,10 +48,6 @@ void reconcile_recovery_guard(const View& view, Draft& draft);
 /// The node, or with null all nodes, may stop: the indices are guarded as far as they can be, or a person has
 /// overridden that. Holds otherwise.
 bool wait_for_guard(const View& view, Draft& draft, const state::Node* node);
-
-/// A running node has dropped out since the full restart began, and it or its copies are not back. If the engine has
-/// promoted an older copy meanwhile, the absent one may have as high a version, which no guard can tell.
-bool heals_before_full_restart(const View& view);
 
 /// The same without a hold.
 bool is_guarded(const View& view, const state::Node& node);

@@ -8,6 +8,7 @@
 #include "core/model/resources.h"
 #include "core/state/fleet_state.h"
 #include "reconcilers/nodes/placement/own_offers.h"
+#include "reconcilers/nodes/restarts/rollout.h"
 #include "reconcilers/nodes/rules/node_rules.h"
 #include "reconcilers/nodes/rules/operation_rules.h"
 #include "reconcilers/nodes/stopping/stop.h"
@@ -45,11 +46,6 @@ bool covers(const Quantities& shown, const Quantities& needed) {
 const model::Resources* wanted_size(const state::Cluster& cluster, const Node& node) {
   const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
   return group == nullptr ? nullptr : &group->resources();
-}
-
-bool is_wanted(const View& view, const Node& node) {
-  const model::Resources* wanted = wanted_size(view.cluster(), node);
-  return wanted != nullptr && equal(*wanted, node.growth().after());
 }
 
 template <typename Payload>
@@ -289,7 +285,7 @@ void give_back_again(const View& view, Draft& draft, const Node& node) {
 
 void stop(const View& view, Draft& draft, const Node& node) {
   if (!may_run(node) || is_out_of_sight(node)) return draft.check_soon();  // recovery.h holds it
-  if (node.task().kill_intended()) return;
+  if (node.task().kill_intended() || phase_of(node) == NodePhase::kPreparing) return;
   if (view.is_paused()) return hold_paused(view, draft);
   if (is_crashing(view, node)) return draft.check_soon();  // it grows when it has ended by itself
   if (auto obstacle = obstacle_to_restart(view, node)) {
@@ -297,9 +293,13 @@ void stop(const View& view, Draft& draft, const Node& node) {
       give_back(view, draft, node, std::move(*why));
     return;
   }
-  stop_nodes(view, draft, {&node},
-             {step_to_grow(view, node), "It is resized in place, from " + model::text_of(node.place().resources()) +
-                                            " to " + model::text_of(node.growth().after()) + "."});
+  const Before step = step_to_grow(view, node);
+  std::string why = "It is resized in place, from " + model::text_of(node.place().resources()) + " to " +
+                    model::text_of(node.growth().after()) + ".";
+  // A full restart has made the preparations itself, and admits no restart of a single node.
+  if (step != Before::kGrowth || !is_joined(node) || view.cluster().has_full_restart())
+    return stop_nodes(view, draft, {&node}, {step, std::move(why)});
+  if (!node.has_restart()) begin_restart(view, draft, node, std::move(why));
 }
 
 void grow_volume(const View& view, Draft& draft, const Node& node) {
@@ -323,7 +323,8 @@ void grow_volume(const View& view, Draft& draft, const Node& node) {
 void go_on(const View& view, Draft& draft, const Node& node) {
   switch (node.growth().status()) {
     case state::GROWTH_STATUS_RESERVED:
-      if (!is_wanted(view, node)) return give_back(view, draft, node, "The group's requested size has changed again.");
+      if (!stops_to_grow(view.cluster(), node))
+        return give_back(view, draft, node, "The group's requested size has changed again.");
       return is_stopped(node) ? grow_volume(view, draft, node) : stop(view, draft, node);
     case state::GROWTH_STATUS_REFUSED:
       if (was_release_refused(node)) return give_back_again(view, draft, node);

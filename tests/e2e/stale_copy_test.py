@@ -80,6 +80,26 @@ class StaleCopy(ClusterStory):
         ask(third, "/early", method="DELETE", timeout=30)
         self.learn_addresses()
 
+    def open_during_a_restart(self):
+        """An index that is opened while a node is away gets no primary, so it leaves no stale copy on that node."""
+        def guard_of(index):
+            return ask(self.known[0], f"/{index}/_settings?flat_settings=true")[index]["settings"].get("index.recovery.initial_shards")
+
+        for index in ("opened", "closed"):
+            ask(self.known[0], f"/{index}/note/0", {"n": 0}, "PUT")
+            ask(self.known[0], f"/_cluster/health/{index}?wait_for_status=green&timeout=60s", timeout=70)
+            ask(self.known[0], f"/{index}/_close", method="POST")
+        staying = (ask(self.known[0], "/")["name"], ask(self.known[0], "/_cat/master?format=json")[0]["node"])
+        pid = self.crash_and_hold(next(name for name in self.esaas.nodes(self.name) if name not in staying), planned=True)
+        assert guard_of("opened") == guard_of("closed") == "+9998"
+        ask(self.known[0], "/opened/_open", method="POST")
+        self.esaas.wait("it waits", lambda: any(hold["rule"] == "waits_for_newest_copy" for hold in self.esaas.cluster(self.name)["holds"]))
+        os.kill(pid, signal.SIGCONT)
+        self.wait_whole(3, "with the opened index")
+        assert ask(self.known[0], "/opened/note/0")["found"]
+        self.esaas.wait("no guard is left", lambda: guard_of("opened") == guard_of("closed") == "quorum")
+        ask(self.known[0], "/opened,closed", method="DELETE")
+
     def resume_without(self, late):
         self.do("suspend")
         self.esaas.run("cluster", "resume", self.name)
@@ -106,6 +126,7 @@ def main():
         esaas.start()
         story = StaleCopy(esaas, "search")
         story.create_three()
+        story.open_during_a_restart()
         for planned in (True, False):
             story.crash_the_primary_while_the_replica_returns(planned)
         story.resume_without(story.leave_a_replica_behind())

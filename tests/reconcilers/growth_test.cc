@@ -77,6 +77,13 @@ void begin(Scene& scene, std::string_view node, state::GrowthStatus status) {
   growth.set_why("the agent said no");
 }
 
+void prepare_stop(Scene& scene, std::string_view node) {
+  state::Restart& restart = *scene.node(node).mutable_restart();
+  restart.set_seq(900);
+  restart.set_since_at_us(to_us(scene.now));
+  restart.set_prepared(true);
+}
+
 /// What an offer of its agent shows of the node's place: the addition, and beside it the place when it is not in use.
 void show(Scene& scene, std::string_view node, bool addition = true) {
   const state::Node& shown = scene.node(node);
@@ -254,6 +261,7 @@ TEST(Growth, NoNodeIsStoppedOnAnAnswerFromBeforeTheRequest) {
   Scene scene = to_grow();
   scene.operation.set_id("op-1");
   begin(scene, "data-0", state::GROWTH_STATUS_RESERVED);
+  prepare_stop(scene, "data-0");
   scene.operation.set_started_at_us(to_us(scene.observation.observed_at) + 1);
   EXPECT_FALSE(scene.plans(action::kStopNode));
   scene.operation.set_started_at_us(to_us(scene.observation.observed_at));
@@ -298,14 +306,14 @@ TEST(Growth, APathDiskMustHaveTheRoomItself) {
 
 // ---- Step by step ----
 
-TEST(Growth, OnceReservedTheTaskIsStopped) {
+TEST(Growth, OnceReservedTheNodeIsRestarted) {
   Scene scene = to_grow();
   begin(scene, "data-0", state::GROWTH_STATUS_RESERVED);
   const auto plan = scene.plan();
-  ASSERT_THAT(actions_of(scene), ElementsAre(action::kStopNode));
-  const auto& kill = plan.actions.front().events.front().task_kill_intended();
-  EXPECT_EQ(kill.task_id(), scene.node("data-0").task().task_id());
-  EXPECT_THAT(kill.why(), HasSubstr("1024 MiB memory, 2048 MiB disk to 1000m CPU, 2048 MiB memory"));
+  ASSERT_THAT(actions_of(scene), ElementsAre(action::kBeginRestart));
+  const auto& began = plan.actions.front().events.front().node_restart_began();
+  EXPECT_EQ(began.node(), "data-0");
+  EXPECT_THAT(began.why(), HasSubstr("1024 MiB memory, 2048 MiB disk to 1000m CPU, 2048 MiB memory"));
 }
 
 TEST(Growth, TheStopWaitsForTheRulesOfARestart) {
@@ -317,9 +325,20 @@ TEST(Growth, TheStopWaitsForTheRulesOfARestart) {
   EXPECT_TRUE(scene.holds(rule::kKeepsLastStartedCopy, "data-0"));
 }
 
+TEST(Growth, WaitsForASnapshot) {
+  Scene scene = to_grow();
+  begin(scene, "data-0", state::GROWTH_STATUS_RESERVED);
+  prepare_stop(scene, "data-0");
+  EXPECT_TRUE(scene.plans(action::kStopNode));
+  scene.observation.snapshots.emplace_back().state = "IN_PROGRESS";
+  EXPECT_FALSE(scene.plans(action::kStopNode));
+  EXPECT_TRUE(scene.holds(rule::kNoSnapshotInProgress, "data-0"));
+}
+
 TEST(Growth, TheStopWaitsForAnAnswerThatKnowsOfTheLastCrash) {
   Scene scene = to_grow(5);
   begin(scene, "data-0", state::GROWTH_STATUS_RESERVED);
+  prepare_stop(scene, "data-0");
   auto& crashed = *scene.node("data-3").mutable_task();
   crashed.set_state(model::TASK_STATE_FAILED);
   crashed.set_joined(false);

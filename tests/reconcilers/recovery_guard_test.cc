@@ -255,11 +255,11 @@ TEST(RecoveryGuard, KeepsNoSuspensionWaitingInVain) {
   EXPECT_FALSE(stops(unanswered, action::kSuspendCluster)) << "an answer may still come";
 }
 
-TEST(RecoveryGuard, IsSetOnTheIndicesOfTheNodeInStep) {
+TEST(RecoveryGuard, IsSetOnEveryIndexSinceTheHoldOnAllocationAffectsAll) {
   Scene scene = in_step("quorum");
   add_index(scene, "logs", {"data-1", "data-0"});
   add_index(scene, "elsewhere", {"data-1", "data-2"});
-  EXPECT_THAT(asked(scene), ElementsAre("/books,logs/_settings +9999"));
+  EXPECT_THAT(asked(scene), ElementsAre("/books,logs,elsewhere/_settings +9999"));
 }
 
 TEST(RecoveryGuard, IsSetWhereACopyIsMissingButNotWithoutReplicas) {
@@ -477,6 +477,19 @@ TEST(RecoveryGuard, OfAClosedIndexStaysUntilAnUpgrade) {
   EXPECT_FALSE(reconcile::shows_guard(scene.observation)) << "it would be polled as if it were busy";
   scene.cluster.mutable_spec()->set_version("5.6.16");
   EXPECT_THAT(asked(scene), ElementsAre("/books/_settings quorum"));
+}
+
+TEST(RecoveryGuard, CoversAClosedIndexOnlyWhileNodesStop) {
+  const auto closed = [](Scene scene) {
+    scene.observation.indices[0].open = false;
+    scene.observation.shards.clear();
+    return scene;
+  };
+  EXPECT_THAT(asked(closed(at_rest())), IsEmpty());
+  EXPECT_THAT(asked(closed(in_step())), ElementsAre("/books/_settings +9998"));
+  EXPECT_THAT(asked(closed(in_step("+9998"))), IsEmpty());
+  EXPECT_THAT(asked(closed(at_rest("+9998"))), ElementsAre("/books/_settings quorum"));
+  EXPECT_THAT(asked(in_step("+9998")), ElementsAre("/books/_settings +9999")) << "it was opened before its guard";
 }
 
 TEST(RecoveryGuard, IsAskedForAgainUntilThereIsAnAnswer) {

@@ -80,10 +80,10 @@ TEST(Rollout, TakesEachNodeThroughTheSameSteps) {
     return kind.starts_with("operation_") || kind.starts_with("cluster_") || kind == "node_left" ||
            kind == "timers_changed";
   });
-  EXPECT_THAT(steps, ElementsAre("restart_requested", "node_restart_began", "allocation_intended",
-                                 "elasticsearch_request_intended",  // of the guard (recovery_guard.h)
-                                 "allocation_applied", "elasticsearch_request_answered",
-                                 "elasticsearch_request_intended", "elasticsearch_request_answered",  // of the flush
+  EXPECT_THAT(steps, ElementsAre("restart_requested", "node_restart_began", "elasticsearch_request_intended",
+                                 "elasticsearch_request_answered",  // the guard
+                                 "allocation_intended", "allocation_applied", "elasticsearch_request_intended",
+                                 "elasticsearch_request_answered",  // of the flush
                                  "node_restart_prepared", "task_kill_intended", "task_status_changed",
                                  "task_launch_intended", "task_status_changed", "node_joined", "node_restart_ended"));
 }
@@ -372,8 +372,19 @@ TEST(Rollout, ANodeThatDoesNotComeBackDoesNotKeepShardsWithoutCopies) {
   expect_nothing_left_behind(world);
 }
 
+TEST(Rollout, AFullRestartOf2xKeepsNoStaleCopyFromRecovering) {
+  World world = three_nodes();
+  world.restart_all_at_once();
+  ASSERT_TRUE(world.settle()) << world.show();
+  EXPECT_EQ(world.events_of(event::Event::kFullRestartEnded).size(), 1U);
+  EXPECT_TRUE(world.events_of(event::Event::kAllocationIntended).empty());
+}
+
 TEST(Rollout, AFullRestartThatIsHeldDoesNotKeepShardsWithoutCopies) {
   World world = three_nodes();
+  state::Cluster& cluster = world.state.clusters.find(World::kName)->second;
+  cluster.mutable_spec()->set_version("5.6.16");
+  for (state::Node& node : *cluster.mutable_nodes()) node.mutable_task()->mutable_inputs()->set_version("5.6.16");
   world.state.clusters.find(World::kName)->second.mutable_spec()->mutable_policies()->set_node_start_s(60);
   world.restart_all_at_once();
   world.control(command::OperationVerb::kPause);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/events/event.pb.h"
+#include "core/model/capabilities.h"
 #include "core/state/policies.h"
 #include "reconcilers/before7/recovery_guard.h"
 #include "reconcilers/plan/facts/allocation_setting.h"
@@ -26,8 +27,9 @@ bool is_stop_lost(const View& view, const Node& node) {
 
 bool is_wanted(const View& view) {
   const state::Cluster& cluster = view.cluster();
-  if (cluster.phase() != state::CLUSTER_PHASE_RUNNING || heals_before_full_restart(view)) return false;
+  if (cluster.phase() != state::CLUSTER_PHASE_RUNNING) return false;
   if (cluster.has_full_restart()) {
+    if (is_of_2x(view) || can::kPromoteStaleCopies.contains(cluster.spec().version())) return false;
     return cluster.full_restart().stopped() || is_recent(view, cluster.full_restart().since_at_us());
   }
   return std::ranges::any_of(cluster.nodes(), [&](const Node& node) {
@@ -105,7 +107,11 @@ void reconcile_allocation(const View& view, Draft& draft) {
   // What is given back is what the owner has there now: an answer that came since then has made that unknown.
   if (view.fresh() == nullptr || (!wanted && !view.fresh()->allocation_enable)) return draft.check_soon();
   if (wanted && (!owners_allocation(view).empty() || is_allocation_taken(view))) return;
-  if (is_new && wanted && !knows_owners_settings(view)) return draft.check_soon();
+  const auto lacks_guard = [&](const Node& node) {
+    return node.has_restart() && view.holds_data(node) && !is_guarded(view, node);
+  };
+  if (is_new && wanted && (!knows_owners_settings(view) || std::ranges::any_of(cluster.nodes(), lacks_guard)))
+    return draft.check_soon();
   if (is_new) return draft.act(action::kHoldAllocation, wanted ? hold_primaries() : give_back(view));
   const bool is_seen = !view.fresh()->allocation_enable || (seen_allocation(view) == kPrimariesOnly) == wanted;
   if (is_confirmed && is_seen) return;

@@ -8,6 +8,9 @@
 // suspended) it is taken away, and until Elasticsearch has confirmed that, it is asked for again: an intent in the log
 // is not forgotten.
 //
+// On 2.x a copy that is kept from recovering could be promoted. So the hold follows the recovery guard, and a full
+// restart has none: its masters wait for all data nodes anyway.
+//
 // A value that somebody else has set is theirs, whether it was there before ours or came meanwhile: it is neither
 // replaced nor taken away, and a restart does not wait for ours then. A persistent one is not hidden by ours.
 // "primaries" that nobody wants any more is not taken for theirs: a request of ours that was long on its way may have

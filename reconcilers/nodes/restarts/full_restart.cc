@@ -62,7 +62,7 @@ void prepare(const View& view, Draft& draft) {
   if (auto refusal = refusal_of(view)) return draft.hold(refusal->rule, "", std::move(refusal->refusal));
   // Another version may not know what was set for restarts of single nodes.
   const bool needs_guard = view.fresh() != nullptr && view.fresh()->health.status() != model::HEALTH_STATUS_GREEN;
-  const bool is_ready = holds_allocation(view) && (needs_guard || is_guard_gone(view));
+  const bool is_ready = is_of_2x(view) ? needs_guard || is_guard_gone(view) : holds_allocation(view);
   if (!is_locked_out(view)) {
     if (!is_ready && !is_preparation_overdue(view, view.cluster().full_restart().since_at_us()))
       return draft.check_soon();

@@ -10,6 +10,7 @@
 #include "core/state/launch_inputs.h"
 #include "core/state/node_files.h"
 #include "core/state/security.h"
+#include "reconcilers/before7/recovery_guard.h"
 #include "reconcilers/nodes/proxies/shielding.h"
 #include "reconcilers/nodes/proxies/upstream.h"
 #include "reconcilers/nodes/restarts/allocation.h"
@@ -36,7 +37,8 @@ bool is_up_to_date(const View& view, const Node& node) {
 
 bool is_outdated(const View& view, const Node& node) {
   if (!may_run(node) || node.removing()) return false;
-  if (stops_for_reboot(view, node) || restarts_elsewhere(view, node)) return true;
+  if (stops_for_reboot(view, node) || restarts_elsewhere(view, node) || stops_to_grow(view.cluster(), node))
+    return true;
   if (is_up_to_date(view, node)) return false;
   // node_set.h starts another one beside it.
   return !view.has_kind(node) ||
@@ -88,6 +90,7 @@ Before step_to_restart(const View& view, const Node& node) {
   if (view.is_companion(node)) return Before::kCompanionStop;
   if (restarts_in_silence(view, node)) return Before::kRescue;
   if (is_stranger(view, node)) return Before::kOutsiderRestart;
+  if (stops_to_grow(view.cluster(), node)) return Before::kGrowth;
   return node.has_restart() ? Before::kRestart : Before::kPreparing;
 }
 
@@ -117,6 +120,7 @@ bool prepare(const View& view, Draft& draft, const Node& node) {
   const std::int64_t since_at_us = node.restart().since_at_us();
   if (node.restart().prepared()) return true;
   if (view.holds_data(node) && !holds_allocation(view) && !is_preparation_overdue(view, since_at_us)) {
+    wait_for_guard(view, draft, &node);  // which precedes the hold on allocation
     draft.check_soon();
     return false;
   }
@@ -216,16 +220,7 @@ void begin_node_restart(const View& view, Draft& draft, const Node& node) {
            state::runs_secured(view.cluster(), other) != view.cluster().spec().security();
   };
   if (std::ranges::any_of(view.cluster().nodes(), is_unchanged)) return draft.check_soon();
-  const Before step = step_to_restart(view, node);
-  if (!is_allowed(step, view, draft, node)) return;
-  if (!is_quiet(draft)) return draft.check_soon();
-  event::Event event;
-  event::NodeRestartBegan& payload = *event.mutable_node_restart_began();
-  payload.set_node(node.name());
-  payload.set_why(why_outdated(view, node));
-  if (stops_for_reboot(view, node)) payload.set_away_s(downtime_of(view, node).reboot_s());
-  for (model::Figure& one : basis_of(view, node, rules_for(step))) *payload.add_basis() = std::move(one);
-  draft.act(action::kBeginRestart, std::move(event));
+  begin_restart(view, draft, node, why_outdated(view, node));
 }
 
 /// Of Elasticsearch, or of what stands beside it: they do not wait for each other.
@@ -241,6 +236,19 @@ void begin_next(const View& view, Draft& draft, IsMeant is_meant) {
 }
 
 }  // namespace
+
+void begin_restart(const View& view, Draft& draft, const Node& node, std::string why) {
+  const Before step = step_to_restart(view, node);
+  if (!is_allowed(step, view, draft, node)) return;
+  if (!is_quiet(draft)) return draft.check_soon();
+  event::Event event;
+  event::NodeRestartBegan& payload = *event.mutable_node_restart_began();
+  payload.set_node(node.name());
+  payload.set_why(std::move(why));
+  if (stops_for_reboot(view, node)) payload.set_away_s(downtime_of(view, node).reboot_s());
+  for (model::Figure& one : basis_of(view, node, rules_for(step))) *payload.add_basis() = std::move(one);
+  draft.act(action::kBeginRestart, std::move(event));
+}
 
 void reconcile_rollout(const View& view, Draft& draft) {
   for (const Node& node : view.cluster().nodes()) {

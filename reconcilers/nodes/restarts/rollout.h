@@ -17,6 +17,9 @@
 
 namespace esaas::reconcile {
 
+/// Begins the node's restart if the rules allow it, and holds otherwise. The rollout takes the further steps.
+void begin_restart(const View& view, Draft& draft, const state::Node& node, std::string why);
+
 void reconcile_rollout(const View& view, Draft& draft);
 
 }  // namespace esaas::reconcile

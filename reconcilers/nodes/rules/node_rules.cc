@@ -43,7 +43,7 @@ constexpr auto kTable = [] {
         versions_work_together},
        kRolling | at(kOutsiderRestart, kRescue)},
       {{rule::kNoSnapshotInProgress, "A snapshot loses the shards of a node that stops.", no_snapshot},
-       kRolling | at(kFullRestart)},
+       kRolling | at(kFullRestart, kGrowth)},
 
       {{rule::kClosedIndicesDoNotMove, "Elasticsearch before 7.2 neither shows nor moves the shards of closed indices.",
         no_closed_indices},

@@ -1,6 +1,7 @@
 #include "reconcilers/plan/facts/growing.h"
 
 #include "core/model/resources.h"
+#include "core/state/fleet_state.h"
 #include "core/state/node_facts.h"
 
 namespace esaas::reconcile {
@@ -26,6 +27,12 @@ bool could_grow(const Node& node, const model::Resources& after) {
 
 bool may_grow(const Node& node, const model::Resources& after) {
   return could_grow(node, after) && !is_refused(node, after);
+}
+
+bool stops_to_grow(const state::Cluster& cluster, const Node& node) {
+  if (node.growth().status() != state::GROWTH_STATUS_RESERVED) return false;
+  const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
+  return group != nullptr && equal(group->resources(), node.growth().after());
 }
 
 bool keeps_from_launch(const Node& node) {

@@ -12,6 +12,9 @@ bool could_grow(const state::Node& node, const model::Resources& after);
 /// And that was not refused before.
 bool may_grow(const state::Node& node, const model::Resources& after);
 
+/// The addition is reserved and still wanted, so the node's stop is next.
+bool stops_to_grow(const state::Cluster& cluster, const state::Node& node);
+
 /// The place is, or may soon be, between two sizes, so that no task may be launched on it.
 bool keeps_from_launch(const state::Node& node);
 

@@ -46,8 +46,22 @@ class GrowthTest : public ControllerFixture {
     observation.health.set_status(model::HEALTH_STATUS_GREEN);
     observation.nodes = {search_node().name()};
     observation.persistent_settings.emplace();
+    observation.transient_settings.emplace();
+    observation.excluded_nodes.emplace();
+    observation.allocation_enable = controller_->state().find_cluster("search")->allocation_applied();
     controller_->polls().answered("search", observation, now_);
     settle();
+  }
+
+  /// The engine takes the hold on allocation, and flushes.
+  void prepare_stop() {
+    answer();
+    for (const event::Event& put : std::exchange(ports_.puts, {}))
+      controller_->requests().setting_answered("search", put, {}, now_);
+    answer();
+    ASSERT_FALSE(ports_.requests.empty());
+    controller_->requests().answered("search", ports_.requests.back().seq(), es::RequestAnswer{200, "{}"}, now_);
+    answer();
   }
 
   void operation(const std::string& id, wire::OperationState state) {
@@ -108,6 +122,7 @@ class GrowthTest : public ControllerFixture {
     offer("o2");
     const Operation reserve = newest();
     operation(reserve.id().value(), wire::OPERATION_FINISHED);
+    prepare_stop();
     report(wire::TASK_KILLED);
     settle();
     offer_place("o3", 1024, 512, 512);
@@ -128,7 +143,7 @@ TEST_F(GrowthTest, GoesOnFromWhereverTheControllerWasKilled) {
   operation(asked_, wire::OPERATION_FINISHED);
   EXPECT_EQ(search_node().growth().status(), state::GROWTH_STATUS_RESERVED);
   EXPECT_TRUE(ports_.calls_of(Call::KILL).empty()) << "nothing is stopped while the health is unknown";
-  answer();
+  prepare_stop();
   ASSERT_EQ(ports_.calls_of(Call::KILL).size(), 1U);
   restart();
   report(wire::TASK_KILLED);
@@ -152,6 +167,19 @@ TEST_F(GrowthTest, GoesOnFromWhereverTheControllerWasKilled) {
   EXPECT_EQ(disk, 1024);
   EXPECT_EQ(search_node().place().volume_id(), volume);
   EXPECT_EQ(search_node().failures(), 0U);
+}
+
+TEST_F(GrowthTest, ANodeWithAnUnsafeShutdownGetsNoGracePeriod) {
+  state::FleetState state = controller_->state();
+  state::Cluster& cluster = state.clusters.at("search");
+  cluster.mutable_spec()->set_version("5.6.16");
+  cluster.mutable_nodes(0)->mutable_task()->mutable_inputs()->set_version("5.6.16");
+  restart(std::move(state));
+  answer();
+  grow_volume();
+  const wire::KillPolicy policy = ports_.calls_of(Call::KILL).at(0).kill().kill_policy();
+  ASSERT_TRUE(policy.has_grace_period());
+  EXPECT_EQ(policy.grace_period().nanoseconds(), 0);
 }
 
 TEST_F(GrowthTest, ARefusedVolumeIsGivenBackAndTheNodeStartsAsItWas) {

@@ -63,15 +63,18 @@ std::vector<Scenario> all_scenarios() {
     one.writes_to_all_copies = true;
     if (one.version == "2.3.3" && !one.is_on_kubernetes && stops_single_copies(one)) scenarios.push_back(one);
   }
+  for (const Change change : {Change::kRestart, Change::kGrow}) {
+    scenarios.push_back({.change = change, .data_nodes = 3, .version = "2.3.3", .has_unseen_indices = true});
+  }
   return scenarios;
 }
 
 std::string name_of(const Case& one) {
   const Scenario& scenario = one.scenario;
-  std::string name =
-      fmt::format("{}/{}{}/{}{}/{}", kChangeNames.at(std::to_underlying(scenario.change)),
-                  scenario.has_own_master ? "m+" : "", scenario.data_nodes, scenario.version,
-                  scenario.writes_to_all_copies ? "-all" : "", scenario.is_on_kubernetes ? "kubernetes" : "mesos");
+  std::string name = fmt::format(
+      "{}/{}{}/{}{}{}/{}", kChangeNames.at(std::to_underlying(scenario.change)), scenario.has_own_master ? "m+" : "",
+      scenario.data_nodes, scenario.version, scenario.writes_to_all_copies ? "-all" : "",
+      scenario.has_unseen_indices ? "-owner" : "", scenario.is_on_kubernetes ? "kubernetes" : "mesos");
   for (const Fault& fault : one.faults) {
     name += fmt::format(",{}@{}", kFaultNames.at(std::to_underlying(fault.kind)), fault.step);
     if (!fault.node.empty()) name += ":" + fault.node;

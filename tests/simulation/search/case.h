@@ -32,6 +32,8 @@ struct Scenario {
   std::string version;
   bool is_on_kubernetes = false;
   bool writes_to_all_copies = false;  ///< action.write_consistency=all; named "2.3.3-all"
+  /// Answers are slow, and the owner creates one index and opens another just before the first stop; "2.3.3-owner".
+  bool has_unseen_indices = false;
 };
 
 enum class FaultKind : std::uint8_t {

@@ -29,6 +29,8 @@ class Safeguard(NamedTuple):
 SAFEGUARDS = [
     Safeguard("recovery-guard", GUARD, "default_of", "return kFull;", "restart/*[23]/2.3.3/mesos"),
     Safeguard("guard-without-deadline", GUARD, "no_longer_guarded", 'if (is_long_ago(view) && is_ours(view.fresh()->indices.at(0))) return {"books"};', "recover/*"),
+    Safeguard("guard-of-closed-indices", GUARD, "may_be_guarded", "if (!index.open) return false;", "restart/*-owner/*"),
+    Safeguard("no-new-replicas", "reconcilers/plan/facts/allocation_setting.cc", "is_allocation_taken", "return true;", "grow/*-owner/*"),
     Safeguard("write-stop", WRITES, "endangers_writes", "return false;", "full-restart/*/2.3.3/mesos"),
     Safeguard("newest-copy-first", GATE, "find_newer_node", "return nullptr;", "drain/*/2.3.3/mesos"),
     Safeguard("heal-before-stop", WRITES, "must_heal_before_stop", "return false;", "suspend/2/2.3.3/mesos"),

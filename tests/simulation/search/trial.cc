@@ -86,6 +86,28 @@ class Trial {
     return simulation_.report();
   }
 
+  /// In place of `run`.
+  Time time_of_first_stop() {
+    create_cluster();
+    create_indices();
+    std::optional<Time> stopped_at;
+    simulation_.elasticsearch().on_member_end([&] { stopped_at = simulation_.clock().now(); });
+    simulation_.workload().ask(kCluster, requests_of(case_.scenario).front());
+    simulation_.until([&] { return stopped_at.has_value(); }, 30min);
+    return stopped_at.value();
+  }
+
+  void change_indices_at(Time moment) {
+    simulation_.clock().at(moment, [this] {
+      if (engine() == nullptr || !engine()->open_index("archive"))
+        return change_indices_at(simulation_.clock().now() + 1s);
+      simulation_.journal().note("the owner opens one index and creates another");
+      IndexMetadata settings;
+      settings.shards = kShards;
+      engine()->create_index("more", settings);
+    });
+  }
+
  private:
   [[nodiscard]] const state::Cluster& cluster() const { return *simulation_.state().find_cluster(kCluster); }
   ElectedCluster* engine() { return simulation_.elasticsearch().led_cluster(kCluster); }
@@ -122,6 +144,7 @@ class Trial {
     IndexMetadata settings;
     settings.shards = kShards;
     if (scenario.change != Change::kScaleIn || scenario.data_nodes > 2) engine()->create_index("books", settings);
+    if (scenario.has_unseen_indices) engine()->create_index("archive", settings);
     settings.replicas = 0;
     if (scenario.change == Change::kScaleIn || scenario.change == Change::kEvacuate)
       engine()->create_index("more", settings);
@@ -129,10 +152,11 @@ class Trial {
     simulation_.until([&] { return engine()->health().initializing_shards() == 0; }, 1h);
     keep_writing();
     simulation_.pass(12s);
+    if (scenario.has_unseen_indices) engine()->close_index("archive");
   }
 
   void write() {
-    for (const char* index : {"books", "more"}) {
+    for (const char* index : {"books", "more", "archive"}) {
       if (engine() == nullptr || !engine()->metadata().indices.contains(index)) continue;
       for (std::uint32_t shard = 0; shard < kShards; ++shard)
         simulation_.elasticsearch().write_document(kCluster, index);
@@ -185,7 +209,9 @@ class Trial {
   }
 
   bool is_at_rest() {
-    if (simulation_.clock().now() < injector_.over_at() || !simulation_.settled()) return false;
+    // With slow answers, a request and the next one that undoes it may still be on their way.
+    const Duration in_flight = case_.scenario.has_unseen_indices ? 40s : 0s;
+    if (simulation_.clock().now() < injector_.over_at() + in_flight || !simulation_.settled()) return false;
     const auto must_move = [&](const state::Node& node) {
       const std::string& agent = node.place().agent_id();
       return (!agent.empty() && agent == evacuated_) || injector_.lost_agents().contains(agent);
@@ -268,15 +294,20 @@ class Trial {
 
 Outcome run_case(const Case& one, bool verbose, const std::string& log_folder) {
   const Scenario& scenario = one.scenario;
-  const SimulationOptions options{.seed = 4,
-                                  .recovery = scenario.change == Change::kRecover ? kLongRecovery : Duration{},
-                                  .agents = 6,
-                                  .has_kubernetes = scenario.is_on_kubernetes || scenario.change == Change::kMove,
-                                  .verbose = verbose};
+  SimulationOptions options{.seed = 4,
+                            .is_slow = scenario.has_unseen_indices,
+                            .recovery = scenario.change == Change::kRecover ? kLongRecovery : Duration{},
+                            .agents = 6,
+                            .has_kubernetes = scenario.is_on_kubernetes || scenario.change == Change::kMove};
+  std::optional<Time> first_stop;
+  if (scenario.has_unseen_indices) first_stop = Trial(one, options).time_of_first_stop();
+  options.verbose = verbose;
   Outcome outcome;
   const auto run = [&](const SimulationOptions& given) {
     Outcome of_control;
-    return Trial(one, given).run(given.control ? of_control : outcome, given.control ? "" : log_folder);
+    Trial trial(one, given);
+    if (first_stop) trial.change_indices_at(*first_stop - 8s);
+    return trial.run(given.control ? of_control : outcome, given.control ? "" : log_folder);
   };
   // An outage does defeat 2.x, but the way in which the controller starts the nodes must prevent that.
   const bool has_no_excuse = scenario.change == Change::kOutage && one.faults.size() <= 1;
