@@ -389,10 +389,14 @@ bool may_leave_stale_copies(const View& view) {
   const auto was_unblocked = [&](const auto& request) {
     return request.purpose() == kSetGuard && is_unblocked(view, request);
   };
-  const auto recovers = [&](const Node& node) { return recovers_after_crash(view, node); };
+  const auto may_be_stale = [&](const Node& node) {
+    // It may have joined and failed between two answers.
+    const bool is_unseen = view.holds_data(node) && node.attempt() > 0 && !node.ever_joined() && has_place(node);
+    return is_unseen || recovers_after_crash(view, node);
+  };
   if (std::ranges::any_of(view.cluster().requests(), was_unblocked)) return true;
-  return !view.cluster().has_full_restart() &&
-         (!nodes_away(view).empty() || has_leaving_node(view) || std::ranges::any_of(view.cluster().nodes(), recovers));
+  return !view.cluster().has_full_restart() && (!nodes_away(view).empty() || has_leaving_node(view) ||
+                                                std::ranges::any_of(view.cluster().nodes(), may_be_stale));
 }
 
 /// Names of the unguarded indices of which some volume may have a stale copy.

@@ -183,6 +183,15 @@ TEST(RecoveryGuard, StopsCountingCopiesOnceThePrimaryIsBack) {
   EXPECT_FALSE(in_step("all").plans(action::kStopNode));
 }
 
+TEST(RecoveryGuard, IsSetForANodeThatFailedBeforeItWasSeen) {
+  Scene scene = at_rest();
+  scene.node("data-1").set_ever_joined(false);
+  scene.node("data-1").mutable_task()->set_joined(false);
+  std::erase(scene.observation.nodes, "data-1");
+  scene.observation.shards.back() = {"books", 0, false, ShardState::kUnassigned, "", ""};
+  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings +9999"));
+}
+
 TEST(RecoveryGuard, IsNotSetAtRest) {
   EXPECT_THAT(asked(at_rest()), IsEmpty());
   EXPECT_THAT(asked(at_rest("quorum")), IsEmpty());
