@@ -2,7 +2,8 @@
 // Decides whether faults alone have made a stale copy the primary. The run is repeated up to the moment before that
 // copy's node went away. From there only the same crashes, pauses, partitions and writes reach the engines, and a
 // crashed process starts again as under any supervisor. New nodes join as they did. Nothing is stopped, and no index
-// is guarded.
+// is guarded. A drain by Mesos is repeated too, unless it took that copy away: the controller decides when a drained
+// node returns, so it answers for that loss.
 
 #include <functional>
 

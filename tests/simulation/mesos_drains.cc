@@ -30,6 +30,7 @@ void MesosSide::drain_agent(const std::string& name) {
     drained_tasks_.insert(task.key.task_id);
     if (task.state == mesos::wire::TASK_RUNNING)
       model_.task_update(task.key, with_reason(task.key, {mesos::wire::TASK_KILLING, {}, {}, 0}), clock_.now());
+    elasticsearch_.record_drain(task.key.task_id);
     runner_.kill({task.key, kDrainGrace});
   }
   pump();

@@ -95,6 +95,16 @@ void ModelElasticsearch::stop(const std::string& process) {
   clock_.after(prng_.between(timings_.stop_min, timings_.stop_max), [this, process] { end(process, false, ""); });
 }
 
+void ModelElasticsearch::record_drain(const std::string& process) {
+  const auto found = processes_.find(process);
+  if (is_sealed_ || found == processes_.end()) return;
+  record([volume = found->second.volume](ModelElasticsearch& model) {
+    const bool is_first_fault = model.clock_.now() <= model.sealed_at_ + Duration{1};
+    const ElasticsearchProcess* running = model.running_on(volume);
+    if (running != nullptr && !is_first_fault) model.stop(std::string(running->id));
+  });
+}
+
 void ModelElasticsearch::kill(const std::string& process) {
   const auto found = processes_.find(process);
   if (is_sealed_ || found == processes_.end()) return;
@@ -175,6 +185,7 @@ void ModelElasticsearch::replay(const FaultTape& tape, test::Prng prng) {
     }
   }
   is_sealed_ = true;
+  sealed_at_ = clock_.now();
   for (const auto& entry : tape) {
     if (entry.first <= clock_.now()) continue;
     clock_.at(entry.first, [this, action = entry.second] {

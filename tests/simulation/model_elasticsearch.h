@@ -93,6 +93,8 @@ class ModelElasticsearch {
   void start(const std::string& process, ElasticsearchLaunch launch, const std::string& volume);
   /// SIGTERM: it leaves its cluster and ends a little later.
   void stop(const std::string& process);
+  /// The next stop of this process is not the controller's (control_run.h).
+  void record_drain(const std::string& process);
   /// SIGKILL.
   void kill(const std::string& process);
   /// Whoever is a member with it is none any more: what is being copied from it comes to nothing.
@@ -217,6 +219,7 @@ class ModelElasticsearch {
   FaultTape tape_;
   std::set<std::string> crashed_;  // volumes
   bool is_sealed_ = false;
+  Time sealed_at_;
   struct Snapshot {
     Time done_at;
     bool fails = false;

@@ -111,8 +111,11 @@ loop::OptionsOnMesos controller_options() {
 /// Nothing is on it any more, and it ends as soon as it hears that it shall.
 std::size_t masters_on_their_way_out(const state::Cluster& cluster) {
   if (cluster.minimum_master_nodes_applied() != 1) return 0;
-  return static_cast<std::size_t>(std::ranges::count_if(cluster.nodes(), [](const state::Node& node) {
-    return node.removing() && node.task().kill_intended() && node.drain() == state::DRAIN_STATUS_FINISHED;
+  return static_cast<std::size_t>(std::ranges::count_if(cluster.nodes(), [&](const state::Node& node) {
+    if (!node.removing() || !node.task().kill_intended()) return false;
+    const model::NodeGroup& group = *state::find_group(cluster.spec(), node.group());
+    return state::is_master_eligible(group) &&
+           (!state::holds_data(group) || node.drain() == state::DRAIN_STATUS_FINISHED);
   }));
 }
 
