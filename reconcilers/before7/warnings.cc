@@ -49,6 +49,9 @@ std::vector<std::string> loss_warnings(const state::Cluster& cluster, const mode
       warnings.emplace_back(
           "An index with an async translog can lose its unsynced writes if it is created just as a node stops, or "
           "if the cluster does not answer then.");
+      if (can::kPromoteStaleCopies.contains(version) && !stops_all)
+        warnings.emplace_back(
+            "All indices refuse writes while a node with the only copy of an async shard is being stopped.");
     }
     if (data_nodes > 1 && std::ranges::any_of(cluster.nodes(), is_unsafe)) {
       warnings.emplace_back(

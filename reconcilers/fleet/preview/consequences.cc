@@ -359,11 +359,13 @@ Sentences of(const state::Cluster& cluster, const model::RestoreKept& request) {
       "; the group grows by one unless one of its nodes has no place. Elasticsearch uses the shards that it lacks.");
 }
 
-Sentences of(const state::Cluster& cluster, const model::SuspendCluster&) {
+Sentences of(const state::Cluster& cluster, const model::SuspendCluster&, const Observation* seen) {
   Sentences sentences =
       told(fmt::format("{}; the cluster is unavailable until it is resumed.", all_stop(nodes_of(cluster))),
            "Reservations and data are kept. Disks and the cluster fee are still billed; CPU and memory are not.");
   add_address(sentences, cluster, !state::leads_to_source(cluster));
+  if (seen != nullptr && !seen->repositories.empty())
+    add_sentence(sentences, "A snapshot that is being taken is discarded.");
   if (cluster.has_following()) add_sentence(sentences, "It copies nothing meanwhile, and cannot take over.");
   return sentences;
 }
@@ -497,7 +499,7 @@ Sentences of_active(model::ActiveKind kind, const state::Cluster& cluster, const
     case Kind::kInstallKibana: return told("1 node of Kibana starts; no Elasticsearch node restarts.");
     case Kind::kSecurity: return of(cluster, request.security());
     case Kind::kMove: return of(cluster, request.move());
-    case Kind::kSuspend: return of(cluster, request.suspend());
+    case Kind::kSuspend: return of(cluster, request.suspend(), seen);
     case Kind::kDelete: return of(cluster, request.delete_());
     case Kind::kRestoreVolume: return of(cluster, request.restore_kept());
     case Kind::kUndelete: return of(cluster, request.undelete());
