@@ -15,6 +15,7 @@
 #include "reconcilers/plan/facts/growing.h"
 #include "reconcilers/plan/facts/master_count.h"
 #include "reconcilers/plan/facts/shard_facts.h"
+#include "reconcilers/plan/facts/shard_limits.h"
 #include "reconcilers/plan/mesos_answer.h"
 #include "reconcilers/plan/offers/disks.h"
 
@@ -33,6 +34,10 @@ Quantities lack_of(const model::Place& place, const model::Resources& after) {
   return {.cpus_milli = lack(after.cpus_milli(), before.cpus_milli()),
           .mem_mib = lack(after.mem_mib(), before.mem_mib()),
           .disk_mib = lack(after.disk_mib(), before.disk_mib())};
+}
+
+bool needs_more_of_whole_disk(const Node& node, const model::Resources& after) {
+  return lack_of(node.place(), after).disk_mib > 0 && node.place().disk_source().type() == kMountDisk;
 }
 
 bool is_nothing(const Quantities& lacking) {
@@ -198,18 +203,21 @@ bool take_room(const View& view, Draft& draft, const Node& node, const model::Re
   return false;
 }
 
+void hold_for_room(Draft& draft, const Node& node, const model::Resources& after, Time next_check) {
+  draft.hold(rule::kWaitsForRoomToGrow, node.name(),
+             {"The node is resized in place if its agent, " + node.place().hostname() +
+                  ", offers the additional resources; otherwise it is replaced.",
+              figures_of(lack_of(node.place(), after))},
+             next_check);
+}
+
 void look_for_room(const View& view, Draft& draft, const Node& node, const model::Resources& after) {
   if (take_room(view, draft, node, after)) return;
-  const Quantities lacking = lack_of(node.place(), after);
   const Duration patience = view.settings().growth_patience;
   const Duration waited = draft.wait(Timer::ROOM_TO_GROW, node.name());
   if (waited >= patience)
     return refuse(draft, node, after, "Its agent does not offer the additional resources for that size.");
-  draft.hold(rule::kWaitsForRoomToGrow, node.name(),
-             {"The node is resized in place if its agent, " + node.place().hostname() +
-                  ", offers the additional resources; otherwise it is replaced.",
-              figures_of(lacking)},
-             view.now() + patience - waited);
+  hold_for_room(draft, node, after, view.now() + patience - waited);
 }
 
 // ---- What was begun ----
@@ -338,7 +346,7 @@ void go_on(const View& view, Draft& draft, const Node& node) {
 void grow_if_undrainable(const View& view, Draft& draft, const Node& node) {
   const model::Resources* after = wanted_size(view.cluster(), node);
   if (after == nullptr || is_nothing(lack_of(node.place(), *after)) || !could_grow(node, *after)) return;
-  if (lack_of(node.place(), *after).disk_mib > 0 && node.place().disk_source().type() == kMountDisk) return;
+  if (needs_more_of_whole_disk(node, *after)) return;
   if (view.is_paused() || !(is_crashing(view, node) || is_red_and_full(view, node))) return;
   if (draft.has_action(action::kGrowPlace) || draft.has_action(action::kRefuseGrowth) ||
       draft.has_hold(rule::kWaitsForRoomToGrow, node.name()))
@@ -352,6 +360,33 @@ void grow_if_undrainable(const View& view, Draft& draft, const Node& node) {
               figures_of(lack_of(node.place(), *after))});
 }
 
+bool replacement_lacks_agent(const View& view, const Node& node) {
+  return std::ranges::any_of(view.cluster().nodes(), [&](const Node& other) {
+    const auto since = state::timer_since(view.cluster(), Timer::OFFER, other.name());
+    return other.replaces() == node.name() && since && view.now() >= *since + std::chrono::seconds{5};
+  });
+}
+
+/// Without a spare machine, the rule that led to the replacement is shown, and the node grows once it passes or is
+/// overridden. The timer records that it was a rule: what Mesos has refused must not restart the node again and again.
+void grow_if_irreplaceable(const View& view, Draft& draft, const Node& node) {
+  if (!node.has_growth_refused() || phase_of(node) != NodePhase::kServing || view.is_paused()) return;
+  const model::Resources* after = wanted_size(view.cluster(), node);
+  if (after == nullptr || !equal(*after, node.growth_refused()) || !replacement_lacks_agent(view, node)) return;
+  if (needs_more_of_whole_disk(node, *after) || draft.has_action(action::kGrowPlace)) return;
+  auto obstacle = obstacle_to_restart(view, node);
+  const bool is_lasting = obstacle && obstacle->passing != Passing::kPasses;
+  if (!is_lasting && !state::timer_since(view.cluster(), Timer::STOP, node.name())) return;
+  draft.wait(Timer::STOP, node.name());
+  if (obstacle) {
+    obstacle->refused.refusal.why +=
+        " Otherwise it could be resized in place, without another agent." + why_unassigned(view);
+    draft.hold(obstacle->refused.rule, node.name(), std::move(obstacle->refused.refusal));
+  } else if (!take_room(view, draft, node, *after)) {
+    hold_for_room(draft, node, *after, view.now() + view.settings().growth_patience);
+  }
+}
+
 }  // namespace
 
 bool begin_growth(const View& view, Draft& draft, const Node& node, const model::NodeGroup& group) {
@@ -362,7 +397,7 @@ bool begin_growth(const View& view, Draft& draft, const Node& node, const model:
     grown(draft, node, after);
     return true;
   }
-  if (lacking.disk_mib > 0 && node.place().disk_source().type() == kMountDisk) {
+  if (needs_more_of_whole_disk(node, after)) {
     refuse(draft, node, after, "It uses a whole disk, which cannot grow.");
     return true;
   }
@@ -389,7 +424,9 @@ void reconcile_growth(const View& view, Draft& draft) {
     // The place of one that leaves is given back as a whole (release.h).
     if (!is_reserved(node) || node.removing()) continue;
     if (node.has_growth()) go_on(view, draft, node);
-    if (!one_grows) grow_if_undrainable(view, draft, node);
+    if (one_grows) continue;
+    grow_if_undrainable(view, draft, node);
+    grow_if_irreplaceable(view, draft, node);
   }
 }
 

@@ -53,6 +53,7 @@ endforeach()
 # Dead ends that must have an exit.
 story(first_start stories first_start)
 story(hung_plan stories hung_plan)
+story(no_spare_agent stories no_spare_agent)
 story(expired_certificates stories expired_certificates 8.19.0 1)
 story(last_writes stories last_writes)
 story(last_writes_5.6.16 elasticsearch-2-7 last_writes 5.6.16)

@@ -8,6 +8,7 @@
 
 #include <functional>
 
+#include "reconcilers/plan/facts/shard_limits.h"
 #include "tests/reconcilers/scene.h"
 #include "tests/reconcilers/timers.h"
 
@@ -302,6 +303,48 @@ TEST(Growth, APathDiskMustHaveTheRoomItself) {
   EXPECT_TRUE(scene.holds(rule::kWaitsForRoomToGrow, "data-0"));
   offer_of(scene, "data-0").disks.push_back({path, 2048});
   EXPECT_THAT(actions_of(scene), ElementsAre(action::kGrowPlace));
+}
+
+/// Three nodes on three agents, whose resize waits for a fourth because an index has no replicas.
+World without_spare_agent() {
+  World world(3);
+  world.create({World::group("data", 3)});
+  EXPECT_TRUE(world.settle());
+  world.index("single", 3, 0);
+  EXPECT_TRUE(world.settle());
+  world.resize_disk("data", 4096);
+  for (int i = 0; i < 30; ++i) world.round();
+  EXPECT_TRUE(world.has_hold(rule::kWaitsForOffer) && world.has_hold(rule::kKeepsLastStartedCopy)) << world.show();
+  EXPECT_THAT(world.events_of(Event::kTaskKillIntended), IsEmpty());
+  return world;
+}
+
+TEST(Growth, NeedsNoSpareAgentOnceItsObstacleIsOverridden) {
+  World world = without_spare_agent();
+  world.override_rule(rule::kKeepsLastStartedCopy);
+  ASSERT_TRUE(world.settle(600)) << world.show();
+  EXPECT_EQ(world.events_of(Event::kPlaceGrown).size(), 3U);
+  EXPECT_EQ(world.cluster().nodes_size(), 3);
+}
+
+TEST(Growth, IsNotRepeatedWhenMesosRefusesItAndNoAgentIsSpare) {
+  World world = without_spare_agent();
+  world.volumes_do_not_grow = true;
+  world.override_rule(rule::kKeepsLastStartedCopy);
+  for (int i = 0; i < 300; ++i) world.round();
+  EXPECT_EQ(world.events_of(Event::kTaskKillIntended).size(), 1U);
+}
+
+TEST(Growth, OfDisksDoesNotWaitForReplicasThatFullDisksRefuse) {
+  Scene scene = to_grow();
+  scene.observation.shards = {{"books", 0, true, ShardState::kStarted, "data-1", ""},
+                              {"books", 0, false, ShardState::kUnassigned, "", ""}};
+  scene.observation.health.set_unassigned_shards(1);
+  EXPECT_TRUE(scene.holds(rule::kShardsAreAssignedAgain, "data-0"));
+  scene.observation.asked.nodes = true;
+  scene.observation.node_infos = {{"data-0", "2.3.3", {}, {}, 2048, 200}, {"data-2", "2.3.3", {}, {}, 2048, 200}};
+  EXPECT_TRUE(scene.plans(action::kGrowPlace));
+  EXPECT_THAT(reconcile::why_unassigned(reconcile::View(scene.input())), HasSubstr("low watermark: data-0"));
 }
 
 // ---- Step by step ----

@@ -214,7 +214,10 @@ std::optional<Refusal> another_proxy_serves(const View& view, const Node& node) 
 /// What keeps a copy unassigned for very long, such as a filter or a full disk, is not over soon.
 std::optional<Refusal> shards_assigned_again(const View& view, const Node& node) {
   if (is_assignment_overdue(view) && !another_copy_started(view, node)) return std::nullopt;
-  return refuse_unassigned_shards(view);
+  // Larger disks are the remedy for full ones, and must not wait for them.
+  const model::NodeGroup* group = state::find_group(view.cluster().spec(), node.group());
+  return refuse_unassigned_shards(view,
+                                  group != nullptr && group->resources().disk_mib() > node.resources().disk_mib());
 }
 
 }  // namespace esaas::reconcile::checks

@@ -6,6 +6,7 @@
 
 #include "core/model/version.h"
 #include "core/state/launch_inputs.h"
+#include "reconcilers/plan/facts/disk_room.h"
 #include "reconcilers/plan/facts/health.h"
 #include "reconcilers/plan/facts/logins.h"
 #include "reconcilers/plan/facts/shard_facts.h"
@@ -25,7 +26,6 @@ struct Placement {
 };
 
 bool could_take(const View& view, const Placement& shard, const Node& node) {
-  if (node.removing() || !view.holds_data(node) || !view.is_listed(node)) return false;
   if (shard.holders.contains(node.name())) return false;
   // A copy is never allocated to a node that is older than its primary's.
   const Node* primary = state::find_node(view.cluster(), shard.primary_on);
@@ -44,7 +44,7 @@ std::optional<Refusal> refuse_starting_primary(const View& view) {
   return Refusal{"The primary of shard " + name_of(key_of(*found)) + " is starting.", {shard_figure(key_of(*found))}};
 }
 
-std::optional<Refusal> refuse_unassigned_shards(const View& view) {
+std::optional<Refusal> refuse_unassigned_shards(const View& view, bool skips_full_nodes) {
   if (view.fresh() == nullptr) return std::nullopt;
   std::map<ShardKey, Placement> shards;
   std::uint32_t starting = 0;
@@ -59,11 +59,16 @@ std::optional<Refusal> refuse_unassigned_shards(const View& view) {
     if (!copy.relocating_to.empty()) shard.holders.insert(copy.relocating_to);
     if (copy.primary) shard.primary_on = copy.node;
   }
+  std::vector<const Node*> targets;
+  for (const Node& node : view.cluster().nodes()) {
+    if (node.removing() || !view.holds_data(node) || !view.is_listed(node)) continue;
+    if (!skips_full_nodes || !is_above_watermark(view.cluster(), *view.fresh(), node)) targets.push_back(&node);
+  }
   std::uint32_t waiting = 0;
   std::string_view example;
   for (const auto& [key, shard] : shards) {
-    const bool is_waiting = shard.missing > 0 && std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
-                              return could_take(view, shard, node);
+    const bool is_waiting = shard.missing > 0 && std::ranges::any_of(targets, [&](const Node* node) {
+                              return could_take(view, shard, *node);
                             });
     if (!is_waiting) continue;
     example = key.first;

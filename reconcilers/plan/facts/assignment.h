@@ -8,7 +8,8 @@ namespace esaas::reconcile {
 
 std::optional<Refusal> refuse_starting_primary(const View& view);
 /// A copy that no node may hold (too few nodes, or all others of an older version) is no reason to wait.
-std::optional<Refusal> refuse_unassigned_shards(const View& view);
+/// With `skips_full_nodes`, copies that only a full disk could take do not count.
+std::optional<Refusal> refuse_unassigned_shards(const View& view, bool skips_full_nodes = false);
 /// No copy is recovering, and nothing has changed for Settings::assignment_patience.
 bool is_assignment_overdue(const View& view);
 

@@ -13,6 +13,7 @@
 #include "core/state/transfers.h"
 #include "reconcilers/plan/cluster_settings.h"
 #include "reconcilers/plan/facts/allocation_setting.h"
+#include "reconcilers/plan/facts/disk_room.h"
 #include "reconcilers/plan/facts/group_members.h"
 #include "reconcilers/plan/facts/shard_facts.h"
 #include "reconcilers/plan/facts/shard_findings.h"
@@ -401,6 +402,16 @@ std::string describe_owners_allocation(const View& view) {
       kAllocationEnable, enable, enable == "none" ? "no copy" : "primaries only");
 }
 
+std::string describe_full_disks(const View& view) {
+  std::vector<std::string> full;
+  for (const Node& node : view.cluster().nodes()) {
+    if (view.holds_data(node) && is_above_watermark(view.cluster(), *view.fresh(), node)) full.push_back(node.name());
+  }
+  if (full.empty() || view.fresh()->health.unassigned_shards() == 0) return {};
+  return fmt::format(" These nodes get no replicas, because their disks are above the low watermark: {}.",
+                     listed(full));
+}
+
 std::string describe_why_unassigned(const View& view) {
   std::string why = describe_owners_allocation(view);
   // While copies start or nodes are away, what is unassigned is so for other reasons, and changes all the time.
@@ -410,7 +421,7 @@ std::string describe_why_unassigned(const View& view) {
   const bool is_whole = std::ranges::all_of(
       view.cluster().nodes(), [&](const Node& node) { return !view.holds_data(node) || view.is_listed(node); });
   if (moves || !is_whole) return why;
-  why += describe_missing_majorities(view) + describe_missing_files(view);
+  why += describe_missing_majorities(view) + describe_missing_files(view) + describe_full_disks(view);
   auto indices = by_name(*view.fresh());
   std::set<std::string> named;
   for (const ShardCopy& copy : shards) {
