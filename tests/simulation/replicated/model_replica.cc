@@ -21,7 +21,6 @@ constexpr Duration kTickWithout = milliseconds{50};
 constexpr Duration kAfterFailedAttempt = milliseconds{250};
 constexpr Duration kAbstention = seconds{5};
 constexpr Duration kPublishTimeout = seconds{1};
-constexpr Duration kClaimRead = seconds{60};
 constexpr const char* kCatchingUp = "it is catching up";
 
 }  // namespace
@@ -212,7 +211,7 @@ void ModelReplica::try_to_claim() {
     if (has_claimed) {
       phase_ = Phase::kReadingUpToClaim;
       copy_->pause();
-      claim_read_by_ = ground_.clock.now() + kClaimRead;
+      claim_read_by_ = ground_.clock.now() + kLease;
       return look_soon();
     }
     note("could not claim");
@@ -224,11 +223,15 @@ void ModelReplica::try_to_claim() {
 
 /// The program takes messages and folds them in one turn, so what was read is folded before it is asked about.
 void ModelReplica::read_up_to_claim() {
+  const std::uint64_t before = standby_->state().seq();
   const Verdict verdict = follow();
+  const bool is_read = copy_->has_read(term_->claim_offset()) && copy_->has_caught_up();
+  if (standby_->state().seq() > before || (is_read && !term_->is_alone()))
+    claim_read_by_ = ground_.clock.now() + kLease;
   const auto give_up = [this] { resign(machine_.name + " could not take over"); };
   if (verdict.is_halted || copy_->failure() || !term_->holds() || ground_.clock.now() > claim_read_by_)
     return give_up();
-  if (!copy_->has_read(term_->claim_offset()) || !copy_->has_caught_up() || !term_->is_alone()) return;
+  if (!is_read || !term_->is_alone()) return;
   if (!membership_.has_heard_others()) return;
   if (!copy_->is_irreplaceable() && !copy_->fits_topic()) refuse_to_follow(copy_->follower().check_end().error());
   tend(false);
