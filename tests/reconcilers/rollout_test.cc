@@ -376,7 +376,9 @@ TEST(Rollout, AFullRestartOf2xKeepsNoStaleCopyFromRecovering) {
   World world = three_nodes();
   world.restart_all_at_once();
   ASSERT_TRUE(world.settle()) << world.show();
-  EXPECT_EQ(world.events_of(event::Event::kFullRestartEnded).size(), 1U);
+  world.upgrade("5.6.16");
+  ASSERT_TRUE(world.settle()) << world.show();
+  EXPECT_EQ(world.events_of(event::Event::kFullRestartEnded).size(), 2U);
   EXPECT_TRUE(world.events_of(event::Event::kAllocationIntended).empty());
 }
 

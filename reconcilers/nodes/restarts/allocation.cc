@@ -30,6 +30,8 @@ bool is_wanted(const View& view) {
   if (cluster.phase() != state::CLUSTER_PHASE_RUNNING) return false;
   if (cluster.has_full_restart()) {
     if (is_of_2x(view) || can::kPromoteStaleCopies.contains(cluster.spec().version())) return false;
+    // A hold that did not precede the stop would come too late.
+    if (cluster.full_restart().prepared() && cluster.allocation_intended().empty()) return false;
     return cluster.full_restart().stopped() || is_recent(view, cluster.full_restart().since_at_us());
   }
   return std::ranges::any_of(cluster.nodes(), [&](const Node& node) {
@@ -112,6 +114,7 @@ void reconcile_allocation(const View& view, Draft& draft) {
   };
   if (is_new && wanted && (!knows_owners_settings(view) || std::ranges::any_of(cluster.nodes(), lacks_guard)))
     return draft.check_soon();
+  if (is_new && wanted && (draft.has_action(action::kEndRestart) || draft.has_action(action::kEndFullRestart))) return;
   if (is_new) return draft.act(action::kHoldAllocation, wanted ? hold_primaries() : give_back(view));
   const bool is_seen = !view.fresh()->allocation_enable || (seen_allocation(view) == kPrimariesOnly) == wanted;
   if (is_confirmed && is_seen) return;
