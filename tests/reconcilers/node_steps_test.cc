@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "core/gate/warrants.h"
+#include "reconcilers/before7/launch/drained_return.h"
 #include "reconcilers/before7/warnings.h"
 #include "reconcilers/nodes/stopping/stop.h"
 #include "reconcilers/reconcile.h"
@@ -112,6 +113,23 @@ TEST_F(NodeSteps, TheQuorumOfTwoIsLoweredOnlyForADrainedMaster) {
   EXPECT_EQ(refusal_of(quorum), "two masters could be elected");
   scene_.node("data-1").set_drain(state::DRAIN_STATUS_FINISHED);
   EXPECT_EQ(refusal_of(quorum), "");
+}
+
+TEST(DrainedReturn, WaitsForAnAnswerUnlessItsVoteIsNeeded) {
+  const auto waits = [](std::uint32_t nodes, bool answers) {
+    Scene scene = Scene::at_rest(nodes);
+    state::Task& task = *scene.node("data-0").mutable_task();
+    task.set_state(model::TASK_STATE_KILLED);
+    task.set_reason("REASON_AGENT_DRAINING");
+    task.set_joined(false);
+    task.set_state_since_at_us(to_us(scene.observation.observed_at) - 1);
+    std::erase(scene.observation.nodes, "data-0");
+    if (!answers) scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
+    return reconcile::refuse_return_in_silence(reconcile::View(scene.input()), scene.node("data-0")).has_value();
+  };
+  EXPECT_TRUE(waits(3, false));
+  EXPECT_FALSE(waits(3, true));
+  EXPECT_FALSE(waits(2, false));
 }
 
 TEST(StopNodes, KillsANodeOnceWhateverThePlansReasons) {

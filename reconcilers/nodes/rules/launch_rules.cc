@@ -7,6 +7,7 @@
 #include "core/model/engine.h"
 #include "core/model/task_state.h"
 #include "core/state/launch_inputs.h"
+#include "reconcilers/before7/launch/drained_return.h"
 #include "reconcilers/before7/launch/quorum_check.h"
 #include "reconcilers/plan/facts/certificates.h"
 #include "reconcilers/plan/facts/master_count.h"
@@ -154,7 +155,7 @@ std::optional<Refusal> newer_copies_are_back(const View& view, const LaunchSubje
                    {}};
   }
   const Node* newer = gate::find_newer_node(view.cluster(), view.evidence(), node, view.now());
-  if (newer == nullptr) return std::nullopt;
+  if (newer == nullptr) return refuse_return_in_silence(view, node);
   return Refusal{"Node " + newer->name() + " on " + newer->place().hostname() +
                      " stopped later and may have newer writes, so it starts first." +
                      how_to_give_up(view, newer->name()),

@@ -1,0 +1,22 @@
+#include "reconcilers/before7/launch/drained_return.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/model/capabilities.h"
+
+namespace esaas::reconcile {
+
+std::optional<Refusal> refuse_return_in_silence(const View& view, const state::Node& node) {
+  const state::Cluster& cluster = view.cluster();
+  if (!can::kPromoteStaleCopies.contains(cluster.spec().version()) || !view.holds_data(node)) return std::nullopt;
+  if (!state::was_ended_by_drain(node) || view.answers_without(node) || view.is_not_recovered()) return std::nullopt;
+  const auto masters = std::ranges::count_if(
+      cluster.nodes(), [&](const state::Node& other) { return view.is_master_eligible(other) && is_joined(other); });
+  const auto needed = std::max({cluster.minimum_master_nodes_intended(), cluster.minimum_master_nodes_applied(), 2U});
+  if (std::cmp_less(masters, needed)) return std::nullopt;
+  return Refusal{
+      "The drained node starts once the cluster answers without it: a node with newer writes may have failed.", {}};
+}
+
+}  // namespace esaas::reconcile
