@@ -114,7 +114,7 @@ void reconcile_allocation(const View& view, Draft& draft) {
   };
   if (is_new && wanted && (!knows_owners_settings(view) || std::ranges::any_of(cluster.nodes(), lacks_guard)))
     return draft.check_soon();
-  if (is_new && wanted && (draft.has_action(action::kEndRestart) || draft.has_action(action::kEndFullRestart))) return;
+  if (is_new && wanted && draft.has_action(action::kEndFullRestart)) return;
   if (is_new) return draft.act(action::kHoldAllocation, wanted ? hold_primaries() : give_back(view));
   const bool is_seen = !view.fresh()->allocation_enable || (seen_allocation(view) == kPrimariesOnly) == wanted;
   if (is_confirmed && is_seen) return;
