@@ -224,7 +224,15 @@ void give_up_lost_place(const View& view, Draft& draft, const Node& node, std::s
   payload.set_data_lost(true);
   *event.mutable_warrant() = warrant_for_loss(view, node);
   if (event.warrant().ground() == model::GROUND_REQUEST && loses_metadata(view, node)) payload.set_loses_metadata(true);
-  draft.act(action::kGiveUpLostPlace, std::move(event));
+  std::vector<event::Event> events{std::move(event)};
+  // If it adopted its empty volume later, the cluster would count as formed, and its first masters could not start.
+  if (!view.has_formed() && node.attempt() == 0 && !node.removing() && !node.declared_lost() &&
+      !view.is_companion(node)) {
+    event::NodeRemovalBegan& removal = *events.emplace_back().mutable_node_removal_began();
+    removal.set_node(node.name());
+    removal.set_why("The node was never started.");
+  }
+  draft.act(action::kGiveUpLostPlace, std::move(events));
 }
 
 void reconcile_recovery(const View& view, Draft& draft) {

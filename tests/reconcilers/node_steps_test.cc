@@ -8,6 +8,7 @@
 #include "core/gate/warrants.h"
 #include "reconcilers/before7/launch/drained_return.h"
 #include "reconcilers/before7/warnings.h"
+#include "reconcilers/nodes/recovery.h"
 #include "reconcilers/nodes/stopping/stop.h"
 #include "reconcilers/reconcile.h"
 #include "tests/reconcilers/scene.h"
@@ -130,6 +131,19 @@ TEST(DrainedReturn, WaitsForAnAnswerUnlessItsVoteIsNeeded) {
   EXPECT_TRUE(waits(3, false));
   EXPECT_FALSE(waits(3, true));
   EXPECT_FALSE(waits(2, false));
+}
+
+TEST(LostPlace, OfANewClustersUnstartedNodeCannotBeAdoptedLater) {
+  World world(2);
+  world.create({World::group("data", 3)});
+  for (int i = 0; i < 5; ++i) world.round();
+  Scene scene{.cluster = world.cluster(), .observation = {}, .now = world.now};
+  const reconcile::Input input = scene.input();
+  reconcile::Draft draft(input);
+  reconcile::give_up_lost_place(reconcile::View(input), draft, scene.node("data-0"), "Its agent is drained.");
+  const auto events = draft.take().actions.at(0).events;
+  EXPECT_TRUE(events.front().place_failed().data_lost());
+  EXPECT_EQ(events.back().node_removal_began().node(), "data-0");
 }
 
 TEST(StopNodes, KillsANodeOnceWhateverThePlansReasons) {
