@@ -31,7 +31,7 @@ class Versions(HaStory):
         self.lab.wait("all can lead",
                       lambda: not any(each.get("problem") for each in self.lab.leader().get("/v1/controllers")["items"]))
 
-    def compare_plans(self, standby):
+    def compare_plans(self, standby, created):
         through = last_seq(self.lab.leader())
         own_log(standby, through)
         if standby.binary == self.new:
@@ -40,8 +40,10 @@ class Versions(HaStory):
             return
         # The earlier standby gives no sign that it has compared, so its program is asked about its copy of the log.
         standby.stop()
-        planned = standby.json("plan", "--data-dir", standby.data)
-        assert planned["last_seq"] >= through and planned["moments_at_rest"] > 0 and not planned["actions"], planned
+        planned = standby.json("plan", "--data-dir", standby.data, check=False)  # it exits with 1 if it would act
+        assert planned["last_seq"] >= through and planned["moments_at_rest"] > 0, planned
+        # The one intended difference: this version stores no quorum for a single master, because a second one would inherit it.
+        assert [(each["cluster"], each["action"]) for each in planned["actions"]] == [(created, "set_minimum_master_nodes")], planned
         standby.start()
         self.wait_until_all_can_lead()
 
@@ -51,7 +53,7 @@ class Versions(HaStory):
         other = next(each for each in self.standbys() if each.binary != leader.binary)
         other.run("operation", "wait", other.create_cluster(cluster, 1), "--timeout", 240)
         self.pids |= self.lab.node_pids()
-        self.compare_plans(other)
+        self.compare_plans(other, cluster)
         assert self.lab.leader() is leader
         assert not events(leader, "plan_differed") and not any(map(plan_differences, self.lab.controllers))
         versions = {each["name"]: each["version"] for each in other.get("/v1/controllers")["items"]}
