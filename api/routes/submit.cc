@@ -97,8 +97,8 @@ loop::Submission make_submission(const Call& call, command::Command command, con
   if (!options.idempotency_key.empty()) {
     const std::string& body = call.request().body;
     const std::string compact = without_white_space(body);
-    submission.body_hash = body_hash_of(call, compact);
-    if (compact != body) submission.spaced_body_hash = body_hash_of(call, body);
+    submission.body_hash = body_hash_of(call, body);
+    if (compact != body) submission.compact_hash = body_hash_of(call, compact);
   }
   return submission;
 }

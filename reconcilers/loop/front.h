@@ -31,11 +31,14 @@ struct Submission {
   command::Caller caller;
   std::string idempotency_key;  ///< empty: none. Scoped to the caller's tenant by the controller.
   std::string body_hash;        ///< BLAKE2b-256 of method, path and body: the same key with another body is a conflict
-  /// Earlier versions stored this one, of the body with its white space. Empty: it is the same.
-  std::string spaced_body_hash = {};
+  /// The same without the body's white space; empty if it has none. It is stored beside body_hash, because an
+  /// earlier version that takes over compares only that.
+  std::string compact_hash = {};
 
-  [[nodiscard]] bool repeats(const std::string& stored_hash) const {
-    return stored_hash == body_hash || (!spaced_body_hash.empty() && stored_hash == spaced_body_hash);
+  [[nodiscard]] bool repeats(const std::string& stored_hash, const std::string& stored_compact_hash) const {
+    if (stored_hash == body_hash) return true;
+    return (compact_hash.empty() ? body_hash : compact_hash) ==
+           (stored_compact_hash.empty() ? stored_hash : stored_compact_hash);
   }
 };
 

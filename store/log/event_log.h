@@ -36,7 +36,8 @@ struct IdempotencyEntry {
   std::string operation_id = {};  ///< empty for a command that is no operation
   std::uint64_t seq = 0;          ///< of the first event it led to
   std::uint64_t revision = 0;
-  std::int64_t at_us = 0;  ///< time of that event
+  std::int64_t at_us = 0;         ///< time of that event
+  std::string compact_hash = {};  ///< of the request without white space; empty if that is body_hash
 
   friend bool operator==(const IdempotencyEntry&, const IdempotencyEntry&) = default;
 };

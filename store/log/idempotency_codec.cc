@@ -37,6 +37,7 @@ std::string encode_idempotency(const IdempotencyEntry& entry) {
   stored.set_seq(entry.seq);
   stored.set_revision(entry.revision);
   stored.set_at_us(entry.at_us);
+  stored.set_compact_hash(entry.compact_hash);
   return stored.SerializeAsString();
 }
 
@@ -45,8 +46,8 @@ Result<IdempotencyEntry> decode_idempotency(std::string_view key, std::string_vi
   if (!stored.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))) {
     return fail(ErrorCode::kDataLoss, "the stored answer for idempotency key \"" + std::string(key) + "\" is broken");
   }
-  return IdempotencyEntry{std::string(key), stored.body_hash(), stored.operation_id(),
-                          stored.seq(),     stored.revision(),  stored.at_us()};
+  return IdempotencyEntry{std::string(key),  stored.body_hash(), stored.operation_id(), stored.seq(),
+                          stored.revision(), stored.at_us(),     stored.compact_hash()};
 }
 
 }  // namespace esaas::store

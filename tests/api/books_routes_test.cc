@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "core/base/hash.h"
 #include "tests/api/test_api.h"
 
 namespace esaas::api {
@@ -53,6 +54,17 @@ TEST_F(BooksRoutes, WhiteSpaceMakesNoOtherRequestOfARepeatedOne) {
   EXPECT_TRUE(
       book(R"({"tenant":"shop","currency":"EUR","amount":1,"text":"a b"})").headers.contains("idempotency-replayed"));
   EXPECT_EQ(book(R"({"tenant":"shop","currency":"EUR","amount":1,"text":"ab"})").status, 422U);
+}
+
+// An earlier version that takes over the log hashes the bytes of a retry, and compares only this field.
+TEST_F(BooksRoutes, AKeyIsStoredWithTheHashOfTheBodyAsItWasSent) {
+  const std::string body = R"({"tenant": "shop", "currency": "EUR", "amount": 1, "text": "a b"})";
+  const auto answer =
+      api_.connect(token_)->request("POST", "/v1/bookings", body, {{"X-Reason", "test"}, {"Idempotency-Key", "k"}});
+  ASSERT_EQ(answer.status, 202U);
+  const auto stored = api_.log().find_idempotency("/k").value();
+  ASSERT_TRUE(stored);
+  EXPECT_EQ(stored->body_hash, to_bytes(blake2b_256("POST\n/v1/bookings\n" + body)));
 }
 
 TEST_F(BooksRoutes, AnExportsMonthIsThatOfItsTenantsCalendar) {

@@ -77,7 +77,7 @@ Result<loop::Accepted> FakeFront::accept(const loop::Submission& submission) {
   const auto key = submission.caller.tenant + "/" + submission.idempotency_key;
   if (!submission.idempotency_key.empty()) {
     if (const auto found = keys_.find(key); found != keys_.end()) {
-      if (!submission.repeats(found->second.first)) {
+      if (!submission.repeats(found->second.first.body_hash, found->second.first.compact_hash)) {
         return fail(ErrorCode::kConflict, "this Idempotency-Key was used with another request", "Idempotency-Key",
                     "same_key_same_request");
       }
@@ -98,11 +98,12 @@ Result<loop::Accepted> FakeFront::accept(const loop::Submission& submission) {
                     .body_hash = submission.body_hash,
                     .operation_id = accepted.operation_id,
                     .seq = accepted.seq,
-                    .at_us = to_us(kTestNow)});
+                    .at_us = to_us(kTestNow),
+                    .compact_hash = submission.compact_hash});
   }
-  stamp_and_append(std::move(events), std::move(keys));
+  stamp_and_append(std::move(events), keys);
   if (const auto* found = state_.find_cluster(cluster_name)) accepted.revision = found->revision();
-  if (!submission.idempotency_key.empty()) keys_[key] = {submission.body_hash, accepted};
+  if (!submission.idempotency_key.empty()) keys_[key] = {keys.front(), accepted};
   return accepted;
 }
 

@@ -93,7 +93,7 @@ class FakeFront : public loop::Front {
 
   mutable std::mutex mutex_;
   state::FleetState state_;
-  std::map<std::string, std::pair<std::string, loop::Accepted>> keys_;
+  std::map<std::string, std::pair<store::IdempotencyEntry, loop::Accepted>> keys_;
   std::size_t seen_ = 0;
   bool held_ = false;
   bool full_ = false;

@@ -66,9 +66,7 @@ void check_idempotency(std::string_view bytes) {
   const auto entry = decode_idempotency("tenant/key", bytes);
   if (!entry) return;
   const auto back = decode_idempotency("tenant/key", encode_idempotency(*entry));
-  ESAAS_ASSERT(back && back->body_hash == entry->body_hash && back->operation_id == entry->operation_id &&
-                   back->seq == entry->seq && back->revision == entry->revision && back->at_us == entry->at_us,
-               "an answer reads back");
+  ESAAS_ASSERT(back && *back == *entry, "an answer reads back");
 }
 
 void check_snapshot(std::string_view bytes) {

@@ -89,6 +89,14 @@ TEST(IdempotencyCodec, ExpiryKeysSortByTime) {
   EXPECT_FALSE(parse_expiry_key("k12345678"));
 }
 
+TEST(IdempotencyCodec, ReadsEntriesWithAndWithoutTheCompactHash) {
+  const IdempotencyEntry earlier{.key = "key", .body_hash = "a", .seq = 7};
+  EXPECT_EQ(decode_idempotency("key", "\x0a\x01\x61\x18\x07").value(), earlier);
+  const IdempotencyEntry spaced{.key = "key", .body_hash = "a", .seq = 7, .compact_hash = "b"};
+  EXPECT_EQ(encode_idempotency(spaced), "\x0a\x01\x61\x18\x07\x32\x01\x62");
+  EXPECT_EQ(decode_idempotency("key", encode_idempotency(spaced)).value(), spaced);
+}
+
 TEST(IdempotencyCodec, RefusesBrokenBytes) {
   EXPECT_EQ(decode_idempotency("key", "\xff\xff").error().code, ErrorCode::kDataLoss);
 }

@@ -56,7 +56,7 @@ Result<std::optional<http::Response>> seen_before(const Call& call, const Change
   if (options.idempotency_key.empty()) return std::nullopt;
   ESAAS_TRY(const auto entry, call.foundation.log.find_idempotency(call.caller.tenant + "/" + options.idempotency_key));
   if (!entry) return std::nullopt;
-  if (!make_submission(call, {}, options).repeats(entry->body_hash)) return std::nullopt;
+  if (!make_submission(call, {}, options).repeats(entry->body_hash, entry->compact_hash)) return std::nullopt;
   http::Response response;
   response.status = 202;
   append_accepted({entry->operation_id, entry->seq, entry->revision, true}, "", response.body);

@@ -73,6 +73,7 @@ Answer submit_account(Call& call, Command command, const AccountBody& body, cons
   loop::Submission submission = make_submission(call, std::move(command), options);
   // It is stored with the idempotency key, and a fast hash of a password could be cracked.
   submission.body_hash = to_bytes(blake2b_256(call.target.path + json::serialize(body.members)));
+  submission.compact_hash.clear();
   if (options.dry_run) co_return co_await answer_preview(call, std::move(submission));
   const auto accepted = co_await submit(call, std::move(submission));
   auto response = accepted ? Result<http::Response>(answer_accepted({}, *accepted)) : std::unexpected(accepted.error());

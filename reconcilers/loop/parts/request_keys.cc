@@ -22,7 +22,8 @@ std::optional<Result<Accepted>> RequestKeys::find(const Submission& submission) 
   if (submission.idempotency_key.empty()) return std::nullopt;
   const std::string key = scoped_key(submission);
   if (const auto found = under_way_.find(key); found != under_way_.end()) {
-    if (!submission.repeats(found->second.body_hash)) return std::unexpected(another_body());
+    if (!submission.repeats(found->second.body_hash, found->second.compact_hash))
+      return std::unexpected(another_body());
     Accepted again = found->second.accepted;
     again.replayed = true;
     return again;
@@ -32,7 +33,7 @@ std::optional<Result<Accepted>> RequestKeys::find(const Submission& submission) 
   if (!stored->has_value()) return std::nullopt;
   const store::IdempotencyEntry& entry = **stored;
   if (entry.seq < state::first_own_seq(journal_.state().find_tenant(submission.caller.tenant))) return std::nullopt;
-  if (!submission.repeats(entry.body_hash)) return std::unexpected(another_body());
+  if (!submission.repeats(entry.body_hash, entry.compact_hash)) return std::unexpected(another_body());
   return Accepted{.operation_id = entry.operation_id, .seq = entry.seq, .revision = entry.revision, .replayed = true};
 }
 
@@ -44,8 +45,9 @@ void RequestKeys::remember(const Submission& submission, const Accepted& accepte
                      .operation_id = accepted.operation_id,
                      .seq = accepted.seq,
                      .revision = accepted.revision,
-                     .at_us = to_us(now)});
-  under_way_.insert_or_assign(key, UnderWay{submission.body_hash, accepted});
+                     .at_us = to_us(now),
+                     .compact_hash = submission.compact_hash});
+  under_way_.insert_or_assign(key, UnderWay{submission.body_hash, submission.compact_hash, accepted});
   journal_.when_durable([this, key] { under_way_.erase(key); });
 }
 

@@ -28,6 +28,7 @@ class RequestKeys {
  private:
   struct UnderWay {
     std::string body_hash;
+    std::string compact_hash;
     Accepted accepted;
   };
 

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "core/events/codec.h"
 #include "reconcilers/mesos/scheduler/intents.h"
@@ -58,8 +59,24 @@ TEST_F(ControllerTest, TheSameKeyGivesTheSameAnswerAndAnotherBodyAConflict) {
   const auto other = submit(first);
   ASSERT_FALSE(other);
   EXPECT_EQ(other.error().code, ErrorCode::kConflict);
-  first.spaced_body_hash = "a";
-  EXPECT_TRUE(submit(first).value().replayed) << "an earlier version hashed the body with its white space";
+  first.compact_hash = "a";
+  EXPECT_TRUE(submit(first).value().replayed) << "the same body, with white space";
+}
+
+TEST_F(ControllerTest, AKeyStoresTheHashOfTheBodyWithAndWithoutWhiteSpace) {
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
+  auto request = create("search");
+  request.idempotency_key = "k";
+  request.body_hash = "spaced";
+  request.compact_hash = "compact";
+  ASSERT_TRUE(submit(request));
+  const auto stored = log_.find_idempotency(request.caller.tenant + "/k").value();
+  ASSERT_TRUE(stored);
+  EXPECT_EQ(stored->body_hash, "spaced");
+  request.body_hash = "spaced differently";
+  EXPECT_TRUE(submit(request).value().replayed);
+  request.body_hash = std::exchange(request.compact_hash, "");
+  EXPECT_TRUE(submit(request).value().replayed);
 }
 
 TEST_F(ControllerTest, BelowTheReserveNothingIsAccepted) {
