@@ -3,7 +3,6 @@
 #include <boost/json/array.hpp>
 
 #include <algorithm>
-#include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
 
 #include "api/routes/body.h"
@@ -71,10 +70,8 @@ google::protobuf::Message& declared_change(const Call& call, model::Request& req
 }
 
 std::string without_secrets(const std::string& body) {
-  if (!body.contains("password") && !body.contains("secret")) return body;
-  boost::json::error_code error;
-  boost::json::value value = boost::json::parse(body, error);
-  return erase_secrets(value) ? boost::json::serialize(value) : body;
+  auto value = parse_json(body);
+  return value && erase_secrets(*value) ? json::serialize(*value) : body;
 }
 
 Result<ClusterChange> read_cluster_change(const Call& call, std::string_view also, std::string* value) {

@@ -209,6 +209,12 @@ TEST(IdempotencyRecord, HasNoHashOfAPassword) {
   for (const char* body : {R"({ "reason": "a new password" })", "password"}) EXPECT_EQ(without_secrets(body), body);
 }
 
+TEST(IdempotencyRecord, HasNoHashOfAPasswordInAnySpellingThatTheRoutesAccept) {
+  for (const char* body : {R"({"p\u0061ssword":"one"})", "\xEF\xBB\xBF{\"password\": \"one\"}"}) {
+    EXPECT_EQ(without_secrets(std::string(body)), R"({"password":null})") << body;
+  }
+}
+
 boost::asio::awaitable<void> read_as(ReadPool& pool, std::shared_ptr<http::Exchange> exchange,
                                      std::function<Result<int>()> read) {
   EXPECT_TRUE(co_await pool.run<int>(std::move(exchange), std::move(read)));
