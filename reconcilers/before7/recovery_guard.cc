@@ -314,8 +314,10 @@ void set_guards(const View& view, Draft& draft, const CopiesByIndex& indices, co
   const bool has_everybody = !is_one_away && view.knows_of_last_change();
   const bool stops_a_node =
       is_2x && std::ranges::any_of(nodes_in_step(view), [&](const Node* node) { return needs_guard(view, *node); });
+  const IndexNames refused = read_only_indices(view);
   std::map<std::string_view, std::vector<std::string>> by_value;
   for (const IndexInfo& index : view.fresh()->indices) {
+    if (index.is_read_only && !is_ours(index) && refused.contains(index.name)) continue;
     const auto copies = indices.find(index.name);
     const bool is_red = copies != indices.end() && copies->second.primary_is_nowhere;
     const bool is_exposed = std::ranges::binary_search(exposed, index.name);

@@ -9,6 +9,7 @@
 #include <functional>
 
 #include "reconcilers/plan/facts/shard_limits.h"
+#include "tests/reconcilers/prepared_restart.h"
 #include "tests/reconcilers/scene.h"
 #include "tests/reconcilers/timers.h"
 
@@ -76,13 +77,6 @@ void begin(Scene& scene, std::string_view node, state::GrowthStatus status) {
   growth.set_status(status);
   *growth.mutable_after() = scene.cluster.spec().node_groups(0).resources();
   growth.set_why("the agent said no");
-}
-
-void prepare_stop(Scene& scene, std::string_view node) {
-  state::Restart& restart = *scene.node(node).mutable_restart();
-  restart.set_seq(900);
-  restart.set_since_at_us(to_us(scene.now));
-  restart.set_prepared(true);
 }
 
 /// What an offer of its agent shows of the node's place: the addition, and beside it the place when it is not in use.
@@ -262,7 +256,7 @@ TEST(Growth, NoNodeIsStoppedOnAnAnswerFromBeforeTheRequest) {
   Scene scene = to_grow();
   scene.operation.set_id("op-1");
   begin(scene, "data-0", state::GROWTH_STATUS_RESERVED);
-  prepare_stop(scene, "data-0");
+  prepare_restart(scene, "data-0");
   scene.operation.set_started_at_us(to_us(scene.observation.observed_at) + 1);
   EXPECT_FALSE(scene.plans(action::kStopNode));
   scene.operation.set_started_at_us(to_us(scene.observation.observed_at));
@@ -371,7 +365,7 @@ TEST(Growth, TheStopWaitsForTheRulesOfARestart) {
 TEST(Growth, WaitsForASnapshot) {
   Scene scene = to_grow();
   begin(scene, "data-0", state::GROWTH_STATUS_RESERVED);
-  prepare_stop(scene, "data-0");
+  prepare_restart(scene, "data-0");
   EXPECT_TRUE(scene.plans(action::kStopNode));
   scene.observation.snapshots.emplace_back().state = "IN_PROGRESS";
   EXPECT_FALSE(scene.plans(action::kStopNode));
@@ -381,7 +375,7 @@ TEST(Growth, WaitsForASnapshot) {
 TEST(Growth, TheStopWaitsForAnAnswerThatKnowsOfTheLastCrash) {
   Scene scene = to_grow(5);
   begin(scene, "data-0", state::GROWTH_STATUS_RESERVED);
-  prepare_stop(scene, "data-0");
+  prepare_restart(scene, "data-0");
   auto& crashed = *scene.node("data-3").mutable_task();
   crashed.set_state(model::TASK_STATE_FAILED);
   crashed.set_joined(false);

@@ -5,6 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "tests/reconcilers/prepared_restart.h"
 #include "tests/reconcilers/scene.h"
 #include "tests/reconcilers/world.h"
 
@@ -203,6 +204,34 @@ TEST(Rollout, ACrashOfAnotherNodeEndsAPreparationThatKeepsReplicasUnassigned) {
   expect_nothing_left_behind(world);
 }
 
+/// An index that is created under the hold on allocation, with its only copy on the node that is being restarted.
+void create_index_without_its_replica(World& world) {
+  ASSERT_EQ(world.allocation_enable, "primaries");
+  world.indices["new-" + std::to_string(world.indices.size())].shards.push_back({{restarted(world).back(), ""}});
+}
+
+TEST(Rollout, GoesOnWhenAnIndexIsCreatedDuringEachFlush) {
+  World world = three_nodes();
+  world.restart();
+  for (std::size_t begun = 1; begun <= 3; ++begun) {
+    world.flushes_are_lost = true;
+    for (int i = 0; i < 50 && (restarted(world).size() < begun || world.allocation_enable.empty()); ++i) world.round();
+    create_index_without_its_replica(world);
+    world.flushes_are_lost = false;
+    for (int i = 0; i < 100 && world.events_of(event::Event::kTaskKillIntended).size() < begun; ++i) world.round();
+  }
+  ASSERT_TRUE(world.settle()) << world.show();
+  EXPECT_THAT(restarted(world), UnorderedElementsAre("data-0", "data-1", "data-2")) << "none was begun twice";
+  std::string intended;
+  for (const event::Event& one : world.log) {
+    if (one.has_allocation_intended()) intended = one.allocation_intended().enable();
+    if (one.has_task_kill_intended()) {
+      EXPECT_EQ(intended, "primaries") << "on 2.x the hold returns before the stop";
+    }
+  }
+  expect_nothing_left_behind(world);
+}
+
 TEST(Rollout, ASilentClusterIsNotTouched) {
   World world = three_nodes();
   world.round();
@@ -251,11 +280,9 @@ TEST(Rollout, ANodeThatIsRemovedInTheMiddleLeavesNoAllocationHeldBehind) {
 
 TEST(Rollout, ANodeIsNotStoppedByThePlanThatTellsItToLeave) {
   Scene scene = Scene::at_rest(4);
-  scene.cluster.add_restart_seqs(900);
+  scene.cluster.add_restart_seqs(899);
   state::Node& node = scene.node("data-3");
-  node.mutable_restart()->set_seq(901);
-  node.mutable_restart()->set_since_at_us(to_us(scene.now));
-  node.mutable_restart()->set_prepared(true);
+  prepare_restart(scene, "data-3");
   ASSERT_TRUE(scene.plans(action::kStopNode));
   // Its replacement has just joined, and what is on it has to move there first.
   scene.cluster.mutable_spec()->mutable_node_groups(0)->set_count(3);

@@ -6,6 +6,7 @@
 #include "core/model/capabilities.h"
 #include "core/state/policies.h"
 #include "reconcilers/before7/recovery_guard.h"
+#include "reconcilers/nodes/rules/checks.h"
 #include "reconcilers/plan/facts/allocation_setting.h"
 #include "reconcilers/plan/facts/downtime.h"
 #include "reconcilers/plan/requests/owners_settings.h"
@@ -25,6 +26,12 @@ bool is_stop_lost(const View& view, const Node& node) {
          view.now() >= from_us(node.task().kill_intended_at_us()) + view.with_slowness(kPreparationPatience);
 }
 
+/// Its stop waits for a replica, which the hold would keep from being allocated: an index may be created at any time.
+bool waits_for_replica(const View& view, const Node& node) {
+  return phase_of(node) == NodePhase::kPreparing && checks::another_copy_started(view, node) &&
+         !is_overridden(view, rule::kKeepsLastStartedCopy, node.name());
+}
+
 bool is_wanted(const View& view) {
   const state::Cluster& cluster = view.cluster();
   if (cluster.phase() != state::CLUSTER_PHASE_RUNNING) return false;
@@ -36,7 +43,8 @@ bool is_wanted(const View& view) {
   }
   return std::ranges::any_of(cluster.nodes(), [&](const Node& node) {
     return node.has_restart() && !node.removing() && view.holds_data(node) &&
-           is_recent(view, expected_back_at_us(node.restart())) && !is_stop_lost(view, node);
+           is_recent(view, expected_back_at_us(node.restart())) && !is_stop_lost(view, node) &&
+           !waits_for_replica(view, node);
   });
 }
 
@@ -97,6 +105,13 @@ bool is_preparation_overdue(const View& view, std::int64_t since_at_us) {
     return !view.keeps_nothing(node) && node.ever_joined() && !node.removing() && !is_joined(node);
   });
   return view.fresh() == nullptr || is_refused || has_lost_a_node || !is_recent(view, since_at_us);
+}
+
+bool waits_for_allocation_hold(const View& view, const Node& node) {
+  // Only on 2.x does the hold protect writes. Elsewhere it may follow the kill.
+  if (node.restart().prepared() && !is_of_2x(view)) return false;
+  return view.holds_data(node) && !holds_allocation(view) && !waits_for_replica(view, node) &&
+         !is_preparation_overdue(view, node.restart().since_at_us());
 }
 
 void reconcile_allocation(const View& view, Draft& draft) {

@@ -117,13 +117,12 @@ void wait_or_end(const View& view, Draft& draft, const Node& node, NamedRefusal 
 
 /// True when nothing of it is left to be done.
 bool prepare(const View& view, Draft& draft, const Node& node) {
-  const std::int64_t since_at_us = node.restart().since_at_us();
-  if (node.restart().prepared()) return true;
-  if (view.holds_data(node) && !holds_allocation(view) && !is_preparation_overdue(view, since_at_us)) {
+  if (waits_for_allocation_hold(view, node)) {
     wait_for_guard(view, draft, &node);  // which precedes the hold on allocation
     draft.check_soon();
     return false;
   }
+  if (node.restart().prepared()) return true;
   if (is_behind_proxies(view) && node.shielded_at_us() == 0) {
     event::Event event;
     event.mutable_node_shielded()->set_node(node.name());
