@@ -209,6 +209,19 @@ TEST(WriteStop, IsLiftedWhenTheStopIsCalledOff) {
   EXPECT_THAT(steps_of(scene), ElementsAre(puts_read_only("true")));
 }
 
+TEST(WriteStop, IsLiftedBeforeAResumeEnds) {
+  Scene scene = about_to_be_suspended();
+  scene.cluster.set_phase(state::CLUSTER_PHASE_RUNNING);
+  scene.operation.set_id("op-1");
+  scene.operation.mutable_request()->mutable_resume();
+  ASSERT_TRUE(scene.plans(action::kFinishOperation));
+  set_read_only(scene.observation.transient_settings, reconcile::kUntilTheStop);
+  EXPECT_FALSE(scene.plans(action::kFinishOperation));
+  scene.observation.transient_settings.reset();
+  scene.observation.persistent_settings.reset();
+  EXPECT_FALSE(scene.plans(action::kFinishOperation)) << "the answer may have been a refusal";
+}
+
 TEST(WriteStop, FailsNoOtherRequest) {
   constexpr std::string_view kWhy = "cluster_block_exception: blocked by: [FORBIDDEN/6/cluster read-only (api)];";
   state::Cluster cluster = Scene::at_rest(2).cluster;

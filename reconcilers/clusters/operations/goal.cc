@@ -9,6 +9,8 @@
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/node_files.h"
+#include "reconcilers/before7/recovery_guard.h"
+#include "reconcilers/before7/write_stop.h"
 #include "reconcilers/nodes/proxies/servers.h"
 #include "reconcilers/nodes/restarts/plugins.h"
 #include "reconcilers/nodes/rules/node_rules.h"
@@ -16,6 +18,7 @@
 #include "reconcilers/plan/facts/logins.h"
 #include "reconcilers/plan/facts/master_count.h"
 #include "reconcilers/plan/facts/votes.h"
+#include "reconcilers/plan/requests/requests.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -53,7 +56,12 @@ bool is_rolled_out(const View& view) {
   });
 }
 
-bool serves_as_wanted(const View& view) { return is_converged(view) && !awaits_logins(view); }
+/// The write block of 2.x can outlast a stop of all nodes.
+bool may_stop_writes(const View& view) {
+  return is_of_2x(view) && (!sees_all_answers(view) || shows_write_stop(*view.fresh()));
+}
+
+bool serves_as_wanted(const View& view) { return is_converged(view) && !awaits_logins(view) && !may_stop_writes(view); }
 
 bool has_status(const View& view, model::HealthStatus status) {
   return view.fresh() != nullptr && view.fresh()->health.status() == status;
