@@ -116,9 +116,9 @@ asio::awaitable<Result<json::object>> preview_operation(const Call& call, loop::
   model::Request request = std::get<command::SubmitOperation>(submission.command).request;
   const auto before = call.foundation.front.cluster(name);
   auto previewed = co_await ask_for_preview(call, std::move(submission));
-  // The new version may refuse what is there.
   std::optional<reconcile::Observation> seen;
-  if (before != nullptr && request.has_upgrade() && (previewed || reconcile::is_of_plugins(previewed.error()))) {
+  const bool is_told = previewed || (request.has_upgrade() && reconcile::is_of_plugins(previewed.error()));
+  if (before != nullptr && is_told && reconcile::needs_observation(*before, request)) {
     if (auto answer = co_await look_at(call, before->name(), reconcile::Questions())) seen = std::move(*answer);
   }
   if (!previewed) {

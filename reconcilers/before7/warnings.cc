@@ -8,6 +8,24 @@
 #include "reconcilers/before7/write_stop.h"
 
 namespace esaas::reconcile {
+namespace {
+
+bool restarts_in_turn(const model::Request& request) {
+  return (request.has_restart() && !request.restart().full()) || request.has_configure() ||
+         request.has_install_plugin() || request.has_remove_plugin() ||
+         (request.has_upgrade() && can::kPromoteStaleCopies.contains(request.upgrade().version()));
+}
+
+bool stops_all_nodes(const model::Request& request) {
+  return request.has_suspend() || request.restart().full() || (request.has_upgrade() && !restarts_in_turn(request));
+}
+
+}  // namespace
+
+bool kills_nodes(const state::Cluster& cluster, const model::Request& request) {
+  return can::kLoseWritesInShutdown.contains(cluster.spec().version()) &&
+         (restarts_in_turn(request) || stops_all_nodes(request) || request.resize().has_resources());
+}
 
 std::vector<std::string> loss_warnings(const state::Cluster& cluster, const model::Request& request,
                                        const Observation* seen) {
@@ -25,9 +43,7 @@ std::vector<std::string> loss_warnings(const state::Cluster& cluster, const mode
     masters_after += group.name() == scaled && count != 0 ? count : group.count();
     if (masters == 1 && replaces && (request.has_move() || group.name() == scaled)) ++masters_after;
   }
-  const bool restarts = (request.has_restart() && !request.restart().full()) || request.has_configure() ||
-                        request.has_install_plugin() || request.has_remove_plugin() ||
-                        (request.has_upgrade() && can::kPromoteStaleCopies.contains(request.upgrade().version()));
+  const bool restarts = restarts_in_turn(request);
   std::vector<std::string> warnings;
   if (can::kPromoteStaleCopies.contains(version) && !writes_to_all_copies(cluster) &&
       (replaces || (restarts && data_nodes > 1))) {
@@ -35,17 +51,17 @@ std::vector<std::string> loss_warnings(const state::Cluster& cluster, const mode
         "Elasticsearch 2 can lose the writes that are under way as a node stops, if another node fails before the "
         "master has recorded that stop. With the node setting action.write_consistency=all, writes pause instead.");
   }
-  const bool stops_all = request.has_suspend() || request.restart().full() || (request.has_upgrade() && !restarts);
+  const bool stops_all = stops_all_nodes(request);
   if (can::kPromoteStaleCopies.contains(version) && stops_all && data_nodes > 1 &&
       cluster.health().unassigned_shards() > 0) {
     warnings.emplace_back(
         "Shard copies are missing. If two nodes have failed in a row, Elasticsearch 2 may take an outdated copy for "
         "the newest at its next start.");
   }
-  if (can::kLoseWritesInShutdown.contains(version) && (restarts || stops_all || request.resize().has_resources())) {
+  if (kills_nodes(cluster, request)) {
     const auto is_async = [&](const IndexInfo& index) { return has_async_translog(cluster, index); };
     const auto is_unsafe = [&](const state::Node& node) { return state::has_unsafe_shutdown(cluster, node); };
-    if (seen != nullptr && std::ranges::any_of(seen->indices, is_async)) {
+    if (seen == nullptr || std::ranges::any_of(seen->indices, is_async)) {
       warnings.emplace_back(
           "An index with an async translog can lose its unsynced writes if it is created just as a node stops, or "
           "if the cluster does not answer then.");

@@ -184,6 +184,36 @@ TEST(ChangeRoutes, ADryRunTellsHowMuchDataMoves) {
   EXPECT_EQ(refused.problem_rule(), "changes_something") << "what is refused is not looked at";
 }
 
+TEST(ChangeRoutes, ADryRunWarnsOfWhatOnlyTheEngineKnows) {
+  TestApi api;
+  const auto created = api.create_cluster("search");
+  api.add_nodes("search", 3);
+  api.finish("search", created.operation_id, model::OPERATION_STATUS_SUCCEEDED);
+  auto client = api.connect();
+  const auto says = [&](const std::string& change, const char* body, const char* sentence) {
+    const auto answer = client->request("POST", "/v1/clusters/search/" + change + "?dry_run=true", body);
+    return json::serialize(answer.json().at("consequences")).contains(sentence);
+  };
+  EXPECT_TRUE(says("restart", "{}", "async translog")) << "a silent cluster may have one";
+
+  reconcile::Observation& seen = api.front.observation.emplace();
+  seen.asked.stores = true;
+  seen.nodes = {"data-0", "data-1", "data-2"};
+  seen.indices.push_back({.name = "logs", .shards = 1, .replicas = 2, .auto_expand_replicas = {}});
+  for (const std::string& node : seen.nodes) {
+    seen.stores.push_back({.node = node, .indices = {{"logs", 1U << 20U}}});
+    seen.shards.push_back({"logs", 0, node == "data-0", reconcile::ShardState::kStarted, node, ""});
+  }
+  EXPECT_FALSE(says("restart", "{}", "async translog"));
+  EXPECT_TRUE(says("scale", R"({"group":"data","count":2})", "It would wait."));
+
+  seen.indices.front().translog_durability = "async";
+  seen.repositories = {"backups"};
+  EXPECT_TRUE(says("restart", "{}", "All indices refuse writes"));
+  EXPECT_TRUE(says("suspend", "{}", "async translog"));
+  EXPECT_TRUE(says("suspend", "{}", "A snapshot that is being taken is discarded."));
+}
+
 TEST(ChangeRoutes, OnlyTheServerSaysWhatARequestUndoes) {
   TestApi api;
   api.create_cluster("search");

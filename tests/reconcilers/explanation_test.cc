@@ -99,7 +99,9 @@ TEST(Consequences, AnUpgradeSaysHowAndThatThereIsNoWayBack) {
   request.mutable_upgrade()->set_repository("backup");
   EXPECT_THAT(told(cluster_of(3), request), HasSubstr("a snapshot of all indices is taken to the repository backup"));
   request.mutable_upgrade()->set_version("7.17.28");
-  EXPECT_EQ(told(cluster_of(3), request), "") << "it is refused anyway";
+  const state::Cluster cluster = cluster_of(3);
+  const Observation seen;
+  EXPECT_THAT(consequences(&cluster, request, &seen), testing::IsEmpty()) << "it is refused anyway";
 }
 
 TEST(Consequences, ANodeThatTheQuorumNeedsIsReplacedToGrow) {
@@ -268,6 +270,16 @@ TEST(Explain, APolicyThatIsNotKeptHoldsNothingUp) {
   add_hold(cluster, "policy_replicas_min", 1);
   EXPECT_THAT(explained(cluster, 60).answer,
               testing::StartsWith("It is as requested, but a policy is violated: why of policy_replicas_min"));
+}
+
+TEST(Explain, ARefusalThatHoldsNothingAnyMoreIsNotInProgress) {
+  state::Cluster cluster = cluster_of(3);
+  state::ElasticsearchRequest& request = *cluster.add_requests();
+  request.set_answered(true);
+  request.set_why("index read-only");
+  EXPECT_THAT(explained(cluster, 60).doing, testing::IsEmpty());
+  add_hold(cluster, rule::kRecoveryGuardIsRefused, 1);
+  EXPECT_THAT(explained(cluster, 60).doing, testing::ElementsAre(HasSubstr("index read-only")));
 }
 
 TEST(Explain, AWaitOfAMomentIsNoHoldAndNothingIsTriedInThePast) {

@@ -163,10 +163,11 @@ TEST(LossWarnings, AreGivenOnlyWhereTheEngineCanLose) {
   model::Request shrink;
   shrink.mutable_scale()->set_group("data");
   shrink.mutable_scale()->set_count(1);
+  const reconcile::Observation seen;
   const auto counts = [&](const char* version) {
     cluster.mutable_spec()->set_version(version);
-    return std::pair(std::ssize(reconcile::loss_warnings(cluster, restart, nullptr)),
-                     std::ssize(reconcile::loss_warnings(cluster, shrink, nullptr)));
+    return std::pair(std::ssize(reconcile::loss_warnings(cluster, restart, &seen)),
+                     std::ssize(reconcile::loss_warnings(cluster, shrink, &seen)));
   };
   EXPECT_EQ(counts("2.3.3"), std::pair(1L, 1L));
   EXPECT_EQ(counts("6.8.23"), std::pair(0L, 1L));

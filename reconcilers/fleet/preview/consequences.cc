@@ -555,6 +555,10 @@ std::vector<std::string> consequences(const state::Cluster* before, const model:
   return {};
 }
 
+bool needs_observation(const state::Cluster& cluster, const model::Request& request) {
+  return request.has_upgrade() || request.has_suspend() || kills_nodes(cluster, request);
+}
+
 NodeChanges node_changes(const state::Cluster* before, const state::Cluster& after, const model::Request& request) {
   const state::Cluster& old = before == nullptr ? state::Cluster::default_instance() : *before;
   NodeChanges changes;

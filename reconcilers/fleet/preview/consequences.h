@@ -18,6 +18,9 @@ namespace esaas::reconcile {
 std::vector<std::string> consequences(const state::Cluster* before, const model::Request& request,
                                       const Observation* seen = nullptr);
 
+/// Whether `consequences` reads `seen` for this request.
+bool needs_observation(const state::Cluster& cluster, const model::Request& request);
+
 struct NodeChanges {
   std::uint64_t restarted = 0;  ///< or replaced by one of another size
   std::uint64_t added = 0;

@@ -13,6 +13,7 @@
 #include "reconcilers/plan/facts/disk_room.h"
 #include "reconcilers/plan/facts/group_members.h"
 #include "reconcilers/plan/facts/growing.h"
+#include "reconcilers/plan/facts/shard_limits.h"
 #include "reconcilers/plan/requests/index_patterns.h"
 #include "reconcilers/plan/requests/index_replicas.h"
 
@@ -85,9 +86,10 @@ class GroupChange {
     leaving_ = first_to_leave(cluster_, group_, group_.count() - std::min(group_.count(), after));
     for (const Node* node : leaving_) add(*node, true);
     if (!leaving_.empty()) tell("The data of the removed nodes moves to the remaining nodes.");
-    if (moved_.least > 0 && seen_.asked.nodes) {
-      if (const auto refusal = refuse_drain_without_disk(cluster_, seen_, leaving_)) moved_.obstacle = refusal->why;
-    }
+    auto refusal = leaving_.empty() ? std::nullopt : obstacle_to_scale_in(cluster_, group_, after, seen_);
+    if (!refusal && moved_.least > 0 && seen_.asked.nodes)
+      refusal = refuse_drain_without_disk(cluster_, seen_, leaving_);
+    if (refusal) moved_.obstacle = refusal->why;
     if (after > group_.count()) grow(after - group_.count());
   }
 

@@ -159,7 +159,8 @@ void add_requests(const Cluster& cluster, std::string_view operation, std::vecto
     if (!request.answered()) {
       doing.push_back(fmt::format("{} {} was sent to Elasticsearch at {}; waiting for the answer.", request.method(),
                                   request.path(), moment(request.intended_at_us())));
-    } else if (!request.accepted()) {
+    } else if (!request.accepted() && (!operation.empty() || !cluster.holds().empty())) {
+      // The state keeps the controller's own refused requests after it has stopped wanting them.
       doing.push_back(fmt::format("Elasticsearch refused {} {} at {}: {}", request.method(), request.path(),
                                   moment(request.answered_at_us()), request.why()));
     }

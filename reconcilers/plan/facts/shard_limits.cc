@@ -471,6 +471,13 @@ std::optional<Refusal> refuse_scale_in(const state::Cluster& cluster, const mode
   return refuse_full_cluster(cluster, seen, nodes);
 }
 
+std::optional<Refusal> obstacle_to_scale_in(const state::Cluster& cluster, const model::NodeGroup& group,
+                                            std::uint32_t count, const Observation& seen) {
+  if (!state::holds_data(group)) return std::nullopt;
+  const Departure nodes = departure_at(cluster, group, count, seen);
+  return nodes.leaving.empty() || nodes.staying.empty() ? std::nullopt : refuse_shards_without_room(seen, nodes);
+}
+
 std::uint32_t copies_to_move(const View& view, const Node& node) {
   if (view.fresh() == nullptr) return 0;
   std::optional<std::map<std::string_view, std::uint32_t>> alone;

@@ -42,6 +42,10 @@ std::optional<Refusal> refuse_full_cluster(const state::Cluster& cluster, const 
 std::optional<Refusal> refuse_scale_in(const state::Cluster& cluster, const model::Request& request,
                                        const Observation& seen);
 
+/// What the group would wait for if it shrank to `count`: too many replicas too.
+std::optional<Refusal> obstacle_to_scale_in(const state::Cluster& cluster, const model::NodeGroup& group,
+                                            std::uint32_t count, const Observation& seen);
+
 /// Copies on the node, or on their way to it, that have to leave before it may stop.
 std::uint32_t copies_to_move(const View& view, const state::Node& node);
 
