@@ -61,17 +61,13 @@ Scene at_rest(const std::string& value = {}) {
   return scene;
 }
 
-void begin_restart(Scene& scene, std::string_view node, Duration ago = seconds{1}) {
-  prepare_restart(scene, node, ago);
-}
-
 /// Of every node.
 void want_restart(Scene& scene) { scene.cluster.add_restart_seqs(899); }
 
 /// data-0 is in step.
 Scene in_step(const std::string& value = {}) {
   Scene scene = at_rest(value);
-  begin_restart(scene, "data-0");
+  prepare_restart(scene, "data-0", seconds{1});
   want_restart(scene);
   return scene;
 }
@@ -144,9 +140,28 @@ TEST(RecoveryGuard, IsSetWhenACrashIsSeenOnlyAfterTheNodeIsBack) {
   EXPECT_THAT(asked(scene), IsEmpty()) << "a new index has no stale copy";
 }
 
+TEST(RecoveryGuard, ALateStopWaitsForTheHoldOnAllocation) {
+  Scene scene = in_step("+9999");
+  prepare_restart(scene, "data-0", minutes{11});
+  EXPECT_FALSE(scene.plans(action::kHoldAllocation)) << "it stays";
+  EXPECT_TRUE(scene.plans(action::kStopNode));
+  scene.cluster.clear_allocation_intended();
+  EXPECT_FALSE(scene.plans(action::kStopNode)) << "it is being given back";
+  scene.cluster.clear_allocation_applied();
+  scene.observation.allocation_enable = "";
+  EXPECT_TRUE(scene.plans(action::kHoldAllocation));
+  EXPECT_FALSE(scene.plans(action::kStopNode));
+  EXPECT_TRUE(scene.holds(rule::kWaitsForRecoveryGuard, "data-0"));
+  scene.operation.set_id("op-1");
+  scene.operation.add_overrides()->set_rule(rule::kWaitsForRecoveryGuard);
+  EXPECT_TRUE(scene.plans(action::kStopNode));
+}
+
 TEST(RecoveryGuard, AndTheHoldOnAllocationLastAsLongAsTheClustersNodesMayStart) {
   Scene scene = in_step("+9999");
-  begin_restart(scene, "data-0", minutes{11});
+  prepare_restart(scene, "data-0", minutes{11});
+  scene.node("data-0").mutable_task()->set_launch_seq(scene.node("data-0").restart().seq() + 1);
+  scene.node("data-0").mutable_task()->set_joined(false);
   EXPECT_TRUE(scene.plans(action::kHoldAllocation)) << "it is given back";
   scene.cluster.mutable_spec()->mutable_policies()->set_node_start_s(3'600);
   EXPECT_FALSE(scene.plans(action::kHoldAllocation)) << "it stays";
@@ -351,7 +366,7 @@ TEST(RecoveryGuard, IsSeenBeforeANodeStops) {
 
 TEST(RecoveryGuard, IsWaitedForUntilAPersonOverridesIt) {
   Scene scene = in_step();
-  begin_restart(scene, "data-0", minutes{600});
+  prepare_restart(scene, "data-0", minutes{600});
   hold(scene, rule::kWaitsForRecoveryGuard, minutes{600}, "data-0");
   EXPECT_FALSE(scene.plans(action::kStopNode));
   EXPECT_THAT(asked(scene), ElementsAre("/books/_settings +9999"));

@@ -133,6 +133,16 @@ TEST(Rollout, APauseHoldsTheNextNodeAndNotTheOneThatHasBegun) {
   expect_nothing_left_behind(world);
 }
 
+void expect_allocation_held_at_each_stop(const World& world) {
+  std::string intended;
+  for (const event::Event& one : world.log) {
+    if (one.has_allocation_intended()) intended = one.allocation_intended().enable();
+    if (one.has_task_kill_intended()) {
+      EXPECT_EQ(intended, "primaries") << "on 2.x the hold returns before the stop";
+    }
+  }
+}
+
 TEST(Rollout, AFlushIsWaitedForAsLongAsANodeMayStart) {
   World world = three_nodes();
   world.flushes_are_lost = true;
@@ -141,6 +151,7 @@ TEST(Rollout, AFlushIsWaitedForAsLongAsANodeMayStart) {
   EXPECT_EQ(world.events_of(event::Event::kTaskKillIntended).size(), 0U);
   ASSERT_TRUE(world.settle(1'800)) << world.show();
   EXPECT_EQ(restarted(world).size(), 3U);
+  expect_allocation_held_at_each_stop(world);
   expect_nothing_left_behind(world);
 }
 
@@ -222,13 +233,7 @@ TEST(Rollout, GoesOnWhenAnIndexIsCreatedDuringEachFlush) {
   }
   ASSERT_TRUE(world.settle()) << world.show();
   EXPECT_THAT(restarted(world), UnorderedElementsAre("data-0", "data-1", "data-2")) << "none was begun twice";
-  std::string intended;
-  for (const event::Event& one : world.log) {
-    if (one.has_allocation_intended()) intended = one.allocation_intended().enable();
-    if (one.has_task_kill_intended()) {
-      EXPECT_EQ(intended, "primaries") << "on 2.x the hold returns before the stop";
-    }
-  }
+  expect_allocation_held_at_each_stop(world);
   expect_nothing_left_behind(world);
 }
 

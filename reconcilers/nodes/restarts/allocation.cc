@@ -32,6 +32,27 @@ bool waits_for_replica(const View& view, const Node& node) {
          !is_overridden(view, rule::kKeepsLastStartedCopy, node.name());
 }
 
+bool has_lost_a_node(const View& view) {
+  return std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
+    return !view.keeps_nothing(node) && node.ever_joined() && !node.removing() && !is_joined(node);
+  });
+}
+
+/// Waiting longer would not help: the cluster is silent or refuses the hold, or a lost node's shards need allocation.
+bool has_waited_in_vain(const View& view, std::int64_t since_at_us) {
+  if (view.now() < from_us(since_at_us) + view.with_slowness(kPreparationPatience)) return false;
+  const bool is_refused = std::ranges::any_of(view.input().setting_answers, [](const SettingAnswer& answer) {
+    return answer.intent == event::Event::kAllocationIntended && !answer.refusal.empty();
+  });
+  return view.fresh() == nullptr || is_refused || has_lost_a_node(view);
+}
+
+/// On 2.x the hold protects the writes to new indices, so a stop needs it however long the preparations took (law 9).
+bool is_needed_for_stop(const View& view, const Node& node) {
+  return is_of_2x(view) && node.restart().prepared() && is_joined(node) &&
+         node.task().launch_seq() < node.restart().seq() && is_guarded(view, node) && !has_lost_a_node(view);
+}
+
 bool is_wanted(const View& view) {
   const state::Cluster& cluster = view.cluster();
   if (cluster.phase() != state::CLUSTER_PHASE_RUNNING) return false;
@@ -43,8 +64,8 @@ bool is_wanted(const View& view) {
   }
   return std::ranges::any_of(cluster.nodes(), [&](const Node& node) {
     return node.has_restart() && !node.removing() && view.holds_data(node) &&
-           is_recent(view, expected_back_at_us(node.restart())) && !is_stop_lost(view, node) &&
-           !waits_for_replica(view, node);
+           (is_recent(view, expected_back_at_us(node.restart())) || is_needed_for_stop(view, node)) &&
+           !is_stop_lost(view, node) && !waits_for_replica(view, node);
   });
 }
 
@@ -96,22 +117,27 @@ bool is_intended(const state::Cluster& cluster, const event::AllocationIntended&
 }  // namespace
 
 bool is_preparation_overdue(const View& view, std::int64_t since_at_us) {
-  if (view.now() < from_us(since_at_us) + view.with_slowness(kPreparationPatience)) return false;
-  const bool is_refused = std::ranges::any_of(view.input().setting_answers, [](const SettingAnswer& answer) {
-    return answer.intent == event::Event::kAllocationIntended && !answer.refusal.empty();
-  });
-  // Its shards must not wait for our preparations.
-  const bool has_lost_a_node = std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
-    return !view.keeps_nothing(node) && node.ever_joined() && !node.removing() && !is_joined(node);
-  });
-  return view.fresh() == nullptr || is_refused || has_lost_a_node || !is_recent(view, since_at_us);
+  if (has_waited_in_vain(view, since_at_us)) return true;
+  return view.now() >= from_us(since_at_us) + view.with_slowness(kPreparationPatience) && !is_recent(view, since_at_us);
 }
 
-bool waits_for_allocation_hold(const View& view, const Node& node) {
+bool wait_for_allocation_hold(const View& view, Draft& draft, const Node& node) {
+  const state::Restart& restart = node.restart();
+  if (!view.holds_data(node) || holds_allocation(view) || waits_for_replica(view, node)) return true;
+  if (!restart.prepared() && is_preparation_overdue(view, restart.since_at_us())) return true;
   // Only on 2.x does the hold protect writes. Elsewhere it may follow the kill.
-  if (node.restart().prepared() && !is_of_2x(view)) return false;
-  return view.holds_data(node) && !holds_allocation(view) && !waits_for_replica(view, node) &&
-         !is_preparation_overdue(view, node.restart().since_at_us());
+  if (restart.prepared() && (!is_of_2x(view) || has_waited_in_vain(view, restart.since_at_us()) ||
+                             is_overridden(view, rule::kWaitsForRecoveryGuard, node.name())))
+    return true;
+  // The guard precedes the hold on allocation.
+  if (wait_for_guard(view, draft, &node) && restart.prepared() && !is_recent(view, restart.since_at_us())) {
+    draft.hold(rule::kWaitsForRecoveryGuard, node.name(),
+               {"The node stops once Elasticsearch confirms that new indices get no replicas meanwhile "
+                "(cluster.routing.allocation.enable).",
+                {}});
+  }
+  draft.check_soon();
+  return false;
 }
 
 void reconcile_allocation(const View& view, Draft& draft) {

@@ -26,13 +26,13 @@ namespace esaas::reconcile {
 
 void reconcile_allocation(const View& view, Draft& draft);
 
-/// Whether a restart goes on without its flush or the hold on allocation. Both only shorten the recovery. A cluster
-/// that answers has as long for them as for a node's start.
+/// Whether a restart goes on without a preparation that only shortens the recovery, such as its flush. A cluster that
+/// answers has as long for it as for a node's start.
 bool is_preparation_overdue(const View& view, std::int64_t since_at_us);
 
-/// The restart of this node must not go on yet. The hold pauses while the node waits for a replica of one of its
-/// shards, so this can become true again after the flush.
-bool waits_for_allocation_hold(const View& view, const state::Node& node);
+/// Whether the restart of this node may go on. The hold pauses while the node waits for a replica of one of its shards,
+/// so this can become false again after the flush.
+bool wait_for_allocation_hold(const View& view, Draft& draft, const state::Node& node);
 
 /// The flush of a node, or for an empty name of all, has been answered since `since_seq` or is overdue. Asks otherwise.
 bool is_flushed(const View& view, Draft& draft, const std::string& node, std::uint64_t since_seq);

@@ -10,7 +10,6 @@
 #include "core/state/launch_inputs.h"
 #include "core/state/node_files.h"
 #include "core/state/security.h"
-#include "reconcilers/before7/recovery_guard.h"
 #include "reconcilers/nodes/proxies/shielding.h"
 #include "reconcilers/nodes/proxies/upstream.h"
 #include "reconcilers/nodes/restarts/allocation.h"
@@ -117,11 +116,7 @@ void wait_or_end(const View& view, Draft& draft, const Node& node, NamedRefusal 
 
 /// True when nothing of it is left to be done.
 bool prepare(const View& view, Draft& draft, const Node& node) {
-  if (waits_for_allocation_hold(view, node)) {
-    wait_for_guard(view, draft, &node);  // which precedes the hold on allocation
-    draft.check_soon();
-    return false;
-  }
+  if (!wait_for_allocation_hold(view, draft, node)) return false;
   if (node.restart().prepared()) return true;
   if (is_behind_proxies(view) && node.shielded_at_us() == 0) {
     event::Event event;

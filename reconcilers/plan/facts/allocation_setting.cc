@@ -42,6 +42,7 @@ std::string_view owners_allocation(const View& view) {
 
 bool holds_allocation(const View& view) {
   if (!owners_allocation(view).empty() || is_allocation_taken(view)) return true;
+  if (view.cluster().allocation_intended() != kPrimariesOnly) return false;  // it is being given back
   if (view.cluster().allocation_applied() != kPrimariesOnly) return false;
   const bool was_asked = view.fresh() != nullptr && view.fresh()->allocation_enable.has_value();
   return !was_asked || seen_allocation(view) == kPrimariesOnly;
