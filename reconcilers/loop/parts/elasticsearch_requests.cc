@@ -49,7 +49,13 @@ bool is_known(const state::Cluster& cluster, const event::Event& applied) {
       // Without nodes it is news as long as the owner's are not given back.
       return std::ranges::equal(cluster.exclusions_applied(), applied.exclusions_applied().nodes()) &&
              (!applied.exclusions_applied().nodes().empty() || !cluster.has_owners_exclusions());
-    case event::Event::kAllocationApplied: return cluster.allocation_applied() == applied.allocation_applied().enable();
+    case event::Event::kAllocationApplied: {
+      // A stale answer may have shown our hold already. The log must still learn that it replaced what we left there.
+      const std::string& enable = applied.allocation_applied().enable();
+      const bool replaces_left =
+          cluster.has_allocation_left() && !enable.empty() && enable == cluster.allocation_intended();
+      return cluster.allocation_applied() == enable && !replaces_left;
+    }
     case event::Event::kVotingExclusionsApplied:
       return std::ranges::equal(cluster.voting_exclusions_applied(), applied.voting_exclusions_applied().nodes());
     default: return cluster.minimum_master_nodes_applied() == applied.minimum_master_nodes_applied().value();

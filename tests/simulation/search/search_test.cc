@@ -50,6 +50,15 @@ TEST(Search, DrainsOf2xThatOverlapPromoteNoStaleCopy) {
   }
 }
 
+TEST(Search, StaleAnswersKeepNoNodeOf2xWaitingForTheHoldOnAllocation) {
+  const Case plain = *parse_case("grow/3/2.3.3/kubernetes");
+  for (const Fault& fault : run_case(plain).possible) {
+    if (fault.kind != FaultKind::kStaleAnswers) continue;
+    const Case one{plain.scenario, {fault}};
+    EXPECT_EQ(run_case(one).violation, "") << name_of(one);
+  }
+}
+
 TEST(Search, RepeatsACaseByItsName) {
   const std::string name = "restart/m+2/7.17.28/kubernetes,lost@3:node-1,controller@5";
   const auto one = parse_case(name);
