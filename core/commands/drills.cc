@@ -31,7 +31,8 @@ SubmitOperation creation_of_twin(const state::Cluster& original) {
   model::CreateCluster& create = *operation.request.mutable_create();
   create.set_name(original.name().substr(0, kStemBytesMax) + "-drill");
   describe_twin(original, create);
-  create.mutable_spec()->mutable_policies();  // or it would have those of its tenant
+  *create.mutable_labels() = original.labels();  // its cost is the original's
+  create.mutable_spec()->mutable_policies();     // or it would have those of its tenant
   return operation;
 }
 

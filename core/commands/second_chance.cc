@@ -13,6 +13,7 @@
 #include "core/gate/warrants.h"
 #include "core/model/ids.h"
 #include "core/model/remote_cluster.h"
+#include "core/state/contents.h"
 #include "core/state/following.h"
 #include "core/state/kept.h"
 #include "core/state/node_facts.h"
@@ -161,7 +162,13 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
   }
   event::Event event;
   event.mutable_protection_changed()->set_enabled(request.enabled());
-  return Events{started(id), std::move(event)};
+  Events events{started(id), std::move(event)};
+  if (state::is_kept_drill_twin(cluster)) {
+    // Otherwise it would be temporary again, and be destroyed.
+    model::Drill& drill = *events.emplace_back().mutable_drill_changed()->mutable_drill() = cluster.drill();
+    drill.clear_twin();
+  }
+  return events;
 }
 
 Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::RestoreKept& request) {

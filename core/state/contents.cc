@@ -65,7 +65,13 @@ void apply(Cluster& cluster, const event::ContentChanged& payload, const event::
   cluster.set_revision(event.seq());
 }
 
-bool is_drill_twin(const Cluster& cluster) { return cluster.has_drill() && cluster.drill().twin() == cluster.name(); }
+bool is_kept_drill_twin(const Cluster& cluster) {
+  return cluster.drill().twin() == cluster.name() && cluster.drill().finished_at_us() != 0 && cluster.is_protected();
+}
+
+bool is_drill_twin(const Cluster& cluster) {
+  return cluster.has_drill() && cluster.drill().twin() == cluster.name() && !is_kept_drill_twin(cluster);
+}
 
 void apply(Cluster& cluster, const event::DrillChanged& payload, const event::Event&) {
   *cluster.mutable_drill() = payload.drill();

@@ -34,6 +34,8 @@ std::optional<Time> spared_until(const Cluster& cluster, std::string_view index)
 void note_merged(Cluster& cluster, const std::string& index);
 /// It is the temporary cluster of a drill.
 bool is_drill_twin(const Cluster& cluster);
+/// It was one until the drill ended, and is protected: an ordinary cluster.
+bool is_kept_drill_twin(const Cluster& cluster);
 
 void apply(Cluster& cluster, const event::DrillChanged& payload, const event::Event& event);
 void apply(Cluster& cluster, const event::LifecycleChanged& payload, const event::Event& event);

@@ -53,6 +53,27 @@ TEST_F(DrillsTest, PassesTheGateOnlyToDeleteATwinThatIsDone) {
   EXPECT_FALSE(may_delete("search"));
 }
 
+TEST_F(DrillsTest, AKeptTwinIsAnOrdinaryClusterForGood) {
+  story_.accept(test::submit_label("team", "web"));
+  story_.accept(begin_);
+  const auto ask = [](const std::string& request) {
+    command::SubmitOperation operation = test::submit_json(request);
+    operation.cluster = "search-drill";
+    return operation;
+  };
+  story_.accept(ask(R"({"protect":{"enabled":true}})"));
+  story_.finish("search-drill", story_.cluster("search-drill").side_operations(0));
+  EXPECT_TRUE(state::is_drill_twin(story_.cluster("search-drill"))) << "its drill goes on";
+  story_.accept(command::EndDrill{"search", story_.now});
+  EXPECT_EQ(story_.cluster("search-drill").labels(0).value(), "web");
+  story_.accept(command::DeclareFreeze{{}, {}, story_.now + std::chrono::hours{1}, "sales week"});
+  EXPECT_EQ(story_.refusal(ask(R"({"protect":{"enabled":false}})")).rule, "frozen");
+  story_.now += std::chrono::hours{1};
+  story_.accept(ask(R"({"protect":{"enabled":false}})"));
+  EXPECT_FALSE(story_.cluster("search-drill").is_protected());
+  EXPECT_FALSE(state::is_drill_twin(story_.cluster("search-drill")));
+}
+
 TEST_F(DrillsTest, LeavesSomebodysClusterOfThatNameAlone) {
   model::CreateCluster own = test::create_search();
   own.set_name("search-drill");

@@ -115,7 +115,6 @@ struct Drills {
     model::Request request;
     if (twin.phase() == state::CLUSTER_PHASE_DELETING) return;
     if (!is_open(twin)) {
-      if (twin.is_protected()) return;
       request.mutable_delete_()->set_confirm(twin.name());
       request.mutable_delete_()->set_keep_s(0);
       if (const auto deleted = step(twin, "delete", std::move(request)); !deleted)
@@ -164,7 +163,7 @@ void keep_drills(loop::Front& front, const store::EventLog& log, Time now, const
   std::map<std::string_view, std::size_t> twins;  // by tenant
   for (const auto& cluster : clusters) {
     if (!state::is_drill_twin(*cluster)) continue;
-    if (is_open(*cluster) || !cluster->is_protected()) ++twins[cluster->tenant()];
+    ++twins[cluster->tenant()];
     drills.go_on(*cluster);
   }
   for (const auto& cluster : clusters) {
