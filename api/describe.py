@@ -31,7 +31,7 @@ SCALARS: dict[str, Schema] = {
 ASKED = "asked."
 # What no answer shows (api/routes/present.cc).
 HIDDEN = {"state.Cluster": {"next_ordinals", "restart_seqs", "timers", "joined_state_version"}, "state.Token": {"hash"}, "event.TokenIssued": {"hash"},
-          "event.SignedIn": {"hash"}, "state.Session": {"hash"}, "model.Campaign": {"waiting"}}
+          "event.SignedIn": {"hash"}, "state.Session": {"hash"}, "model.Campaign": {"waiting", "changed"}}
 
 
 def enumerator(type_name: str, name: str) -> str:

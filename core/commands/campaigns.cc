@@ -49,6 +49,10 @@ Result<std::vector<model::Target>> targets_of(const state::FleetState& state, co
     return command.targets;
   }
   ESAAS_CHECK(validate_request(request_for(plan, "cluster"), context));
+  for (const std::string& tenant : plan.selector().tenants()) {
+    if (!may_see(context.caller, tenant) || state.find_tenant(tenant) == nullptr)
+      return refuse("selector.tenants", "there is no tenant " + tenant, "known_tenant");
+  }
   ESAAS_TRY(const auto clusters, select_clusters(plan, visible_clusters(state, context.caller)));
   std::vector<model::Target> targets(clusters.size());
   for (std::size_t i = 0; i < clusters.size(); ++i) targets[i].set_name(clusters[i]->name());

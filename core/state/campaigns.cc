@@ -27,6 +27,16 @@ std::optional<model::Target> take_waiting(Campaign& campaign, const std::string&
   return target;
 }
 
+/// Its step no longer counts as one that succeeded.
+bool take_changed(Campaign& campaign, const std::string& name) {
+  auto& changed = *campaign.mutable_changed();
+  const auto found = std::ranges::find(changed, name, &model::Vitals::cluster);
+  if (found == changed.end()) return false;
+  changed.erase(found);
+  campaign.mutable_counts()->set_succeeded(campaign.counts().succeeded() - 1);
+  return true;
+}
+
 void begin_campaign(Campaign& campaign, const event::Event& event) {
   const event::CampaignRequested& payload = event.campaign_requested();
   campaign.set_id(event.operation_id());
@@ -73,8 +83,16 @@ void end_step(Campaign& campaign, const event::CampaignStepChanged& payload) {
   auto& steps = *campaign.mutable_steps();
   const auto step = std::ranges::find(steps, payload.target(), target_name_of);
   if (step == steps.end()) {
-    if (take_waiting(campaign, payload.target())) count_in(*campaign.mutable_counts(), payload.status());
+    if (take_waiting(campaign, payload.target()) || take_changed(campaign, payload.target()))
+      count_in(*campaign.mutable_counts(), payload.status());
     return;
+  }
+  if (payload.stays_watched()) {
+    for (const model::Vitals& before : step->before()) {
+      model::Vitals& kept = *campaign.add_changed();
+      kept.set_cluster(before.cluster());
+      kept.set_health(before.health());
+    }
   }
   if (payload.status() == model::STEP_STATUS_FAILED) {
     auto& waiting = *campaign.mutable_waiting();

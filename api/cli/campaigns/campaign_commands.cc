@@ -33,14 +33,26 @@ struct CampaignOptions {
 using Options = std::shared_ptr<CampaignOptions>;
 using Run = std::function<int(const Session&, const CampaignOptions&)>;
 
+/// KEY alone has no value, and matches any.
 json::array labels_of(const std::vector<std::string>& texts) {
   json::array labels;
   for (const std::string& text : texts) {
     const std::size_t end = text.find_first_of("=:");
-    labels.push_back(
-        json::object{{"key", text.substr(0, end)}, {"value", end == std::string::npos ? "" : text.substr(end + 1)}});
+    json::object label{{"key", text.substr(0, end)}};
+    if (end != std::string::npos) label["value"] = text.substr(end + 1);
+    labels.push_back(std::move(label));
   }
   return labels;
+}
+
+/// The options that were given. An empty member would select nothing.
+json::object given(const json::object& selection) {
+  json::object some;
+  for (const auto& [name, value] : selection) {
+    if (value != json::value("") && value != json::value(false) && value != json::value(json::array()))
+      some[name] = value;
+  }
+  return some;
 }
 
 int print_outlook(const Session& session, json::object preview) {
@@ -64,6 +76,8 @@ int start(const Session& session, const CampaignOptions& options, const std::str
   json::object waves = object_at(body, {"waves"});
   for (const auto& [field, value] : options.waves) {
     if (value) waves[field] = *value;
+    if (value == 0U && field != "rejections_per_minute_max")
+      std::cerr << "esaas: waves." << field << " cannot be 0: its default applies\n";
   }
   if (!options.watch.empty()) waves["watch_s"] = options.watch;
   if (!options.canaries.empty()) waves["canaries"] = json::array(options.canaries.begin(), options.canaries.end());
@@ -98,7 +112,7 @@ int start_for_clusters(const Session& session, const CampaignOptions& options, j
   const bool selects = !options.tenants.empty() || !options.names.empty() || !options.labels.empty() ||
                        !options.engine.empty() || !options.version.empty();
   if (!selects && !options.is_all) return refuse_all("clusters by --tenant, --label, --engine, --version or --cluster");
-  return start(session, options, "/v1/campaigns", {{"selector", std::move(selector)}, {"request", std::move(request)}});
+  return start(session, options, "/v1/campaigns", {{"selector", given(selector)}, {"request", std::move(request)}});
 }
 
 int start_request(const Session& session, const CampaignOptions& options) {
@@ -117,7 +131,7 @@ int start_for_agents(const Session& session, const CampaignOptions& options) {
                     {"by", options.by == "zone" ? "@zone" : options.by},
                     {"manual_return", options.manual_return}};
   if (!options.reboot.empty()) work["reboot_s"] = options.reboot;
-  return start(session, options, "/v1/campaigns", {{"agents", std::move(work)}});
+  return start(session, options, "/v1/campaigns", {{"agents", given(work)}});
 }
 
 /// The limits of the waves that the options do not name are those of the campaign.

@@ -13,6 +13,7 @@
 #include "api/routes/query.h"
 #include "api/routes/submit.h"
 #include "api/routes/visible.h"
+#include "core/base/json_reading.h"
 #include "core/base/proto_json.h"
 #include "core/commands/campaign_targets.h"
 #include "core/state/campaigns.h"
@@ -26,12 +27,14 @@ namespace {
 namespace asio = boost::asio;
 namespace json = boost::json;
 
-/// Without its waiting targets, of which there may be thousands, and with the agents that are down for it.
+/// Without its waiting and changed targets, of which there may be thousands, and with the agents that are down for it.
 json::object present(model::Campaign campaign, const state::Fleet& head) {
   const int waiting = campaign.waiting_size();
   campaign.clear_waiting();
+  campaign.clear_changed();
   json::object object = esaas::to_json(campaign);
   object.erase("waiting");
+  object.erase("changed");
   json::object shown{
       {"campaign", std::move(object)}, {"work", store::work_in_words(campaign.plan())}, {"waiting", waiting}};
   json::array& agents = shown["agents"].emplace_array();
@@ -89,6 +92,24 @@ asio::awaitable<Result<std::vector<model::Target>>> choose_agents(const Call& ca
   co_return command::select_agents(plan, listed);
 }
 
+/// A script whose filter found nothing must not select everything. The command line and the console of earlier
+/// versions send all `members`, and mean nothing by the empty ones.
+Result<void> refuse_empty_selection(const json::object& body, const std::string& part,
+                                    std::initializer_list<std::string_view> members) {
+  const json::object& selection = object_at(body, {part});
+  if (std::ranges::all_of(members, [&](std::string_view member) { return selection.contains(member); })) return {};
+  for (const auto& [name, value] : selection) {
+    const auto is_blank = [](const json::value& label) { return json_at(label, {"value"}) == json::value(""); };
+    if (!value.is_array() || (!value.get_array().empty() && std::ranges::none_of(value.get_array(), is_blank)))
+      continue;
+    const std::string field = part + "." + std::string(name);
+    return fail(ErrorCode::kInvalidArgument,
+                field + ": an empty list or value selects nothing; leave it out to select any", field,
+                "selects_something");
+  }
+  return {};
+}
+
 /// Takes `confirm` and the reason from the body; the rest is the plan.
 Result<command::StartCampaign> read_start(const Call& call) {
   command::StartCampaign start;
@@ -96,6 +117,8 @@ Result<command::StartCampaign> read_start(const Call& call) {
   ESAAS_TRY(start.reason, take_reason(call.request(), body));
   ESAAS_TRY(start.confirm, take_number(body, "confirm"));
   ESAAS_CHECK(from_json(body, start.plan));
+  ESAAS_CHECK(refuse_empty_selection(body, "selector", {"tenants", "clusters", "labels", "engine", "version"}));
+  ESAAS_CHECK(refuse_empty_selection(body, "agents", {"agents", "attributes", "by", "manual_return"}));
   if (start.plan.has_undoes())
     return fail(ErrorCode::kInvalidArgument, "undoes: can only be set by the server", "undoes", "set_by_the_server");
   if (!start.plan.has_request()) return start;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/base/contains.h"
 #include "core/base/text.h"
 #include "core/commands/campaigns.h"
 #include "core/commands/corrections.h"
@@ -27,6 +28,11 @@ constexpr Duration kLooksEvery = std::chrono::seconds{2};
 /// With what holds an operation beside the active one, and with the nodes of an agent that is back.
 constexpr Duration kPatience = std::chrono::minutes{30};
 constexpr std::size_t kWhyBytesMax = 2'000;
+/// For a cluster of an earlier wave. A new index is red for a moment, and a node that fails makes it yellow for
+/// minutes.
+constexpr Duration kRedForLong = std::chrono::minutes{1};
+constexpr Duration kWorseForLong = std::chrono::minutes{30};
+constexpr std::size_t kRegressionsAtOnce = 256;
 
 /// Changes of steps, and the reasons among them to pause.
 struct Review {
@@ -195,10 +201,47 @@ void compare(Review& review, const CampaignStep& step) {
   event::Event& event =
       review.note(step, whys.empty() ? model::STEP_STATUS_SUCCEEDED : model::STEP_STATUS_REGRESSED, whys);
   event.mutable_campaign_step_changed()->mutable_after()->Assign(all.begin(), all.end());
+  if (whys.empty() && !campaign.plan().has_agents()) event.mutable_campaign_step_changed()->set_stays_watched(true);
 }
 
-std::vector<event::Event> review_wave(const Campaign& campaign, const Ground& ground) {
-  Review review{campaign, ground};
+/// Harm may show days after the watch. True: a cluster has only just turned red, so nothing may begin yet.
+bool review_earlier_waves(Review& review) {
+  bool is_in_doubt = false;
+  for (const model::Vitals& before : review.campaign.changed()) {
+    const state::Cluster* cluster = command::cluster_of(review.ground.fleet, review.campaign, before.cluster());
+    if (cluster == nullptr || cluster->phase() != state::CLUSTER_PHASE_RUNNING) continue;
+    model::Vitals after;
+    after.set_cluster(before.cluster());
+    after.set_health(std::max(cluster->health().status(), model::HEALTH_STATUS_UNKNOWN));
+    if (after.health() >= before.health()) continue;
+    const Duration lasted = review.ground.now - from_us(cluster->health_since_at_us());
+    // Somebody's restart explains it for a while.
+    const bool is_red = after.health() == model::HEALTH_STATUS_RED && cluster->active_operation().empty();
+    if (lasted < (is_red ? kRedForLong : kWorseForLong)) {
+      is_in_doubt |= is_red;
+      continue;
+    }
+    const std::string why = "Cluster " + cluster->name() +
+                            " is worse than before: " + regression(before, after, review.campaign.plan().waves());
+    CampaignStep step;
+    step.mutable_target()->set_name(cluster->name());
+    *review.note(step, model::STEP_STATUS_REGRESSED, why).mutable_campaign_step_changed()->add_after() = after;
+    review.pause(why);
+    if (review.events.size() >= kRegressionsAtOnce) break;
+  }
+  return is_in_doubt;
+}
+
+/// Whoever has seen a part of the events must not go on.
+void pause_first(const Campaign& campaign, std::string why, std::vector<event::Event>& events) {
+  event::Event paused = command::event_of(campaign);
+  paused.mutable_campaign_paused()->set_why(abridged(std::move(why), kWhyBytesMax));
+  events.insert(events.begin(), std::move(paused));
+}
+
+void review_wave(Review& review) {
+  const Campaign& campaign = review.campaign;
+  const Ground& ground = review.ground;
   const bool compares = campaign.watched_until_at_us() != 0 && is_time_to_compare(campaign, ground);
   for (const CampaignStep& step : campaign.steps()) {
     if (compares) {
@@ -207,12 +250,17 @@ std::vector<event::Event> review_wave(const Campaign& campaign, const Ground& gr
       (campaign.plan().has_agents() ? review_agent_step : review_cluster_step)(review, step);
     }
   }
-  if (review.why_paused.empty()) return std::move(review.events);
-  // First: whoever has seen a part of these events must not go on.
-  event::Event paused = command::event_of(campaign);
-  paused.mutable_campaign_paused()->set_why(abridged(std::move(review.why_paused), kWhyBytesMax));
-  review.events.insert(review.events.begin(), std::move(paused));
-  return std::move(review.events);
+}
+
+/// A canary that was not changed has tested nothing.
+void pause_for_refused_canaries(const Campaign& campaign, Plan& plan) {
+  for (const event::Event& event : plan.events) {
+    const event::CampaignStepChanged& step = event.campaign_step_changed();
+    if (step.status() != model::STEP_STATUS_REFUSED || !contains(campaign.plan().waves().canaries(), step.target()))
+      continue;
+    const std::string why = "Cluster " + step.target() + " was not changed: " + step.why();
+    return pause_first(campaign, why, plan.events);
+  }
 }
 
 event::Event finished(const Campaign& campaign) {
@@ -237,14 +285,19 @@ event::Event step_changed(const Campaign& campaign, const Ground& ground, const 
 }
 
 Plan plan(const Campaign& campaign, const Ground& ground) {
-  Plan plan{.events = review_wave(campaign, ground), .starts = {}, .next_check = ground.now + kLooksEvery};
-  if (!plan.events.empty() || campaign.watched_until_at_us() != 0) return plan;
+  Review review{campaign, ground};
+  review_wave(review);
   const bool runs = campaign.status() == model::CAMPAIGN_STATUS_RUNNING;
+  const bool is_in_doubt = runs && review_earlier_waves(review);
+  Plan plan{.events = std::move(review.events), .starts = {}, .next_check = ground.now + kLooksEvery};
+  if (!review.why_paused.empty()) pause_first(campaign, std::move(review.why_paused), plan.events);
+  if (!plan.events.empty() || campaign.watched_until_at_us() != 0 || is_in_doubt) return plan;
   if (campaign.steps().empty() && campaign.waiting().empty()) {
     if (runs) plan.events.push_back(finished(campaign));
     return plan;
   }
   std::string waits = runs ? choose_starts(campaign, ground, plan) : "";
+  pause_for_refused_canaries(campaign, plan);
   if (!plan.events.empty() || !plan.starts.empty() || !campaign.steps().empty()) waits.clear();
   const bool has_settled = plan.events.empty() && plan.starts.empty();
   if (has_settled && !campaign.steps().empty() && std::ranges::none_of(campaign.steps(), state::is_under_way)) {

@@ -71,8 +71,9 @@ void Campaigns::advance(const model::Campaign& campaign, Time now) {
   const std::string id = campaign.id();  // the events may end it
   const command::Caller caller = command::caller_of(campaign);
   const std::int64_t changes = std::ssize(plan.events) + std::ssize(plan.starts);
-  const Time rested =
-      now + std::chrono::milliseconds{1} + kRestForEachTarget * campaign.waiting_size() + kRestForEachChange * changes;
+  const Time rested = now + std::chrono::milliseconds{1} +
+                      kRestForEachTarget * (campaign.waiting_size() + campaign.changed_size()) +
+                      kRestForEachChange * changes;
   for (event::Event& event : plan.events) context_.journal.sequence(std::move(event), now);
   for (campaigns::Start& step : plan.starts) {
     if (!start(std::move(step), caller, now)) break;
