@@ -4,6 +4,7 @@
 
 #include "core/base/time_zone.h"
 #include "core/commands/attribution.h"
+#include "core/commands/calendars.h"
 #include "core/commands/checks.h"
 #include "core/commands/validate.h"
 #include "core/events/event.pb.h"
@@ -121,6 +122,9 @@ Result<Events> decide(const state::FleetState& state, const SetAutoscaling& comm
   if (before != nullptr) *payload.mutable_before() = before->policy();
   payload.set_group(command.group);
   payload.set_reason(command.reason);
+  if (payload.after().mode() == model::SCALING_MODE_ACT) {
+    ESAAS_TRY(*payload.mutable_reason(), reason_past_freezes(state, {&cluster, 1}, command.reason, context));
+  }
   event.set_cluster(cluster->name());
   event.set_tenant(cluster->tenant());
   attribute_with_request(event, context);

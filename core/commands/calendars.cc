@@ -143,6 +143,17 @@ Result<bool> pass_freeze(const state::FleetState& state, const state::Cluster& c
   return is_overridden;
 }
 
+Result<std::string> reason_past_freezes(const state::FleetState& state, std::span<const state::Cluster* const> clusters,
+                                        const std::string& reason, const Context& context) {
+  bool is_overridden = false;
+  for (const state::Cluster* cluster : clusters) {
+    ESAAS_TRY(const bool overrides, pass_freeze(state, *cluster, context));
+    is_overridden |= overrides;
+  }
+  if (!is_overridden) return reason;
+  return reason + (reason.empty() ? "" : "; ") + "overrides a freeze: " + context.caller.emergency;
+}
+
 bool goes_on_in_a_freeze(const state::Cluster& cluster, const SubmitOperation& command) {
   const model::Request& request = command.request;
   // A campaign has looked at the calendar itself.

@@ -1,6 +1,8 @@
 #pragma once
 // decide for maintenance windows and freezes, and what a freeze refuses. Pure; part of decide.
 
+#include <span>
+
 #include "core/commands/decide_operation.h"
 
 namespace esaas::command {
@@ -17,5 +19,10 @@ Result<bool> pass_freeze(const state::FleetState& state, const state::Cluster& c
 
 /// It heals, protects or only records, so that no freeze holds it.
 bool goes_on_in_a_freeze(const state::Cluster& cluster, const SubmitOperation& command);
+
+/// `pass_freeze` for a change of these clusters that is no operation. Gives its reason for the audit, with the
+/// emergency if it overrides a freeze.
+Result<std::string> reason_past_freezes(const state::FleetState& state, std::span<const state::Cluster* const> clusters,
+                                        const std::string& reason, const Context& context);
 
 }  // namespace esaas::command

@@ -1,6 +1,7 @@
 #include "core/commands/set_policies.h"
 
 #include "core/commands/attribution.h"
+#include "core/commands/calendars.h"
 #include "core/commands/checks.h"
 #include "core/commands/decide_operation.h"
 #include "core/commands/validate.h"
@@ -27,7 +28,9 @@ Result<Events> decide(const state::FleetState& state, const SetTenantPolicies& c
   *payload.mutable_after() = command.policies;
   payload.set_method(command.method);
   payload.set_url(command.url);
-  payload.set_reason(command.reason);
+  std::vector<const state::Cluster*> governed = state.clusters_of_tenant(command.tenant);
+  std::erase_if(governed, [](const state::Cluster* one) { return one->spec().has_policies() || one->has_deleted(); });
+  ESAAS_TRY(*payload.mutable_reason(), reason_past_freezes(state, governed, command.reason, context));
   event.set_tenant(command.tenant);
   attribute(event, context);
   return Events{std::move(event)};

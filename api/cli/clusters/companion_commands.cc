@@ -43,15 +43,7 @@ CLI::App* add(CLI::App& parent, const Options& options, const std::string& name,
 
 CLI::App* add_change(CLI::App& parent, const Options& options, const std::string& name, const std::string& what) {
   auto* command = add(parent, options, name, what);
-  auto& change = options->change;
-  command->add_option("--reason", change.reason, "Reason for the change, kept in the audit log");
-  command->add_option("--idempotency-key", change.idempotency_key,
-                      "A repeated request with the same key returns the first answer, for 7 days");
-  command->add_option("--if-match", change.if_match, "Change only if the cluster has this revision");
-  command->add_option("--timeout", change.timeout_s, "Timeout of --wait in seconds")->capture_default_str();
-  command->add_flag("--wait,-w", change.wait,
-                    "Wait until the operation has ended and show its progress; the exit code is its result");
-  command->add_flag("--dry-run,-n", change.dry_run, "Show the consequences without changing anything");
+  add_change_options(*command, options->change);
   return command;
 }
 

@@ -302,6 +302,7 @@ void add_tenant_policies(CLI::App& tenant, Session& session, Action& action) {
       tenant.add_subcommand("policies", "Show or set the policies of a tenant's clusters that have none of their own");
   command->add_option("tenant", options->cluster, "The tenant")->required();
   command->add_option("--reason", options->change.reason, "Reason for the change, kept in the audit log");
+  command->add_option("--emergency", options->change.emergency, "Why a freeze is overridden, kept in the audit log");
   command->add_option("--idempotency-key", options->change.idempotency_key,
                       "A repeated request with the same key returns the first answer, for 7 days");
   command->add_flag("--dry-run,-n", options->change.dry_run, "Show the consequences without changing anything");

@@ -68,7 +68,7 @@
     operationId: set_tenant_policies
     summary: Replace the tenant's policies
     x-roles: A
-    parameters: [dry_run, rehearse, IdempotencyKey, Reason]
+    parameters: [dry_run, rehearse, IdempotencyKey, Reason, Emergency]
     requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/set_policies'}}}}
     responses:
       '200': {$ref: '#/components/responses/preview'}
