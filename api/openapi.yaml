@@ -54,6 +54,8 @@ components:
     compression: {name: compression, in: query, schema: {type: string, enum: [none, zstd], default: none}}
     cursor: {name: cursor, in: query, description: 'next_cursor of the previous page', schema: {type: string}}
     rehearse: {name: rehearse, in: query, description: 'only: test the configuration on a temporary node, or for a move the networks, and change nothing; never: skip this test. Default: test each new configuration before the first node restarts', schema: {type: string, enum: [only, never]}}
+    never_rehearse: {name: rehearse, in: query, description: 'Skip the test of each new configuration on a temporary node', schema: {type: string, enum: [never]}}
+    definition_form: {name: form, in: query, description: 'keyed: lists are objects by name. file: as `esaas apply` takes it', schema: {type: string, enum: [keyed, file], default: keyed}}
     dry_run: {name: dry_run, in: query, description: 'Return the consequences without changing anything', schema: {type: boolean, default: false}}
     export_cursor: {name: cursor, in: query, description: 'Value of ESaaS-Cursor or ESaaS-Next-Cursor', schema: {type: string}}
     export_format: {name: format, in: query, schema: {type: string, enum: [csv, jsonl, cloudevents, focus, focus-1.1, xlsx], default: csv}}
@@ -127,6 +129,9 @@ components:
     preview:
       description: For a dry run, the events that would be appended, the intents of the first plan after it, the holds, and what it comes to
       content: {application/json: {schema: {$ref: '#/components/schemas/preview'}}}
+    definition_steps:
+      description: '202: all steps are accepted and stored. 200: a dry run, or there is no difference'
+      content: {application/json: {schema: {$ref: '#/components/schemas/definition_steps'}}}
     why:
       description: format=json, or format=text for a terminal
       content:
@@ -1151,6 +1156,102 @@ components:
             policies: {$ref: '#/components/schemas/policies'}
             lifecycle: {type: object, additionalProperties: false, properties: {rules: {$ref: '#/components/schemas/lifecycle_rules'}}}
         labels: {type: array, items: {$ref: '#/components/schemas/label_pair'}}
+    texts_by_key: {oneOf: [{type: object, additionalProperties: {type: string}}, {type: array, items: {$ref: '#/components/schemas/label_pair'}}]}
+    defined_group:
+      type: object
+      properties:
+        name: {type: string}
+        roles: {type: array, items: {type: string}}
+        count: {type: integer, minimum: 0}
+        resources: {$ref: '#/components/schemas/asked.Resources'}
+        constraints: {type: array, items: {$ref: '#/components/schemas/asked.Constraint'}}
+        disk_type: {type: string}
+        preemptible: {type: boolean}
+        settings: {$ref: '#/components/schemas/texts_by_key'}
+    definition:
+      type: object
+      description: Each collection is an object by name. In a request, and in the form of a file, it may be a list
+      properties:
+        name: {type: string}
+        tenant: {type: string}
+        labels: {$ref: '#/components/schemas/texts_by_key'}
+        is_protected: {type: boolean}
+        is_suspended: {type: boolean}
+        spec:
+          type: object
+          properties:
+            version: {type: string}
+            platform: {type: string}
+            security: {type: boolean}
+            node_groups: {oneOf: [{type: object, additionalProperties: {$ref: '#/components/schemas/defined_group'}}, {type: array, items: {$ref: '#/components/schemas/defined_group'}}]}
+            plugins: {oneOf: [{type: object, additionalProperties: {$ref: '#/components/schemas/asked.Plugin'}}, {type: array, items: {$ref: '#/components/schemas/asked.Plugin'}}]}
+            policies: {$ref: '#/components/schemas/asked.Policies'}
+        proxies:
+          type: object
+          required: [count]
+          properties:
+            count: {type: integer, minimum: 0}
+            resources: {$ref: '#/components/schemas/asked.Resources'}
+            constraints: {type: array, items: {$ref: '#/components/schemas/asked.Constraint'}}
+            access:
+              type: object
+              properties:
+                allowed: {type: array, items: {type: string}}
+                users: {type: object, additionalProperties: {type: object, properties: {password: {type: string, writeOnly: true}}}}
+                limits: {type: object, properties: {users: {oneOf: [{type: object, additionalProperties: {$ref: '#/components/schemas/asked.UserLimit'}}, {type: array, items: {$ref: '#/components/schemas/asked.UserLimit'}}]}}}
+        kibana: {$ref: '#/components/schemas/asked.InstallKibana'}
+        content:
+          oneOf:
+            - {type: object, description: Bodies by KIND/NAME, additionalProperties: {type: object, additionalProperties: true}}
+            - {type: array, items: {type: object, additionalProperties: true}}
+        lifecycle: {oneOf: [{type: object, additionalProperties: {$ref: '#/components/schemas/asked.LifecycleRule'}}, {type: array, items: {$ref: '#/components/schemas/asked.LifecycleRule'}}]}
+        lifecycle_order: {type: array, items: {type: string}, description: 'The keys of lifecycle, if it has several. The first rule that selects an index decides'}
+        users:
+          type: object
+          additionalProperties:
+            type: object
+            properties:
+              role: {type: string, enum: [reader, writer, admin]}
+              password: {type: string, writeOnly: true}
+        windows: {$ref: '#/components/schemas/asked.Windows'}
+        companions: {oneOf: [{type: object, additionalProperties: {$ref: '#/components/schemas/defined_companion'}}, {type: array, items: {$ref: '#/components/schemas/defined_companion'}}]}
+        autoscaling: {type: object, additionalProperties: {$ref: '#/components/schemas/asked.Autoscaling'}}
+        reason: {type: string, maxLength: 500, writeOnly: true}
+    defined_companion:
+      type: object
+      properties:
+        name: {type: string}
+        kind: {type: string}
+        count: {type: integer, minimum: 0}
+        resources: {$ref: '#/components/schemas/asked.Resources'}
+        preemptible: {type: boolean}
+        constraints: {type: array, items: {$ref: '#/components/schemas/asked.Constraint'}}
+        parameters: {$ref: '#/components/schemas/texts_by_key'}
+        kafka: {$ref: '#/components/schemas/asked.KafkaInput'}
+    definition_steps:
+      type: object
+      required: [cluster, steps, notes, operations, earlier_operations]
+      properties:
+        cluster: {type: string}
+        steps:
+          type: array
+          items:
+            type: object
+            required: [what]
+            properties:
+              what: {type: string, description: 'What changes, with the new and the present value'}
+              request: {$ref: '#/components/schemas/model.Request'}
+              windows: {$ref: '#/components/schemas/model.Windows'}
+              autoscaling: {type: object, required: [group], properties: {group: {type: string}, policy: {$ref: '#/components/schemas/model.Autoscaling'}}}
+              preview: {$ref: '#/components/schemas/preview'}
+        notes: {type: array, items: {type: string}}
+        operations: {type: array, items: {type: string}, description: In the order of their steps}
+        earlier_operations: {type: array, items: {type: string}, description: Those that were open already; the cluster is as defined once they have succeeded too}
+        dry_run: {type: boolean}
+        etag: {type: string, description: 'Of a dry run: the ETag of the definition that it compared, without quotes'}
+        seq: {type: integer}
+        revision: {type: integer}
+        replayed: {type: boolean}
     create_cluster:
       type: object
       required: [name, spec]

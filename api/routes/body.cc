@@ -24,7 +24,8 @@ Result<json::object> read_object(const http::Request& request) {
   std::string lower(type);
   std::ranges::transform(lower, lower.begin(),
                          [](unsigned char c) { return static_cast<char>(c >= 'A' && c <= 'Z' ? c + 32 : c); });
-  if (lower != "application/json") {
+  const bool is_merge_patch = request.method == "PATCH" && lower == "application/merge-patch+json";
+  if (lower != "application/json" && !is_merge_patch) {
     return fail(ErrorCode::kInvalidArgument, "send the body as Content-Type: application/json", "Content-Type",
                 "content_type_is_json");
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "api/routes/billing/quote_text.h"
+#include "api/routes/clusters/cluster_routes.h"
 #include "api/routes/clusters/look.h"
 #include "api/routes/clusters/policy_outlook.h"
 #include "api/routes/clusters/restore_outlook.h"
@@ -134,7 +135,9 @@ asio::awaitable<Result<json::object>> preview_operation(const Call& call, loop::
   }
   auto object = to_json(*previewed);
   ESAAS_CO_CHECK(add_figures(call, before.get(), *previewed, request, object));
-  auto told = reconcile::consequences(before.get(), request, seen ? &*seen : nullptr);
+  // A queued operation meets the cluster that those before it leave.
+  const auto met = is_queued(*previewed) ? find_cluster_to_be(call, name).value_or(before) : before;
+  auto told = reconcile::consequences(met.get(), request, seen ? &*seen : nullptr);
   if (before != nullptr && (request.has_lifecycle() || request.has_content()))
     told = co_await look_at_contents(call, *before, request);
   if (before != nullptr && request.has_policies()) told = co_await look_at_policies(call, *before, request.policies());

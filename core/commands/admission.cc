@@ -90,12 +90,26 @@ state::Cluster changed_by(state::Cluster cluster, const model::Request& request)
   return cluster;
 }
 
-/// The resources of which `after` is no more than `before` do not count: to ask for less is always allowed.
-Amounts only_grown(const Amounts& before, Amounts after) {
+/// A tenant's total once one cluster wants `after` instead of `before`. A resource that does not grow counts as 0: to
+/// ask for less is always allowed.
+Amounts grown_total(Amounts total, const Amounts& before, const Amounts& after) {
   for (const Kind& kind : kKinds) {
-    if (after.*kind.amount <= before.*kind.amount) after.*kind.amount = 0;
+    const bool grows = after.*kind.amount > before.*kind.amount;
+    total.*kind.amount = grows ? total.*kind.amount + after.*kind.amount - before.*kind.amount : 0;
   }
-  return after;
+  return total;
+}
+
+const state::Tenant* tenant_with_quota(const state::FleetState& state, std::string_view name) {
+  const state::Tenant* tenant = state.find_tenant(name);
+  return tenant != nullptr && (tenant->has_quota() || tenant->has_quota_intended()) ? tenant : nullptr;
+}
+
+Result<void> check_limit(const state::Tenant& tenant, const Amounts& wanted) {
+  const std::string excess = excess_over(binding_limit(tenant), wanted);
+  if (excess.empty()) return {};
+  return fail(ErrorCode::kResourceExhausted, "the quota of tenant " + tenant.name() + " would be exceeded: " + excess,
+              "", "tenant_quota");
 }
 
 }  // namespace
@@ -163,27 +177,26 @@ Result<void> admit(const state::FleetState& state, const state::Cluster* cluster
                      request.has_undelete() || request.has_move();
   if (!grows || (cluster == nullptr && !request.has_create())) return {};
   const std::string& name = request.has_create() ? request.create().tenant() : cluster->tenant();
-  const state::Tenant* tenant = state.find_tenant(name);
-  if (tenant == nullptr || (!tenant->has_quota() && !tenant->has_quota_intended())) return {};
-  const model::Quantities limit = binding_limit(*tenant);
-
+  const state::Tenant* tenant = tenant_with_quota(state, name);
+  if (tenant == nullptr) return {};
   Amounts wanted = wanted_by_tenant(state, name);
   if (request.has_create()) {
     for (const model::NodeGroup& group : request.create().spec().node_groups()) {
       wanted = wanted + to_amounts(group.resources(), group.count());
     }
   } else if (!request.has_resume()) {
-    const Amounts before = wanted_by(*cluster);
-    const Amounts after = wanted_by(changed_by(*cluster, request));
-    const Amounts total{wanted.cpus_milli - before.cpus_milli + after.cpus_milli,
-                        wanted.mem_mib - before.mem_mib + after.mem_mib,
-                        wanted.disk_mib - before.disk_mib + after.disk_mib};
-    wanted = only_grown(wanted, total);
+    wanted = grown_total(wanted, wanted_by(*cluster), wanted_by(changed_by(*cluster, request)));
   }
-  const std::string excess = excess_over(limit, wanted);
-  if (excess.empty()) return {};
-  return fail(ErrorCode::kResourceExhausted, "the quota of tenant " + name + " would be exceeded: " + excess, "",
-              "tenant_quota");
+  return check_limit(*tenant, wanted);
+}
+
+Result<void> admit_outcome(const state::FleetState& state, state::Cluster to_be) {
+  const state::Tenant* tenant = tenant_with_quota(state, to_be.tenant());
+  if (tenant == nullptr) return {};
+  to_be.clear_nodes();  // those that leave or are replaced are gone by then
+  const state::Cluster* cluster = state.find_cluster(to_be.name());
+  const Amounts before = cluster == nullptr ? Amounts() : wanted_by(*cluster);
+  return check_limit(*tenant, grown_total(wanted_by_tenant(state, to_be.tenant()), before, wanted_by(to_be)));
 }
 
 }  // namespace esaas::command

@@ -46,4 +46,7 @@ std::string excess_over(const model::Quantities& limit, const Amounts& wanted);
 /// those that ask for no more than before, however low the limit is. A rolling restart needs nothing beside.
 Result<void> admit(const state::FleetState& state, const state::Cluster* cluster, const model::Request& request);
 
+/// The same for the sum of several requests. `to_be` is their cluster once all have succeeded.
+Result<void> admit_outcome(const state::FleetState& state, state::Cluster to_be);
+
 }  // namespace esaas::command

@@ -15,6 +15,7 @@
 #include "core/commands/checks.h"
 #include "core/commands/contents.h"
 #include "core/commands/decide_operation.h"
+#include "core/commands/define_cluster.h"
 #include "core/commands/drills.h"
 #include "core/commands/revoked_campaigns.h"
 #include "core/commands/second_chance.h"

@@ -373,6 +373,15 @@ struct ControlCampaign {
   std::string reason = {};
 };
 
+/// The steps to a cluster's definition (core/definition). All are accepted, or none.
+struct DefineCluster {
+  using Step = std::variant<SubmitOperation, SetAutoscaling, SetWindows>;
+
+  std::string cluster;
+  std::vector<Step> steps = {};
+  std::optional<std::uint64_t> tag = {};  ///< of the definition that the steps were worked out from
+};
+
 using Command =
     std::variant<SubmitOperation, ControlOperation, CreateTenant, SetTenantQuota, SetTenantPolicies, PublishPriceList,
                  CloseInvoice, SetBudget, IssueToken, RevokeToken, NoteTokenUse, NoteRefusal, BeginBackup, NoteBackup,
@@ -380,7 +389,7 @@ using Command =
                  ReturnAgent, DeclareLost, SetBillingTerms, NameSeller, MakeBooking, CreateAccount, ChangeAccount,
                  RemoveAccount, SignIn, SignOut, ReportAlert, SilenceAlert, SetAutoscaling, DecideScaling,
                  NotePlanDifference, SetTenantRetention, ReinstateCluster, NoteDocumentsRead, BeginDrill, EndDrill,
-                 RebootAgent, SetWindows, DeclareFreeze, LiftFreeze, StartCampaign, ControlCampaign>;
+                 RebootAgent, SetWindows, DeclareFreeze, LiftFreeze, StartCampaign, ControlCampaign, DefineCluster>;
 
 /// By version of Kibana: the version of Elasticsearch that it is the default for, empty for none.
 using Kibanas = std::map<std::string, std::string, std::less<>>;

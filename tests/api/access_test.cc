@@ -222,6 +222,7 @@ std::string good_body(const Route& route) {
       {"/repositories", R"({"repository":"backup","location":"/srv"})"},
       {"/snapshots", R"({"repository":"backup","snapshot":"monday"})"},
       {"/proxies", R"({"count":1})"},
+      {"/definition", R"({"labels":{"a":"b"}})"},
       {"/policies", R"({"policies":{}})"},
       {"/override", R"({"rule":"one_node_at_a_time","why":"x"})"},
       {"/security", R"({"enabled":true})"},

@@ -8,6 +8,7 @@
 
 #include "api/cli/output.h"
 #include "api/cli/yaml_text.h"
+#include "core/definition/outcome.h"
 #include "tests/api/cli_files.h"
 
 namespace esaas::api::cli {
@@ -42,8 +43,9 @@ class CliDefinition : public CliFiles {
     settle();
   }
   void settle() {
-    for (std::string id; !(id = api_.front.cluster("search")->active_operation()).empty();) {
-      api_.finish("search", id, model::OPERATION_STATUS_SUCCEEDED);
+    for (std::vector<std::string> open;
+         !(open = definition::open_operations_of(*api_.front.cluster("search"))).empty();) {
+      api_.finish("search", open.front(), model::OPERATION_STATUS_SUCCEEDED);
       api_.front.begin_next("search");
     }
   }
@@ -79,15 +81,18 @@ TEST_F(CliDefinition, ASectionChangesOnlyWhatItNames) {
       "name: search\nproxies: {count: 3}\ncompanions: [{name: stats, count: 2}]\nautoscaling: {data: {count_max: 9}}");
   ASSERT_EQ(changed.code, kSuccess) << changed.err;
   EXPECT_THAT(changed.out, HasSubstr("autoscaling of data is changed: count_max 9, now 6\n"));
-  EXPECT_THAT(apply("name: search\ncompanions: [{name: stats, preemptible: true}]").err,
-              HasSubstr("it has queued operations"));
+  const Ran repeated =
+      apply("name: search\ncompanions: [{name: stats, count: 2}]", {"--yes", "--wait", "--timeout", "0"});
+  EXPECT_THAT(repeated.err, testing::StartsWith("No differences.\nsearch: op-"));
+  EXPECT_EQ(repeated.code, kWaitEnded) << "it is still queued";
+  EXPECT_EQ(apply("name: search\ncompanions: [{name: stats, preemptible: true}]").code, kSuccess);
   settle();
   for (const char* part :
        {"proxies:\n  count: 3", "kind: exporter\n    count: 2", "indices: \"true\"", "count_max: 9", "cpu_percent: 70"})
     EXPECT_THAT(shown(), HasSubstr(part));
   EXPECT_EQ(apply("name: search\nproxies:\nkibana:\n").err, "No differences.\n");
   EXPECT_THAT(apply("name: search\nlabels:\nautoscaling: {data: {cpu_percent: ~, disk_percent: 80}}").out,
-              testing::AllOf(HasSubstr("labels: cost= team="), HasSubstr("cpu_percent -, now 70")));
+              testing::AllOf(HasSubstr("labels: cost= (now 007) team= (now web)"), HasSubstr("cpu_percent -, now 70")));
   const Ran removed = apply("name: search\nproxies: {count: 0}\ncompanions: []\nautoscaling: {}");
   ASSERT_EQ(removed.code, kSuccess) << removed.err;
   settle();
@@ -114,6 +119,57 @@ TEST_F(CliDefinition, EditAppliesWhatWasChangedAndKeepsAFileThatWasNot) {
   EXPECT_THAT(wrong.err, HasSubstr("Your version is in " + folder_.string() + "/esaas-edit-"));
   EXPECT_EQ(edit("sed -i 's/team: web/team: app/'").code, kSuccess);
   EXPECT_THAT(shown(), HasSubstr("team: app"));
+}
+
+TEST_F(CliDefinition, AFileKeepsTheProtectionsThatItDoesNotName) {
+  const Ran guarded = apply(
+      "name: search\nis_protected: true\n"
+      "proxies: {access: {allowed: [10.0.0.0/8], users: [{name: app, password: long enough}]}}");
+  ASSERT_EQ(guarded.code, kSuccess) << guarded.err;
+  settle();
+  EXPECT_THAT(shown(), testing::AllOf(HasSubstr("is_protected: true"), HasSubstr("10.0.0.0/8")));
+  for (const std::string& text : {shown(), std::string(kDefinition), std::string("name: search\nproxies: {access: ~}")})
+    EXPECT_EQ(apply(text).err, "No differences.\n") << text;
+}
+
+TEST_F(CliDefinition, ADryRunNeedsNoConfirmation) {
+  const std::string file = "name: search\nlifecycle: [{indices: logs, delete_after_s: 30d}]";
+  EXPECT_THAT(apply(file, {"--dry-run"}).out, HasSubstr("lifecycle rules are changed: logs is added"));
+  EXPECT_THAT(apply(file).err, HasSubstr("these rules delete indices"));
+}
+
+TEST_F(CliDefinition, ACampaignWithAnEmptySelectionChangesNothing) {
+  EXPECT_THAT(esaas({"campaign", "restart", "--label", "team="}).err, HasSubstr("selects nothing"));
+  EXPECT_THAT(esaas({"campaign", "restart", "--tenant", "shop", "--tenant", "blgo"}).err, HasSubstr("no tenant blgo"));
+  const auto start = [&](const std::string& selector) {
+    return api_.connect()->request("POST", "/v1/campaigns",
+                                   R"({"request":{"restart":{}},"selector":)" + selector + "}");
+  };
+  EXPECT_EQ(start(R"({"clusters":[]})").problem_field(), "selector.clusters");
+  EXPECT_EQ(start(R"({"tenants":["shop"],"clusters":[]})").problem_field(), "selector.clusters");
+  EXPECT_EQ(start(R"({"tenants":[],"clusters":[],"labels":[],"engine":"","version":""})").status, 202U)
+      << "--all of earlier versions";
+  for (const std::vector<std::string>& selection : {std::vector<std::string>{"--all"}, {"--label", "team"}}) {
+    std::vector<std::string> words{"campaign", "restart"};
+    words.insert(words.end(), selection.begin(), selection.end());
+    EXPECT_THAT(esaas(words).out, HasSubstr("accepted"));
+  }
+}
+
+TEST_F(CliDefinition, EveryCommandThatAFreezeRefusesTakesAnEmergency) {
+  ASSERT_EQ(esaas({"freeze", "add", "--tenant", "shop", "--for", "1h", "--reason", "sales"}).code, kSuccess);
+  api_.create_cluster("plain");
+  const std::string batch = write("batch.yaml", "- {cluster: search, request: {restart: {}}}");
+  for (std::vector<std::string> words : std::vector<std::vector<std::string>>{
+           {"cluster", "proxies", "search", "--count", "3"},
+           {"autoscale", "set", "search", "data", "--min", "3", "--max", "6", "--cpu-percent", "70", "--act"},
+           {"tenant", "policies", "shop", "--replicas-min", "2"},
+           {"operation", "submit", "-f", batch}}) {
+    EXPECT_THAT(esaas(words).err, HasSubstr("--emergency")) << words[1];
+    words.insert(words.end(), {"--emergency", "the disks are full"});
+    const Ran ran = esaas(words);
+    EXPECT_EQ(ran.code, kSuccess) << words[1] << ran.err;
+  }
 }
 
 }  // namespace

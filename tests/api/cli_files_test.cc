@@ -136,7 +136,7 @@ TEST_F(CliFiles, ApplyCreatesShowsWhatDiffersAndChangesOnlyThat) {
   const Ran scaled = apply(with(with(kClusters, "count: 3", "count: 4"), "team: web", "team: maps"), {"--dry-run"});
   EXPECT_EQ(scaled.code, kSuccess) << scaled.err;
   EXPECT_THAT(scaled.out, HasSubstr("search: data: 4 nodes, now 3\n"));
-  EXPECT_THAT(scaled.out, HasSubstr("search: labels: team=maps\n"));
+  EXPECT_THAT(scaled.out, HasSubstr("search: labels: team=maps (now web)\n"));
   const Ran asked = apply(with(kClusters, "count: 3", "count: 4"));
   EXPECT_EQ(asked.code, kSuccess) << asked.err;
   EXPECT_THAT(esaas({"--json", "operation", "list"}).out, HasSubstr(R"("scale":{"group":"data","count":4})"));

@@ -12,15 +12,16 @@
 #include <iostream>
 #include <memory>
 
-#include "api/cli/clusters/cluster_definition.h"
-#include "api/cli/clusters/desired_changes.h"
 #include "api/cli/clusters/editor.h"
+#include "api/cli/clusters/settings_text.h"
 #include "api/cli/commands.h"
 #include "api/cli/data_file.h"
-#include "api/cli/operations/batch_command.h"
 #include "api/cli/yaml_text.h"
+#include "core/base/json_reading.h"
 #include "core/base/proto_json.h"
-#include "core/base/url.h"
+#include "core/definition/definition.h"
+#include "core/definition/forms.h"
+#include "core/model/ids.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -28,14 +29,14 @@ namespace {
 namespace json = boost::json;
 
 constexpr const char* kHelpForEditing =
-    "# A label, setting, plugin, companion or autoscaled group that is deleted here is removed. Anything else stays as "
-    "it is:\n"
-    "# remove proxies by `count: 0`, Kibana by `kibana: false`, and a member of a policy by `null`.\n";
+    "# A label, setting, plugin, companion or autoscaled group that is deleted under its heading is removed.\n"
+    "# Anything else that is deleted stays as it is, also a whole section with its heading. Remove proxies by\n"
+    "# `count: 0`, Kibana by `kibana: false`, and a member of an autoscaling policy by `null`.\n";
 
 struct ApplyOptions {
   std::string file;
   bool is_confirmed = false;
-  std::vector<std::string> full_restarts;  ///< clusters that may stop at once
+  std::vector<std::string> confirmed;  ///< clusters that may stop at once, or lose indices
   ChangeOptions change;
 };
 
@@ -91,114 +92,54 @@ bool is_shown_whole(const json::value& cluster) {
 Result<void> take_definition(json::object& shown) {
   json::object body;
   for (const char* member : {"name", "tenant", "labels", "spec"}) body[member] = shown.at(member);
-  model::CreateCluster cluster;
+  state::Cluster cluster;
   ESAAS_CHECK(from_json(body, cluster));
-  shown = definition_of(to_json(cluster));
+  shown = definition::as_file(definition::shown(definition::definition_of(cluster)));
   shown.erase("autoscaling");
   return {};
 }
 
-json::object step_of(const std::string& cluster, const DesiredChange& change) {
-  json::object step{{"cluster", cluster}, {"what", change.what}};
-  if (change.scaler) {
-    step["autoscaling"] = json::object{{"group", change.scaler->group}, {"policy", change.scaler->policy}};
-  } else {
-    step["request"] = to_json(change.request);
-  }
-  return step;
-}
-
-json::object operation_of(const json::object& step) {
-  return {{"cluster", step.at("cluster")}, {"request", step.at("request")}};
-}
-
-Result<json::object> send_step(const Session& session, const ChangeOptions& options, const json::object& step) {
-  if (step.contains("request")) return send_change(session, options, "POST", "/v1/operations", operation_of(step));
-  const std::string target =
-      cluster_path(cell(step, "cluster"), "/autoscaling/" + percent_encode(cell(step, "autoscaling.group")));
-  const json::value& policy = step.at("autoscaling").at("policy");
-  if (policy.is_null()) return send_change(session, options, "DELETE", target, {});
-  return send_change(session, options, "PUT", target, {{"policy", policy}});
-}
-
-/// Of a group that an earlier step makes, the server can check only the request itself.
-bool lacks_what_comes_first(const Error& refusal, const DesiredChange& change, const json::object& wanted,
-                            bool is_new) {
-  if (refusal.code != ErrorCode::kNotFound || change.request.has_create()) return false;
-  if (!change.scaler) return is_new;
-  const json::value whole = wanted;
-  return std::ranges::any_of(std::array{"/spec/node_groups", "/companions"}, [&](const char* path) {
-    json::error_code absent;
-    const json::value* list = whole.find_pointer(path, absent);
-    return list != nullptr && list->is_array() && std::ranges::any_of(list->get_array(), [&](const json::value& one) {
-             return cell(one.as_object(), "name") == change.scaler->group;
-           });
-  });
-}
-
-/// The steps for one cluster, each with what it comes to.
-Result<json::array> planned(const Session& session, const json::object& wanted,
-                            const std::vector<std::string>& full_restarts, const std::string& emergency) {
-  const std::string name = cell(wanted, "name");
+Result<json::object> send_file(const Session& session, const ApplyOptions& options, const ChangeOptions& change,
+                               const json::object& cluster) {
+  const std::string name = cell(cluster, "name");
   if (name == "-") return fail(ErrorCode::kInvalidArgument, "a cluster needs a name", "name", "required");
-  const auto now = session.get(cluster_path(name));
-  if (!now && now.error().code != ErrorCode::kNotFound) return std::unexpected(now.error());
-  if (now && now->contains("deleted")) {
-    return fail(ErrorCode::kConflict,
-                "it is deleted and kept until " + cell(*now, "deleted.until_at") + ": `esaas cluster undelete " + name +
-                    "` brings it back",
-                "", "cluster_not_deleted");
-  }
-  ESAAS_TRY(auto changes, desired_changes(wanted, now ? &*now : nullptr));
-  ChangeOptions look;
-  look.dry_run = true;
-  look.emergency = emergency;
-  json::array steps;
-  const bool may_stop = std::ranges::find(full_restarts, name) != full_restarts.end();
-  for (DesiredChange& change : changes) {
-    if (may_stop && change.request.has_upgrade()) change.request.mutable_upgrade()->set_confirm(name);
-    if (may_stop && change.request.has_lifecycle()) change.request.mutable_lifecycle()->set_confirm(name);
-    json::object step = step_of(name, change);
-    auto preview = send_step(session, look, step);
-    if (!preview && lacks_what_comes_first(preview.error(), change, wanted, !now)) preview = json::object();
-    if (!preview) {
-      if (change.scaler && preview.error().code == ErrorCode::kNotFound)
-        preview.error().detail = "autoscaling: there is no group " + change.scaler->group;
-      preview.error().field = field_of_cluster(wanted, change, preview.error().field);
-      return std::unexpected(std::move(preview).error());
-    }
-    step["consequences"] = preview->contains("consequences") ? preview->at("consequences") : json::value(json::array());
-    if (const std::string fit = cell(*preview, "fit.text");
-        cell(*preview, "fit.takes_room") == "true" || cell(*preview, "fit.fits") == "false")
-      step["consequences"].as_array().emplace_back(fit);
-    steps.push_back(std::move(step));
-  }
-  return steps;
+  const bool is_confirmed = options.change.dry_run || std::ranges::count(options.confirmed, name) > 0;
+  const std::string target =
+      with_query(cluster_path(name, "/definition"), {{"form", "file"}, {"confirm", is_confirmed ? name : ""}});
+  return send_change(session, change, "PATCH", target, cluster);
 }
 
-Result<json::array> plan(const Session& session, const ApplyOptions& options) {
+/// A cluster of the file, and the server's dry run of it.
+struct Planned {
+  json::object cluster;
+  json::object preview;
+};
+
+Result<std::vector<Planned>> plan(const Session& session, const ApplyOptions& options) {
   ESAAS_TRY(const DataFile file, open_data_file(options.file));
   FileMistakes mistakes(file);
   std::vector<ClusterInFile> clusters;
   ESAAS_CHECK(add_clusters(file, file.value, "", mistakes, clusters));
+  ChangeOptions look = options.change;
+  look.dry_run = true;
   const auto check = [&](const json::object& mended) -> Result<void> {
-    ESAAS_CHECK(planned(session, mended, options.full_restarts, options.change.emergency));
+    ESAAS_CHECK(send_file(session, options, look, mended));
     return {};
   };
-  json::array all;
+  std::vector<Planned> all;
   for (auto& [value, path] : clusters) {
     json::object cluster = value.is_object() ? std::move(value.get_object()) : json::object();
     if (is_shown_whole(cluster)) ESAAS_CHECK(take_definition(cluster));
-    ESAAS_CHECK(make_lists(cluster));
-    auto operations = planned(session, cluster, options.full_restarts, options.change.emergency);
-    if (operations) {
-      all.insert(all.end(), operations->begin(), operations->end());
+    make_lists(cluster);
+    auto preview = send_file(session, options, look, cluster);
+    if (preview) {
+      all.push_back({std::move(cluster), std::move(*preview)});
       continue;
     }
-    if (!is_of_the_request(operations.error())) return operations;
+    if (!is_of_the_request(preview.error())) return std::unexpected(std::move(preview).error());
     const std::string name = cell(cluster, "name");
     const std::size_t first = mistakes.found.size();
-    mistakes.find(std::move(operations).error(), cluster, {.in_file = path}, check);
+    mistakes.find(std::move(preview).error(), cluster, {.in_file = path}, check);
     for (std::size_t at = first; at < mistakes.found.size() && name != "-"; ++at)
       mistakes.found[at].error.detail.insert(0, name + ": ");
   }
@@ -206,14 +147,29 @@ Result<json::array> plan(const Session& session, const ApplyOptions& options) {
   return all;
 }
 
-void print_plan(const Session& session, const json::array& operations) {
-  for (const json::value& value : operations) {
-    const json::object& operation = value.as_object();
-    std::cout << cell(operation, "cluster") << ": " << cell(operation, "what") << "\n";
-    for (const json::value& sentence : operation.at("consequences").as_array()) {
-      std::cout << session.prose(
-          "    " + (sentence.is_string() ? std::string(sentence.get_string()) : json::serialize(sentence)));
+/// The steps of all clusters, each with its cluster and its consequences.
+json::array steps_of(const std::vector<Planned>& all) {
+  json::array steps;
+  for (const Planned& planned : all) {
+    for (const json::value& value : array_at(planned.preview, {"steps"})) {
+      json::array consequences = array_at(value, {"preview", "consequences"});
+      const json::object& fit = object_at(value, {"preview", "fit"});
+      if (cell(fit, "takes_room") == "true" || cell(fit, "fits") == "false")
+        consequences.emplace_back(cell(fit, "text"));
+      json::object& step = steps.emplace_back(value).as_object();
+      step.erase("preview");
+      step["cluster"] = planned.preview.at("cluster");
+      step["consequences"] = std::move(consequences);
     }
+  }
+  return steps;
+}
+
+void print_plan(const Session& session, const json::array& steps) {
+  for (const json::value& step : steps) {
+    std::cout << cell(step.as_object(), "cluster") << ": " << cell(step.as_object(), "what") << "\n";
+    for (const json::value& sentence : array_at(step, {"consequences"}))
+      std::cout << session.prose("    " + text_at(sentence));
   }
 }
 
@@ -224,58 +180,103 @@ bool is_agreed(std::size_t count) {
   return answer == "y" || answer == "Y" || answer == "yes";
 }
 
+/// A repeated command finds no difference while the operations of the first are open. They may still fail.
+int wait_for_unchanged(const Session& session, const ApplyOptions& options, const std::vector<Planned>& all) {
+  int code = kSuccess;
+  for (const Planned& planned : all) {
+    if (!array_at(planned.preview, {"steps"}).empty()) continue;
+    for (const json::value& id : array_at(planned.preview, {"earlier_operations"})) {
+      std::cerr << cell(planned.cluster, "name") << ": " << text_at(id) << " has not ended yet\n";
+      if (options.change.wait && !options.change.dry_run)
+        code = std::max(code, wait_for_operation(session, text_at(id), options.change.timeout_s));
+    }
+  }
+  return code;
+}
+
+/// Each cluster takes all of its steps or none. What a person has agreed to is not done to a cluster that has changed.
+int submit(const Session& session, const ApplyOptions& options, const std::vector<Planned>& all) {
+  int code = kSuccess;
+  std::vector<std::string> accepted;
+  json::array answers;
+  for (const Planned& planned : all) {
+    if (array_at(planned.preview, {"steps"}).empty()) continue;
+    const std::string name = cell(planned.cluster, "name");
+    ChangeOptions change = options.change;
+    if (!options.is_confirmed) change.if_match = text_at(planned.preview, {"etag"});
+    auto answer = send_file(session, options, change, planned.cluster);
+    if (!answer) {
+      answer.error().detail.insert(0, name + ": ");
+      code = std::max(code, print_error(answer.error()));
+      continue;
+    }
+    for (const json::value& id : array_at(*answer, {"operations"})) {
+      const std::string& operation = accepted.emplace_back(text_at(id));
+      const json::object one{{"operation_id", operation},
+                             {"seq", model::requested_seq(operation).value_or(0)},
+                             {"revision", answer->at("revision")}};
+      answers.push_back(json::object{{"status", 202}, {"accepted", one}});
+      if (!session.json) std::cout << operation << " accepted for " << name << "\n";
+    }
+  }
+  if (session.json) std::cout << json::serialize(answers) << "\n";
+  if (!options.change.wait) return code;
+  for (const std::string& operation : accepted)
+    code = std::max(code, wait_for_operation(session, operation, options.change.timeout_s));
+  return code;
+}
+
 int apply(const Session& session, const ApplyOptions& options) {
-  const auto operations = plan(session, options);
-  if (!operations) return print_error(operations.error());
-  const bool is_only_shown = options.change.dry_run;
-  if (session.json && is_only_shown) {
-    std::cout << json::serialize(*operations) << "\n";
+  const auto all = plan(session, options);
+  if (!all) return print_error(all.error());
+  for (const Planned& planned : *all) {
+    for (const json::value& note : array_at(planned.preview, {"notes"}))
+      std::cerr << session.prose(cell(planned.cluster, "name") + ": " + text_at(note));
+  }
+  const json::array steps = steps_of(*all);
+  if (session.json && options.change.dry_run) {
+    std::cout << json::serialize(steps) << "\n";
     return kSuccess;
   }
-  if (!session.json) print_plan(session, *operations);
-  if (operations->empty()) {
+  if (!session.json) print_plan(session, steps);
+  if (steps.empty()) {
     std::cerr << "No differences.\n";
-    return kSuccess;
+    return wait_for_unchanged(session, options, *all);
   }
-  if (is_only_shown) return kSuccess;
+  if (options.change.dry_run) return kSuccess;
   if (!options.is_confirmed && ::isatty(STDIN_FILENO) == 0) {
     return print_error({ErrorCode::kInvalidArgument,
                         "cannot ask for confirmation without a terminal: add --yes, or preview with --dry-run", "yes",
                         "confirmed"});
   }
-  if (!options.is_confirmed && !is_agreed(operations->size())) {
+  if (!options.is_confirmed && !is_agreed(steps.size())) {
     std::cerr << "Nothing was changed.\n";
     return kRefused;
   }
-  json::array batch;
-  for (const json::value& step : *operations) {
-    if (step.as_object().contains("request")) batch.push_back(operation_of(step.as_object()));
-  }
-  int code = run_batch(session, options.change, batch);
-  for (const json::value& step : *operations) {
-    if (!step.as_object().contains("autoscaling")) continue;
-    const auto sent = send_step(session, options.change, step.as_object());
-    if (!sent) code = std::max(code, print_error(sent.error()));
-  }
-  return code;
+  const int code = submit(session, options, *all);
+  return std::max(code, wait_for_unchanged(session, options, *all));
 }
 
 /// The file stays if it was not applied, so that nothing typed is lost.
 int edit(const Session& session, const std::string& cluster, ApplyOptions& options) {
-  const auto read = [&]() -> Result<std::string> {
-    ESAAS_TRY(const json::object shown, session.get(cluster_path(cluster)));
-    return to_yaml(definition_of(shown));
-  };
-  const auto before = read();
+  // The ETag first: a change between the two requests is then a conflict.
+  ChangeOptions look;
+  look.dry_run = true;
+  const auto unchanged = send_file(session, options, look, {{"name", cluster}});
+  if (!unchanged) return print_error(unchanged.error());
+  options.change.if_match = text_at(*unchanged, {"etag"});
+  const auto before = session.get(cluster_path(cluster, "/definition?form=file"));
   if (!before) return print_error(before.error());
-  const auto file = edit_in_editor(cluster + ".yaml", kHelpForEditing + *before);
+  const auto file = edit_in_editor(cluster + ".yaml", kHelpForEditing + to_yaml(*before));
   if (!file) return print_error(file.error());
   options.file = file->string();
-  auto now = read();
-  if (now && *now != *before) {
-    now = fail(ErrorCode::kConflict, "somebody changed " + cluster + " meanwhile, and the file would take that back");
+  look.if_match = options.change.if_match;
+  if (const auto still = send_file(session, options, look, {{"name", cluster}}); !still) {
+    const int refused = print_error(still.error());
+    std::cerr << "Edit it again. Your version is in " << options.file << "\n";
+    return refused;
   }
-  const int code = now ? apply(session, options) : print_error(now.error());
+  const int code = apply(session, options);
   if (code != kSuccess || options.change.dry_run) {
     std::cerr << "Your version is in " << options.file << ": esaas apply -f " << options.file << "\n";
   } else {
@@ -292,9 +293,9 @@ void add_apply_options(CLI::App& command, ApplyOptions& options) {
       ->capture_default_str();
   command.add_flag("--wait,-w", options.change.wait, "Wait until all operations have ended and show their progress");
   command.add_flag("--dry-run,-n", options.change.dry_run, "Only show the differences");
-  command.add_option("--confirm", options.full_restarts,
-                     "Repeat the name of a cluster whose upgrade needs a full restart, or whose lifecycle rules "
-                     "delete; may be repeated");
+  command.add_option("--confirm", options.confirmed,
+                     "Repeat the name of a cluster that needs a full restart, or whose lifecycle rules delete; may be "
+                     "repeated");
   command.add_flag("--yes,-y", options.is_confirmed, "Do not ask for confirmation");
 }
 

@@ -9,8 +9,6 @@
 #include <tuple>
 
 #include "api/cli/change.h"
-#include "api/cli/clusters/cluster_definition.h"
-#include "api/cli/clusters/desired_changes.h"
 #include "api/cli/clusters/node_table.h"
 #include "api/cli/clusters/settings_text.h"
 #include "api/cli/commands.h"
@@ -100,7 +98,7 @@ std::string default_version(const Session& session) {
 Result<json::object> create_body(ClusterOptions& options) {
   if (!options.file.empty()) {
     ESAAS_TRY(auto object, read_body(options.file, options.change));
-    ESAAS_CHECK(make_lists(object));
+    make_lists(object);
     object["name"] = options.cluster;
     if (!options.tenant.empty()) object["tenant"] = options.tenant;
     if (!options.platform.empty() && object["spec"].is_object())
@@ -242,9 +240,9 @@ json::array with_figures(json::array holds) {
 }
 
 int print_definition(const Session& session, const std::string& name) {
-  const auto cluster = session.get(cluster_path(name));
-  if (!cluster) return print_error(cluster.error());
-  session.print_data(definition_of(*cluster));
+  const auto definition = session.get(cluster_path(name, "/definition?form=file"));
+  if (!definition) return print_error(definition.error());
+  session.print_data(*definition);
   return kSuccess;
 }
 

@@ -1,49 +1,35 @@
 #include "api/cli/clusters/settings_text.h"
 
-#include <boost/json/object.hpp>
-#include <boost/json/serialize.hpp>
-
-#include <array>
-#include <charconv>
+#include "core/definition/forms.h"
 
 namespace esaas::api::cli {
 namespace {
 
 namespace json = boost::json;
 
-std::string text_of(const json::value& value) {
-  if (value.is_string()) return std::string(value.get_string());
-  if (value.is_double()) {
-    std::array<char, 64> digits;
-    return {digits.data(), std::to_chars(digits.data(), digits.data() + digits.size(), value.get_double()).ptr};
-  }
-  if (!value.is_array()) return json::serialize(value);
-  std::string list;  // Elasticsearch takes a list as text with commas
-  for (const json::value& member : value.get_array()) list += (list.empty() ? "" : ",") + text_of(member);
-  return list;
-}
-
-void add_settings(const std::string& prefix, const json::value& value, json::array& settings) {
-  if (const auto* object = value.if_object(); object != nullptr) {
-    for (const auto& [name, member] : *object) {
-      add_settings(prefix.empty() ? std::string(name) : prefix + "." + std::string(name), member, settings);
-    }
-  } else if (value.is_null()) {
-    settings.push_back(json::object{{"key", prefix}, {"unset", true}});
-  } else {
-    settings.push_back(json::object{{"key", prefix}, {"value", text_of(value)}});
-  }
+void make_list(json::object& holder, std::string_view member) {
+  auto* value = holder.if_contains(member);
+  if (value != nullptr && value->is_null()) value->emplace_array();  // its last line was deleted
+  if (value != nullptr && value->is_object()) *value = definition::key_values_of(value->get_object());
 }
 
 }  // namespace
+
+void make_lists(json::object& cluster) {
+  make_list(cluster, "labels");
+  json::value* spec = cluster.if_contains("spec");
+  json::value* groups = spec != nullptr && spec->is_object() ? spec->get_object().if_contains("node_groups") : nullptr;
+  if (groups == nullptr || !groups->is_array()) return;
+  for (json::value& group : groups->get_array()) {
+    if (group.is_object()) make_list(group.get_object(), "settings");
+  }
+}
 
 Result<json::array> settings_of(const json::value& file) {
   if (file.is_array()) return file.get_array();
   if (!file.is_object())
     return fail(ErrorCode::kInvalidArgument, "settings must be a mapping of names to values", "settings");
-  json::array settings;
-  add_settings("", file, settings);
-  return settings;
+  return definition::key_values_of(file.get_object());
 }
 
 Result<boost::json::array> settings_of(const std::vector<std::string>& texts) {

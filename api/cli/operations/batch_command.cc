@@ -1,7 +1,5 @@
 // esaas operation submit -f FILE
 
-#include "api/cli/operations/batch_command.h"
-
 #include <boost/json/serialize.hpp>
 
 #include <algorithm>
@@ -34,24 +32,6 @@ std::string cluster_of(const json::value& operation) {
   return cluster == "-" ? cell(*object, "request.create.name") : cluster;
 }
 
-int submit_file(const Session& session, BatchOptions& options) {
-  auto file = open_data_file(options.file);
-  if (!file) return print_error(file.error());
-  json::value operations = file->value;
-  if (const auto* object = file->value.if_object()) {
-    const bool is_wrapped = object->contains("operations");
-    operations = is_wrapped ? object->at("operations") : file->value;
-    options.change.place.in_file = is_wrapped ? "operations" : "";
-  }
-  if (operations.is_object()) operations = json::array{std::move(operations)};
-  if (!operations.is_array()) {
-    return print_error(
-        {ErrorCode::kInvalidArgument, options.file + " does not contain a list of operations", "file", "array"});
-  }
-  options.change.file = std::make_shared<const DataFile>(std::move(*file));
-  return run_batch(session, options.change, operations.get_array());
-}
-
 /// "clusters.yaml:7: ", of the item's field that is refused; empty without a file.
 std::string where_in_file(std::optional<FileMistakes>& mistakes, const ChangeOptions& change, std::size_t index,
                           const std::string& field) {
@@ -64,8 +44,7 @@ std::string where_in_file(std::optional<FileMistakes>& mistakes, const ChangeOpt
   return line == 0 ? "" : change.file->path + ":" + std::to_string(line) + ": ";
 }
 
-}  // namespace
-
+/// Sends them in as many requests as it takes. Gives the worst exit code of them.
 int run_batch(const Session& session, const ChangeOptions& change, const json::array& operations) {
   int code = kSuccess;
   std::vector<std::string> accepted;
@@ -74,6 +53,7 @@ int run_batch(const Session& session, const ChangeOptions& change, const json::a
   if (change.file != nullptr) mistakes.emplace(*change.file);
   ChangeOptions of_batch;
   of_batch.dry_run = change.dry_run;
+  of_batch.emergency = change.emergency;
   const std::size_t most = change.dry_run ? kPreviewsMax : kOperationsMax;
   for (std::size_t begin = 0; begin < operations.size(); begin += most) {
     const std::size_t end = std::min(operations.size(), begin + most);
@@ -114,6 +94,26 @@ int run_batch(const Session& session, const ChangeOptions& change, const json::a
   return code;
 }
 
+int submit_file(const Session& session, BatchOptions& options) {
+  auto file = open_data_file(options.file);
+  if (!file) return print_error(file.error());
+  json::value operations = file->value;
+  if (const auto* object = file->value.if_object()) {
+    const bool is_wrapped = object->contains("operations");
+    operations = is_wrapped ? object->at("operations") : file->value;
+    options.change.place.in_file = is_wrapped ? "operations" : "";
+  }
+  if (operations.is_object()) operations = json::array{std::move(operations)};
+  if (!operations.is_array()) {
+    return print_error(
+        {ErrorCode::kInvalidArgument, options.file + " does not contain a list of operations", "file", "array"});
+  }
+  options.change.file = std::make_shared<const DataFile>(std::move(*file));
+  return run_batch(session, options.change, operations.get_array());
+}
+
+}  // namespace
+
 void add_batch_command(CLI::App& operation, Session& session, Action& action) {
   auto options = std::make_shared<BatchOptions>();
   auto* command = operation.add_subcommand("submit", "Submit many operations from a file");
@@ -122,6 +122,7 @@ void add_batch_command(CLI::App& operation, Session& session, Action& action) {
                    "YAML or JSON with a list of operations in the format of POST /v1/operations/batch")
       ->required();
   command->add_option("--reason", options->change.reason, "Reason for operations without one, kept in the audit log");
+  command->add_option("--emergency", options->change.emergency, "Why a freeze is overridden, kept in the audit log");
   command->add_option("--timeout", options->change.timeout_s, "Timeout of --wait for each operation, in seconds")
       ->capture_default_str();
   command->add_flag("--wait,-w", options->change.wait, "Wait until all operations have ended and show their progress");

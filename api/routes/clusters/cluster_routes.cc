@@ -12,6 +12,7 @@
 #include "api/routes/query.h"
 #include "api/routes/submit.h"
 #include "core/base/proto_json.h"
+#include "core/definition/outcome.h"
 #include "core/state/transfers.h"
 #include "reconcilers/runtime/monitor/monitor.h"
 
@@ -84,6 +85,21 @@ Result<std::shared_ptr<const state::Cluster>> find_cluster(const Call& call, std
     return fail(ErrorCode::kNotFound, "there is no cluster " + std::string(name));
   }
   return cluster;
+}
+
+Result<std::shared_ptr<const state::Cluster>> find_cluster_to_be(const Call& call, std::string_view name) {
+  // An operation may end between the reads.
+  constexpr int kAttemptsMax = 8;
+  for (int attempt = 0; attempt < kAttemptsMax; ++attempt) {
+    ESAAS_TRY(const auto cluster, find_cluster(call, name));
+    std::vector<std::shared_ptr<const state::Operation>> held;
+    std::vector<const state::Operation*> open;
+    for (const std::string& id : definition::open_operations_of(*cluster))
+      open.push_back(held.emplace_back(call.foundation.front.operation(id)).get());
+    if (std::ranges::count(open, nullptr) == 0)
+      return std::make_shared<const state::Cluster>(definition::cluster_to_be(*cluster, open));
+  }
+  return fail(ErrorCode::kUnavailable, "the cluster keeps changing: try again");
 }
 
 Result<http::Response> list_clusters(Call& call) {

@@ -36,6 +36,43 @@
     responses:
       '200': {$ref: '#/components/responses/preview'}
       '202': {$ref: '#/components/responses/accepted'}
+/v1/clusters/{cluster}/definition:
+  parameters: [Cluster]
+  get:
+    operationId: get_definition
+    summary: Get all that is declared of a cluster, as it will be when its open operations have succeeded
+    x-roles: VOA
+    x-sync: true
+    parameters: [definition_form, at]
+    responses:
+      '200':
+        description: The definition, with an ETag of its own
+        headers: {ETag: {schema: {type: string}}}
+        content: {application/json: {schema: {$ref: '#/components/schemas/definition'}}}
+  put:
+    operationId: replace_definition
+    summary: Create a cluster, or replace its definition; all operations that this takes are accepted, or none
+    x-roles: OA
+    x-handler: define_cluster
+    parameters: [dry_run, never_rehearse, confirm, IdempotencyKey, IfMatch, Reason]
+    requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/definition'}}}}
+    responses:
+      '200': {$ref: '#/components/responses/definition_steps'}
+      '202': {$ref: '#/components/responses/definition_steps'}
+  patch:
+    operationId: patch_definition
+    summary: Change parts of a cluster's definition with a JSON Merge Patch, or with a file of `esaas apply`
+    x-roles: OA
+    x-handler: define_cluster
+    parameters: [definition_form, dry_run, never_rehearse, confirm, IdempotencyKey, IfMatch, Reason]
+    requestBody:
+      required: true
+      content:
+        application/json: {schema: {type: object, additionalProperties: true}}
+        application/merge-patch+json: {schema: {type: object, additionalProperties: true}}
+    responses:
+      '200': {$ref: '#/components/responses/definition_steps'}
+      '202': {$ref: '#/components/responses/definition_steps'}
 /v1/clusters/{cluster}/endpoints:
   parameters: [Cluster]
   get:

@@ -1,55 +1,20 @@
 // What clients of a secured cluster need: its certificate authority and its users.
 
-#include <algorithm>
 #include <memory>
 
-#include "api/routes/body.h"
 #include "api/routes/clusters/cluster_routes.h"
+#include "api/routes/clusters/user_passwords.h"
 #include "api/routes/handlers.h"
 #include "api/routes/kept_secrets.h"
 #include "api/routes/query.h"
 #include "api/routes/read_pool.h"
 #include "api/routes/submit.h"
-#include "core/base/hash.h"
 #include "core/base/proto_json.h"
 #include "core/state/security.h"
-#include "reconcilers/runtime/tls/bcrypt.h"
 #include "store/secrets/cluster_secret.h"
 
 namespace esaas::api {
-namespace {
-
 namespace json = boost::json;
-
-/// What the body leaves out stays as it is. Without a password the user is complete.
-Result<model::ClusterUser> read_user(json::object body, const state::Cluster& cluster, const std::string& name,
-                                     std::string& password) {
-  const model::ClusterUser* known = state::find_user(cluster, name);
-  model::ClusterUser user = known == nullptr ? model::ClusterUser{} : *known;
-  user.set_name(name);
-  const bool sets_password = body.contains("password") || known == nullptr;
-  ESAAS_TRY(password, take_text(body, "password"));
-  if (const json::value* role = body.if_contains("role")) {
-    model::ClusterUser given;
-    ESAAS_CHECK(from_json(json::object{{"role", *role}}, given));
-    user.set_role(given.role());
-    body.erase("role");
-  }
-  ESAAS_CHECK(refuse_rest(body, "password, role, reason"));
-  if (!sets_password) return user;
-  if (password.empty() && known == nullptr)
-    return fail(ErrorCode::kInvalidArgument, "password: is required for a new user", "password", "required");
-  // Printable ASCII is what every client sends as the same bytes.
-  if (password.size() < 8 || password.size() > tls::kPasswordBytesMax ||
-      !std::ranges::all_of(password, [](char c) { return c >= ' ' && c <= '~'; })) {
-    return fail(ErrorCode::kInvalidArgument, "password: must be 8 to 72 printable ASCII characters", "password",
-                "password");
-  }
-  user.set_secret_id(state::user_secrets_prefix(cluster) + to_hex(to_bytes(blake2b_256(name)).substr(0, 16)));
-  return user;
-}
-
-}  // namespace
 
 Result<http::Response> get_security(Call& call) {
   ESAAS_CHECK(Query(call.target).done());
@@ -78,16 +43,11 @@ Answer set_user(Call& call) {
   if (password.empty() && !options.if_match) options.if_match = cluster->revision();
   const auto kept = std::make_shared<store::SecretReferences>();
   if (!password.empty() && !options.dry_run) {
-    std::function<Result<std::uint32_t>()> keep = [secrets = call.foundation.secrets, id = user.secret_id(),
-                                                   password]() -> Result<std::uint32_t> {
-      if (secrets == nullptr) return fail(ErrorCode::kUnavailable, "no secret store is available");
-      ESAAS_TRY(const std::string hash, tls::bcrypt(password));
-      return secrets->put(id, hash);
-    };
+    std::function<Result<std::uint32_t>()> keep = [secrets = call.foundation.secrets, id = user.secret_id(), password,
+                                                   kept] { return keep_user_password(secrets, id, password, *kept); };
     const auto version = co_await call.foundation.reads.run<std::uint32_t>(call.exchange, std::move(keep));
     if (!version) co_return std::unexpected(version.error());
     user.set_secret_version(*version);
-    kept->emplace(user.secret_id(), *version);
   }
   auto answer = co_await submit_operation(call, std::move(options), std::move(operation));
   if (came_to_nothing(answer)) co_await forget(call, kept);

@@ -10,6 +10,7 @@
 
 #include "core/base/assert.h"
 #include "core/base/backoff.h"
+#include "core/commands/define_cluster.h"
 #include "core/commands/set_aside.h"
 #include "core/events/event.pb.h"
 #include "core/model/address.h"
@@ -312,6 +313,13 @@ void ClusterPolls::answered(const std::string& cluster_name, reconcile::Observat
 }
 
 Result<void> ClusterPolls::check(const command::Command& command, Time now) {
+  if (const auto* define = std::get_if<command::DefineCluster>(&command)) {
+    for (std::size_t at = 0; at < define->steps.size(); ++at) {
+      const auto* step = std::get_if<command::SubmitOperation>(&define->steps[at]);
+      Result<void> checked = step == nullptr ? Result<void>() : check(*step, now);
+      if (!checked) return std::unexpected(command::of_step(std::move(checked).error(), at));
+    }
+  }
   const auto* asked = std::get_if<command::SubmitOperation>(&command);
   if (asked == nullptr || (!asked->request.has_scale() && !asked->request.has_resize())) return {};
   const state::Cluster* cluster = journal_.state().find_cluster(asked->cluster);

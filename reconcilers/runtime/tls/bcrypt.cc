@@ -17,4 +17,10 @@ Result<std::string> bcrypt(const std::string& password, unsigned cost) {
   return hash;
 }
 
+bool matches_bcrypt(const std::string& password, const std::string& hash) {
+  const auto data = std::make_unique<crypt_data>();
+  const char* again = crypt_rn(password.c_str(), hash.c_str(), data.get(), sizeof *data);
+  return again != nullptr && hash == again;
+}
+
 }  // namespace esaas::tls
