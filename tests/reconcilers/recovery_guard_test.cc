@@ -157,6 +157,23 @@ TEST(RecoveryGuard, ALateStopWaitsForTheHoldOnAllocation) {
   EXPECT_TRUE(scene.plans(action::kStopNode));
 }
 
+TEST(RecoveryGuard, ARefusedHoldOnAllocationIsWaitedForUnlessTheClusterIsReadOnly) {
+  Scene scene = in_step("+9999");
+  prepare_restart(scene, "data-0", minutes{11});
+  scene.cluster.clear_allocation_applied();
+  scene.observation.allocation_enable = "";
+  const auto stops_after = [&](const std::string& refusal) {
+    const std::vector<reconcile::SettingAnswer> answers{{event::Event::kAllocationIntended, "", refusal}};
+    reconcile::Input input = scene.input();
+    input.setting_answers = answers;
+    return std::ranges::any_of(reconcile::reconcile(input).actions, [](const auto& action) {
+      return std::ranges::any_of(action.events, &event::Event::has_task_kill_intended);
+    });
+  };
+  EXPECT_FALSE(stops_after("429: rejected execution"));
+  EXPECT_TRUE(stops_after("403: blocked by: [FORBIDDEN/6/cluster read-only (api)];"));
+}
+
 TEST(RecoveryGuard, AndTheHoldOnAllocationLastAsLongAsTheClustersNodesMayStart) {
   Scene scene = in_step("+9999");
   prepare_restart(scene, "data-0", minutes{11});

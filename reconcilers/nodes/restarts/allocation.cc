@@ -6,6 +6,7 @@
 #include "core/model/capabilities.h"
 #include "core/state/policies.h"
 #include "reconcilers/before7/recovery_guard.h"
+#include "reconcilers/engines/rest/errors.h"
 #include "reconcilers/nodes/rules/checks.h"
 #include "reconcilers/plan/facts/allocation_setting.h"
 #include "reconcilers/plan/facts/downtime.h"
@@ -38,13 +39,23 @@ bool has_lost_a_node(const View& view) {
   });
 }
 
-/// Waiting longer would not help: the cluster is silent or refuses the hold, or a lost node's shards need allocation.
-bool has_waited_in_vain(const View& view, std::int64_t since_at_us) {
-  if (view.now() < from_us(since_at_us) + view.with_slowness(kPreparationPatience)) return false;
-  const bool is_refused = std::ranges::any_of(view.input().setting_answers, [](const SettingAnswer& answer) {
-    return answer.intent == event::Event::kAllocationIntended && !answer.refusal.empty();
-  });
-  return view.fresh() == nullptr || is_refused || has_lost_a_node(view);
+/// The engine's words; empty: it has not refused the hold.
+std::string_view refusal_of_hold(const View& view) {
+  const auto& answers = view.input().setting_answers;
+  const auto found = std::ranges::find(answers, event::Event::kAllocationIntended, &SettingAnswer::intent);
+  return found == answers.end() ? std::string_view() : std::string_view(found->refusal);
+}
+
+bool is_past_patience(const View& view, std::int64_t since_at_us) {
+  return view.now() >= from_us(since_at_us) + view.with_slowness(kPreparationPatience);
+}
+
+/// A read-only cluster creates no index. In a silent one, or one that has lost a node, other rules refuse the stop.
+bool may_stop_without_hold(const View& view, const Node& node) {
+  if (!is_of_2x(view) || is_overridden(view, rule::kWaitsForRecoveryGuard, node.name())) return true;
+  return is_past_patience(view, node.restart().since_at_us()) &&
+         (view.fresh() == nullptr || has_lost_a_node(view) ||
+          es::kind_of_error(refusal_of_hold(view)) == es::ErrorKind::kClusterIsReadOnly);
 }
 
 /// On 2.x the hold protects the writes to new indices, so a stop needs it however long the preparations took (law 9).
@@ -117,8 +128,9 @@ bool is_intended(const state::Cluster& cluster, const event::AllocationIntended&
 }  // namespace
 
 bool is_preparation_overdue(const View& view, std::int64_t since_at_us) {
-  if (has_waited_in_vain(view, since_at_us)) return true;
-  return view.now() >= from_us(since_at_us) + view.with_slowness(kPreparationPatience) && !is_recent(view, since_at_us);
+  // A lost node's shards must not wait for our preparations.
+  return is_past_patience(view, since_at_us) && (view.fresh() == nullptr || !refusal_of_hold(view).empty() ||
+                                                 has_lost_a_node(view) || !is_recent(view, since_at_us));
 }
 
 bool wait_for_allocation_hold(const View& view, Draft& draft, const Node& node) {
@@ -126,9 +138,7 @@ bool wait_for_allocation_hold(const View& view, Draft& draft, const Node& node) 
   if (!view.holds_data(node) || holds_allocation(view) || waits_for_replica(view, node)) return true;
   if (!restart.prepared() && is_preparation_overdue(view, restart.since_at_us())) return true;
   // Only on 2.x does the hold protect writes. Elsewhere it may follow the kill.
-  if (restart.prepared() && (!is_of_2x(view) || has_waited_in_vain(view, restart.since_at_us()) ||
-                             is_overridden(view, rule::kWaitsForRecoveryGuard, node.name())))
-    return true;
+  if (restart.prepared() && may_stop_without_hold(view, node)) return true;
   // The guard precedes the hold on allocation.
   if (wait_for_guard(view, draft, &node) && restart.prepared() && !is_recent(view, restart.since_at_us())) {
     draft.hold(rule::kWaitsForRecoveryGuard, node.name(),
